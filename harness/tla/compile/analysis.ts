@@ -40,6 +40,7 @@ const pureCache = new WeakMap<Expr, boolean>();
 const pureDefinitions = new Map<number, boolean>();
 
 export function isPure(expr: Expr): boolean {
+  if (expr.kind === 'value' || expr.kind === 'variable' || expr.kind === 'local') return true;
   const known = pureCache.get(expr);
   if (known !== undefined) return known;
   let pure = parts(expr).every(isPure);
@@ -96,6 +97,7 @@ const nothing: ReadonlySet<Local> = new Set();
 
 /** The locals that an expression mentions and does not bind itself. */
 export function freeLocals(expr: Expr): ReadonlySet<Local> {
+  if (expr.kind === 'value' || expr.kind === 'variable') return nothing;
   const known = freeCache.get(expr);
   if (known !== undefined) return known;
   const free = new Set<Local>();
@@ -143,7 +145,7 @@ function boundLocals(expr: Expr): readonly Local[] {
 
 /** A closed constant expression: the same value wherever and whenever it is computed. */
 export function isClosedConstant(expr: Expr): boolean {
-  return levelOf(expr) === 0 && freeLocals(expr).size === 0 && isPure(expr);
+  return freeLocals(expr).size === 0 && levelOf(expr) === 0 && isPure(expr);
 }
 
 /** So cheap, and so certain to have a value, that computing it early costs nothing and cannot fail. */

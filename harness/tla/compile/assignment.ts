@@ -141,9 +141,11 @@ export function unchanged(expr: Expr, context: Context, path: Path, then: Contin
     return;
   }
   if (found.kind === 'tuple') {
-    const run = (index: number, inner: Context, next: Path): void => {
+    const run = (from: number, inner: Context, before: Path): void => {
+      const [index, next] = copyVariables(found.items, from, inner, before);
       const item = found.items[index];
-      if (item === undefined) return then.emit({ ...inner, bindings: context.bindings }, next);
+      if (item === undefined)
+        return then.emit({ ...inner, bindings: context.bindings, assigned: next.assigned }, next);
       unchanged(item, { ...inner, bindings: home.bindings, assigned: next.assigned }, next, {
         small: false,
         emit: (deeper, after) => run(index + 1, deeper, after),
@@ -156,6 +158,28 @@ export function unchanged(expr: Expr, context: Context, path: Path, then: Contin
   context.out.push(`if (${test}) {`);
   then.emit(context, { ...path, open: false });
   context.out.push('}');
+}
+
+/** Copies the items from `from` on, as long as they are variables without a value. Returns where that ends, and the path. */
+function copyVariables(
+  items: readonly Expr[],
+  from: number,
+  context: Context,
+  path: Path,
+): readonly [number, Path] {
+  const assigned = [...path.assigned];
+  let at = from;
+  for (; at < items.length; at++) {
+    const item = items[at] as Expr;
+    if (item.kind !== 'variable' || context.builder.ownVariable(item, context) !== undefined) break;
+    const { index } = item.variable;
+    if (assigned[index] !== 'no') break;
+    assigned[index] = 'unchanged';
+    context.out.push(`p${index} = s${index};`);
+  }
+  if (at === from) return [at, path];
+  context.out.push('pn++;');
+  return [at, { ...path, assigned }];
 }
 
 type Builtin = Extract<Expr, { kind: 'builtin' }>;

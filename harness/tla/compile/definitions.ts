@@ -5,12 +5,12 @@ import { asksTheRun, isPure, lazyParameters } from './analysis.ts';
 import type { Assembly } from './assembly.ts';
 import { bind, type Context, type Reading } from './context.ts';
 import { type KeptDefinition, keptDefinition, perState } from './kept.ts';
-import { Memo } from './memo.ts';
+import { type MemoCode, memoIn } from './memo.ts';
 import { readsOf } from './reads.ts';
 import { combinesSets, isHeavy } from './weight.ts';
 
 export class Definitions {
-  private readonly memos = new Map<Definition, string>();
+  private readonly memos = new Map<Definition, MemoCode>();
   private readonly assembly: Assembly;
 
   constructor(assembly: Assembly) {
@@ -83,7 +83,7 @@ export class Definitions {
     if (width === 0) return undefined;
     let memo = this.memos.get(definition);
     if (memo === undefined) {
-      memo = this.assembly.constant(new Memo(width));
+      memo = memoIn(this.assembly, width);
       this.memos.set(definition, memo);
     }
     return { ...plain, memo, variables, reading, interns: definition.recursive };

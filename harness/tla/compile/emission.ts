@@ -4,6 +4,9 @@ import type { Definition } from '../semantics/ir.ts';
 import type { Assembly } from './assembly.ts';
 import type { Assignment, Context, Label, Path } from './context.ts';
 
+/** Beyond this many unchanged variables, one call copies the whole state. */
+const copiesMax = 4;
+
 export class Emission {
   readonly labels: Definition[] = [];
   private readonly emitters = new Map<string, string>();
@@ -13,8 +16,11 @@ export class Emission {
     this.assembly = assembly;
   }
 
-  /** The end of a path: the state is complete, or the specification forgot a variable. */
-  emit(context: Context, path: Path, initial: boolean): void {
+  /**
+   * The end of a path: the state is complete, or the specification forgot a variable. A step that `isKept` is written down in
+   * `record`, so that it can be taken again.
+   */
+  emit(context: Context, path: Path, initial: boolean, isKept = false): void {
     const missing = this.assembly.variables.filter(
       (variable) => path.assigned[variable.index] === 'no',
     );
@@ -27,7 +33,8 @@ export class Emission {
     }
     if (this.assembly.withArguments)
       context.out.push(`A = [${path.label?.args.join(', ') ?? ''}];`);
-    context.out.push(`${this.emitter(path.assigned)}(${this.labelIndex(path.label)});`);
+    const args = `${this.labelIndex(path.label)}${isKept ? ', record' : ''}`;
+    context.out.push(`${this.emitter(path.assigned, isKept)}(${args});`);
   }
 
   private labelIndex(label: Label | undefined): number {
@@ -37,34 +44,27 @@ export class Emission {
   }
 
   /** Codes of unchanged variables are copied; the others come from their registers. */
-  private emitter(assigned: readonly Assignment[]): string {
-    const key = assigned.join();
+  private emitter(assigned: readonly Assignment[], isKept: boolean): string {
+    const key = `${assigned.join()} ${isKept}`;
     const known = this.emitters.get(key);
     if (known !== undefined) return known;
     const name = this.assembly.fresh('emit');
     this.emitters.set(key, name);
+    const given = [...assigned.keys()].filter((i) => assigned[i] !== 'unchanged');
+    const copied = [...assigned.keys()].filter((i) => assigned[i] === 'unchanged');
+    const row = ['label', given.length, ...given.map((i) => `${i}, T[${i}]`)].join(', ');
     this.assembly.functions.push(
-      `function ${name}(label) {`,
-      ...assigned.map((how, i) =>
-        how === 'unchanged' ? `T[${i}] = S[${i}];` : `T[${i}] = stateCode(p${i});`,
-      ),
+      `function ${name}(label${isKept ? ', record' : ''}) {`,
+      ...(copied.length > copiesMax
+        ? ['copyCodes(S, T);']
+        : copied.map((i) => `T[${i}] = S[${i}];`)),
+      ...given.map((i) => `T[${i}] = stateCode(p${i});`),
+      isKept ? `if (record !== undefined) record.push(${row});` : '',
       'stale = false;',
       'Q.sink(label);',
       '}',
     );
     return name;
-  }
-
-  /** As `emit`; what the step has given is written down, so that it can be taken again. */
-  emitKept(context: Context, path: Path, patterns: (readonly Assignment[])[] | undefined): void {
-    this.emit(context, path, false);
-    if (patterns === undefined || path.assigned.includes('no')) return;
-    const key = path.assigned.join();
-    let number = patterns.findIndex((pattern) => pattern.join() === key);
-    if (number < 0) number = patterns.push(path.assigned) - 1;
-    const codes = path.assigned.flatMap((how, i) => (how === 'yes' ? [`codeOf(p${i})`] : []));
-    const row = [number, this.labelIndex(path.label), ...codes].join(', ');
-    context.out.push(`if (record !== undefined) record.push(${row});`);
   }
 
   readonly incomplete = (names: readonly string[], label: number, initial: boolean): never => {

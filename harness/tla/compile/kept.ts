@@ -1,6 +1,6 @@
 /** Functions of the generated program that keep their answers in a memo: their text. */
-import type { Assignment, Reading } from './context.ts';
-import { keepFound, lookUp } from './memo.ts';
+import type { Reading } from './context.ts';
+import { keepFound, lookUp, type MemoCode } from './memo.ts';
 
 /** A function: statements, and the expression that it returns. */
 export interface Part {
@@ -11,7 +11,7 @@ export interface Part {
 }
 
 export interface KeptDefinition extends Part {
-  readonly memo: string;
+  readonly memo: MemoCode;
   readonly variables: readonly number[];
   readonly reading: Reading;
   /** Arguments that are not interned yet are: worth it for recursive operators, which meet them again. */
@@ -53,13 +53,13 @@ function asked(
   const [first, ...rest] = lookUp(memo, keys, found) as [string, ...string[]];
   return [
     `function ${name}(${args}) {`,
-    `if (${memo}.rest > 0) { ${memo}.rest--; const value = ${kept.name}_now(${args}); ${made} return value; }`,
+    `if (${memo.memo}.rest > 0) { ${memo.memo}.rest--; const value = ${kept.name}_now(${args}); ${made} return value; }`,
     missing.length === 0 ? '' : `if (${missing.join(' || ')}) return ${kept.name}_now(${args});`,
     first,
     unknown.length === 0 ? '' : `if (${unknown.join(' || ')}) return ${kept.name}_now(${args});`,
     ...rest,
     `const value = ${kept.name}_now(${args});`,
-    `if (isLasting(value)) { ${keepFound(memo, keys, 'value').join(' ')} } else ${memo}.miss();`,
+    `if (isLasting(value)) { ${keepFound(memo, keys, 'value')} } else ${memo.memo}.miss();`,
     made,
     'return value;',
     '}',
@@ -95,7 +95,7 @@ export function perState(part: Part, reading: Reading, kept: KeptDefinition | un
 /** One conjunct of a formula that is judged in many states: that it is TRUE is kept. */
 export function keptPredicate(
   part: Part,
-  memo: string | undefined,
+  memo: MemoCode | undefined,
   keys: readonly string[],
 ): string[] {
   if (memo === undefined) {
@@ -104,20 +104,20 @@ export function keptPredicate(
   }
   return [
     `function ${part.name}() {`,
-    `if (${memo}.rest > 0) { ${memo}.rest--; return ${part.name}_now(); }`,
+    `if (${memo.memo}.rest > 0) { ${memo.memo}.rest--; return ${part.name}_now(); }`,
     ...lookUp(memo, keys, () => 'return true;'),
     `if (!${part.name}_now()) return false;`,
-    ...keepFound(memo, keys, 'true'),
+    keepFound(memo, keys, 'true'),
     'return true;',
     '}',
     ...now({ ...part, out: ['if (stale) settle();', ...part.out] }),
   ];
 }
 
-/** A part of an action: what its steps give is kept as a row of pattern, label and codes for each of them. */
+/** A part of an action: what its steps give is kept as a row (`Emission` writes it, and `takeStep` reads it). */
 export function keptAction(
   part: Part,
-  memo: string,
+  memo: MemoCode,
   keys: readonly string[],
   guards: readonly string[],
 ): string[] {
@@ -128,39 +128,20 @@ export function keptAction(
   const [first, ...rest] = lookUp(
     memo,
     keys,
-    (value) => `if (${value}.length > 0) ${name}_replay(${value}); return;`,
+    (value) => `if (${value}.length > 0) replay(${value}); return;`,
   ) as [string, ...string[]];
   const plain = `${name}_now(${[...parameters, 'undefined'].join(', ')})`;
   return [
     `function ${name}(${args}) {`,
     ...guards,
-    `if (${memo}.rest > 0) { ${memo}.rest--; ${plain}; return; }`,
+    `if (${memo.memo}.rest > 0) { ${memo.memo}.rest--; ${plain}; return; }`,
     first,
     unknown.length === 0 ? '' : `if (${unknown.join(' || ')}) { ${plain}; return; }`,
     ...rest,
     'const record = [];',
     `${name}_now(${withRecord});`,
-    ...keepFound(memo, keys, 'record.length === 0 ? NOTHING : record'),
+    keepFound(memo, keys, 'record.length === 0 ? NOTHING : record'),
     '}',
     ...now(part, ['record']),
-  ];
-}
-
-/** Takes the steps again that a row of a memo holds. */
-export function replayed(name: string, patterns: readonly (readonly Assignment[])[]): string[] {
-  const cases = patterns.flatMap((assigned, number) => {
-    let at = 2;
-    const copies = assigned.map((how, i) =>
-      how === 'yes' ? `T[${i}] = row[i + ${at++}];` : `T[${i}] = S[${i}];`,
-    );
-    const last = `stale = true; { const label = row[i + 1]; i += ${at}; Q.sink(label); }`;
-    return [`case ${number}:`, ...copies, last, 'break;'];
-  });
-  return [
-    `function ${name}_replay(row) {`,
-    'for (let i = 0; i < row.length;) switch (row[i]) {',
-    ...cases,
-    '}',
-    '}',
   ];
 }

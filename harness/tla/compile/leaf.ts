@@ -7,10 +7,10 @@ import { isPure } from './analysis.ts';
 import type { Assembly } from './assembly.ts';
 import { carry } from './carry.ts';
 import { guardsOf } from './conjuncts.ts';
-import type { Assignment, Context, Continuation, Path } from './context.ts';
+import type { Context, Continuation, Path } from './context.ts';
 import type { Emission } from './emission.ts';
-import { keptAction, keysOf, replayed } from './kept.ts';
-import { Memo } from './memo.ts';
+import { keptAction, keysOf } from './kept.ts';
+import { memoIn } from './memo.ts';
 import { readsOfAction } from './reads.ts';
 import { makesValues } from './weight.ts';
 
@@ -33,8 +33,7 @@ export function leafOf(expr: Expr, context: Context, path: Path, home: Home): bo
   const { guards, rest } = pays ? guardsOf(expr) : { guards: [], rest: expr };
   const before = { ...carried.context, out: [...carried.context.out] };
   const name = assembly.fresh('l');
-  const memo = pays ? assembly.constant(new Memo(width)) : undefined;
-  const patterns: (readonly Assignment[])[] = [];
+  const memo = pays ? memoIn(assembly, width) : undefined;
   const inside: Path = { ...path, open: guards.length === 0 && path.open, leaf: undefined };
   for (const guard of guards) {
     const js = before.builder.bool(guard, before, 'a conjunct of an action');
@@ -42,7 +41,7 @@ export function leafOf(expr: Expr, context: Context, path: Path, home: Home): bo
   }
   const then: Continuation = {
     small: true,
-    emit: (inner, end) => emission.emitKept(inner, end, memo === undefined ? undefined : patterns),
+    emit: (inner, end) => emission.emit(inner, end, false, memo !== undefined),
   };
   context.builder.action(rest, { ...carried.context, assigned: path.assigned }, inside, then);
   const part = { name, parameters: carried.parameters, out: carried.context.out, js: '' };
@@ -51,7 +50,7 @@ export function leafOf(expr: Expr, context: Context, path: Path, home: Home): bo
   else {
     const keys = keysOf(variables, 'current', carried.parameters, true);
     const guarded = guards.length === 0 ? [] : before.out;
-    assembly.functions.push(...keptAction(part, memo, keys, guarded), ...replayed(name, patterns));
+    assembly.functions.push(...keptAction(part, memo, keys, guarded));
   }
   context.out.push(`${name}(${carried.args.join(', ')});`);
   return true;

@@ -55,13 +55,16 @@ function loopHead(binding: Binding, context: Context, walks: boolean): (item: st
     out.push(`const ${elements} = ${builder.expr(set, context)};`, `${run}(${elements});`);
     return (item) => [`for (const ${item} of ${run}(${elements})) {`];
   }
-  if (walks) {
-    out.push(`const ${elements} = walked(${builder.expr(set, context)});`);
-    return (item) => [`for (const ${item} of ${elements}) {`];
-  }
+  out.push(
+    `const ${elements} = ${walks ? 'walked' : 'runThrough'}(${builder.expr(set, context)});`,
+  );
+  return (item) => countedLoop(item, elements, context);
+}
+
+/** The lines that open a loop over an array. `for ... of` takes several times as long until V8 has optimized it. */
+function countedLoop(item: string, elements: string, { builder }: Context): string[] {
   const index = builder.fresh('i');
-  out.push(`const ${elements} = runThrough(${builder.expr(set, context)});`);
-  return (item) => [
+  return [
     `for (let ${index} = 0; ${index} < ${elements}.length; ${index}++) {`,
     `const ${item} = ${elements}[${index}];`,
   ];
@@ -172,7 +175,7 @@ export function filterOf(expr: Extract<Expr, { kind: 'filter' }>, context: Conte
   out.push(
     `const ${set} = ${builder.expr(binding.set, context)};`,
     `const ${kept} = [], ${elements} = runThrough(${set});`,
-    `for (const ${item} of ${elements}) {`,
+    ...countedLoop(item, elements, context),
   );
   const inner = bindElement(binding, item, context);
   const js = builder.bool(expr.body, inner, 'the body of a set');
@@ -237,7 +240,7 @@ function eagerFunction(
   out.push(`const ${set} = ${whole}, ${domain} = domainSet(${set}), ${images} = [];`);
   if (isCheap(expr.body)) {
     out.push(
-      `for (const ${item} of ${domain}.items) {`,
+      ...countedLoop(item, `${domain}.items`, context),
       ...inner.out,
       `${images}.push(${js});`,
       '}',
@@ -249,7 +252,9 @@ function eagerFunction(
     `const ${rule} = (${item}) => { ${inner.out.join('\n')} return ${js}; };`,
     `let ${made};`,
     'try {',
-    `for (const ${item} of ${domain}.items) ${images}.push(${rule}(${item}));`,
+    ...countedLoop(item, `${domain}.items`, context),
+    `${images}.push(${rule}(${item}));`,
+    '}',
     `${made} = makeFunction(${domain}, ${images});`,
     `} catch (${failed}) { ${made} = staysRule(${failed}, ${expr.bindings.length === 1 ? set : domain}, ${rule}); }`,
   );

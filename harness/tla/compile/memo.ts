@@ -4,12 +4,14 @@
  * A table has one place for each hash and forgets what was there, so it cannot grow without end. Where keeping does not
  * pay (few answers are found again) a memo takes a rest, each time twice as long, and the answer is computed.
  */
+import type { Assembly } from './assembly.ts';
+
 const sizeMin = 1 << 10;
 const sizeMax = 1 << 15;
 const window = 1 << 10;
 const restMax = 1 << 22;
 
-export class Memo {
+class Memo {
   readonly width: number;
   /** While positive, nothing is kept; whoever asks counts it down. */
   rest = 0;
@@ -67,29 +69,81 @@ export class Memo {
 
 const none = new Int32Array(0);
 
-/** The lines that look an answer up: `memo` is the table, `keys` are JavaScript expressions for codes, none of them 0. */
+/** What generated code calls a memo, and the functions that find and keep its answers. */
+export interface MemoCode {
+  readonly memo: string;
+  readonly find: string;
+  readonly keep: string;
+}
+
+/** A new memo among the constants of a program. */
+export function memoIn(assembly: Assembly, width: number): MemoCode {
+  const [find, keep] = accessOf(width);
+  return {
+    memo: assembly.constant(new Memo(width)),
+    find: assembly.constant(find),
+    keep: assembly.constant(keep),
+  };
+}
+
+type Access = readonly [find: unknown, keep: unknown];
+
+const accesses: Access[] = [];
+
+/**
+ * `find(memo, ...codes)` gives the answer or undefined, and `keep(memo, value, ...codes)` keeps one. All memos of one width
+ * share the two functions, so V8 optimizes them once and early.
+ */
+function accessOf(width: number): Access {
+  const known = accesses[width];
+  if (known !== undefined) return known;
+  const codes = Array.from({ length: width }, (_, i) => `c${i}`);
+  const hashing = codes.map(
+    (code) => `hash = Math.imul(hash ^ ${code}, 0x9e3779b1); hash ^= hash >>> 15;`,
+  );
+  const source = [
+    `return [function find(memo, ${codes.join(', ')}) {`,
+    'if (memo.mask < 0) return undefined;',
+    'let hash = 0;',
+    ...hashing,
+    `const place = hash & memo.mask, at = place * ${width}, keys = memo.keys;`,
+    `if (${codes.map((code, i) => `keys[at + ${i}] !== ${code}`).join(' || ')}) return undefined;`,
+    'memo.hits++;',
+    'return memo.values[place];',
+    `}, function keep(memo, value, ${codes.join(', ')}) {`,
+    'let hash = 0;',
+    ...hashing,
+    'const at = memo.put(hash, value), keys = memo.keys;',
+    ...codes.map((code, i) => `keys[at + ${i}] = ${code};`),
+    '}];',
+  ];
+  const made = new Function(source.join('\n'))() as Access;
+  accesses[width] = made;
+  return made;
+}
+
+function namesOf(keys: readonly string[]): string {
+  return keys.map((_, i) => `c${i}`).join(', ');
+}
+
+/** The lines that look an answer up: `keys` are JavaScript expressions for codes, none of them 0. */
 export function lookUp(
-  memo: string,
+  { memo, find }: MemoCode,
   keys: readonly string[],
   found: (value: string) => string,
 ): string[] {
-  const names = keys.map((_, i) => `c${i}`);
-  const mixed = names.map(
-    (name) => `hash = Math.imul(hash ^ ${name}, 0x9e3779b1); hash ^= hash >>> 15;`,
-  );
-  const place = `place${keys.length === 1 ? '' : ` * ${keys.length}`}`;
-  const isThere = names.map((name, i) => `${memo}.keys[at + ${i}] === ${name}`).join(' && ');
   return [
-    `const ${names.map((name, i) => `${name} = ${keys[i]}`).join(', ')};`,
-    'let hash = 0;',
-    ...mixed,
-    `const place = hash & ${memo}.mask, at = ${place};`,
-    `if (${memo}.mask >= 0 && ${isThere}) { ${memo}.hits++; ${found(`${memo}.values[place]`)} }`,
+    `const ${keys.map((key, i) => `c${i} = ${key}`).join(', ')};`,
+    `const known = ${find}(${memo}, ${namesOf(keys)});`,
+    `if (known !== undefined) { ${found('known')} }`,
   ];
 }
 
-/** The lines that keep the answer `value` after `lookUp` has not found it. */
-export function keepFound(memo: string, keys: readonly string[], value: string): string[] {
-  const writes = keys.map((_, i) => `${memo}.keys[to + ${i}] = c${i};`).join(' ');
-  return [`const to = ${memo}.put(hash, ${value}); ${writes}`];
+/** The line that keeps the answer `value` after `lookUp` has not found it. */
+export function keepFound(
+  { memo, keep }: MemoCode,
+  keys: readonly string[],
+  value: string,
+): string {
+  return `${keep}(${memo}, ${value}, ${namesOf(keys)});`;
 }

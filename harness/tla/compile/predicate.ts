@@ -5,7 +5,7 @@ import type { Assembly } from './assembly.ts';
 import { conjunctsOf } from './conjuncts.ts';
 import type { Context } from './context.ts';
 import { keptPredicate } from './kept.ts';
-import { Memo } from './memo.ts';
+import { memoIn } from './memo.ts';
 import { readsOf } from './reads.ts';
 import { isHeavy } from './weight.ts';
 
@@ -30,7 +30,7 @@ export function compilePredicate(
     ];
     const all = assembly.variables.length * (reads.current.size > 0 ? 2 : 1);
     const pays = keys.length > 0 && keys.length < all && isPure(conjunct) && isHeavy(conjunct);
-    const memo = pays ? assembly.constant(new Memo(keys.length)) : undefined;
+    const memo = pays ? memoIn(assembly, keys.length) : undefined;
     assembly.functions.push(...keptPredicate(part, memo, keys));
     return `${part.name}()`;
   });

@@ -63,6 +63,10 @@ export function compileProgram(
   return new ProgramBuilder(new Assembly(variables, options)).build(entries);
 }
 
+// Parameters, since V8 checks at each use of a constant whether it has its value yet.
+const runtimeNames = Object.keys(runtime).join(', ');
+const runtimeValues = Object.values(runtime);
+
 class ProgramBuilder implements Builder {
   readonly assembly: Assembly;
   readonly emission: Emission;
@@ -266,15 +270,13 @@ class ProgramBuilder implements Builder {
     const next = new Int32Array(count);
     const box = { sink: (_label: number): void => {} };
     // The body contains nothing of the specification: see `constant` and `value`.
-    const make = new Function('R', 'K', 'S', 'T', 'Q', source);
-    const { incomplete, missing, unassigned } = this.emission;
-    const made = make(
-      { ...runtime, incomplete, missing, unassigned },
-      this.assembly.table,
-      current,
-      next,
-      box,
+    const make = new Function(
+      `K, S, T, Q, incomplete, missing, unassigned, ${runtimeNames}`,
+      source,
     );
+    const { incomplete, missing, unassigned } = this.emission;
+    const { table } = this.assembly;
+    const made = make(table, current, next, box, incomplete, missing, unassigned, ...runtimeValues);
     return {
       current,
       next,
@@ -301,13 +303,15 @@ class ProgramBuilder implements Builder {
     const registers = all.flatMap((i) => [`s${i}`, `p${i}`]);
     return [
       "'use strict';",
-      `const { ${[...Object.keys(runtime), 'incomplete', 'missing', 'unassigned'].join(', ')} } = R;`,
       ...this.assembly.table.map((_, i) => `const k${i} = K[${i}];`),
       registers.length === 0 ? '' : `var ${registers.join(', ')};`,
       'var sn = 0, pn = 0;',
       '// The registers of the next state are not those of the codes in T: it was taken from a memo.',
       'var stale = false;',
       'function settle() { loadNext(T, 0); }',
+      'function replay(row) {',
+      'for (let at = 0; at < row.length;) { const label = row[at]; at = takeStep(row, at, S, T); stale = true; Q.sink(label); }',
+      '}',
       'const FOUND = { found: true };',
       'const NOTHING = [];',
       'let A = [];',

@@ -34,10 +34,7 @@ export function compileExcept(expr: Extract<Expr, { kind: 'except' }>, context: 
       const old = context.builder.fresh('o');
       const inner = block(outer);
       const next = build(index + 1, old, inner);
-      const body =
-        inner.out.length === 0
-          ? `(${old}) => ${next}`
-          : `(${old}) => { ${inner.out.join('\n')} return ${next}; }`;
+      const body = updateOf(old, inner.out, next);
       const passes = index === 0 && update !== last ? ', true' : '';
       return `${step.kind === 'field' ? 'exceptField' : 'except'}(${base}, ${keys[index]}, ${body}${passes})`;
     };
@@ -46,6 +43,14 @@ export function compileExcept(expr: Extract<Expr, { kind: 'except' }>, context: 
     js = name;
   }
   return js;
+}
+
+/** A constant, or a name that holds its value already: reading it early costs nothing and cannot fail. */
+const isAtHand = /^([kqvx]_?\d+|\d+|true|false|emptySet|emptyTuple)$/;
+
+function updateOf(old: string, out: readonly string[], js: string): string {
+  if (out.length > 0) return `(${old}) => { ${out.join('\n')} return ${js}; }`;
+  return isAtHand.test(js) ? js : `(${old}) => ${js}`;
 }
 
 function exceptKey(step: ExceptUpdate['path'][number], context: Context): string {

@@ -4,6 +4,7 @@ import { Rule } from '../values/described.ts';
 import { equal } from '../values/equality.ts';
 import { applyFunction, domainOf, except, exceptField, fieldOf } from '../values/functions.ts';
 import { codeOf, intern, valueOfCode } from '../values/intern.ts';
+import { Interval } from '../values/lazy-set.ts';
 import {
   emptySet,
   emptyTuple,
@@ -13,7 +14,7 @@ import {
   sortedSet,
   str,
 } from '../values/make.ts';
-import { enumerate, runThrough, walk } from '../values/membership.ts';
+import { enumerate, passing, runThrough, walk } from '../values/membership.ts';
 import {
   add,
   greater,
@@ -148,12 +149,12 @@ function subsetOf(set: Value, kept: Value[]): Value {
 const walkedMax = 1 << 16;
 
 /** What an action meets that splits over the set, for one loop after another. */
-function walked(set: Value): Iterable<Value> {
-  if (typeof set !== 'object' || set.tag !== Tag.lazySet) return walk(set);
+function walked(set: Value): readonly Value[] {
+  if (typeof set !== 'object' || set.tag !== Tag.lazySet) return elementsOf(set);
+  if (set instanceof Interval && set.size() <= walkedMax) return set.force().items;
   const items: Value[] = [];
   for (const value of walk(set)) {
-    if (items.length === walkedMax)
-      return { [Symbol.iterator]: () => walk(set)[Symbol.iterator]() };
+    if (items.length === walkedMax) return passing(() => walk(set));
     items.push(intern(value));
   }
   return items;
@@ -178,6 +179,21 @@ function asDomain(set: Value): SetValue | LazySet {
   );
 }
 
+function copyCodes(from: Int32Array, to: Int32Array): void {
+  for (let i = 0; i < from.length; i++) to[i] = from[i] as number;
+}
+
+/**
+ * Takes a step that was kept. The row has its label at `at`, then how many variables it gives a value, then index and code of
+ * each. Returns where the next step begins.
+ */
+function takeStep(row: readonly number[], at: number, from: Int32Array, to: Int32Array): number {
+  copyCodes(from, to);
+  const end = at + 2 + 2 * (row[at + 1] as number);
+  for (let i = at + 2; i < end; i += 2) to[row[i] as number] = row[i + 1] as number;
+  return end;
+}
+
 export const runtime = {
   add,
   applyFunction,
@@ -187,6 +203,7 @@ export const runtime = {
   bigUnion,
   bigUnionOf,
   codeOf,
+  copyCodes,
   difference,
   domainOf,
   domainSet,
@@ -232,6 +249,7 @@ export const runtime = {
   subsetOf,
   subtract,
   takeApart,
+  takeStep,
   union,
   valueOfCode,
   walk,

@@ -1,8 +1,8 @@
 /** Walking resolved expressions: the parts of a construct, in the order in which it is written. */
-import type { Argument, Expr, Local } from './ir.ts';
+import { type Argument, type Expr, isOperatorArgument, type Local } from './ir.ts';
 
 /** The direct parts of an expression, including the bodies of LAMBDA arguments and LET definitions. */
-export function parts(expr: Expr): Expr[] {
+export function parts(expr: Expr): readonly Expr[] {
   switch (expr.kind) {
     case 'value':
     case 'local':
@@ -11,15 +11,17 @@ export function parts(expr: Expr): Expr[] {
     case 'constant':
     case 'call':
     case 'callLocal':
-      return expr.args.flatMap(argumentParts);
+      return expr.args.some(isOperatorArgument)
+        ? expr.args.flatMap(argumentParts)
+        : (expr.args as readonly Expr[]);
     case 'builtin':
-      return [...expr.args];
+      return expr.args;
     case 'and':
     case 'or':
     case 'set':
     case 'tuple':
     case 'product':
-      return [...expr.items];
+      return expr.items;
     case 'quantifier':
     case 'map':
     case 'function':
@@ -36,7 +38,7 @@ export function parts(expr: Expr): Expr[] {
       return [expr.domain, expr.range];
     case 'record':
     case 'recordSet':
-      return [...expr.values];
+      return expr.values;
     case 'field':
       return [expr.record];
     case 'except':

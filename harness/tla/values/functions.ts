@@ -134,11 +134,18 @@ export function domainOfShape(shape: Shape): SetValue {
   return shape.domain;
 }
 
+/** The new image, or a function that computes it from the old one. */
+type Update = Value | ((old: Value) => Value);
+
+function updated(update: Update, old: Value): Value {
+  return intern(typeof update === 'function' ? update(old) : update);
+}
+
 /**
  * `[f EXCEPT ![x] = ...]`, where `update` computes the new image from the old one, which is `@`. As in TLC, an argument
  * outside the domain leaves f as it is, and `update` is not called. `passes`: what comes out is changed again at once.
  */
-export function except(f: Value, x: Value, update: (old: Value) => Value, passes = false): Value {
+export function except(f: Value, x: Value, update: Update, passes = false): Value {
   if (typeof f === 'object') {
     switch (f.tag) {
       case Tag.tuple: {
@@ -154,7 +161,7 @@ export function except(f: Value, x: Value, update: (old: Value) => Value, passes
         }
         const old = f.items[x - 1];
         if (old === undefined) return f;
-        const image = intern(update(old));
+        const image = updated(update, old);
         return image === old ? f : withImage(f, x - 1, image, passes);
       }
       case Tag.record: {
@@ -170,7 +177,7 @@ export function except(f: Value, x: Value, update: (old: Value) => Value, passes
       case Tag.lazyFunction: {
         if (!member(x, f.domain)) return f;
         const argument = intern(x);
-        return f.except(argument, intern(update(f.at(argument))));
+        return f.except(argument, updated(update, f.at(argument)));
       }
       default:
     }
@@ -178,7 +185,7 @@ export function except(f: Value, x: Value, update: (old: Value) => Value, passes
   throw new EvaluationError(`Attempted to apply EXCEPT construct to the value ${show(f)}.`);
 }
 
-function exceptFunc(f: Func, x: Value, update: (old: Value) => Value, passes: boolean): Value {
+function exceptFunc(f: Func, x: Value, update: Update, passes: boolean): Value {
   const argument = lookup(x);
   if (argument === undefined) {
     member(x, f.domain);
@@ -187,22 +194,17 @@ function exceptFunc(f: Func, x: Value, update: (old: Value) => Value, passes: bo
   const position = positionIn(f.domain, argument);
   if (position < 0) return f;
   const old = f.values[position] as Value;
-  const image = intern(update(old));
+  const image = updated(update, old);
   return image === old ? f : withImage(f, position, image, passes);
 }
 
 /** `[r EXCEPT !.name = ...]`. */
-export function exceptField(
-  r: Value,
-  name: Str,
-  update: (old: Value) => Value,
-  passes = false,
-): Value {
+export function exceptField(r: Value, name: Str, update: Update, passes = false): Value {
   if (typeof r !== 'object' || r.tag !== Tag.record) return except(r, name, update, passes);
   const position = r.shape.names.indexOf(name);
   if (position < 0) return r;
   const old = r.values[position] as Value;
-  const image = intern(update(old));
+  const image = updated(update, old);
   return image === old ? r : withImage(r, position, image, passes);
 }
 

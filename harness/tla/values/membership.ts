@@ -140,15 +140,15 @@ export function runThrough(S: Value): readonly Value[] {
   if (typeof S !== 'object' || S.tag !== Tag.lazySet) return elementsOf(S);
   const size = S.sizeMax();
   const isList = size <= enumerationMax || size === Number.POSITIVE_INFINITY;
-  return isList ? S.force().items : passing(S);
+  return isList ? S.force().items : passing(() => S.elements());
 }
 
 /**
  * Looks like an array and holds one element at a time. Generated loops count through arrays, which is the fastest, and stay
  * as they are for the few sets that are too large to be one. As long as there is a next element it has no end.
  */
-function passing(S: LazySet): readonly Value[] {
-  const begin = (): Iterator<Value> => S.elements()[Symbol.iterator]();
+export function passing(run: () => Iterable<Value>): readonly Value[] {
+  const begin = (): Iterator<Value> => run()[Symbol.iterator]();
   let elements = begin();
   let coming = elements.next();
   let position = 0;

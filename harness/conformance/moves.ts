@@ -3,7 +3,7 @@
  * under way, `Write bob` the oldest from or to bob, `Write bob store` the oldest from bob to the store.
  */
 import type { Envelope, FileName, NodeId, SyncOutcome } from '../../impl/protocol.ts';
-import { type Applied, apply, applyDetailed } from '../simulation/apply.ts';
+import { type Applied, applyDetailed, foresee } from '../simulation/apply.ts';
 import { pendingSyncs } from '../simulation/disk.ts';
 import type { Event } from '../simulation/event.ts';
 import { isBlocked } from '../simulation/link.ts';
@@ -113,15 +113,17 @@ const movesMax = 1_000;
 /** One after another, each as the world is by then, until there is none. */
 function each(next: (world: World) => Event | undefined): Move {
   return (world) => {
-    const events: Event[] = [];
-    let at: World | undefined = world;
-    while (at !== undefined && events.length < movesMax) {
+    const steps: Applied[] = [];
+    let at = world;
+    while (steps.length < movesMax) {
       const event = next(at);
       if (event === undefined) break;
-      events.push(event);
-      at = apply(at, event);
+      const step = applyDetailed(at, event);
+      if (step === undefined) return [...foresee(steps), event];
+      steps.push(step);
+      at = step.after;
     }
-    return events;
+    return foresee(steps);
   };
 }
 

@@ -14,7 +14,7 @@ import { remembered } from './remember.ts';
 import { powerOn } from './start.ts';
 import { type Answer, ask, crash, nodeOf, perform, withNode } from './step.ts';
 import { deepFreeze } from './strict.ts';
-import type { NodeWorld, World } from './world.ts';
+import { changed, type NodeWorld, type World } from './world.ts';
 
 /** Everything there is to know about an event that happened. */
 export interface Applied<E extends Event = Event> {
@@ -72,11 +72,24 @@ export function run(world: World, events: readonly Event[]): readonly Applied[] 
   return steps;
 }
 
+let foreseen: Applied[] = [];
+
+/**
+ * The events of steps that were taken to find out which events to take. If these events are applied next, in order and to the
+ * same world, each gives its step once more without asking the program. Any later run asks it again.
+ */
+export function foresee(steps: readonly Applied[]): readonly Event[] {
+  foreseen = [...steps];
+  return steps.map(({ event }) => event);
+}
+
 export function applyDetailed<E extends Event>(world: World, event: E): Applied<E> | undefined {
+  const known = foreseen[0];
+  if (known?.event === event && known.before === world) return foreseen.shift() as Applied<E>;
   const change = changeOf(world, event);
   if (change === undefined) return undefined;
   const { effects = [], skipped = [], lost = [], ignored = false } = change;
-  const after = { ...change.world, time: world.time + 1 };
+  const after = changed(change.world, { time: world.time + 1 });
   return { event, before: world, after, node: change.node, effects, skipped, ignored, lost };
 }
 
@@ -142,7 +155,8 @@ function changeByStep(world: World, event: StepEvent): Change | undefined {
   if (taken === undefined) return undefined;
   const { node, answer } = taken;
   const done = perform(taken.world, node, { answer, crashAfter, kept });
-  return { ...done, node, ignored: answer === undefined };
+  const { effects, skipped, lost } = done;
+  return { world: done.world, node, effects, skipped, lost, ignored: answer === undefined };
 }
 
 function stepOf(world: World, event: Event): Taken | undefined {

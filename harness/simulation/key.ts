@@ -82,7 +82,27 @@ export function worldKey(world: World): string {
  */
 export function numberedWorldKeys(): (world: World) => string {
   const numbering = new WorldNumbering();
-  return (world) => numbering.keyOf(world);
+  // Most worlds of a run differ in their outline already. The first of each outline gets its key only when a second comes.
+  const firsts = new Map<string, { readonly world: World; key?: string }>();
+  return (world) => {
+    const outline = outlineOf(world);
+    const first = firsts.get(outline);
+    if (first === undefined) {
+      firsts.set(outline, { world });
+      return outline;
+    }
+    first.key ??= numbering.keyOf(first.world);
+    const key = numbering.keyOf(world);
+    return key === first.key ? outline : key;
+  };
+}
+
+/** A few counts in which worlds with equal keys agree. It has no semicolon, and so is never a key of a numbering. */
+function outlineOf({ network, history, nodes }: World): string {
+  let outline = `${network.everSent.length} ${network.inFlight.length} ${history.length}`;
+  for (const { disk, records, timers } of nodes.values())
+    outline += ` ${records.length},${timers.size},${disk.pending.length}`;
+  return outline;
 }
 
 export class WorldNumbering {

@@ -6,14 +6,18 @@
 import type { Envelope } from '../../impl/protocol.ts';
 import { keyOf } from './key.ts';
 import { assumptionOf, isBlocked, sameLink } from './link.ts';
-import type { Network, World } from './world.ts';
+import { changed, type Network, type World } from './world.ts';
 
 /** By identity first: events made by this process name the very object that is under way. */
 export function indexOfMessage(messages: readonly Envelope[], message: Envelope): number {
   const index = messages.indexOf(message);
   if (index >= 0) return index;
   const key = keyOf(message);
-  return messages.findIndex((candidate) => keyOf(candidate) === key);
+  const { type, source, dest } = message;
+  return messages.findIndex(
+    (other) =>
+      other.type === type && other.source === source && other.dest === dest && keyOf(other) === key,
+  );
 }
 
 /**
@@ -129,5 +133,5 @@ function without(messages: readonly Envelope[], index: number): readonly Envelop
 }
 
 function withNetwork(world: World, change: Partial<Network>): World {
-  return { ...world, network: { ...world.network, ...change } };
+  return changed(world, { network: { ...world.network, ...change } });
 }

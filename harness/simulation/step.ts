@@ -28,7 +28,13 @@ import { NondeterminismError, ProgramError } from './program-error.ts';
 import { remembered } from './remember.ts';
 import { sameData } from './same.ts';
 import { deepFreeze, isJson } from './strict.ts';
-import type { Network, NodeWorld, RecordedOperation, World } from './world.ts';
+import {
+  changed,
+  type Network,
+  type NodeWorld,
+  type RecordedOperation,
+  type World,
+} from './world.ts';
 
 /** A handler's answer; `undefined` when it ignores its input. */
 export type Answer = Step<unknown> | undefined;
@@ -138,7 +144,7 @@ export function perform(
   const all = uptoHalt(answer?.effects ?? []);
   const effects = crashAfter === undefined ? all : all.slice(0, crashAfter);
   const done = answer === undefined ? { world, lost: [] } : carryOut(world, self, answer, effects);
-  if (crashAfter === undefined) return { ...done, effects, skipped: [] };
+  if (crashAfter === undefined) return { world: done.world, effects, skipped: [], lost: done.lost };
   // It may have stopped by itself, as the last thing it did; the machine then crashes all the same.
   const crashed = crash(done.world, self, kept);
   const lost = [...done.lost, ...crashed.lost];
@@ -164,11 +170,8 @@ function carryOut(
   const { network, history } = world;
   const draft: SharedDraft = { world, self, network, history, lost: [] };
   for (const effect of effects) changeShared(draft, effect);
-  const after = {
-    ...withNode(world, self, next),
-    network: draft.network,
-    history: draft.history,
-  };
+  const nodes = new Map(world.nodes).set(self, next);
+  const after = changed(world, { nodes, network: draft.network, history: draft.history });
   if (!halted) return { world: after, lost: draft.lost };
   const stopped = crash(after, self, { writes: 'cache' });
   return { world: stopped.world, lost: [...draft.lost, ...stopped.lost] };
@@ -318,5 +321,5 @@ export function nodeOf(world: World, self: NodeId): NodeWorld {
 
 /** The protocol's order of the nodes is kept: `nodes` is iterated by keys and events alike. */
 export function withNode(world: World, self: NodeId, node: NodeWorld): World {
-  return { ...world, nodes: new Map(world.nodes).set(self, node) };
+  return changed(world, { nodes: new Map(world.nodes).set(self, node) });
 }

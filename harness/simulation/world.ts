@@ -93,3 +93,11 @@ export interface World {
   readonly time: number;
   readonly history: readonly RecordedOperation[];
 }
+
+/** `{ ...world, ...change }`. Every step makes several worlds, and a literal takes a fraction of the time. */
+export function changed(world: World, change: Partial<Omit<World, 'protocol' | 'options'>>): World {
+  const { protocol, options } = world;
+  const { nodes = world.nodes, network = world.network } = change;
+  const { time = world.time, history = world.history } = change;
+  return { protocol, options, nodes, network, time, history };
+}

@@ -1,4 +1,5 @@
 /** Plays the scenarios of a model: they are judged as every run is, and then by their own promise. */
+import { foresee } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { settle } from '../../simulation/settle.ts';
 import { describeEvent } from '../../simulation/story.ts';
@@ -56,7 +57,6 @@ function play(run: OpenRun, events: Scenario['events']): string | undefined {
 }
 
 function happening({ world }: OpenRun, event: Scenario['events'][number]): readonly Event[] {
-  if (event === 'settle')
-    return settle(world, { eventsMax: settlingMax }).steps.map((step) => step.event);
+  if (event === 'settle') return foresee(settle(world, { eventsMax: settlingMax }).steps);
   return typeof event === 'function' ? event(world) : [event];
 }

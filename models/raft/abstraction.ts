@@ -33,17 +33,17 @@ export function abstraction(world: World): Readonly<Record<string, unknown>> {
   const shares = servers.map((name) => shareOf(world, viewOf(world, name)));
   const ofClient = (pick: (client: Pick<Client, 'number' | 'waiting'>) => unknown) =>
     new Map(clients.map((name) => [name, pick(clientOf(nodeOf(world, name)))]));
-  return {
-    ...Object.fromEntries(
-      variables.map((variable) => [
-        variable,
-        new Map(servers.map((name, i) => [name, (shares[i] as Share)[variable]])),
-      ]),
-    ),
+  const state: Record<string, unknown> = {
     messages: messagesOf(world),
     number: ofClient(({ number }) => number),
     waiting: ofClient(({ waiting }) => waiting !== null),
   };
+  for (const variable of variables) {
+    const ofServer = new Map<NodeId, unknown>();
+    for (const [i, name] of servers.entries()) ofServer.set(name, shares[i]?.[variable]);
+    state[variable] = ofServer;
+  }
+  return state;
 }
 
 /** A client that is down goes on behind the numbers that it has taken. */

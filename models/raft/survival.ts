@@ -4,7 +4,7 @@
  * it is found by trying which could have written them.
  */
 import type { SpecAction } from '../../harness/conformance/mapping/mapping.ts';
-import { keyOf } from '../../harness/simulation/key.ts';
+import { sameData } from '../../harness/simulation/same.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { NodeId } from '../../impl/protocol.ts';
 import type { Message } from '../../impl/raft/message.ts';
@@ -38,7 +38,7 @@ export function survivors(
 }
 
 function isSame(a: Durable, b: Durable): boolean {
-  return keyOf(durablePart(a)) === keyOf(durablePart(b));
+  return sameData(durablePart(a), durablePart(b));
 }
 
 function durablePart({ currentTerm, votedFor, log, snapshot }: Durable): Durable {

@@ -91,15 +91,16 @@ function joinOf(
     continuation: {
       small: true,
       emit: (inner, next) => {
-        const key = next.assigned.join();
-        let join = joins.get(key);
-        if (join === undefined) {
-          join = {
-            name: context.builder.fresh('j'),
-            path: { ...next, label: path.label, open: path.open },
-          };
-          joins.set(key, join);
-        }
+        const { assigned } = next;
+        const key = (
+          path.mergesCopies === true ? assigned.map((how) => how === 'no') : assigned
+        ).join();
+        const join = joins.get(key) ?? {
+          name: context.builder.fresh('j'),
+          path: { ...next, label: path.label, open: path.open },
+        };
+        const merged = join.path.assigned.map((how, i) => (how === assigned[i] ? how : 'yes'));
+        joins.set(key, { name: join.name, path: { ...join.path, assigned: merged } });
         inner.out.push(`${join.name}();`);
       },
     },

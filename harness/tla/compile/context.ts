@@ -105,6 +105,8 @@ export interface Path {
   readonly label: Label | undefined;
   /** True until the first conjunction: a definition called here names the step. */
   readonly open: boolean;
+  /** Where paths join, a copy may count as a value that was given. Not so in a step that is kept: its key lacks what is copied. */
+  readonly mergesCopies?: boolean | undefined;
   /** Compiles a part that ends the path as a function of its own; false if it cannot be one. */
   readonly leaf?: ((expr: Expr, context: Context, path: Path) => boolean) | undefined;
 }

@@ -24,6 +24,7 @@ export function enabledIn(
     assigned: all.map((): Assignment => 'no'),
     label: undefined,
     open: false,
+    mergesCopies: true,
   };
   context.builder.action(expr, inner, path, {
     small: true,

@@ -19,8 +19,10 @@ import { angled, boxed } from './steps.ts';
 
 /** A JavaScript expression for the value of `expr`. */
 export function compileExpr(expr: Expr, context: Context): string {
+  const isEmpty = (expr.kind === 'set' || expr.kind === 'tuple') && expr.items.length === 0;
   // Inside an ENABLED of an instance something constant can stand for a variable.
-  if (context.owner === undefined && isHoistable(expr)) return context.builder.hoist(expr);
+  if (context.owner === undefined && !isEmpty && isHoistable(expr))
+    return context.builder.hoist(expr);
   return compileOpen(expr, context);
 }
 

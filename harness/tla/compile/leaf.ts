@@ -34,7 +34,12 @@ export function leafOf(expr: Expr, context: Context, path: Path, home: Home): bo
   const before = { ...carried.context, out: [...carried.context.out] };
   const name = assembly.fresh('l');
   const memo = pays ? memoIn(assembly, width) : undefined;
-  const inside: Path = { ...path, open: guards.length === 0 && path.open, leaf: undefined };
+  const inside: Path = {
+    ...path,
+    open: guards.length === 0 && path.open,
+    leaf: undefined,
+    mergesCopies: !pays,
+  };
   for (const guard of guards) {
     const js = before.builder.bool(guard, before, 'a conjunct of an action');
     before.out.push(`if (!${js}) return;`);

@@ -72,6 +72,7 @@ class ProgramBuilder implements Builder {
   readonly emission: Emission;
   private readonly definitions: Definitions;
   private readonly compiled = new Map<string, string>();
+  private readonly hoisted = new Map<Expr, string>();
   private readonly pending: (() => void)[] = [];
   private readonly guards: Expr[] = [];
   private readonly counts: number[] = [];
@@ -153,7 +154,10 @@ class ProgramBuilder implements Builder {
   }
 
   hoist(expr: Expr): string {
+    const known = this.hoisted.get(expr);
+    if (known !== undefined) return `${known}()`;
     const name = this.fresh('h');
+    this.hoisted.set(expr, name);
     this.pending.push(() => {
       const context = this.context('current');
       const js = compileOpen(expr, context);
@@ -199,6 +203,7 @@ class ProgramBuilder implements Builder {
         assigned: this.assembly.variables.map((): Assignment => 'no'),
         label: entry.name === undefined ? undefined : { definition: entry.name, args: parameters },
         open: entry.name === undefined || entry.parameters.length === 0,
+        mergesCopies: true,
         leaf: this.isPlain(entry) && entry.partial !== true ? this.leaf : undefined,
       };
       const then: Continuation = {

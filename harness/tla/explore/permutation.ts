@@ -7,16 +7,18 @@ import { compileProgram } from '../compile/program.ts';
 import { EvaluationError } from '../diagnostic.ts';
 import type { Specification } from '../specification.ts';
 import { codeOf, intern, valueOfCode } from '../values/intern.ts';
-import { makeFunction, makeRecord, makeSet, makeTuple } from '../values/make.ts';
+import { makeFunction, makeSet, makeTuple } from '../values/make.ts';
 import { elementsOf } from '../values/sets.ts';
 import {
   argumentAt,
   imagesOf,
   isFunction,
   type ModelValue,
+  Rec,
   Tag,
   type Value,
 } from '../values/value.ts';
+import { CodeMap } from './code-map.ts';
 
 export type Permutation = ReadonlyMap<ModelValue, ModelValue>;
 
@@ -119,7 +121,7 @@ function composed(first: Permutation, second: Permutation): Permutation {
 
 /** What a permutation makes of values, by codes; each is computed once. */
 export class Images {
-  private readonly known = new Map<number, number>();
+  private readonly known = new CodeMap();
   private readonly each: Permutation;
 
   constructor(each: Permutation) {
@@ -130,7 +132,7 @@ export class Images {
     // Integers are odd.
     if ((code & 1) === 1) return code;
     let image = this.known.get(code);
-    if (image === undefined) {
+    if (image === 0) {
       image = codeOf(this.permuted(valueOfCode(code)));
       this.known.set(code, image);
     }
@@ -150,7 +152,7 @@ export class Images {
       case Tag.tuple:
         return makeTuple(value.items.map(inside));
       case Tag.record:
-        return makeRecord(value.shape.names, value.values.map(inside));
+        return new Rec(value.shape, value.values.map(inside));
       case Tag.func:
         return permutedFunction(value.domain.items.map(inside), value.values.map(inside));
       case Tag.lazySet:
@@ -165,9 +167,11 @@ export class Images {
 
 function permutedFunction(arguments_: readonly Value[], images: readonly Value[]): Value {
   const domain = makeSet(arguments_);
-  const imageAt = new Map(arguments_.map((argument, i) => [codeOf(argument), images[i] as Value]));
+  const { items } = domain;
+  // Most domains have so few elements that searching is cheaper than a map.
+  const positions = items.length > 8 ? new Map(arguments_.map((item, i) => [item, i])) : undefined;
   return makeFunction(
     domain,
-    domain.items.map((item) => imageAt.get(codeOf(item)) as Value),
+    items.map((item) => images[positions?.get(item) ?? arguments_.indexOf(item)] as Value),
   );
 }

@@ -11,10 +11,14 @@ import {
   Tag,
   type Value,
 } from '../values/value.ts';
+import { CodeMap } from './code-map.ts';
+import { IntList } from './state-table.ts';
 
 export class Signatures {
   private readonly width: number;
-  private readonly known = new Map<number, Int32Array>();
+  /** Where in `numbers` the signature of each code begins. At 0 stands that of what is infinite: all zeros. */
+  private readonly known = new CodeMap();
+  private readonly numbers = new IntList();
   private readonly index: ReadonlyMap<Value, number>;
   private readonly sets: readonly (readonly ModelValue[])[];
 
@@ -22,65 +26,85 @@ export class Signatures {
     this.sets = sets;
     this.index = new Map(sets.flat().map((item, i) => [item, i]));
     this.width = this.index.size;
+    this.filled(0);
   }
 
-  /** Of the value with this code, for the model values in the order of the sets. */
-  of(code: number): Int32Array {
-    let signature = this.known.get(code);
-    if (signature === undefined) {
-      signature = this.compute(valueOfCode(code), code);
-      this.known.set(code, signature);
+  /** Adds the signature of the value with this code, for the model values in the order of the sets. */
+  addTo(sums: Int32Array, code: number, salt: number): void {
+    const at = this.of(code);
+    for (let i = 0; i < sums.length; i++)
+      sums[i] = (sums[i] as number) + mixed(this.numbers.at(at + i) ^ salt);
+  }
+
+  private of(code: number): number {
+    let at = this.known.get(code);
+    if (at === 0) {
+      at = this.compute(valueOfCode(code), code);
+      this.known.set(code, at);
     }
-    return signature;
+    return at;
   }
 
-  private compute(value: Value, code: number): Int32Array {
-    const result = new Int32Array(this.width);
-    if (typeof value !== 'object') return result.fill(mixed(code));
+  private compute(value: Value, code: number): number {
+    if (typeof value !== 'object') return this.filled(mixed(code));
     switch (value.tag) {
       case Tag.str:
-        return result.fill(mixed(code));
+        return this.filled(mixed(code));
       case Tag.model:
-        return this.ofModel(value, result, code);
+        return this.ofModel(value, code);
       case Tag.tuple:
       case Tag.record:
       case Tag.func:
-        return this.ofFunction(value, result);
+        return this.ofFunction(value);
       case Tag.lazyFunction:
-        return value.isInfinite() ? result : this.of(codeOf(value.force()));
+        return value.isInfinite() ? 0 : this.of(codeOf(value.force()));
       case Tag.lazySet:
-        return value.size() === Number.POSITIVE_INFINITY ? result : this.of(codeOf(value.force()));
+        return value.size() === Number.POSITIVE_INFINITY ? 0 : this.of(codeOf(value.force()));
       case Tag.set:
-        for (const item of value.items) add(result, this.of(codeOf(item)), 0x51ed270b);
-        return result;
+        return this.ofSet(value.items);
     }
   }
 
-  private ofModel(value: ModelValue, result: Int32Array, code: number): Int32Array {
-    const at = this.index.get(value);
-    if (at === undefined) return result.fill(mixed(code));
+  /** A new signature with this number for each model value. */
+  private filled(number: number): number {
+    const at = this.numbers.size;
+    for (let i = 0; i < this.width; i++) this.numbers.push(number);
+    return at;
+  }
+
+  private ofModel(value: ModelValue, code: number): number {
+    const own = this.index.get(value);
+    if (own === undefined) return this.filled(mixed(code));
     // Of the others it is known from which set they are.
-    result.fill(mixed(-1 - this.sets.findIndex((set) => set.includes(value))));
-    result[at] = 0x2c1b3c6d;
-    return result;
+    const other = mixed(-1 - this.sets.findIndex((set) => set.includes(value)));
+    const at = this.numbers.size;
+    for (let i = 0; i < this.width; i++) this.numbers.push(i === own ? 0x2c1b3c6d : other);
+    return at;
   }
 
-  private ofFunction(value: FunctionValue, result: Int32Array): Int32Array {
-    for (const [i, image] of imagesOf(value).entries()) {
-      const left = this.of(codeOf(argumentAt(value, i)));
-      const right = this.of(codeOf(image));
-      for (let j = 0; j < result.length; j++)
-        result[j] =
-          (result[j] as number) + mixed(Math.imul(left[j] as number, 31) ^ (right[j] as number));
+  /** Sums do not depend on the order of what is added. */
+  private ofSet(items: readonly Value[]): number {
+    const { numbers, width } = this;
+    const at = this.filled(0);
+    for (let i = 0; i < items.length; i++) {
+      const item = this.of(codeOf(items[i] as Value));
+      for (let j = 0; j < width; j++) numbers.add(at + j, mixed(numbers.at(item + j) ^ 0x51ed270b));
     }
-    return result;
+    return at;
   }
-}
 
-/** Sums do not depend on the order of what is added. */
-export function add(sum: Int32Array, signature: Int32Array, salt: number): void {
-  for (let i = 0; i < sum.length; i++)
-    sum[i] = (sum[i] as number) + mixed((signature[i] as number) ^ salt);
+  private ofFunction(value: FunctionValue): number {
+    const { numbers, width } = this;
+    const images = imagesOf(value);
+    const at = this.filled(0);
+    for (let i = 0; i < images.length; i++) {
+      const left = this.of(codeOf(argumentAt(value, i)));
+      const right = this.of(codeOf(images[i] as Value));
+      for (let j = 0; j < width; j++)
+        numbers.add(at + j, mixed(Math.imul(numbers.at(left + j), 31) ^ numbers.at(right + j)));
+    }
+    return at;
+  }
 }
 
 function mixed(number: number): number {

@@ -7,7 +7,7 @@
  */
 import type { ModelValue } from '../values/value.ts';
 import { Images, type Permutation } from './permutation.ts';
-import { add, Signatures } from './signature.ts';
+import { Signatures } from './signature.ts';
 
 /** The array is overwritten by the next call. */
 export function sortedImage(
@@ -43,8 +43,7 @@ class SortedImage {
 
   of(codes: Int32Array): Int32Array {
     this.sums.fill(0);
-    for (let i = 0; i < codes.length; i++)
-      add(this.sums, this.signatures.of(codes[i] as number), i);
+    for (let i = 0; i < codes.length; i++) this.signatures.addTo(this.sums, codes[i] as number, i);
     if (this.sortsAll()) {
       this.take(codes, this.order, true);
       return this.best;
@@ -131,7 +130,9 @@ class SortedImage {
       if (comparison === 0) comparison = (image[i] as number) - (best[i] as number);
       if (comparison > 0) return;
     }
-    if (comparison < 0) [this.best, this.image] = [image, best];
+    if (comparison === 0) return;
+    this.best = image;
+    this.image = best;
   }
 
   private permutationTo(order: readonly number[]): Images {
@@ -175,7 +176,10 @@ function arrangements(kinds: readonly (readonly number[])[]): number[][] {
 /** Each way to take one list of each and join them. */
 function products(lists: readonly (readonly (readonly number[])[])[]): number[][] {
   let result: number[][] = [[]];
-  for (const list of lists)
-    result = result.flatMap((before) => list.map((next) => [...before, ...next]));
+  for (const list of lists) {
+    const longer: number[][] = [];
+    for (const before of result) for (const next of list) longer.push(before.concat(next));
+    result = longer;
+  }
   return result;
 }

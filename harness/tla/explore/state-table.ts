@@ -69,7 +69,9 @@ export class StateTable {
   protected append(codes: Int32Array): number {
     const row = this.count++;
     if ((row & chunkMask) === 0) this.chunks.push(new Int32Array(chunkSize * this.width));
-    this.chunkOf(row).set(codes, this.offsetOf(row));
+    const chunk = this.chunkOf(row);
+    const offset = this.offsetOf(row);
+    for (let i = 0; i < this.width; i++) chunk[offset + i] = codes[i] as number;
     return row;
   }
 
@@ -125,6 +127,10 @@ export class IntList {
 
   at(index: number): number {
     return this.items[index] as number;
+  }
+
+  add(index: number, amount: number): void {
+    this.items[index] = this.at(index) + amount;
   }
 
   toArray(): Int32Array {

@@ -27,8 +27,9 @@ function visit(node: unknown, around: Around, diagnostics: Diagnostic[]): void {
     return visit((node as Expression & { kind: 'let' }).body, around, diagnostics);
   const names = boundBy(node as Binder);
   const inner = names.length === 0 ? around : { ...around, bound: [...around.bound, ...names] };
-  for (const [key, part] of Object.entries(node)) {
-    if (key !== 'span')
+  for (const key in node) {
+    const part = (node as Record<string, unknown>)[key];
+    if (key !== 'span' && typeof part === 'object')
       visit(part, key === 'bounds' || key === 'set' ? around : inner, diagnostics);
   }
 }
@@ -64,6 +65,7 @@ interface Binder {
 }
 
 function boundBy({ kind, bounds, pattern, names, parameters }: Binder): string[] {
+  if ((bounds ?? pattern ?? names ?? parameters) === undefined) return [];
   const patterns = [
     ...(bounds?.flatMap((bound) => bound.patterns) ?? []),
     ...(pattern === undefined ? [] : [pattern]),

@@ -148,8 +148,9 @@ function stringsIn(tree: unknown): readonly string[] {
     if (kind === 'string') found.add(value as string);
     visit(bounds);
     visit(set);
-    for (const [name, part] of Object.entries(node))
-      if (name !== 'bounds' && name !== 'set' && name !== 'span') visit(part);
+    for (const name in node)
+      if (name !== 'bounds' && name !== 'set' && name !== 'span')
+        visit((node as Record<string, unknown>)[name]);
   };
   visit(tree);
   return [...found];

@@ -12,6 +12,7 @@ import {
   enumerationMax,
   kindOf,
   type LazySet,
+  type Rec,
   type SetValue,
   Tag,
   type Value,
@@ -52,6 +53,7 @@ export function contains(set: SetValue, x: Value): boolean {
   if (vocabularyInUse().hasTypedModelValues) return positionOneByOne(items, x) >= 0;
   if (typeof x === 'object' && x.id === 0) {
     if (items.length === 0) return false;
+    if (x.tag === Tag.record && items.length <= scanMax) return hasRecord(items, x);
     const known = lookup(x);
     if (known !== undefined) return contains(set, known);
     assertSortable(enumerated(x), items);
@@ -61,6 +63,20 @@ export function contains(set: SetValue, x: Value): boolean {
     for (let i = 0; i < items.length; i++) if (items[i] === x) return true;
   } else if (search(items, x) >= 0) {
     return true;
+  }
+  assertSortable(x, items);
+  return false;
+}
+
+/** `[type |-> "Vote", ...] \in messages`: comparing the fields with those of a few records is cheaper than hashing them. */
+function hasRecord(items: readonly Value[], x: Rec): boolean {
+  const { shape, values } = x;
+  for (let i = 0; i < items.length; i++) {
+    const item = items[i] as Value;
+    if (typeof item !== 'object' || item.tag !== Tag.record || item.shape !== shape) continue;
+    let at = 0;
+    while (at < values.length && item.values[at] === values[at]) at++;
+    if (at === values.length) return true;
   }
   assertSortable(x, items);
   return false;

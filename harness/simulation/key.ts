@@ -21,7 +21,7 @@ const texts = new WeakMap<object, string>();
 export function keyOf(value: unknown): string {
   switch (typeof value) {
     case 'string':
-      return JSON.stringify(value);
+      return quoted(value);
     case 'number':
     case 'boolean':
       return String(value); // -0 prints as 0, as it does in JSON
@@ -34,6 +34,11 @@ export function keyOf(value: unknown): string {
     default:
       throw new TypeError(`a ${typeof value} is not plain data`);
   }
+}
+
+/** As `JSON.stringify`, which is slow to start. */
+function quoted(text: string): string {
+  return /^\w*$/.test(text) ? `"${text}"` : JSON.stringify(text);
 }
 
 function objectKey(value: object): string {
@@ -60,7 +65,7 @@ function textOf(value: object): string {
   let text = '';
   for (const name of Object.keys(record).sort()) {
     if (record[name] === undefined) continue;
-    text += `${text === '' ? '{' : ','}${JSON.stringify(name)}:${keyOf(record[name])}`;
+    text += `${text === '' ? '{' : ','}${quoted(name)}:${keyOf(record[name])}`;
   }
   return text === '' ? '{}' : `${text}}`;
 }

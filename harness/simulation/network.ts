@@ -4,19 +4,21 @@
  * events happen first.
  */
 import type { Envelope } from '../../impl/protocol.ts';
-import { keyOf } from './key.ts';
 import { assumptionOf, isBlocked, sameLink } from './link.ts';
+import { sameData } from './same.ts';
 import { changed, type Network, type World } from './world.ts';
 
 /** By identity first: events made by this process name the very object that is under way. */
 export function indexOfMessage(messages: readonly Envelope[], message: Envelope): number {
   const index = messages.indexOf(message);
   if (index >= 0) return index;
-  const key = keyOf(message);
   const { type, source, dest } = message;
   return messages.findIndex(
     (other) =>
-      other.type === type && other.source === source && other.dest === dest && keyOf(other) === key,
+      other.type === type &&
+      other.source === source &&
+      other.dest === dest &&
+      sameData(other, message),
   );
 }
 

@@ -6,6 +6,7 @@ import { keyOf } from './key.ts';
 
 export function sameData(a: unknown, b: unknown): boolean {
   if (a === b && typeof a !== 'function' && typeof a !== 'symbol') return true;
+  if (typeof a === 'string' && typeof b === 'string') return false;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
     return keyOf(a) === keyOf(b);
   if (Array.isArray(a) && Array.isArray(b))
@@ -33,11 +34,13 @@ function sameRecord(
   b: Readonly<Record<string, unknown>>,
 ): boolean {
   let more = 0;
-  for (const name of Object.keys(a)) {
-    if (a[name] === undefined) continue;
-    if (!Object.hasOwn(b, name) || !sameData(a[name], b[name])) return false;
+  // `for ... in` reads the properties of a plain object several times as fast as a loop over its keys.
+  for (const name in a) {
+    const item = a[name];
+    if (item === undefined) continue;
+    if (!Object.hasOwn(b, name) || !sameData(item, b[name])) return false;
     more += 1;
   }
-  for (const name of Object.keys(b)) if (b[name] !== undefined) more -= 1;
+  for (const name in b) if (b[name] !== undefined) more -= 1;
   return more === 0;
 }

@@ -8,16 +8,30 @@ const frozen = new WeakSet<object>();
 
 /**
  * Freezes plain data in depth, Maps and Sets included, and returns it; throws TypeError where it is
- * none. What was frozen once is not visited again.
+ * none. What lies below something that was frozen once is not visited again.
  */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return checked(value);
   if (frozen.has(value)) return value;
-  frozen.add(value);
   if (value instanceof Map) freezeEntries(value, [...value.keys(), ...value.values()]);
   else if (value instanceof Set) freezeEntries(value, [...value]);
-  else for (const item of Object.values(checked(value))) deepFreeze(item);
+  else freezeParts(value, Object.values(checked(value)));
   return Object.freeze(value);
+}
+
+/** A few numbers and texts are looked at again sooner than a weak set notes them. */
+const unnotedMax = 16;
+
+function freezeParts(whole: object, parts: readonly unknown[]): void {
+  let isNoted = parts.length > unnotedMax;
+  if (isNoted) frozen.add(whole);
+  for (const part of parts) {
+    if (typeof part === 'object' && part !== null && !isNoted) {
+      frozen.add(whole);
+      isNoted = true;
+    }
+    deepFreeze(part);
+  }
 }
 
 /** Of functions and instances of classes nobody can see what is in them: keyOf says so. */
@@ -32,6 +46,7 @@ function checked<T>(value: T): T {
 
 // Object.freeze does not stop Map.prototype.set: the content of a Map is not in its properties.
 function freezeEntries(collection: object, items: readonly unknown[]): void {
+  frozen.add(collection);
   for (const item of items) deepFreeze(item);
   for (const method of ['set', 'add', 'delete', 'clear'] as const) {
     if (method in collection) Object.defineProperty(collection, method, { value: refuse });

@@ -5,8 +5,8 @@
  */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
-import { MappingError } from '../mapping/dictionary.ts';
-import { bind } from '../mapping/session.ts';
+import { dictionaryOf, MappingError } from '../mapping/dictionary.ts';
+import { bind, createMemory } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import { refine, refineEvents } from '../refine/refine.ts';
 import { replay, replayEvents } from '../replay/replay.ts';
@@ -36,6 +36,8 @@ export function createHunter(
   options: { readonly histories?: number; readonly seed?: number },
 ): Hunter {
   const { replaySpec, refineSpec } = specs;
+  // Mutants and the honest code ask the specification much the same questions.
+  const memory = createMemory(replaySpec, honest.mapping);
   let honestRefined: Failure | 'none' | undefined;
   const refineHonest = (): Failure | undefined => {
     honestRefined ??= refine(honest, refineSpec, silent).failure ?? 'none';
@@ -43,14 +45,15 @@ export function createHunter(
   };
   /** What a scenario asks for beyond its events, the honest code must have done as well. */
   const alibiFor = ({ kind, name, events }: Failure): Failure | undefined => {
-    if (kind !== 'scenario') return replayEvents(honest, replaySpec, events, silent);
+    if (kind !== 'scenario') return replayEvents(honest, replaySpec, events, { ...silent, memory });
     const scenarios = honest.scenarios?.filter((scenario) => scenario.name === name) ?? [];
-    return replay({ ...honest, scenarios }, replaySpec, { ...silent, only: 0 }).failure;
+    return replay({ ...honest, scenarios }, replaySpec, { ...silent, memory, only: 0 }).failure;
   };
   const huntByReplay = (mutated: Model, only?: number): Hunted => {
     const { seed, histories = Math.min(historiesMax, mutated.replay.histories) } = options;
     const replayed = replay(mutated, replaySpec, {
       ...silent,
+      memory: { ...memory, dictionary: dictionaryOf(replaySpec, mutated.mapping) },
       histories,
       // Who wants to see the shortest run of a bug plants it: here it is enough that there is one.
       shrinkTriesMax: 0,

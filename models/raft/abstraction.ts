@@ -33,17 +33,31 @@ export function abstraction(world: World): Readonly<Record<string, unknown>> {
   const shares = servers.map((name) => shareOf(world, viewOf(world, name)));
   const ofClient = (pick: (client: Pick<Client, 'number' | 'waiting'>) => unknown) =>
     new Map(clients.map((name) => [name, pick(clientOf(nodeOf(world, name)))]));
-  const state: Record<string, unknown> = {
+  const ofServer = (pick: (share: Share) => unknown) => {
+    const images = new Map<NodeId, unknown>();
+    for (let i = 0; i < servers.length; i++)
+      images.set(servers[i] as NodeId, pick(shares[i] as Share));
+    return images;
+  };
+  return {
+    currentTerm: ofServer((share) => share.currentTerm),
+    votedFor: ofServer((share) => share.votedFor),
+    log: ofServer((share) => share.log),
+    snapshot: ofServer((share) => share.snapshot),
+    role: ofServer((share) => share.role),
+    leader: ofServer((share) => share.leader),
+    votes: ofServer((share) => share.votes),
+    commitIndex: ofServer((share) => share.commitIndex),
+    applied: ofServer((share) => share.applied),
+    machine: ofServer((share) => share.machine),
+    nextIndex: ofServer((share) => share.nextIndex),
+    matchIndex: ofServer((share) => share.matchIndex),
+    round: ofServer((share) => share.round),
+    reads: ofServer((share) => share.reads),
     messages: messagesOf(world),
     number: ofClient(({ number }) => number),
     waiting: ofClient(({ waiting }) => waiting !== null),
   };
-  for (const variable of variables) {
-    const ofServer = new Map<NodeId, unknown>();
-    for (const [i, name] of servers.entries()) ofServer.set(name, shares[i]?.[variable]);
-    state[variable] = ofServer;
-  }
-  return state;
 }
 
 /** A client that is down goes on behind the numbers that it has taken. */
@@ -52,33 +66,34 @@ function clientOf({ state, records }: NodeWorld): Pick<Client, 'number' | 'waiti
   return { number: lastNumber(records as readonly BlockTaken[]), waiting: null };
 }
 
-const variables = [
-  ...['currentTerm', 'votedFor', 'log', 'snapshot', 'role', 'leader', 'votes', 'commitIndex'],
-  ...['applied', 'machine', 'nextIndex', 'matchIndex', 'round', 'reads'],
-];
 type Share = Readonly<Record<string, unknown>>;
 
 /** What is a server's in the specification's variables. */
 function shareOf(world: World, { isUp, server }: View): Share {
   return remembered(isUp ? sharesUp : sharesDown, server, () => {
     const setting = settingOf(world);
-    const ofPeer = (pick: (peer: NodeId) => unknown) =>
-      new Map(setting.servers.map((peer) => [peer, pick(peer)]));
+    const { servers } = setting;
+    const { votes, nextIndex, matchIndex, reads, snapshot } = server;
+    // One step changes few of them.
+    const copy = (name: string, original: object, convert: () => unknown) =>
+      remembered(copiesIn(setting, name), original, convert);
+    const ofPeer = (indexes: Server['nextIndex'], first: number) =>
+      new Map(servers.map((peer) => [peer, indexes[peer] ?? first]));
     return {
       currentTerm: server.currentTerm,
       votedFor: server.votedFor ?? 'Nil',
       log: entriesOf(server.log),
-      snapshot: snapshotOf(setting, server.snapshot),
+      snapshot: copy('snapshot', snapshot, () => snapshotOf(setting, snapshot)),
       role: isUp ? server.role : 'Crashed',
       leader: server.leader ?? 'Nil',
-      votes: new Set(server.votes),
+      votes: copy('votes', votes, () => new Set(votes)),
       commitIndex: server.commitIndex,
       applied: server.applied,
       machine: machineOf(setting, server.machine),
-      nextIndex: ofPeer((peer) => server.nextIndex[peer] ?? 1),
-      matchIndex: ofPeer((peer) => server.matchIndex[peer] ?? 0),
+      nextIndex: copy('nextIndex', nextIndex, () => ofPeer(nextIndex, 1)),
+      matchIndex: copy('matchIndex', matchIndex, () => ofPeer(matchIndex, 0)),
       round: server.round,
-      reads: new Set(server.reads.map(readOf)),
+      reads: copy('reads', reads, () => new Set(reads.map(readOf))),
     };
   }) as Share;
 }
@@ -139,7 +154,11 @@ export function nodeOf({ nodes }: World, name: NodeId): NodeWorld {
 }
 
 /** The same object for the same object: the engine converts what it has not seen before. */
-function remembered(copies: WeakMap<object, unknown>, original: object, convert: () => unknown) {
+function remembered<K, V>(
+  copies: { get(key: K): V | undefined; set(key: K, copy: V): unknown },
+  original: K,
+  convert: () => V,
+): V {
   let copy = copies.get(original);
   if (copy === undefined) {
     copy = convert();
@@ -180,13 +199,17 @@ function snapshotOf(setting: Setting, { index, term, machine }: Snapshot): unkno
   return { index, term, machine: machineOf(setting, machine) };
 }
 
-const machines = new Map<Setting, WeakMap<object, unknown>>();
+const bySetting = new Map<Setting, Map<string, WeakMap<object, unknown>>>();
+
+/** The copies of one kind, where a copy depends on who the servers and clients are. */
+function copiesIn(setting: Setting, kind: string): WeakMap<object, unknown> {
+  const kinds = remembered(bySetting, setting, () => new Map());
+  return remembered(kinds, kind, () => new WeakMap());
+}
 
 function machineOf(setting: Setting, machine: Machine): unknown {
-  const known = machines.get(setting) ?? new WeakMap<object, unknown>();
-  machines.set(setting, known);
   const { keys, clients } = setting;
-  return remembered(known, machine, () => ({
+  return remembered(copiesIn(setting, 'machine'), machine, () => ({
     store: new Map(keys.map((key) => [key, machine.store.get(key) ?? 'Nil'])),
     sessions: new Map(
       clients.map((client) => {

@@ -168,7 +168,9 @@ export class FunctionSet extends DescribedSet {
     }
     if (isFunction(value)) {
       if (!this.isDomainOf(value)) return false;
-      for (const image of imagesOf(value)) if (!member(image, this.range)) return false;
+      const images = imagesOf(value);
+      for (let i = 0; i < images.length; i++)
+        if (!member(images[i] as Value, this.range)) return false;
       return true;
     }
     if (isUntypedModelValue(value)) return false;
@@ -211,10 +213,17 @@ export class FunctionSet extends DescribedSet {
   }
 }
 
+/** A set of records remembers so many of them, once it has found a few hundred. */
+const foundMax = 1 << 12;
+const askedMin = 1 << 8;
+
 /** `[a: S, b: T]`; fields in the order of their names. */
 export class RecordSet extends DescribedSet {
   readonly shape: Shape;
   readonly sets: readonly Value[];
+  /** Ids of records that were found in it, each at one place. */
+  private found: Int32Array | undefined = undefined;
+  private asked = 0;
   constructor(names: readonly Str[], sets: readonly Value[]) {
     super();
     const order = names.map((_, i) => i);
@@ -226,7 +235,7 @@ export class RecordSet extends DescribedSet {
     if (typeof value === 'object') {
       if (value.tag === Tag.record) {
         if (value.shape !== this.shape) return false;
-        return value.values.every((field, i) => member(field, this.sets[i] as Value));
+        return this.hasFields(value);
       }
       if (value.tag === Tag.lazyFunction) return this.has(value.force());
       if (value === emptyTuple) return this.sets.length === 0;
@@ -235,6 +244,16 @@ export class RecordSet extends DescribedSet {
     throw new EvaluationError(
       `Attempted to check if non-record\n${show(value)}\nis in the set of records:\n${this.describe()}`,
     );
+  }
+  /** A type invariant asks for the same few records in every state. */
+  private hasFields({ id, values }: Rec): boolean {
+    const place = id & (foundMax - 1);
+    if (id !== 0 && this.found?.[place] === id) return true;
+    for (let i = 0; i < values.length; i++)
+      if (!member(values[i] as Value, this.sets[i] as Value)) return false;
+    if (++this.asked === askedMin) this.found = new Int32Array(foundMax);
+    if (this.found !== undefined) this.found[place] = id;
+    return true;
   }
   *elements(): Iterable<Value> {
     for (const values of choices(this.sets.map(runThrough))) yield new Rec(this.shape, values);

@@ -22,7 +22,9 @@ function admit(code: number): void {
         `TLC has found a state in which the value of a variable contains ${show(value)}`,
       );
     }
-    for (const part of partsOf(value)) stateCode(part);
+    if (value.tag === Tag.func) stateCode(value.domain);
+    const parts = partsOf(value);
+    for (let i = 0; i < parts.length; i++) stateCode(parts[i] as Value);
   }
   const id = code >> 1;
   const vocabulary = vocabularyInUse();
@@ -40,9 +42,8 @@ function partsOf(value: Exclude<Value, number | boolean>): readonly Value[] {
     case Tag.tuple:
       return value.items;
     case Tag.record:
-      return value.values;
     case Tag.func:
-      return [value.domain, ...value.values];
+      return value.values;
     default:
       return [];
   }

@@ -22,6 +22,8 @@ setFlagsFromString('--wasm-tiering-budget=2000000000');
 // long ones lose nothing.
 if (process.versions.v8.startsWith('11.')) {
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
+  // There are about a dozen classes of values. Where code meets more than four, V8 would look each property up in a table.
+  setFlagsFromString('--max-valid-polymorphic-map-count=12');
 }
 
 async function load() {
@@ -41,3 +43,10 @@ async function load() {
 
 const { main } = await load();
 await main(process.argv);
+
+// Before Node leaves by itself, it optimizes all functions that are waiting for that, and collects garbage.
+if (program === 'check') {
+  setImmediate(() => {
+    if (process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
+  });
+}

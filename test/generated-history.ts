@@ -5,16 +5,18 @@
 import fc from 'fast-check';
 import type { Condition, FinishedRun } from '../harness/conformance/condition.ts';
 import type { Model } from '../harness/conformance/model.ts';
-import { choose, type Plan, plans } from '../harness/conformance/replay/choices.ts';
-import { type Applied, applyDetailed } from '../harness/simulation/apply.ts';
+import { chosenSteps } from '../harness/conformance/replay/choices.ts';
+import { Coverage } from '../harness/conformance/replay/coverage.ts';
+import { type Plan, plans } from '../harness/conformance/replay/plan.ts';
 import { settle } from '../harness/simulation/settle.ts';
 import { createWorld } from '../harness/simulation/start.ts';
 
 /** The promise that is broken; undefined if all histories keep the condition. */
 export function brokenByChance(scope: Model['replay'], condition: Condition): string | undefined {
   let broken: string | undefined;
+  const coverage = new Coverage();
   const holds = (plan: Plan) => {
-    const verdict = condition.judge(played(scope, plan));
+    const verdict = condition.judge(played(scope, plan, coverage));
     if (verdict.verdict === 'violation') broken = verdict.broken;
     return broken === undefined;
   };
@@ -23,16 +25,9 @@ export function brokenByChance(scope: Model['replay'], condition: Condition): st
   return broken;
 }
 
-function played(scope: Model['replay'], plan: Plan): FinishedRun {
-  const steps: Applied[] = [];
-  let world = createWorld(scope.protocol, scope.options);
-  for (const choice of plan.choices) {
-    const event = choose(scope, plan, world, choice);
-    const step = event && applyDetailed(world, event);
-    if (step === undefined) continue;
-    steps.push(step);
-    world = step.after;
-  }
-  const rest = settle(world, { eventsMax: 1_000 });
+function played(scope: Model['replay'], plan: Plan, coverage: Coverage): FinishedRun {
+  const first = createWorld(scope.protocol, scope.options);
+  const steps = [...chosenSteps(scope, plan, first, coverage)];
+  const rest = settle(steps.at(-1)?.after ?? first, { eventsMax: 1_000 });
   return { world: rest.world, steps: [...steps, ...rest.steps] };
 }

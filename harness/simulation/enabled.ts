@@ -2,7 +2,7 @@
  * What can happen next, in a fixed order: what the protocol does by itself, then the faults that
  * the scope allows. Calls and inputs are not here: only a workload knows which of them make sense.
  */
-import type { Envelope, NodeId } from '../../impl/protocol.ts';
+import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
 import { trial } from './apply.ts';
 import { emptyDisk, type Kept, type Pending, pendingSyncs, unsynced } from './disk.ts';
 import type { Event } from './event.ts';
@@ -56,13 +56,18 @@ export function enabledEvents(world: World, scope: FaultScope = noFaults): Event
  * Calls and inputs can be cut as well. Left out are the cuts that equal other events: behind the
  * last effect that anybody else can see (the step, then `crash`), and ahead of the first where
  * nothing but volatile state was consumed (`crash` alone; a restart would fail without having done
- * anything).
+ * anything). `known`: the effects of the step, if the caller has asked for them already.
  */
-export function cutsOf(world: World, event: Event, scope: FaultScope): Event[] {
+export function cutsOf(
+  world: World,
+  event: Event,
+  scope: FaultScope,
+  known?: readonly Effect[],
+): Event[] {
   if (!scope.faults.includes('crash in the middle of a step')) return [];
   const node = nodeOfStep(event);
   if (node === undefined || !mayCrashNow(world, scope, node)) return [];
-  const effects = trial(world, event)?.effects ?? [];
+  const effects = known ?? trial(world, event)?.effects ?? [];
   const cuts: Event[] = [];
   let seen = leavesTrace(world, event);
   for (const [index, { kind }] of effects.entries()) {
@@ -81,7 +86,8 @@ function leavesTrace(world: World, event: Event): boolean {
   return event.type === 'deliver' && !isRemembered(world, event.message);
 }
 
-function nodeOfStep(event: Event): NodeId | undefined {
+/** The node whose program the event calls. */
+export function nodeOfStep(event: Event): NodeId | undefined {
   switch (event.type) {
     case 'deliver':
       return event.message.dest;

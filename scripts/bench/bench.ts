@@ -24,7 +24,7 @@ interface Options {
   readonly write?: true;
   readonly jar?: string;
   readonly porcupine?: string;
-  readonly bugs: number;
+  readonly bugs?: number;
   readonly events: number;
   readonly seed: number;
 }
@@ -36,8 +36,8 @@ const asked = scriptCommand('bench', 'how fast and how large, measured here')
   .option('--jar <file>', 'tla2tools.jar')
   .option('--write', 'put the table into docs/figures.md')
   .option('--porcupine <checkout>', 'compare with Porcupine on its own histories')
-  .option('--bugs <n>', 'histories: so many of each protocol', positive, 3)
-  .option('--events <n>', 'histories: for one bug with one seed', positive, 1000)
+  .option('--bugs <n>', 'histories: so many of each protocol (all)', positive)
+  .option('--events <n>', 'histories: for one bug with one seed', positive, 4000)
   .option('--seed <n>', 'histories: the first of the seeds, one for each run', positive, 1)
   .parse();
 const names = asked.args;
@@ -180,12 +180,21 @@ async function benchHistories(selected: (name: string) => boolean): Promise<void
       print(`${protocol}  ${events.map((count) => count ?? '-').join(' ')}  ${bug}`);
     }
   }
-  const spent = hunts.map((events) => events ?? eventsMax);
-  const noticed = hunts.filter((events) => events !== undefined).length;
-  const sum = spent.reduce((all, events) => all + events, 0);
+  const budgets = [8, 4, 2, 1].map((part) => Math.ceil(eventsMax / part));
+  const titles = ['events for a hunt', `noticed, of ${count(hunts.length)}`, 'per 1,000 events'];
   print(
-    `\nBugs noticed in ${noticed} of ${hunts.length} hunts; median ${count(median(spent))} events, ${count(sum)} in all.`,
+    `\n${table(
+      titles.map(right),
+      budgets.map((budget) => huntCells(hunts, budget)),
+    )}`,
   );
+}
+
+/** What the hunts would have given, had each stopped at this budget. */
+function huntCells(hunts: readonly Hunt[], budget: number): string[] {
+  const noticed = hunts.filter((events) => events !== undefined && events <= budget).length;
+  const spent = hunts.reduce<number>((sum, events) => sum + Math.min(events ?? budget, budget), 0);
+  return [count(budget), count(noticed), ((1000 * noticed) / spent).toFixed(2)];
 }
 
 /** Each is given a test for the names that were asked for. */

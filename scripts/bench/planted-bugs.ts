@@ -19,8 +19,8 @@ import { locateModel } from '../models/located-model.ts';
 export type Hunt = number | undefined;
 
 interface HuntOptions {
-  /** So many bugs of the protocol, evenly taken from its list. */
-  readonly bugs: number;
+  /** So many bugs of the protocol, evenly taken from its list; default: all. */
+  readonly bugs: number | undefined;
   /** Each bug is hunted once with each. */
   readonly seeds: readonly number[];
   /** For one bug with one seed. */
@@ -37,7 +37,7 @@ export async function* huntBugs(
   const graph = createModuleGraph(host);
   const compiler = await loadCompiler();
   const all = honest.mutants.flatMap(({ name, code }) => (code ? [{ name, code }] : []));
-  const every = Math.max(1, all.length / bugs);
+  const every = Math.max(1, all.length / (bugs ?? all.length));
   for (const { name, code } of all.filter((_, index) => index % every < 1)) {
     const patched = applyPatches(code, host.read, compiler);
     const { model } = await graph.load(home.model as string, patched);
@@ -53,18 +53,16 @@ interface Ground {
   readonly eventsMax: number;
 }
 
-/** Short and long ones, as `replay` makes them; then as many again. */
-const batch = 12;
-
 function eventsUntil({ honest, spec, seed, eventsMax }: Ground, mutated: Model): Hunt {
   let events = 0;
   try {
     const session = bind(spec, mutated.mapping, mutated.replay);
-    for (let first = seed * 1_000_000; ; first += batch) {
+    for (let first = seed * 1_000_000; ; first++) {
+      // One `replay` after another.
       const before = events;
       for (const run of histories(mutated, session, {
         seed: first,
-        histories: batch,
+        histories: honest.replay.histories,
         judged: true,
       })) {
         events += run.steps.length;

@@ -1,7 +1,8 @@
 /** What every handler of two-phase commit keeps to, in worlds that chance leads to. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { choose, plans } from '../../harness/conformance/replay/choices.ts';
+import { chosenSteps } from '../../harness/conformance/replay/choices.ts';
+import { plans } from '../../harness/conformance/replay/plan.ts';
 import { applyDetailed } from '../../harness/simulation/apply.ts';
 import { keyOf } from '../../harness/simulation/key.ts';
 import { settle } from '../../harness/simulation/settle.ts';
@@ -15,13 +16,8 @@ const { replay } = model;
 
 /** The worlds along a run to its end, with every message that was ever sent still to be received. */
 const worlds: fc.Arbitrary<readonly World[]> = plans(replay, 80).map((plan) => {
-  const visited = [createWorld(replay.protocol, { strict: true })];
-  for (const choice of plan.choices) {
-    const world = visited.at(-1) as World;
-    const event = choose(replay, plan, world, choice);
-    const step = event === undefined ? undefined : applyDetailed(world, event);
-    if (step !== undefined) visited.push(step.after);
-  }
+  const first = createWorld(replay.protocol, { strict: true });
+  const visited = [first, ...[...chosenSteps(replay, plan, first)].map(({ after }) => after)];
   const { steps } = settle(visited.at(-1) as World);
   visited.push(...steps.map(({ after }) => after));
   return visited.map((world) => ({ ...world, options: { network: 'set', strict: true } }));

@@ -9,7 +9,9 @@ import type { Event } from '../../simulation/event.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
-import { choose, type Plan, plans } from '../replay/choices.ts';
+import { chosenEvents } from '../replay/choices.ts';
+import { Coverage } from '../replay/coverage.ts';
+import { plans } from '../replay/plan.ts';
 import { failingScenario } from '../replay/play-scenario.ts';
 import { type Judges, judgesOf, type Run, startRun } from '../replay/run.ts';
 import { shrink } from '../replay/shrink.ts';
@@ -54,23 +56,16 @@ function watch(
   from: readonly Applied[],
   numRuns: number,
 ): Consequence | undefined {
-  for (const plan of fc.sample(plans(session.scope, judges.eventsMax), { seed: 1, numRuns })) {
-    const run = goOn(session, judges, from, plan);
+  const { scope } = session;
+  const coverage = new Coverage();
+  for (const plan of fc.sample(plans(scope, judges.eventsMax), { seed: 1, numRuns })) {
+    const further = startRun(session, judges, from);
+    for (const event of chosenEvents(scope, plan, further, coverage)) further.take(event);
+    const run = further.finish(true);
     if (run.found !== undefined)
       return { run: shorten(session, judges, from, run), start: from.length };
   }
   return undefined;
-}
-
-function goOn(session: Session, judges: Judges, from: readonly Applied[], plan: Plan): Run {
-  const further = startRun(session, judges, from);
-  for (const choice of plan.choices) {
-    if (further.found !== undefined) break;
-    const event = choose(session.scope, plan, further.world, choice);
-    if (event === undefined) break;
-    further.take(event);
-  }
-  return further.finish(true);
 }
 
 function shorten(session: Session, judges: Judges, from: readonly Applied[], ended: Run): Run {

@@ -4,12 +4,11 @@
  */
 import fc from 'fast-check';
 import type { NodeId } from '../../../impl/protocol.ts';
-import { applyDetailed } from '../../simulation/apply.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
-import type { World } from '../../simulation/world.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
-import { choose, type Plan, plans } from '../replay/choices.ts';
+import { chosenSteps } from '../replay/choices.ts';
+import { type Plan, plans } from '../replay/plan.ts';
 import { type SourcePlace, type Sources, taggedFunctions } from './spec-tags.ts';
 
 /** Finds the function that carries an action's name; `node`: who took the step. */
@@ -59,13 +58,8 @@ function runAlone(
   plan: Plan,
   note: (node: NodeId, action: string) => void,
 ): void {
-  let world: World = session.initial;
   try {
-    for (const choice of plan.choices) {
-      const event = choose(session.scope, plan, world, choice);
-      const step = event && applyDetailed(world, event);
-      if (step === undefined) continue;
-      world = step.after;
+    for (const step of chosenSteps(session.scope, plan, session.initial)) {
       for (const { name } of session.actionsOf(step)) note(step.node, name);
     }
   } catch (error) {

@@ -9,7 +9,7 @@ import { bind } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import { scenarioRuns } from '../replay/play-scenario.ts';
 import { histories, strict } from '../replay/replay.ts';
-import { judgesOf } from '../replay/run.ts';
+import { judgesOf, runOnce, unwatched } from '../replay/run.ts';
 import type { BranchCoverage } from '../result.ts';
 import { isNoBehaviour } from './automatic/code-operators.ts';
 import { stepName } from './automatic/step-limit.ts';
@@ -40,15 +40,25 @@ export async function branchesTaken(options: BranchOptions): Promise<BranchCover
   const marks = (file: string) =>
     options.files.includes(file) ? [markBranches(file, branches, compiler)] : [];
   const graph = createModuleGraph(options.host, transpileWith(compiler, marks));
+  let isCounted = true;
   const step = (branch?: number): void => {
-    if (branch !== undefined) taken[branch] = (taken[branch] ?? 0) + 1;
+    if (isCounted && branch !== undefined) taken[branch] = (taken[branch] ?? 0) + 1;
   };
   const exports = await graph.load(options.modelFile, undefined, { step });
   // Its mapping too: one may remember how the nodes were configured.
   const marked = exports.model as Model;
   const session = bind(options.replaySpec, marked.mapping, strict(marked.replay));
   let played = 0;
-  for (const _ of histories(marked, session, options)) played += 1;
+  // To choose an event, programs are asked about steps that are never taken. So each history counts when it is played again.
+  isCounted = false;
+  for (const { steps } of histories(marked, session, options)) {
+    const events = steps.map(({ event }) => event);
+    isCounted = true;
+    runOnce(session, unwatched(judgesOf(marked)), events, false, 'told');
+    isCounted = false;
+    played += 1;
+  }
+  isCounted = true;
   // What replay judges besides.
   for (const _ of scenarioRuns(session, judgesOf(marked), marked));
   return summary(branches, taken, played);

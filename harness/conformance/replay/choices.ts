@@ -1,167 +1,187 @@
 /**
- * From small integers to events that always mean something: a choice is taken modulo what is enabled. Which kinds of
- * faults a history has at all is drawn for each history (swarm testing, Groce et al. 2012): a history with every fault at
- * once is a worse test of most bugs than many with a few. Zeros mean the plainest thing: deliver the oldest message.
+ * From the integers of a plan to events that always mean something. A choice picks among all that can happen, by the odds of
+ * each event (odds.ts) times its rarity: a step unlike any that the search has taken is hundreds of times as likely as a
+ * common one. Zeros mean the plainest thing: deliver the oldest message.
  */
-import fc from 'fast-check';
-import { cutsOf, enabledEvents } from '../../simulation/enabled.ts';
-import type { Event, EventType } from '../../simulation/event.ts';
-import type { Fault, FaultScope } from '../../simulation/fault.ts';
-import { openOperation } from '../../simulation/history.ts';
-import { linkOf } from '../../simulation/link.ts';
-import { ProgramError } from '../../simulation/program-error.ts';
+import type { Effect } from '../../../impl/protocol.ts';
+import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import { crashCount, cutsOf, nodeOfStep } from '../../simulation/enabled.ts';
+import type { Event } from '../../simulation/event.ts';
+import { openOperations } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model.ts';
+import { Coverage } from './coverage.ts';
+import { Journeys } from './journeys.ts';
+import { Lookout, type Prospect } from './lookout.ts';
+import { oddsOf } from './odds.ts';
+import { choiceLimit, type Plan } from './plan.ts';
+import { mix, type Trait } from './traits.ts';
 
-/** How often each group of events is chosen, relative to the others that are enabled. */
-interface Weights {
-  readonly outside: number;
-  readonly timer: number;
-  readonly restart: number;
-  /** Deliveries that overtake an older message of their link. */
-  readonly overtaking: number;
-  readonly loss: number;
-  readonly duplication: number;
-  readonly crash: number;
-  readonly partition: number;
-  readonly heal: number;
-  /** Of a hundred steps, how many are cut by a crash. */
-  readonly cutPercent: number;
-}
+/** What the most common step weighs beside a new one. Every event stays possible. */
+const commonWeight = 0.005;
+/** Above this rarity a trait was taken at most twice. */
+const seldom = 0.02;
+const idleWeight = 0.1;
+const earlyCrashWeight = 0.02;
+/** A history ends after this many events in a row that only repeat what it has done. */
+const repeatsMax = 15;
+/** These get rarer each time that a history has them. Calls, and what finishes their work, do not. */
+const wearing: ReadonlySet<Event['type']> = new Set([
+  'timer',
+  'input',
+  'drop',
+  'duplicate',
+  'partition',
+  'crash',
+]);
 
-/** Everything that chance decides about one history. */
-export interface Plan {
-  /** The faults that this history may have. */
-  readonly faults: readonly Fault[];
-  readonly weights: Weights;
-  readonly choices: readonly number[];
-}
-
-const deliverWeight = 60;
-const rareWeight = 1;
-
-/** Plans for histories of up to `eventsMax` chosen events, settling not counted. */
-export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
-  const rate = fc.constantFrom(2, 6, 15);
-  const weights = fc.record({
-    outside: fc.constantFrom(10, 30, 60),
-    timer: fc.constantFrom(6, 15, 40),
-    restart: fc.constantFrom(30, 5),
-    loss: rate,
-    duplication: rate,
-    crash: rate,
-    partition: fc.constantFrom(1, 2, 5),
-    overtaking: fc.constantFrom(4, 20, 60),
-    heal: fc.constantFrom(15, 3),
-    cutPercent: fc.constantFrom(4, 15),
-  });
-  const choice = fc.integer({ min: 0, max: (1 << 24) - 1 });
-  const choices = fc.array(choice, { minLength: 1, maxLength: eventsMax, size: 'max' });
-  return fc.noBias(fc.record({ faults: fc.subarray([...scope.faults]), weights, choices }));
-}
-
-/** The event that this choice means in this world; undefined if nothing at all can happen. */
-export function choose(scope: Scope, plan: Plan, world: World, choice: number): Event | undefined {
-  const group = pickGroup(groupsOf(scope, plan, world), choice & 1023);
-  if (group === undefined) return undefined;
-  const event = group[((choice >> 10) & 127) % group.length] as Event;
-  const roll = (choice >> 17) & 127;
-  if (roll < 128 - 1.28 * plan.weights.cutPercent) return event;
-  const cuts = cutsIn(world, event, { ...scope, faults: plan.faults });
-  return cuts.length === 0 ? event : cuts[choice % cuts.length];
-}
-
-// To find the cuts the program is run, and it may throw; the step itself will, too, and be judged for it.
-function cutsIn(world: World, event: Event, scope: FaultScope): readonly Event[] {
-  try {
-    return cutsOf(world, event, scope);
-  } catch (error) {
-    if (error instanceof ProgramError) return [];
-    throw error;
+/**
+ * The events of a plan, until something is `found`. The caller takes each in `run` before it asks for the next; a program
+ * may refuse a call or an input. The same plan and coverage give the same events, and they are added to the coverage.
+ */
+export function* chosenEvents(
+  scope: Scope,
+  plan: Plan,
+  run: { readonly world: World; readonly found?: unknown },
+  coverage: Coverage = new Coverage(),
+): Generator<Event> {
+  const chooser = new Chooser(scope, plan, coverage);
+  for (let index = 0; index < plan.choices.length && run.found === undefined; index++) {
+    const { world } = run;
+    const chosen = chooser.choose(world, index);
+    if (chosen === undefined) return;
+    yield chosen.event;
+    chooser.note(chosen, world, run.world);
   }
 }
 
-interface Group {
+/** The steps of a plan from this world on, with nobody to judge them. */
+export function* chosenSteps(
+  scope: Scope,
+  plan: Plan,
+  world: World,
+  coverage?: Coverage,
+): Generator<Applied> {
+  const run = { world };
+  for (const event of chosenEvents(scope, plan, run, coverage)) {
+    const step = applyDetailed(run.world, event);
+    if (step === undefined) continue;
+    run.world = step.after;
+    yield step;
+  }
+}
+
+interface Candidate {
+  readonly event: Event;
+  readonly prospect: Prospect;
+  /** Traits of the step itself, and those that it has from its circumstances. */
+  readonly traits: readonly Trait[];
+  readonly around: readonly Trait[];
   readonly weight: number;
-  readonly events: readonly Event[];
 }
 
-function groupsOf(scope: Scope, plan: Plan, world: World): readonly Group[] {
-  const { weights } = plan;
-  // Cuts are tried for the chosen event alone: to list them for all would run every handler of the world at each choice.
-  const faults: FaultScope = {
-    ...scope,
-    faults: plan.faults.filter((fault) => fault !== 'crash in the middle of a step'),
-  };
-  const byType = new Map<EventType, Event[]>();
-  for (const event of enabledEvents(world, faults)) {
-    const events = byType.get(event.type);
-    if (events === undefined) byType.set(event.type, [event]);
-    else events.push(event);
+/** Chooses the events of one history. */
+class Chooser {
+  readonly #scope: Scope;
+  readonly #plan: Plan;
+  readonly #coverage: Coverage;
+  readonly #journeys: Journeys;
+  readonly #lookout = new Lookout();
+  /** How often this history has had each trait, and how many events ago it last had a new one. */
+  readonly #had = new Map<Trait, number>();
+  #repeats = 0;
+
+  constructor(scope: Scope, plan: Plan, coverage: Coverage) {
+    this.#scope = { ...scope, faults: plan.faults };
+    this.#plan = plan;
+    this.#coverage = coverage;
+    this.#journeys = new Journeys(plan.late);
   }
-  const of = (type: EventType, weight: number): Group => ({
-    weight,
-    events: byType.get(type) ?? [],
-  });
-  const timers = byType.get('timer') ?? [];
-  const isRare = (event: Event) => event.type === 'timer' && scope.isRare?.(event.timer) === true;
-  return [
-    of('deliver', deliverWeight),
-    { weight: weights.overtaking, events: overtaking(byType.get('deliver') ?? []) },
-    {
-      weight: weights.outside,
-      events: scope.outside(world).filter((event) => isOpenTo(world, event)),
-    },
-    { weight: weights.timer, events: timers.filter((event) => !isRare(event)) },
-    { weight: rareWeight, events: timers.filter(isRare) },
-    of('restart', weights.restart),
-    { weight: deliverWeight, events: (byType.get('sync') ?? []).filter(isWell) },
-    {
-      weight: weights.crash,
-      events: (byType.get('sync') ?? []).filter((event) => !isWell(event)),
-    },
-    of('rot', weights.loss),
-    of('rollBack', weights.restart),
-    of('drop', weights.loss),
-    of('duplicate', weights.duplication),
-    of('crash', weights.crash),
-    of('loseDisk', weights.crash),
-    of('partition', weights.partition),
-    of('heal', weights.heal),
-  ].filter(({ events }) => events.length > 0);
-}
 
-// Deliveries come oldest first, so whatever is not the first of its link overtakes another. Two messages on one link at
-// the same time are rare where clients wait for answers; without a weight of its own, reordering would hardly ever bite.
-function overtaking(deliveries: readonly Event[]): readonly Event[] {
-  const links = new Set<string>();
-  return deliveries.filter((event) => {
-    if (event.type !== 'deliver') return false;
-    const link = linkOf(event.message);
-    if (links.has(link)) return true;
-    links.add(link);
-    return false;
-  });
-}
-
-function isWell(event: Event): boolean {
-  return event.type === 'sync' && event.outcome === undefined;
-}
-
-/** A node that is down, or a client that still waits, would refuse the call; other reasons are the program's own. */
-function isOpenTo(world: World, event: Event): boolean {
-  if (event.type !== 'call' && event.type !== 'input') return true;
-  if (world.nodes.get(event.node)?.up !== true) return false;
-  return event.type === 'input' || openOperation(world, event.node) === undefined;
-}
-
-function pickGroup(groups: readonly Group[], roll: number): readonly Event[] | undefined {
-  const total = groups.reduce((sum, { weight }) => sum + weight, 0);
-  // The roll has 1024 values; scaled rather than taken modulo, so that no group is favoured.
-  let rest = Math.floor((roll * total) / 1024);
-  for (const { weight, events } of groups) {
-    if (rest < weight) return events;
-    rest -= weight;
+  /** Undefined: the history is over. */
+  choose(world: World, index: number): Candidate | undefined {
+    if (this.#repeats === repeatsMax) return undefined;
+    const choice = this.#plan.choices[index] as number;
+    this.#journeys.prepare(world, choice);
+    const candidates = this.#candidates(world, index);
+    let rest = (choice / choiceLimit) * candidates.reduce((sum, { weight }) => sum + weight, 0);
+    for (const candidate of candidates) {
+      if (rest < candidate.weight) return candidate;
+      rest -= candidate.weight;
+    }
+    return candidates.at(-1);
   }
-  return groups[0]?.events;
+
+  note({ event, prospect, traits, around }: Candidate, before: World, after: World): void {
+    this.#coverage.add(traits);
+    this.#coverage.add(around);
+    if (after === before) return;
+    this.#journeys.note(event, before, after);
+    const known = this.#had.size;
+    for (const trait of traits) this.#had.set(trait, (this.#had.get(trait) ?? 0) + 1);
+    const isNew = prospect.outcome !== 'fault' && this.#had.size > known;
+    this.#repeats = isNew ? 0 : this.#repeats + 1;
+  }
+
+  #candidates(world: World, index: number): readonly Candidate[] {
+    const { weights, choices } = this.#plan;
+    // Crashes are few. If the first steps use them up, none is left for the states that take long to reach.
+    const isDue =
+      (index + 1) / choices.length >= (crashCount(world) + 1) / (this.#scope.crashesMax + 1);
+    const pace = isDue ? 1 : earlyCrashWeight;
+    const odds = oddsOf(this.#scope, world, {
+      weights: { ...weights, crash: weights.crash * pace },
+      isLate: (message) => this.#journeys.isLate(message),
+      isIdle: (event) => this.#lookout.prospectOf(world, event).outcome === 'idle',
+    });
+    const open = Math.min(3, openOperations(world).length);
+    const candidates: Candidate[] = [];
+    for (const { event, weight } of odds) {
+      const prospect = this.#lookout.prospectOf(world, event);
+      const { shape, traits, effects, outcome } = prospect;
+      const wear = wearing.has(event.type) ? Math.sqrt(1 + (this.#had.get(shape) ?? 0)) : 1;
+      const base = (weight * (outcome === 'idle' ? idleWeight : 1)) / wear;
+      const around = this.#around(world, event, { shape, open });
+      const rarity = this.#coverage.rarity(traits) + this.#coverage.rarity(around);
+      candidates.push({ event, prospect, traits, around, weight: base * novelty(rarity) });
+      const cuts = cutsOf(world, event, this.#scope, effects);
+      for (const [place, cut] of cuts.entries()) {
+        const traits = [mix(shape, -1 - Math.min(place, 4))];
+        const rarity = this.#coverage.rarity(traits);
+        const byChance = ((weights.cut * pace) / cuts.length) * novelty(rarity);
+        const weight =
+          base * (byChance + (rarity > seldom && isAtSeam(effects, cut) ? 2 * rarity : 0));
+        candidates.push({ event: cut, prospect, traits, around: [], weight });
+      }
+    }
+    return candidates;
+  }
+
+  /** How many operations are open, whether the node has ever crashed, and what happened to the message on its way. */
+  #around(
+    world: World,
+    event: Event,
+    { shape, open }: { shape: Trait; open: number },
+  ): readonly Trait[] {
+    const crashes = world.nodes.get(nodeOfStep(event) ?? '')?.crashes ?? 0;
+    const traits = [mix(shape, 10 + open), mix(shape, 20 + Math.min(1, crashes))];
+    if (event.type === 'deliver')
+      traits.push(mix(shape, 30 + this.#journeys.fateOf(event.message)));
+    return traits;
+  }
+}
+
+function novelty(rarity: number): number {
+  return Math.sqrt(rarity) + commonWeight;
+}
+
+/** The cut has an effect on each side, and one of them is on the disk. A wrong order of effects shows only here. */
+function isAtSeam(effects: readonly Effect[], cut: Event): boolean {
+  const place = 'crashAfter' in cut ? (cut.crashAfter ?? 0) : 0;
+  const isSaid = (effect?: Effect): boolean =>
+    effect?.kind === 'send' || effect?.kind === 'complete';
+  const before = effects
+    .slice(0, place)
+    .findLast(({ kind }) => kind !== 'setTimer' && kind !== 'cancelTimer');
+  return before !== undefined && !(isSaid(before) && isSaid(effects[place]));
 }

@@ -10,15 +10,17 @@ import { type StoryOptions, tellRun, tokenOf } from '../explain/failure.ts';
 import type { Found } from '../explain/finding.ts';
 import { type FunctionOf, functionFinder } from '../explain/function-of-action.ts';
 import { sceneOf } from '../explain/scene-of-run.ts';
-import { MappingError, nameOf } from '../mapping/dictionary.ts';
+import { isCut, MappingError, nameOf } from '../mapping/dictionary.ts';
 import { bind, type Memory, type Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Scene } from '../report/scene.ts';
 import type { Failure, OnProgress, ReplayResult, Verdict } from '../result.ts';
-import { choose, type Plan, plans } from './choices.ts';
+import { chosenEvents } from './choices.ts';
+import { Coverage } from './coverage.ts';
 import { createMeter, type Meter, shortfallsOf } from './evidence.ts';
+import { type Plan, plans } from './plan.ts';
 import { failingScenario } from './play-scenario.ts';
-import { type Judges, judgesOf, type Run, runEvents, runOnce, startRun } from './run.ts';
+import { type Judges, judgesOf, type Run, runEvents, runOnce, startRun, unwatched } from './run.ts';
 import { hiddenNondeterminism } from './run-twice.ts';
 import { shrink } from './shrink.ts';
 import { shrinkersOf } from './shrink-to-plainer.ts';
@@ -159,18 +161,11 @@ export function* histories(
   },
 ): Generator<Run> {
   const { seed = defaultSeed, judged = false } = options;
-  const all = judgesOf(model);
-  const silent = { steps: false, invariants: false, object: undefined, settled: undefined };
-  const judges = judged ? all : { ...all, ...silent };
-  for (let round = 0; round < rounds; round++) {
-    const numRuns = runsOf(options.histories, round);
-    if (numRuns === 0) continue;
-    const drawn = fc.sample(plans(session.scope, eventsOf(model, round)), {
-      seed: seed + round,
-      numRuns,
-    });
-    for (const plan of drawn) yield play(session, judges, plan, true);
-  }
+  const judges = judged ? judgesOf(model) : unwatched(judgesOf(model));
+  const coverage = new Coverage();
+  const all = plans(session.scope, model.replay.eventsMax);
+  for (const plan of fc.sample(all, { seed, numRuns: options.histories }))
+    yield play(session, judges, { plan, coverage }, true);
 }
 
 /** Programs are distrusted in replay: a handler that is not deterministic, or changes its state in place, is caught. */
@@ -185,30 +180,7 @@ interface Search {
   readonly unjudged: number;
 }
 
-/** Histories grow: of four rounds the first has the shortest ones, so that a shallow bug is found by a short history. */
-const rounds = 4;
 const fastCheckTriesMax = 300;
-
-function runsOf(total: number, round: number): number {
-  return Math.floor((total * (round + 1)) / rounds) - Math.floor((total * round) / rounds);
-}
-
-/** What fast-check is to run in this round: all of its histories, or the one that is asked for, if it is one of them. */
-function runsIn(
-  round: number,
-  total: number,
-  only: number | undefined,
-): { readonly numRuns: number; readonly path?: string } | undefined {
-  const numRuns = runsOf(total, round);
-  if (only === undefined) return numRuns === 0 ? undefined : { numRuns };
-  const before = Math.floor((total * round) / rounds);
-  const isHere = only > before && only <= before + numRuns;
-  return isHere ? { numRuns: 1, path: String(only - before - 1) } : undefined;
-}
-
-function eventsOf({ replay: { eventsMax } }: Model, round: number): number {
-  return Math.max(1, Math.ceil(eventsMax / 2 ** (rounds - 1 - round)));
-}
 
 function searchFailure(
   session: Session,
@@ -218,57 +190,61 @@ function searchFailure(
   options: ReplayOptions,
   seed: number,
 ): Search {
-  const total = options.histories ?? model.replay.histories;
+  const { histories: total = model.replay.histories, only } = options;
+  const numRuns = only === undefined ? total : only > total ? 0 : only;
   let failing: Run | undefined;
   let hidden: Failure | undefined;
   let unjudged = 0;
   let done = 0;
+  let tries = 0;
+  /** What the histories have taken that did not fail. So a plan that is being shrunk begins as the failing one did. */
+  let covered = new Coverage();
   // For fast-check whatever throws is one more failure, and its report is not read: a workload or a claim that throws
   // would end the search early, and pass.
   const thrown: unknown[] = [];
-  const attempt = (plan: Plan, settles: boolean): Played | undefined => {
-    try {
-      return play(session, judges, plan, settles);
-    } catch (error) {
-      if (failing === undefined) thrown.push(error);
-      return undefined;
+  const holds = (plan: Plan): boolean => {
+    const coverage = new Coverage(covered);
+    done += 1;
+    if (only !== undefined && done < only) {
+      // Each history depends on what the earlier ones have covered.
+      play(session, unwatched(judges), { plan, coverage }, false);
+      covered = coverage;
+      return true;
     }
-  };
-  for (let round = 0; round < rounds && failing === undefined && hidden === undefined; round++) {
-    const runs = runsIn(round, total, options.only);
-    if (runs === undefined) continue;
-    const eventsMax = eventsOf(model, round);
-    let tries = 0;
-    const property = fc.property(plans(session.scope, eventsMax), (plan) => {
-      // Nothing to be shrunk: no run says the same again, or nobody can say anything.
-      if (hidden !== undefined || thrown.length > 0) return true;
-      if (failing !== undefined && ++tries > (options.shrinkTriesMax ?? fastCheckTriesMax))
-        return true;
-      const settles = failing === undefined || showsLate(failing);
-      const run = attempt(plan, settles);
-      if (run === undefined) return true;
-      if (failing !== undefined) {
-        // fast-check is shrinking: only the same failure counts, else it would wander off to another one.
-        if (run.found?.class !== failing.found?.class) return true;
-        if (run.steps.length <= failing.steps.length) failing = run;
-        return false;
-      }
-      meter.add(run, run.refused);
-      done += 1;
-      if (done % 64 === 0) options.onProgress?.({ done, total, unit: 'histories' });
-      if (run.unjudged !== undefined) unjudged += 1;
-      if (run.found === undefined) {
-        if (options.twice === true && hidden === undefined) {
-          hidden = hiddenNondeterminism(session.scope, session.initial, run.steps);
-        }
-        return hidden === undefined;
-      }
+    const run = play(session, judges, { plan, coverage }, true);
+    meter.add(run, run.refused);
+    if (done % 64 === 0) options.onProgress?.({ done, total, unit: 'histories' });
+    if (run.unjudged !== undefined) unjudged += 1;
+    if (run.found !== undefined) {
       failing = run;
       return false;
-    });
-    fc.check(property, { seed: seed + round, ...runs, endOnFailure: options.shrinkTriesMax === 0 });
-    if (thrown.length > 0) throw thrown[0];
-  }
+    }
+    covered = coverage;
+    if (options.twice === true)
+      hidden = hiddenNondeterminism(session.scope, session.initial, run.steps);
+    return hidden === undefined;
+  };
+  // Only the same failure counts, else fast-check would wander off to another one.
+  const failsAlike = (plan: Plan, known: Run): boolean => {
+    if (++tries > (options.shrinkTriesMax ?? fastCheckTriesMax)) return false;
+    const run = play(session, judges, { plan, coverage: new Coverage(covered) }, showsLate(known));
+    if (run.found?.class !== known.found?.class) return false;
+    if (run.steps.length <= known.steps.length) failing = run;
+    return true;
+  };
+  const property = fc.property(plans(session.scope, model.replay.eventsMax), (plan) => {
+    // Nothing to be shrunk: no run says the same again, or nobody can say anything.
+    if (hidden !== undefined || thrown.length > 0) return true;
+    try {
+      return failing === undefined ? holds(plan) : !failsAlike(plan, failing);
+    } catch (error) {
+      if (failing === undefined) thrown.push(error);
+      return true;
+    }
+  });
+  if (numRuns > 0)
+    fc.check(property, { seed, numRuns, endOnFailure: options.shrinkTriesMax === 0 });
+  if (thrown.length > 0) throw thrown[0];
   return { failing, hidden, unjudged };
 }
 
@@ -283,13 +259,15 @@ interface Played extends Run {
   readonly refused: readonly Event[];
 }
 
-function play(session: Session, judges: Judges, plan: Plan, settles: boolean): Played {
+function play(
+  session: Session,
+  judges: Judges,
+  { plan, coverage }: { readonly plan: Plan; readonly coverage: Coverage },
+  settles: boolean,
+): Played {
   const run = startRun(session, judges);
   const refused: Event[] = [];
-  for (const choice of plan.choices) {
-    if (run.found !== undefined) break;
-    const event = choose(session.scope, plan, run.world, choice);
-    if (event === undefined) break;
+  for (const event of chosenEvents(session.scope, plan, run, coverage)) {
     if (!run.take(event)) refused.push(event);
   }
   return { ...run.finish(settles), refused };
@@ -301,9 +279,10 @@ const eventTriesMax = 2_000;
 export function shrinkAndTell(
   session: Session,
   judges: Judges,
-  failing: Run,
+  shown: Run,
   options: StoryOptions & Pick<ReplayOptions, 'shrinkTriesMax'>,
 ): Failure {
+  const failing = uncut(session, judges, shown) ?? shown;
   const target = (failing.found as Found).class;
   let settles = failing.found?.kind === 'settled';
   const again = (events: readonly Event[]): readonly Event[] | undefined => {
@@ -323,6 +302,20 @@ export function shrinkAndTell(
   const { found } = run;
   if (found === undefined) return nondeterminism(run);
   return tellRun(session, judges, { ...run, found }, options);
+}
+
+/** A step that is wrong without the crash that cut it is told without it. Else the story would be about the crash. */
+function uncut(session: Session, judges: Judges, failing: Run): Run | undefined {
+  const events = tokenOf(failing);
+  const last = events.at(-1);
+  if (failing.found?.kind !== 'step' || last === undefined || !isCut(last)) return undefined;
+  const {
+    crashAfter: _,
+    kept: __,
+    ...whole
+  } = last as Event & { crashAfter: number; kept?: unknown };
+  const run = runOnce(session, judges, [...events.slice(0, -1), whole as Event], false);
+  return run.found?.kind === 'step' ? run : undefined;
 }
 
 function nondeterminism(run: Run): Failure {

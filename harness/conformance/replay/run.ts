@@ -42,6 +42,11 @@ export function judgesOf(model: Model): Judges {
   return { steps: true, invariants: true, object, condition, settled, model, eventsMax };
 }
 
+/** For runs that are only played. The model's condition is still asked. */
+export function unwatched(judges: Judges): Judges {
+  return { ...judges, steps: false, invariants: false, object: undefined, settled: undefined };
+}
+
 /** What a model promises that says nothing of how its runs end: a protocol that does nothing would keep all else. */
 function everybodyIsAnswered(world: World): string | undefined {
   const [open] = openOperations(world);
@@ -148,11 +153,12 @@ export function startRun(session: Session, judges: Judges, from: readonly Applie
 
 /**
  * Runs a list of events; those that cannot happen are left out. Without settling, what is wrong must show in the events
- * themselves; a list that shows nothing so is run once more, and settled (a token may need it).
+ * themselves; a list that shows nothing so is settled (a token may need it).
  */
 export function runEvents(session: Session, judges: Judges, events: readonly Event[]): Run {
-  const unsettled = runOnce(session, judges, events, false);
-  return unsettled.found === undefined ? runOnce(session, judges, events, true) : unsettled;
+  const run = opened(session, judges, events);
+  const unsettled = run.finish(false);
+  return unsettled.found === undefined ? run.finish(true) : unsettled;
 }
 
 export function runOnce(
@@ -162,12 +168,21 @@ export function runOnce(
   settles: boolean,
   told?: 'told',
 ): Run {
+  return opened(session, judges, events, told).finish(settles);
+}
+
+function opened(
+  session: Session,
+  judges: Judges,
+  events: readonly Event[],
+  told?: 'told',
+): OpenRun {
   const run = startRun(session, judges);
   for (const event of events) {
     if (run.found !== undefined) break;
     run.take(event, told);
   }
-  return run.finish(settles);
+  return run;
 }
 
 /**

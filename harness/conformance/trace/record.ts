@@ -16,7 +16,8 @@ import {
 import type { NamedAction } from '../mapping/dictionary.ts';
 import { bindWhole, type Explained, type Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
-import { choose, plans } from '../replay/choices.ts';
+import { chosenEvents } from '../replay/choices.ts';
+import { plans } from '../replay/plan.ts';
 import { judgesOf, type Run, startRun } from '../replay/run.ts';
 import type { TraceHeader } from './header.ts';
 import { toTraceJson } from './json.ts';
@@ -34,12 +35,9 @@ export function recordHistory(model: Model, spec: Spec, options: RecordOptions):
   const session = bindWhole(spec, model.mapping, model.replay);
   const eventsMax = options.eventsMax ?? model.replay.eventsMax;
   const run = startRun(session, judgesOf(model));
-  const [plan] = fc.sample(plans(session.scope, eventsMax), { seed: options.seed, numRuns: 1 });
-  for (const choice of plan?.choices ?? []) {
-    if (run.found !== undefined) break;
-    const event = choose(session.scope, plan as never, run.world, choice);
-    if (event === undefined) break;
-    run.take(event);
+  const { scope } = session;
+  for (const plan of fc.sample(plans(scope, eventsMax), { seed: options.seed, numRuns: 1 })) {
+    for (const event of chosenEvents(scope, plan, run)) run.take(event);
   }
   return traceText(session, run.finish(true), headerOf(model, options));
 }

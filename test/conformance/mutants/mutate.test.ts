@@ -46,9 +46,9 @@ describe('mutants', () => {
     ]);
     // Events of the first run that shows it: a kill is not shrunk.
     expect(table).toEqual([
-      ['answers a repeated request as if it were new', 'step Handle', 5, true],
-      ['answers before the addition is durable', 'step Finish', 17, undefined],
-      ['never repeats a request', 'settled', 4, undefined],
+      ['answers a repeated request as if it were new', 'step Handle', 14, true],
+      ['answers before the addition is durable', 'step Finish', 4, undefined],
+      ['never repeats a request', 'settled', 10, undefined],
     ]);
     for (const { code } of result.mutants) expect(code?.histories).toBeGreaterThan(0);
   });
@@ -85,10 +85,16 @@ describe('mutants', () => {
     const late = await asked(40);
     expect(late).toMatchObject({ killed: true, histories: 40 });
     expect(await asked('refine')).toMatchObject({ killedBy: 'refine: step Handle', histories: 0 });
-    for (const wrong of [1, 1_000_000]) {
-      expect(first).not.toBe(wrong);
-      expect(await asked(wrong)).toMatchObject({ killed: true, histories: first });
+    expect(await asked(1_000_000)).toMatchObject({ killed: true, histories: first });
+    // Some histories show the bug, and some do not.
+    const hints = [2, 3, 4, 5, 6, 7, 8, 9].filter((hint) => hint !== first);
+    const ends = new Set<string>();
+    for (const hint of hints) {
+      const { killed, histories } = (await asked(hint)) ?? {};
+      expect(killed).toBe(true);
+      ends.add(histories === hint ? 'by the hint' : `by history ${histories}`);
     }
+    expect(ends).toEqual(new Set(['by the hint', `by history ${first}`]));
     // Of another seed's histories it knows nothing.
     const { histories } = (await asked(40, { seed: 7 })) ?? {};
     expect(histories).toBeLessThan(40);

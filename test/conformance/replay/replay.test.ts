@@ -110,8 +110,8 @@ describe('a bug in the implementation', () => {
     expect(failure).toMatchObject({ kind: 'step', name: 'Handle', seed: 2020 });
     expect(words(failure.events)).toEqual([
       'call c1',
-      'deliver Add c1>s #1',
       'timer c1',
+      'deliver Add c1>s #1',
       'deliver Add c1>s #1',
     ]);
     expect(failure.guilty).toEqual({
@@ -384,9 +384,11 @@ describe('shrinking', () => {
       }),
     });
     const spec = tallySpec('replay');
+    // A crash can hide the second bug, and is then a part of the shortest run.
+    const model = { ...tallyModel(both), replay: { ...tallyModel(both).replay, crashesMax: 0 } };
     const conjunctOf = (seed: number, shrinkTriesMax: number) => {
       const options = { seed, shrinkTriesMax, tellsStory: false };
-      const { failure } = replay(tallyModel(both), spec, options);
+      const { failure } = replay(model, spec, options);
       const conjunct = failure?.summary.split(': ').at(-1);
       const length = conjunct?.startsWith('total') ? 2 : 6;
       if (shrinkTriesMax > 0) expect(failure?.events).toHaveLength(length);

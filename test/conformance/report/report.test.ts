@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
-import { replay } from '../../../harness/conformance/replay/replay.ts';
+import { replay, sceneOfEvents } from '../../../harness/conformance/replay/replay.ts';
 import { junit } from '../../../harness/conformance/report/junit.ts';
 import { mermaid } from '../../../harness/conformance/report/mermaid.ts';
 import { reportPage } from '../../../harness/conformance/report/page.ts';
@@ -97,7 +97,13 @@ describe('a scene', () => {
   });
 
   it('knows of a run that passed when nodes were down, links cut and messages lost', () => {
-    const { sample } = passed;
+    const message = { type: 'Add', source: 'c1', dest: 's', id: 1 };
+    const sample = sceneOfEvents(tallyModel(), tallySpec('replay'), [
+      { type: 'call', node: 'c1', operation: 'add' },
+      { type: 'drop', message },
+      { type: 'partition', from: ['c1'], to: ['s'] },
+      { type: 'crash', node: 's' },
+    ]);
     expect(sample?.down.length).toBeGreaterThan(0);
     expect(sample?.cut.length).toBeGreaterThan(0);
     expect(sample?.arrows.some(({ fate }) => fate === 'dropped')).toBe(true);

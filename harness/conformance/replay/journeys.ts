@@ -1,0 +1,83 @@
+/**
+ * What becomes of the messages of one random history on their way. Some are held back: a few by chance, the second copy of
+ * a duplicate, and all that go to a node that lags. Such a message arrives when the world has moved on.
+ */
+import type { Envelope, NodeId } from '../../../impl/protocol.ts';
+import type { Event } from '../../simulation/event.ts';
+import { linkOf } from '../../simulation/link.ts';
+import type { World } from '../../simulation/world.ts';
+import { mix } from './traits.ts';
+
+interface Journey {
+  readonly sentAt: number;
+  readonly link: string;
+  isLate: boolean;
+  isDoubled: boolean;
+  hasArrived: boolean;
+}
+
+/** The share of events at which a node begins to lag, or stops. */
+const lagChanges = 0.05;
+
+export class Journeys {
+  readonly #lateShare: number;
+  readonly #journeys = new Map<Envelope, Journey>();
+  /** By link: when the newest message that has arrived was sent. */
+  readonly #newest = new Map<string, number>();
+  readonly #crashedAt = new Map<NodeId, number>();
+  #lagging: NodeId | undefined;
+
+  constructor(lateShare: number) {
+    this.#lateShare = lateShare;
+  }
+
+  /** Before each choice. It decides about new messages and about lagging, too; a zero holds nothing back. */
+  prepare({ network, nodes, time }: World, choice: number): void {
+    const roll = (salt: number): number => (choice === 0 ? 1 : (mix(choice, salt) % 1000) / 1000);
+    for (const [index, message] of network.inFlight.entries()) {
+      if (this.#journeys.has(message)) continue;
+      const [link, isLate] = [linkOf(message), roll(index) < this.#lateShare];
+      this.#journeys.set(message, {
+        sentAt: time,
+        link,
+        isLate,
+        isDoubled: false,
+        hasArrived: false,
+      });
+    }
+    if (roll(-1) >= lagChanges) return;
+    const node = [...nodes.keys()][Math.floor(roll(-2) * nodes.size)];
+    this.#lagging = this.#lagging === undefined ? node : undefined;
+  }
+
+  /** After each event. */
+  note(event: Event, before: World, after: World): void {
+    for (const [name, { crashes }] of after.nodes) {
+      if (crashes !== before.nodes.get(name)?.crashes) this.#crashedAt.set(name, after.time);
+    }
+    const journey = 'message' in event ? this.#journeys.get(event.message) : undefined;
+    if (journey === undefined) return;
+    if (event.type === 'duplicate') journey.isDoubled = true;
+    if (event.type !== 'deliver') return;
+    journey.hasArrived = true;
+    journey.isLate = journey.isDoubled;
+    this.#newest.set(journey.link, Math.max(journey.sentAt, this.#newest.get(journey.link) ?? 0));
+  }
+
+  isLate(message: Envelope): boolean {
+    return message.dest === this.#lagging || this.#journeys.get(message)?.isLate === true;
+  }
+
+  /** Four bits: a copy has arrived before, the receiver has crashed since it was sent, the sender has, it was overtaken. */
+  fateOf(message: Envelope): number {
+    const journey = this.#journeys.get(message);
+    if (journey === undefined) return 0;
+    const isSince = (time = -1): boolean => time >= journey.sentAt;
+    return (
+      (journey.hasArrived ? 1 : 0) +
+      (isSince(this.#crashedAt.get(message.dest)) ? 2 : 0) +
+      (isSince(this.#crashedAt.get(message.source)) ? 4 : 0) +
+      ((this.#newest.get(journey.link) ?? 0) > journey.sentAt ? 8 : 0)
+    );
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * What each possible event would do, as traits (traits.ts). Programs are pure, so a node can be asked before the event is
+ * chosen. It is asked again only when it has changed. Nothing is judged here.
+ */
+import type { Effect, NodeId } from '../../../impl/protocol.ts';
+import { trial } from '../../simulation/apply.ts';
+import { nodeOfStep } from '../../simulation/enabled.ts';
+import type { Event } from '../../simulation/event.ts';
+import { keyOf } from '../../simulation/key.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
+import type { Answer } from '../../simulation/step.ts';
+import type { NodeWorld, World } from '../../simulation/world.ts';
+import {
+  changesOf,
+  comparisonsOf,
+  contentOf,
+  kindOf,
+  mix,
+  type NumberField,
+  numbersOf,
+  shapeOf,
+  type Trait,
+} from './traits.ts';
+
+export interface Prospect {
+  readonly shape: Trait;
+  /** The shape, and what is special about this step among those of its shape. */
+  readonly traits: readonly Trait[];
+  readonly effects: readonly Effect[];
+  /** `idle`: the node is asked and does nothing. `fault`: no node is asked. */
+  readonly outcome: 'acts' | 'idle' | 'fault';
+}
+
+interface Known {
+  readonly node: NodeWorld;
+  numbers?: readonly NumberField[];
+  readonly prospects: Map<unknown, Prospect>;
+}
+
+export class Lookout {
+  readonly #known = new Map<NodeId, Known>();
+
+  /** The event must be possible in this world. */
+  prospectOf(world: World, event: Event): Prospect {
+    const name = nodeOfStep(event);
+    const node = name === undefined ? undefined : world.nodes.get(name);
+    if (name === undefined || node === undefined) return bare(event, 'fault');
+    let known = this.#known.get(name);
+    if (known?.node !== node) {
+      known = { node, prospects: new Map() };
+      this.#known.set(name, known);
+    }
+    const question = questionOf(event);
+    let prospect = known.prospects.get(question);
+    if (prospect === undefined) {
+      prospect = look(world, event, known);
+      known.prospects.set(question, prospect);
+    }
+    return prospect;
+  }
+}
+
+function questionOf(event: Event): unknown {
+  if (event.type === 'deliver') return event.message;
+  if (event.type === 'timer') return `timer ${event.timer}`;
+  if (event.type === 'sync') return `sync ${event.outcome} ${event.tag}`;
+  return `${event.type} ${keyOf(contentOf(event))}`;
+}
+
+function bare(event: Event, outcome: Prospect['outcome']): Prospect {
+  const shape = kindOf(event);
+  return { shape, traits: [shape], effects: [], outcome };
+}
+
+function look(world: World, event: Event, known: Known): Prospect {
+  let answer: Answer;
+  try {
+    // The program is distrusted when the step is taken. Here that would only cost time.
+    answer = trial({ ...world, options: { ...world.options, strict: false } }, event);
+  } catch (error) {
+    // It will throw again when the step is taken, and be judged for it.
+    if (error instanceof ProgramError) return bare(event, 'acts');
+    throw error;
+  }
+  const { nodes } = world;
+  const before = known.node.state;
+  const { state = before, effects = [] } = answer ?? {};
+  const details = changesOf(before, state, nodes);
+  const numbers = numbersOf(contentOf(event), nodes);
+  if (numbers.length > 0) {
+    known.numbers ??= numbersOf(before, nodes);
+    details.push(...comparisonsOf(numbers, known.numbers));
+  }
+  const shape = shapeOf(event, answer);
+  const traits = [shape];
+  for (const detail of details) traits.push(mix(shape, detail));
+  const isIdle = state === before && effects.length === 0;
+  return { shape, traits, effects, outcome: isIdle ? 'idle' : 'acts' };
+}

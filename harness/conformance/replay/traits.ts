@@ -1,0 +1,175 @@
+/**
+ * What tells one step of a node from another, in any protocol: what came in, what was done, and how the state changed. Each
+ * such trait is a hash. Names of nodes, digits in names and the size of numbers are left out, so the same situation at another
+ * node or in a later term has the same traits. Traits only steer chance: a collision changes no verdict.
+ */
+import type { Effect, NodeId } from '../../../impl/protocol.ts';
+import type { Event } from '../../simulation/event.ts';
+import type { Answer } from '../../simulation/step.ts';
+
+export type Trait = number;
+type Nodes = ReadonlyMap<NodeId, unknown>;
+
+export function mix(a: Trait, b: number): Trait {
+  const first = (Math.imul(a ^ (a >>> 15), 0x85ebca6b) + b) | 0;
+  const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
+  return (second ^ (second >>> 16)) & 0x3fffffff;
+}
+
+function word(text: string): Trait {
+  let hash = 7;
+  for (let index = 0; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code < 48 || code > 57) hash = Math.imul(hash ^ code, 16_777_619);
+  }
+  return hash & 0x3fffffff;
+}
+
+function typeOf(content: unknown): Trait {
+  const type = isObject(content) ? (content as { type?: unknown }).type : content;
+  return typeof type === 'string' ? word(type) : 0;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+/** The message, operation or input that an event brings. */
+export function contentOf(event: Event): unknown {
+  if ('message' in event) return event.message;
+  if (event.type === 'call') return event.operation;
+  return event.type === 'input' ? event.input : undefined;
+}
+
+/** The kind of an event: `deliver Vote`, `timer election`, a crash that tears a write. */
+export function kindOf(event: Event): Trait {
+  const type = word(event.type);
+  // What follows a blank in the name of a timer is an argument.
+  if (event.type === 'timer') return mix(type, word(event.timer.split(' ', 1).join()));
+  if (event.type === 'sync') return mix(mix(type, word(event.tag)), word(event.outcome ?? ''));
+  if (event.type !== 'crash' || event.kept === undefined)
+    return mix(type, typeOf(contentOf(event)));
+  const { writes, torn } = event.kept;
+  return mix(type, word(writes === 'cache' ? writes : torn === undefined ? 'whole' : 'torn'));
+}
+
+/** The kind of an event with the kinds of its effects, in order. A broadcast is one effect. */
+export function shapeOf(event: Event, answer: Answer): Trait {
+  let shape = mix(kindOf(event), answer === undefined ? 0 : 1);
+  let last: Trait | undefined;
+  for (const effect of answer?.effects ?? []) {
+    const kind = kindOfEffect(effect);
+    if (kind !== last) shape = mix(shape, kind);
+    last = kind;
+  }
+  return shape;
+}
+
+function kindOfEffect(effect: Effect): Trait {
+  if (effect.kind === 'send') return typeOf(effect.message);
+  if (effect.kind === 'persist') return mix(typeOf(effect.record), 1);
+  return effect.kind === 'complete' ? typeOf(effect.outcome) : word(effect.kind);
+}
+
+export interface NumberField {
+  readonly name: Trait;
+  readonly path: Trait;
+  readonly value: number;
+}
+
+/** Traits reach this deep into a state. */
+const depthMax = 3;
+const entriesMax = 3;
+const anyItem = 1;
+
+/** The numbers in a state or a message. A list shows its last item, and a map its first few. */
+export function numbersOf(whole: unknown, nodes: Nodes): readonly NumberField[] {
+  const numbers: NumberField[] = [];
+  const visit = (value: unknown, path: Trait, name: Trait, depth: number): void => {
+    if (typeof value === 'number') numbers.push({ name, path, value });
+    if (!isObject(value) || value instanceof Set || depth === depthMax) return;
+    const inner = mix(path, anyItem);
+    if (Array.isArray(value)) visit(value.at(-1), inner, name, depth + 1);
+    else if (value instanceof Map) {
+      let count = 0;
+      for (const item of value.values()) {
+        if (count++ === entriesMax) break;
+        visit(item, inner, name, depth + 1);
+      }
+    } else {
+      for (const key of Object.keys(value)) {
+        const item = (value as Fields)[key];
+        if (typeof item !== 'number' && !isObject(item)) continue;
+        if (nodes.has(key)) visit(item, inner, name, depth + 1);
+        else visit(item, mix(path, word(key)), word(key), depth + 1);
+      }
+    }
+  };
+  visit(whole, 0, 0, 0);
+  return numbers;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** How the numbers of an input compare with those of the same name in the state: a stale term, a later one, the same. */
+export function comparisonsOf(
+  input: readonly NumberField[],
+  state: readonly NumberField[],
+): Trait[] {
+  const traits: Trait[] = [];
+  for (const theirs of input) {
+    for (const own of state) {
+      if (own.name === theirs.name)
+        traits.push(mix(mix(theirs.path, own.path), Math.sign(theirs.value - own.value)));
+    }
+  }
+  return traits;
+}
+
+/** What changed, and which way: a number went down, a list grew by one, a role became `Leader`. */
+export function changesOf(before: unknown, after: unknown, nodes: Nodes): Trait[] {
+  const traits: Trait[] = [];
+  const visit = (was: unknown, is: unknown, path: Trait, depth: number): void => {
+    if (was === is) return;
+    const change = changeOf(was, is, nodes);
+    if (change !== undefined) traits.push(mix(path, change));
+    if (!isObject(was) || !isObject(is) || depth > depthMax) return;
+    const inner = mix(path, anyItem);
+    if (is instanceof Map && was instanceof Map) {
+      for (const [key, item] of is) if (was.has(key)) visit(was.get(key), item, inner, depth + 1);
+    } else if (Array.isArray(is) && Array.isArray(was)) {
+      if (is.length !== was.length) return;
+      for (const [index, item] of is.entries()) visit(was[index], item, inner, depth + 1);
+    } else {
+      for (const key of Object.keys(is)) {
+        const [old, now] = [(was as Fields)[key], (is as Fields)[key]];
+        if (old !== now) visit(old, now, nodes.has(key) ? inner : mix(path, word(key)), depth + 1);
+      }
+    }
+  };
+  visit(before, after, 0, 0);
+  return traits;
+}
+
+/** Of two values that are not the same object. Undefined: they differ only inside, if at all. */
+function changeOf(was: unknown, is: unknown, nodes: Nodes): Trait | undefined {
+  if (typeof was === 'number' && typeof is === 'number')
+    return is < was ? -1 : is === was + 1 ? -2 : -3;
+  if (!isObject(was) || !isObject(is)) return mix(sortOf(was, nodes), sortOf(is, nodes));
+  const [from = 0, to = 0] = [sizeOf(was), sizeOf(is)];
+  return from === to ? undefined : mix(Math.min(to, 4), Math.max(-2, Math.min(2, to - from)));
+}
+
+/** Null, true, false, zero, another number, a word such as `Leader`, another text, a record, or a collection by its size. */
+function sortOf(value: unknown, nodes: Nodes): Trait {
+  if (typeof value === 'boolean') return value ? 1 : 2;
+  if (typeof value === 'number') return value === 0 ? 3 : 4;
+  if (typeof value === 'string') return isWord.test(value) && !nodes.has(value) ? word(value) : 5;
+  return isObject(value) ? 7 + Math.min(sizeOf(value) ?? -1, 3) : 0;
+}
+const isWord = /^[a-z][a-z -]{2,14}$/i;
+
+function sizeOf(value: object): number | undefined {
+  if (Array.isArray(value)) return value.length;
+  return value instanceof Map || value instanceof Set ? value.size : undefined;
+}

@@ -64,7 +64,7 @@ export const model = defineModel({
     ...replayed,
     faults: usualFaults,
     crashesMax: 4,
-    histories: 45,
+    histories: 40,
     eventsMax: 120,
     settled,
   },

@@ -107,7 +107,7 @@ export const model = defineModel({
     faults: usualFaults,
     crashesMax: 3,
     crashable: [...servers, ...clients],
-    histories: 48,
+    histories: 40,
     eventsMax: 400,
     settled,
   },

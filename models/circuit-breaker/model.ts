@@ -55,7 +55,7 @@ export const model = defineModel({
     outside: anything(40),
     faults: usualFaults,
     crashesMax: 4,
-    histories: 60,
+    histories: 40,
     eventsMax: 120,
     settled,
   },

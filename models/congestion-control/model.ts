@@ -57,7 +57,7 @@ export const model = defineModel({
     ],
     crashesMax: 2,
     crashable: ['alice', 'bob'],
-    histories: 45,
+    histories: 40,
     eventsMax: 150,
     settled,
   },

@@ -146,6 +146,6 @@ export const mutants: readonly Mutant[] = [
         'effects: [complete({ saw, dot }), ...step.effects]',
       ),
     ],
-    shownBy: 17,
+    shownBy: 3,
   },
 ];

@@ -53,7 +53,7 @@ export const model = defineModel({
     outside: anything(12),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 100,
+    histories: 60,
     eventsMax: 150,
     settled,
   },

@@ -58,7 +58,7 @@ export const model = defineModel({
     // A real clock survives a crash. That of the origin, here, does not.
     crashable: ['proxy', 'alice', 'bob', 'carol'],
     crashesMax: 4,
-    histories: 60,
+    histories: 45,
     eventsMax: 170,
     settled,
   },

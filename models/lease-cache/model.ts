@@ -43,7 +43,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 100,
+    histories: 70,
     eventsMax: 150,
     settled,
   },

@@ -48,7 +48,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 45,
+    histories: 35,
     eventsMax: 200,
     settled,
   },

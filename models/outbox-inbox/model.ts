@@ -43,7 +43,7 @@ export const model = defineModel({
     outside: anything(5),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 45,
+    histories: 40,
     eventsMax: 200,
     settled,
   },

@@ -47,7 +47,7 @@ export const model = defineModel({
     outside: asking,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 4,
-    histories: 45,
+    histories: 60,
     eventsMax: 120,
     settled,
   },

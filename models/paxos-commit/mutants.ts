@@ -135,7 +135,7 @@ export const mutants: readonly Mutant[] = [
       persist('prepared'),`,
       ),
     ],
-    shownBy: 9,
+    shownBy: 1,
     spec: broken('Unlogged', 'VoteTruthInv'),
   },
   {

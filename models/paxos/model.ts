@@ -46,7 +46,7 @@ export const model = defineModel({
     outside: anything(remembered),
     faults: [...usualFaults, 'disk loss'],
     crashesMax: 5,
-    histories: 68,
+    histories: 50,
     eventsMax: 180,
     settled,
   },

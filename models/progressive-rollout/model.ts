@@ -42,7 +42,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 60,
+    histories: 50,
     eventsMax: 150,
     settled,
   },

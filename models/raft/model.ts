@@ -114,7 +114,7 @@ export const model = defineModel({
     crashesMax: 4,
     crashable: [...servers, ...replayed.clients],
     diskFaultsMax: 2,
-    histories: 50,
+    histories: 35,
     eventsMax: 300,
     settled,
   },

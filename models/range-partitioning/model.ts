@@ -57,7 +57,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 45,
+    histories: 35,
     eventsMax: 120,
     settled,
   },

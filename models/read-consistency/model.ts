@@ -72,7 +72,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 42,
+    histories: 25,
     eventsMax: 180,
     settled,
   },

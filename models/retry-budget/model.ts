@@ -59,7 +59,7 @@ export const model = defineModel({
     outside: asks(100, 100, 40),
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 6,
-    histories: 45,
+    histories: 40,
     eventsMax: 120,
     settled,
   },

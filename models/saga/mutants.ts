@@ -76,7 +76,7 @@ export const mutants: readonly Mutant[] = [
     name: 'sagas wait for each other for ever',
     source: 'semantic locks without a timeout',
     code: [patch(agency, 'work', 'mayGiveUp(saga)', 'false')],
-    shownBy: 20,
+    shownBy: 'the command that arrives after its compensation',
     spec: broken('Patient', 'EverySagaEndsProp'),
   },
   {
@@ -96,7 +96,7 @@ export const mutants: readonly Mutant[] = [
     name: 'companies forget trips that are under way',
     source: 'what was done is remembered for some time, and not until the saga has ended',
     code: [patch(agencyState, 'oldestOf', 'sagas[0]', 'sagas.at(-1)')],
-    shownBy: 3,
+    shownBy: 1,
   },
   {
     name: 'a request that comes again books another trip',

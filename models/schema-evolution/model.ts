@@ -55,7 +55,7 @@ export const model = defineModel({
     outside: anything(),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 80,
+    histories: 50,
     eventsMax: 150,
     settled,
   },

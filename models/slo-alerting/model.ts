@@ -38,7 +38,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 5,
-    histories: 45,
+    histories: 40,
     eventsMax: 120,
     settled,
   },

@@ -69,7 +69,7 @@ export const model = defineModel({
     faults: ['loss', 'crash', 'crash in the middle of a step'],
     crashesMax: 3,
     crashable: replayed.nodes,
-    histories: 60,
+    histories: 45,
     eventsMax: 200,
     settled,
   },

@@ -150,7 +150,7 @@ export const mutants: readonly Mutant[] = [
   return Math.min(clock, ...writers.map(({ snapshot }) => snapshot));`,
       ),
     ],
-    shownBy: 3,
+    shownBy: 2,
     spec: broken('Vacuum', 'VacuumKeepsVisibleInv'),
   },
   {

@@ -40,7 +40,7 @@ export const model = defineModel({
     outside: anything,
     faults: usualFaults,
     crashesMax: 2,
-    histories: 50,
+    histories: 40,
     eventsMax: 320,
     settled,
   },

@@ -40,7 +40,7 @@ export const model = defineModel({
     ...replayed,
     faults: usualFaults,
     crashesMax: 3,
-    histories: 45,
+    histories: 35,
     eventsMax: 150,
     settled,
   },

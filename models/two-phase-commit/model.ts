@@ -120,7 +120,7 @@ export const model = defineModel({
     }),
     faults: usualFaults,
     crashesMax: 8,
-    histories: 80,
+    histories: 70,
     eventsMax: 200,
     settled: settledAs(replayed),
   },

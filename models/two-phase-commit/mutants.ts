@@ -122,7 +122,7 @@ export const mutants: readonly Mutant[] = [
         `if (state.phase !== 'forgotten' && state.phase !== 'collecting') return undefined;`,
       ),
     ],
-    shownBy: 3,
+    shownBy: 1,
     spec: broken('Presume', 'ClientTruthInv'),
   },
   {
@@ -194,7 +194,7 @@ export const mutants: readonly Mutant[] = [
         `last === 'working' || last === 'prepared' || last === 'committed' ? last : lost`,
       ),
     ],
-    shownBy: 2,
+    shownBy: 1,
     spec: broken('RecoverWorking', 'RefinesTCommit'),
   },
   {
@@ -224,7 +224,7 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(participant, 'advise', 'telling(state.phase)', 'telling(state.phase as Decision)'),
     ],
-    shownBy: 12,
+    shownBy: 8,
     spec: broken('Advise', 'ClientTruthInv'),
   },
   {
@@ -251,7 +251,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a reader that lost its locks in a crash votes read-only all the same',
     source: 'nothing was written, so nothing seems to be lost: but the locks were',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'reading'`)],
-    shownBy: 2,
+    shownBy: 1,
     spec: broken('RecoverReading', 'RefinesTCommit'),
   },
   {
@@ -259,7 +259,7 @@ export const mutants: readonly Mutant[] = [
     source:
       'no record, so it aborted: true of who must write one before it votes. Read-only votes and cooperative termination, each right by itself',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'aborted'`)],
-    shownBy: 2,
+    shownBy: 1,
     spec: broken('RecoverReader', 'ClientTruthInv'),
   },
   {

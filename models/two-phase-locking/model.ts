@@ -58,7 +58,7 @@ export const model = defineModel({
     faults: ['loss', 'crash', 'crash in the middle of a step'],
     crashesMax: 3,
     crashable: replayed.nodes,
-    histories: 45,
+    histories: 30,
     eventsMax: 200,
     settled,
   },

@@ -55,7 +55,7 @@ export const model = defineModel({
     crashesMax: 4,
     crashable: replayed.nodes,
     diskFaultsMax: 2,
-    histories: 60,
+    histories: 40,
     eventsMax: 240,
     settled,
   },

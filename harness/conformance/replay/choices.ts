@@ -21,10 +21,9 @@ import { mix, type Trait } from './traits.ts';
 const commonWeight = 0.005;
 /** Above this rarity a trait was taken at most twice. */
 const seldom = 0.02;
+/** For a step that does nothing, and for a crash ahead of its share of the history. */
 const idleWeight = 0.1;
 const earlyCrashWeight = 0.02;
-/** A history ends after this many events in a row that only repeat what it has done. */
-const repeatsMax = 15;
 /** These get rarer each time that a history has them. Calls, and what finishes their work, do not. */
 const wearing: ReadonlySet<Event['type']> = new Set([
   'timer',
@@ -100,7 +99,7 @@ class Chooser {
 
   /** Undefined: the history is over. */
   choose(world: World, index: number): Candidate | undefined {
-    if (this.#repeats === repeatsMax) return undefined;
+    if (this.#repeats === this.#plan.repeatsMax) return undefined;
     const choice = this.#plan.choices[index] as number;
     this.#journeys.prepare(world, choice);
     const candidates = this.#candidates(world, index);

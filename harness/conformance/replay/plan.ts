@@ -30,6 +30,11 @@ export interface Plan {
   readonly weights: Weights;
   /** The share of messages that are held back. */
   readonly late: number;
+  /**
+   * The history ends after this many events in a row that only repeat what it has done. Some histories never end so: a
+   * counter overflows, and a ring wraps, only by repetition.
+   */
+  readonly repeatsMax: number;
   /** One for each event, below `choiceLimit`. */
   readonly choices: readonly number[];
 }
@@ -57,6 +62,7 @@ export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
       faults: fc.subarray([...scope.faults]),
       weights,
       late: fc.constantFrom(0, 0.05, 0.15),
+      repeatsMax: fc.constantFrom(15, 15, 15, 15, eventsMax),
       choices: fc.array(choice, { minLength: 1, maxLength: eventsMax, size: 'max' }),
     }),
   );

@@ -168,10 +168,18 @@ describe('a step that the search has taken often', () => {
 describe('a history', () => {
   const long = { ...drawn, choices: Array.from({ length: 1_000 }, (_, index) => index * 16_000) };
 
-  it('ends when it only repeats itself', () => {
-    const events = play({ ...long, faults: ['partition'] });
+  it('ends when it only repeats itself, unless its plan is patient', () => {
+    expect(play({ ...long, faults: ['partition'], repeatsMax: 1_000 })).toHaveLength(1_000);
+    const events = play({ ...long, faults: ['partition'], repeatsMax: 15 });
     expect(events.filter(({ type }) => type === 'call')).toHaveLength(6);
     expect(events.length).toBeLessThan(100);
+  });
+
+  it('is patient in some plans', () => {
+    const lengths = fc
+      .sample(plans(scope, 1_000), { seed: 6, numRuns: 40 })
+      .map((one) => play({ ...one, faults: ['partition'] }).length);
+    expect(Math.max(...lengths)).toBeGreaterThan(300);
   });
 
   it('ends as soon as something is found', () => {

@@ -181,6 +181,7 @@ interface Search {
 }
 
 const fastCheckTriesMax = 300;
+const othersMax = 100;
 
 function searchFailure(
   session: Session,
@@ -191,6 +192,7 @@ function searchFailure(
   seed: number,
 ): Search {
   const { histories: total = model.replay.histories, only } = options;
+  const { shrinkTriesMax: triesMax = fastCheckTriesMax } = options;
   const numRuns = only === undefined ? total : only > total ? 0 : only;
   let failing: Run | undefined;
   let hidden: Failure | undefined;
@@ -226,25 +228,31 @@ function searchFailure(
   };
   // Only the same failure counts, else fast-check would wander off to another one.
   const failsAlike = (plan: Plan, known: Run): boolean => {
-    if (++tries > (options.shrinkTriesMax ?? fastCheckTriesMax)) return false;
     const run = play(session, judges, { plan, coverage: new Coverage(covered) }, showsLate(known));
     if (run.found?.class !== known.found?.class) return false;
     if (run.steps.length <= known.steps.length) failing = run;
     return true;
   };
-  const property = fc.property(plans(session.scope, model.replay.eventsMax), (plan) => {
+  const attempt = (plan: Plan): boolean => {
     // Nothing to be shrunk: no run says the same again, or nobody can say anything.
     if (hidden !== undefined || thrown.length > 0) return true;
     try {
-      return failing === undefined ? holds(plan) : !failsAlike(plan, failing);
+      if (failing === undefined) return holds(plan);
+      return ++tries > triesMax || !failsAlike(plan, failing);
     } catch (error) {
       if (failing === undefined) thrown.push(error);
       return true;
     }
-  });
-  if (numRuns > 0)
-    fc.check(property, { seed, numRuns, endOnFailure: options.shrinkTriesMax === 0 });
+  };
+  const property = fc.property(plans(session.scope, model.replay.eventsMax), attempt);
+  if (numRuns > 0) fc.check(property, { seed, numRuns, endOnFailure: triesMax === 0 });
   if (thrown.length > 0) throw thrown[0];
+  // Leaving events out cannot turn a second request into a first one. A new, shorter history may show the same sooner.
+  tries = 0;
+  for (let other = 1; failing !== undefined && other <= Math.min(triesMax, othersMax); other++) {
+    const shorter = plans(session.scope, Math.max(1, failing.chosen));
+    for (const plan of fc.sample(shorter, { seed: other, numRuns: 1 })) attempt(plan);
+  }
   return { failing, hidden, unjudged };
 }
 

@@ -46,9 +46,9 @@ describe('mutants', () => {
     ]);
     // Events of the first run that shows it: a kill is not shrunk.
     expect(table).toEqual([
-      ['answers a repeated request as if it were new', 'step Handle', 14, true],
-      ['answers before the addition is durable', 'step Finish', 4, undefined],
-      ['never repeats a request', 'settled', 10, undefined],
+      ['answers a repeated request as if it were new', 'step Handle', 8, true],
+      ['answers before the addition is durable', 'step Finish', 3, undefined],
+      ['never repeats a request', 'settled', 4, undefined],
     ]);
     for (const { code } of result.mutants) expect(code?.histories).toBeGreaterThan(0);
   });

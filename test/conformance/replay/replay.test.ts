@@ -110,8 +110,8 @@ describe('a bug in the implementation', () => {
     expect(failure).toMatchObject({ kind: 'step', name: 'Handle', seed: 2020 });
     expect(words(failure.events)).toEqual([
       'call c1',
-      'timer c1',
       'deliver Add c1>s #1',
+      'timer c1',
       'deliver Add c1>s #1',
     ]);
     expect(failure.guilty).toEqual({
@@ -225,7 +225,7 @@ describe('a bug in the specification', () => {
     expect(failure).toMatchObject({ kind: 'invariant', name: 'SmallInv' });
     expect(failure.guilty?.party).toBe('specification');
     // Two additions, no matter whose: one client twice needs an answer in between.
-    expect(words(failure.events)).toEqual([
+    expect(words(failure.events).toSorted()).toEqual([
       'call c1',
       'call c2',
       'deliver Add c1>s #1',

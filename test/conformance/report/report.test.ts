@@ -96,6 +96,13 @@ describe('a scene', () => {
     expect(deliveries).toBeGreaterThan(1);
   });
 
+  it('of a replay that passed is a run with a fault and an answer', () => {
+    const { down = [], cut = [], arrows = [], calls = [] } = passed.sample ?? {};
+    const lost = arrows.filter(({ fate }) => fate === 'dropped');
+    expect(down.length + cut.length + lost.length).toBeGreaterThan(0);
+    expect(calls.some(({ outcome }) => outcome.startsWith('ok'))).toBe(true);
+  });
+
   it('knows of a run that passed when nodes were down, links cut and messages lost', () => {
     const message = { type: 'Add', source: 'c1', dest: 's', id: 1 };
     const sample = sceneOfEvents(tallyModel(), tallySpec('replay'), [

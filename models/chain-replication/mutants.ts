@@ -109,7 +109,7 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(program, 'isDue', 'forwarded === hist.length', 'forwarded >= 0'),
     ],
-    shownBy: 5,
+    shownBy: 2,
     spec: broken('HandOverTooSoon', 'AckedDurableInv'),
   },
   {

@@ -31,7 +31,7 @@ export const mutants: readonly Mutant[] = [
     name: 'each mark halves the window',
     source: 'RFC 3168, section 6.1.2: once for each window of data',
     code: [patch(reaction, 'hear', ' && heard.acked > flow.recover && !isReacting(flow)', '')],
-    shownBy: 3,
+    shownBy: 1,
     spec: broken('EachMark', 'HalveOncePerWindowProp'),
   },
   {
@@ -104,7 +104,7 @@ export const mutants: readonly Mutant[] = [
     name: 'the sender does not ask whether the receiver has room',
     source: 'RFC 5681, section 3.1: the smaller of both windows',
     code: [patch(sender, 'send', 'acked + windowMax, ', '')],
-    shownBy: 26,
+    shownBy: 8,
     spec: broken('NoRoom', 'BoundedMemoryInv'),
   },
   {

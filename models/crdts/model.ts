@@ -58,7 +58,7 @@ export const model = defineModel({
     faults: [...usualFaults, 'old backup'],
     crashesMax: 4,
     diskFaultsMax: 2,
-    histories: 60,
+    histories: 45,
     eventsMax: 120,
     settled,
   },

@@ -146,6 +146,6 @@ export const mutants: readonly Mutant[] = [
         'effects: [complete({ saw, dot }), ...step.effects]',
       ),
     ],
-    shownBy: 3,
+    shownBy: 1,
   },
 ];

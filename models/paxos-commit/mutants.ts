@@ -135,7 +135,7 @@ export const mutants: readonly Mutant[] = [
       persist('prepared'),`,
       ),
     ],
-    shownBy: 1,
+    shownBy: 2,
     spec: broken('Unlogged', 'VoteTruthInv'),
   },
   {

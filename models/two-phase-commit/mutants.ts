@@ -224,7 +224,7 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(participant, 'advise', 'telling(state.phase)', 'telling(state.phase as Decision)'),
     ],
-    shownBy: 8,
+    shownBy: 11,
     spec: broken('Advise', 'ClientTruthInv'),
   },
   {

@@ -80,7 +80,7 @@ export const mutants: readonly Mutant[] = [
         `return { state: store, effects: [{ kind: 'sync', file: tag === logSync ? 'log.1' : tag === pageSync ? 'pages' : '/', tag }] };`,
       ),
     ],
-    shownBy: 1,
+    shownBy: 5,
     spec: broken('RetriedSync', 'NoGarbageReplayedInv'),
   },
   {

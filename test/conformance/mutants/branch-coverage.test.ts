@@ -82,6 +82,16 @@ describe('the branches that histories take', () => {
     expect(none.taken).toBeLessThan(many.taken);
   });
 
+  it('do not include one that was only looked at while an event was chosen', async () => {
+    // Both clients are asked what a call would do. A history of one event has one call at most.
+    const planted = (path: string) =>
+      onDisk(path)
+        ?.replace('eventsMax: 40', 'eventsMax: 1')
+        .replace('client.id + 1;', "client.id + (client.self === 'c1' ? 1 : 1);");
+    const found = await branchesTaken({ ...options, host: hostOf(planted), histories: 1 });
+    expect(found.missed.filter(({ text }) => text.startsWith('client.self'))).toHaveLength(1);
+  });
+
   it('do not include one that is planted and cannot be reached', async () => {
     const find = 'if (client.busy) return undefined;';
     const planted = (path: string) =>

@@ -1,5 +1,5 @@
 /** The state of a server with its disk, how it is configured, and what a step of it gives. */
-import type { NodeId } from '../protocol.ts';
+import type { FileName, NodeId } from '../protocol.ts';
 import type { Log, LogOptions } from '../write-ahead-log/log.ts';
 import type { Change, Control } from './codec.ts';
 import type { InstallSnapshotRequest, RaftEffect } from './message.ts';
@@ -40,6 +40,11 @@ export interface Node {
   readonly log: Log<Change>;
   readonly past: Past;
   readonly checkpoint: Checkpoint | null;
+  /**
+   * Files of an empty log, which a start makes anew. Their names are read, but after a failed sync they need not be durable,
+   * and to sync them once more does not help. Where the log has entries, the names were durable before the first was written.
+   */
+  readonly stale: readonly FileName[];
 }
 
 export interface Advance {

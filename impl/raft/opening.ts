@@ -2,7 +2,7 @@
  * A server starts: it reads its files, and makes them hold what it has read before it runs, since reading does not prove
  * anything durable. The control file comes first, then the log, emptied.
  */
-import type { NodeId, StorageEffect } from '../protocol.ts';
+import type { FileName, NodeId } from '../protocol.ts';
 import {
   lastLsn,
   nextSegment,
@@ -28,32 +28,28 @@ export function start(options: NodeOptions, self: NodeId, files: Files): Advance
   const node: Node = {
     ...{ mode: 'opening', isNew: recovered === 'none', server, stable: server },
     ...{ waiting: [], log, past: pastOf(found.snapshot), checkpoint: null },
+    stale: log.entries.length > 0 ? [] : logFiles(options, files),
   };
   if (recovered !== 'none' && 'refused' in recovered) {
     return { node, released: [], effects: [{ kind: 'halt', reason: recovered.refused }] };
   }
-  const control = writeControl(node, { start: lastLsn(log) + 1, durable: found }, 'start');
-  return {
-    ...control,
-    effects: [...(log.entries.length > 0 ? [] : stale(options, files)), ...control.effects],
-  };
+  return writeControl(node, { start: lastLsn(log) + 1, durable: found }, 'start');
+}
+
+function logFiles({ log }: NodeOptions, files: Files): readonly FileName[] {
+  return segmentNumbers(log)
+    .map(segmentFile)
+    .filter((file) => files.has(file));
 }
 
 /**
- * Files of an empty log are made anew: their names are read, but after a failed sync they need not be durable, and to sync
- * them once more does not help. Where the log has entries the names were durable before the first one was written.
+ * What survived behind the end of the log must not be found there when the log has grown up to it. Stale files go only now
+ * that the control file is durable. The one that was read may have been in the cache alone, and an older one needs the log.
  */
-function stale({ log }: NodeOptions, files: Files): readonly StorageEffect[] {
-  return segmentNumbers(log)
-    .map(segmentFile)
-    .filter((file) => files.has(file))
-    .map((file) => ({ kind: 'remove', file }));
-}
-
-/** What survived behind the end of the log must not be found there when the log has grown up to it. */
 export function emptyLog(options: NodeOptions, node: Node): Advance {
+  const removals = node.stale.map((file): RaftEffect => ({ kind: 'remove', file }));
   const { log, effects } = rewrite(options.log, node.log);
-  return { node: { ...node, log }, released: [], effects };
+  return { node: { ...node, log, stale: [] }, released: [], effects: [...removals, ...effects] };
 }
 
 export const logNameSync = 'log names';

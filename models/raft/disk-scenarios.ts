@@ -11,7 +11,7 @@ import {
 import type { Move, Scenario } from '../../harness/conformance/scenario.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { append, deliver, duplicate, elect, get, overtake, put, servers } from './moves.ts';
-import { all, apart, ready, saying, two } from './telling.ts';
+import { all, apart, ending, ready, saying, two } from './telling.ts';
 
 const opening = [sync('s3', 'control file'), sync('s3', 'control name')];
 
@@ -223,5 +223,19 @@ export const diskScenarios: readonly Scenario[] = [
       ...[append('c1', '1a'), all, crash('s3'), restart('s3'), all],
     ],
     wrong: saying('c1 null'),
+  },
+  {
+    name: 'the name of the control file is not durable, and the log stays until it is',
+    source: 'Rebello et al. 2020: after a failed sync, what is read need not be on the disk',
+    events: [
+      ...[...ready, append('c1', '1a'), all, crash('s3'), restart('s3')],
+      // The new control file has all entries. It is read at the next start, but no crash will leave it.
+      ...[sync('s3', 'control file'), sync('s3', 'control name', 'io error'), restart('s3')],
+      ...[crash('s3', { writes: [0, 1] }), restart('s3'), all],
+    ],
+    wrong: ending(
+      'c1 null',
+      's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 1 (0)',
+    ),
   },
 ];

@@ -9,6 +9,7 @@ const transfer = 'impl/raft/transfer.ts';
 const machine = 'impl/raft/machine.ts';
 const codec = 'impl/raft/codec.ts';
 const node = 'impl/raft/node.ts';
+const opening = 'impl/raft/opening.ts';
 const controlFile = 'impl/control-file.ts';
 const numbers = 'impl/request-numbers.ts';
 
@@ -124,6 +125,21 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a sync fails, and the entries are on the disk all the same',
+  },
+  {
+    name: 'a start removes the log before its control file is durable',
+    source: 'Rebello et al., ATC 2020: after a failed sync, what is read need not be on the disk',
+    code: [
+      patch(
+        opening,
+        'start',
+        `return writeControl(node, { start: lastLsn(log) + 1, durable: found }, 'start');`,
+        `const step = writeControl(node, { start: lastLsn(log) + 1, durable: found }, 'start');
+         const removals = node.stale.map((file) => ({ kind: 'remove', file }));
+         return { ...step, effects: [...removals, ...step.effects] };`,
+      ),
+    ],
+    shownBy: 'the name of the control file is not durable, and the log stays until it is',
   },
   {
     name: 'a deposed leader answers reads',

@@ -7,6 +7,7 @@ import {
   type Local,
 } from '../semantics/ir.ts';
 import { levelOf } from '../semantics/levels.ts';
+import { noLocals, unionOf } from '../semantics/local-sets.ts';
 import { parts } from '../semantics/walk.ts';
 
 /** Natives that do not always give the same answer, or that do something. They are never computed once and kept. */
@@ -93,22 +94,28 @@ function definitionAsks(definition: Definition): boolean {
 }
 
 const freeCache = new WeakMap<Expr, ReadonlySet<Local>>();
-const nothing: ReadonlySet<Local> = new Set();
 
 /** The locals that an expression mentions and does not bind itself. */
 export function freeLocals(expr: Expr): ReadonlySet<Local> {
-  if (expr.kind === 'value' || expr.kind === 'variable') return nothing;
+  if (expr.kind === 'value' || expr.kind === 'variable') return noLocals;
   const known = freeCache.get(expr);
   if (known !== undefined) return known;
-  const free = new Set<Local>();
-  const inner = parts(expr);
-  for (const part of inner) for (const local of freeLocals(part)) free.add(local);
-  if (expr.kind === 'local' || expr.kind === 'callLocal') free.add(expr.local);
-  if ('args' in expr) addOperatorLocals(expr.args as readonly Argument[], free);
-  for (const local of boundLocals(expr)) free.delete(local);
-  const result = free.size === 0 ? nothing : free;
-  freeCache.set(expr, result);
-  return result;
+  const free = computeFree(expr);
+  freeCache.set(expr, free);
+  return free;
+}
+
+function computeFree(expr: Expr): ReadonlySet<Local> {
+  const inside = unionOf(parts(expr), freeLocals);
+  const bound = boundLocals(expr);
+  const isName = expr.kind === 'local' || expr.kind === 'callLocal';
+  const args = 'args' in expr ? (expr.args as readonly Argument[]) : [];
+  if (bound.length === 0 && !isName && !args.some(isOperatorArgument)) return inside;
+  const free = new Set(inside);
+  if (isName) free.add(expr.local);
+  addOperatorLocals(args, free);
+  for (const local of bound) free.delete(local);
+  return free;
 }
 
 function addOperatorLocals(args: readonly Argument[], free: Set<Local>): void {
@@ -218,16 +225,14 @@ const strictCache = new WeakMap<Expr, ReadonlySet<Local>>();
 export function strictLocals(expr: Expr): ReadonlySet<Local> {
   const known = strictCache.get(expr);
   if (known !== undefined) return known;
-  strictCache.set(expr, nothing);
+  strictCache.set(expr, noLocals);
   const strict = computeStrict(expr);
   strictCache.set(expr, strict);
   return strict;
 }
 
 function union(exprs: readonly Expr[]): ReadonlySet<Local> {
-  const all = new Set<Local>();
-  for (const expr of exprs) for (const local of strictLocals(expr)) all.add(local);
-  return all;
+  return unionOf(exprs, strictLocals);
 }
 
 function common(exprs: readonly Expr[]): Local[] {
@@ -241,7 +246,7 @@ function computeStrict(expr: Expr): ReadonlySet<Local> {
       return new Set([expr.local]);
     case 'builtin':
       if (['/\\', '\\/', '=>'].includes(expr.name)) return union(expr.args.slice(0, 1));
-      return expr.name === 'ENABLED' || expr.name === '\\cdot' ? nothing : union(expr.args);
+      return expr.name === 'ENABLED' || expr.name === '\\cdot' ? noLocals : union(expr.args);
     case 'and':
     case 'or':
       return union(expr.items.slice(0, 1));
@@ -265,7 +270,7 @@ function computeStrict(expr: Expr): ReadonlySet<Local> {
     case 'filter':
       return union([expr.binding.set]);
     case 'choose':
-      return expr.set === undefined ? nothing : union([expr.set]);
+      return expr.set === undefined ? noLocals : union([expr.set]);
     case 'except':
       return union([expr.base]);
     case 'if':
@@ -277,7 +282,7 @@ function computeStrict(expr: Expr): ReadonlySet<Local> {
     case 'call':
       return strictOfCall(expr.definition, expr.args);
     default:
-      return nothing;
+      return noLocals;
   }
 }
 

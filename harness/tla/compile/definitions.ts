@@ -74,7 +74,7 @@ export class Definitions {
   private kept(
     definition: Definition,
     reading: Reading,
-    plain: Omit<KeptDefinition, 'memo' | 'variables' | 'reading' | 'interns'>,
+    plain: Omit<KeptDefinition, 'memo' | 'variables' | 'reading'>,
   ): KeptDefinition | undefined {
     const reads = readsOf([definition.body()], reading);
     if (reads[reading === 'current' ? 'next' : 'current'].size > 0) return undefined;
@@ -83,10 +83,10 @@ export class Definitions {
     if (width === 0) return undefined;
     let memo = this.memos.get(definition);
     if (memo === undefined) {
-      memo = memoIn(this.assembly, width);
+      memo = memoIn(this.assembly, width, definition.recursive);
       this.memos.set(definition, memo);
     }
-    return { ...plain, memo, variables, reading, interns: definition.recursive };
+    return { ...plain, memo, variables, reading };
   }
 
   /** A constant: computed when first needed, then kept. TLC does the same, and a constant nobody needs may have no value. */

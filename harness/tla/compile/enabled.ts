@@ -26,29 +26,42 @@ export function enabledIn(
     open: false,
     mergesCopies: true,
   };
+  // The comment tells it from that of an ENABLED inside.
+  const found = `throw FOUND; // ${saved}`;
   context.builder.action(expr, inner, path, {
     small: true,
-    emit: (deeper) => deeper.out.push('throw FOUND;'),
+    emit: (deeper) => deeper.out.push(found),
   });
-  const registers = all.map((i) => `p${i}`).join(', ');
-  const currents = all.map((i) => `s${i}`).join(', ');
   // Behind a prime it begins in the next state, of which not all may be known yet.
-  const begin = context.reading === 'next' ? all.map((i) => `s${i} = p${i} ?? missing(${i});`) : [];
-  const forget = all.map((i) => `p${i} = undefined;`);
+  const isPrimed = context.reading === 'next';
+  const begin = isPrimed ? all.map((i) => `s${i} = p${i} ?? missing(${i});`) : [];
+  const registers = all.flatMap((i) => (isPrimed ? [`p${i}`, `s${i}`] : [`p${i}`]));
+  const changed = isPrimed ? 'sn++; pn++;' : 'pn++;';
   context.out.push(
-    `const ${saved}p = [${registers}], ${saved}s = [${currents}];`,
+    ...registers.map((register) => `const ${saved}${register} = ${register};`),
     `let ${saved} = false;`,
     ...begin,
-    ...forget,
-    'sn++; pn++;',
-    'try {',
-    ...inner.out,
-    `} catch (error) { if (error !== FOUND) throw error; ${saved} = true; }`,
-    all.length === 0
-      ? ''
-      : `finally { [${registers}] = ${saved}p; [${currents}] = ${saved}s; sn++; pn++; }`,
+    ...all.map((i) => `p${i} = undefined;`),
+    changed,
+    ...untilFound(inner.out, found, saved),
+    'finally {',
+    ...registers.map((register) => `${register} = ${saved}${register};`),
+    changed,
+    '}',
   );
   return saved;
+}
+
+/** A `try` that sets `result` and ends at the line `found`. Only a throw leaves a function, but it costs more than most actions. */
+function untilFound(lines: readonly string[], found: string, result: string): readonly string[] {
+  if (lines.some((line) => line.startsWith('function ')))
+    return [
+      'try {',
+      ...lines,
+      `} catch (error) { if (error !== FOUND) throw error; ${result} = true; }`,
+    ];
+  const leave = `${result} = true; break ${result};`;
+  return [`${result}: try {`, ...lines.map((line) => (line === found ? leave : line)), '}'];
 }
 
 /** Where each variable has only another name here, its next value is that of the variable. */

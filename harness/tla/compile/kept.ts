@@ -14,22 +14,10 @@ export interface KeptDefinition extends Part {
   readonly memo: MemoCode;
   readonly variables: readonly number[];
   readonly reading: Reading;
-  /** Arguments that are not interned yet are: worth it for recursive operators, which meet them again. */
-  readonly interns: boolean;
 }
 
-/** The codes of registers and of parameters. */
-export function keysOf(
-  variables: readonly number[],
-  reading: Reading,
-  parameters: readonly string[],
-  interns: boolean,
-): string[] {
-  const register = reading === 'current' ? 's' : 'p';
-  return [
-    ...variables.map((i) => `codeOf(${register}${i})`),
-    ...parameters.map((name) => `keyOf(${name}, ${interns})`),
-  ];
+export function keysOfParameters(parameters: readonly string[], { memo }: MemoCode): string[] {
+  return parameters.map((name) => `keyOf(${name}, ${memo})`);
 }
 
 function now({ name, parameters, out, js }: Part, extra: readonly string[] = []): string[] {
@@ -44,9 +32,13 @@ function asked(
   found: (value: string) => string,
   made: string,
 ): string[] {
-  const { memo, variables, reading, parameters, interns } = kept;
+  const { memo, variables, reading, parameters } = kept;
   const args = parameters.join(', ');
-  const keys = keysOf(variables, reading, parameters, interns);
+  const register = reading === 'current' ? 's' : 'p';
+  const keys = [
+    ...variables.map((i) => `codeOf(${register}${i})`),
+    ...keysOfParameters(parameters, memo),
+  ];
   // A definition does not know which variables have a value where it is called.
   const missing = reading === 'next' ? variables.map((i) => `p${i} === undefined`) : [];
   const unknown = parameters.map((_, i) => `c${variables.length + i} === 0`);

@@ -9,7 +9,7 @@ import { carry } from './carry.ts';
 import { guardsOf } from './conjuncts.ts';
 import type { Context, Continuation, Path } from './context.ts';
 import type { Emission } from './emission.ts';
-import { keptAction, keysOf } from './kept.ts';
+import { keptAction, keysOfParameters } from './kept.ts';
 import { memoIn } from './memo.ts';
 import { readsOfAction } from './reads.ts';
 import { makesValues } from './weight.ts';
@@ -33,7 +33,7 @@ export function leafOf(expr: Expr, context: Context, path: Path, home: Home): bo
   const { guards, rest } = pays ? guardsOf(expr) : { guards: [], rest: expr };
   const before = { ...carried.context, out: [...carried.context.out] };
   const name = assembly.fresh('l');
-  const memo = pays ? memoIn(assembly, width) : undefined;
+  const memo = pays ? memoIn(assembly, width, true) : undefined;
   const inside: Path = {
     ...path,
     open: guards.length === 0 && path.open,
@@ -53,7 +53,8 @@ export function leafOf(expr: Expr, context: Context, path: Path, home: Home): bo
   if (memo === undefined)
     assembly.functions.push(`function ${name}(${part.parameters.join(', ')}) {`, ...part.out, '}');
   else {
-    const keys = keysOf(variables, 'current', carried.parameters, true);
+    // A leaf stands in no ENABLED and no composition, so the current state is the one that was loaded.
+    const keys = [...variables.map((i) => `z${i}`), ...keysOfParameters(carried.parameters, memo)];
     const guarded = guards.length === 0 ? [] : before.out;
     assembly.functions.push(...keptAction(part, memo, keys, guarded));
   }

@@ -10,6 +10,8 @@ const sizeMin = 1 << 10;
 const sizeMax = 1 << 15;
 const window = 1 << 10;
 const restMax = 1 << 22;
+/** A value that is interned to be a key stays as long as the specification does. So many items take about 8 MB. */
+const itemsMax = 1 << 20;
 
 class Memo {
   readonly width: number;
@@ -19,11 +21,14 @@ class Memo {
   keys = new Int32Array(0);
   values: unknown[] = [];
   hits = 0;
+  /** For how many more items its arguments may be interned (`keyOf` in runtime.ts). */
+  room: number;
   private misses = 0;
   private lost = 0;
   private pause = window;
 
-  constructor(width: number) {
+  constructor(width: number, room: number) {
+    this.room = room;
     this.width = width;
     // Nothing is allocated before somebody asks: most programs are run once.
     this.keys = none;
@@ -76,11 +81,11 @@ export interface MemoCode {
   readonly keep: string;
 }
 
-/** A new memo among the constants of a program. */
-export function memoIn(assembly: Assembly, width: number): MemoCode {
+/** A new memo among the constants of a program. `internsAll`: for arguments that are met again, as in a recursion. */
+export function memoIn(assembly: Assembly, width: number, internsAll = false): MemoCode {
   const [find, keep] = accessOf(width);
   return {
-    memo: assembly.constant(new Memo(width)),
+    memo: assembly.constant(new Memo(width, internsAll ? Number.POSITIVE_INFINITY : itemsMax)),
     find: assembly.constant(find),
     keep: assembly.constant(keep),
   };

@@ -1,7 +1,8 @@
 /**
  * A program: JavaScript made from some entries of a specification (predicates, generators, values) and everything they
- * use. It has two sets of registers, s0 … for the current state and p0 … for the next one. Its source is made of the
- * engine's own identifiers and numbers only; every name and string of the specification stays in the table `K`.
+ * use. It has two sets of registers, s0 … for the current state and p0 … for the next one; z0 … are the codes of the state
+ * that was loaded. Its source is made of the engine's own identifiers and numbers only; every name and string of the
+ * specification stays in the table `K`.
  */
 import type { Argument, Definition, Expr, Owner, Variable } from '../semantics/ir.ts';
 import { definitionLevel } from '../semantics/levels.ts';
@@ -305,7 +306,7 @@ class ProgramBuilder implements Builder {
 
   private source(names: readonly string[]): string {
     const all = Array.from({ length: this.assembly.width }, (_, i) => i);
-    const registers = all.flatMap((i) => [`s${i}`, `p${i}`]);
+    const registers = all.flatMap((i) => [`s${i}`, `p${i}`, `z${i}`]);
     return [
       "'use strict';",
       ...this.assembly.table.map((_, i) => `const k${i} = K[${i}];`),
@@ -324,7 +325,7 @@ class ProgramBuilder implements Builder {
       'function load(table, offset) {',
       'sn++;',
       ...this.assembly.variables.map(
-        (_, i) => `s${i} = valueOfCode(S[${i}] = table[offset + ${i}]);`,
+        (_, i) => `s${i} = valueOfCode(z${i} = S[${i}] = table[offset + ${i}]);`,
       ),
       '}',
       'function loadNext(table, offset) {',

@@ -44,8 +44,11 @@ import {
 } from '../values/sets.ts';
 import { stateCode } from '../values/storable.ts';
 import {
+  type Composite,
   enumerationMax,
+  imagesOf,
   insteadOfList,
+  isFunction,
   kindOf,
   type LazyFunction,
   type LazySet,
@@ -111,7 +114,7 @@ function takeApart(value: Value, length: number): readonly Value[] {
 }
 
 /** The code by which an argument is known to a memo; 0 if it has none that is worth its price. */
-function keyOf(value: Value | (() => Value), interns: boolean): number {
+function keyOf(value: Value | (() => Value), memo: { room: number }): number {
   if (typeof value === 'number') {
     return value >= -0x3fffffff && value <= 0x3fffffff ? (value << 1) | 1 : 0;
   }
@@ -119,8 +122,17 @@ function keyOf(value: Value | (() => Value), interns: boolean): number {
   // Not computed yet, and perhaps never needed.
   if (typeof value === 'function') return 0;
   if (value.id !== 0) return value.id << 1;
-  if (!interns || value.tag === Tag.lazySet || value.tag === Tag.lazyFunction) return 0;
-  return codeOf(value);
+  if (memo.room <= 0 || value.tag === Tag.lazySet || value.tag === Tag.lazyFunction) return 0;
+  const code = codeOf(value);
+  // It has an id now if it is the first of its value.
+  if (value.id !== 0) memo.room -= itemsOf(value);
+  return code;
+}
+
+/** What a value takes in memory, in items: the object itself takes as much as sixteen. */
+function itemsOf(value: Composite): number {
+  if (value.tag === Tag.set) return 16 + value.items.length;
+  return 16 + (isFunction(value) ? imagesOf(value).length : 0);
 }
 
 /** Not a set or function by a rule: the rule may read the registers, and they change. */

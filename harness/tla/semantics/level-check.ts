@@ -14,6 +14,7 @@ import {
   type Level,
   type Local,
 } from './ir.ts';
+import { noLocals, unionOf } from './local-sets.ts';
 import { parts } from './walk.ts';
 
 /** The expression that WITH puts in a declaration's place, and the level up to which it may go. */
@@ -66,9 +67,8 @@ interface Summary extends Measure {
   readonly parameters: readonly Local[];
 }
 
-const none: ReadonlySet<Local> = new Set();
-const constant: Measure = { level: 0, raises: none, unfinished: false };
-const unfinished: Measure = { level: 0, raises: none, unfinished: true };
+const constant: Measure = { level: 0, raises: noLocals, unfinished: false };
+const unfinished: Measure = { level: 0, raises: noLocals, unfinished: true };
 
 const logical = new Set(['/\\', '\\/', '=>', '<=>', '~']);
 
@@ -127,7 +127,7 @@ class LevelJudge {
           }
         );
       case 'variable':
-        return { level: 1, raises: none, unfinished: false };
+        return { level: 1, raises: noLocals, unfinished: false };
       case 'constant':
         return this.all(expr.args.map((argument) => this.argument(argument)));
       case 'call':
@@ -213,14 +213,12 @@ class LevelJudge {
 
   private all(measures: readonly Measure[]): Measure {
     let level: Level = 0;
-    const raises = new Set<Local>();
     let isUnfinished = false;
     for (const measure of measures) {
       if (measure.level > level) level = measure.level;
-      for (const local of measure.raises) raises.add(local);
       isUnfinished ||= measure.unfinished;
     }
-    return { level, raises, unfinished: isUnfinished };
+    return { level, raises: unionOf(measures, ({ raises }) => raises), unfinished: isUnfinished };
   }
 
   /** The expression may not go beyond a level: nor may what is passed for the parameters in it. */
@@ -286,7 +284,7 @@ class LevelJudge {
     const sets = expr.bindings.map(({ set }) => {
       const measure = this.atMost(set, 2, set.span);
       // SANY asks this of the set itself, and not of what is passed for a parameter in it.
-      if (body.level === 3) this.limit({ ...measure, raises: none }, 1, set.span);
+      if (body.level === 3) this.limit({ ...measure, raises: noLocals }, 1, set.span);
       return measure;
     });
     return this.all([...sets, body]);
@@ -344,6 +342,7 @@ class LevelJudge {
 
 /** What raises an operator's level besides its own parameters. */
 function fromOutside({ raises, parameters }: Summary): ReadonlySet<Local> {
+  if (parameters.length === 0) return raises;
   return new Set([...raises].filter((local) => !parameters.includes(local)));
 }
 

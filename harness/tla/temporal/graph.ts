@@ -29,6 +29,7 @@ export class StateGraph {
   private readonly atoms: readonly Atom[];
   /** 0 unknown, 1 false, 2 true; by state, or by edge. */
   private readonly known: (Uint8Array | undefined)[] = [];
+  private loaded = -1;
 
   /** `program` computes the atoms. */
   constructor(table: StateTable, edges: Digraph, atoms: readonly Atom[], program: Program) {
@@ -59,11 +60,8 @@ export class StateGraph {
     const known = this.knownOf(atom, onStep);
     const place = onStep ? edge : state;
     if (known[place] === 0) {
-      const { table, program } = this;
-      const target = onStep ? (this.targets[edge] as number) : state;
-      program.load(table.chunkOf(state), table.offsetOf(state));
-      program.loadNext(table.chunkOf(target), table.offsetOf(target));
-      const compute = program.entries[atom] as () => unknown;
+      this.load(state, onStep ? (this.targets[edge] as number) : state);
+      const compute = this.program.entries[atom] as () => unknown;
       known[place] = compute() === true ? 2 : 1;
     }
     return known[place] === 2;
@@ -87,6 +85,14 @@ export class StateGraph {
       default:
         throw new Error(`${formula.kind} is no formula about one step`);
     }
+  }
+
+  /** What the program has computed of a state stays while the state does, and its steps are mostly asked in a row. */
+  private load(state: number, target: number): void {
+    const { table, program } = this;
+    if (state !== this.loaded) program.load(table.chunkOf(state), table.offsetOf(state));
+    this.loaded = state;
+    program.loadNext(table.chunkOf(target), table.offsetOf(target));
   }
 
   private knownOf(atom: number, onStep: boolean): Uint8Array {

@@ -27,7 +27,7 @@ import { edgesOf, StateGraph, type Steps, type Watch } from './graph.ts';
 import { type Lasso, lassoIn } from './lasso.ts';
 import { type Product, productOf } from './product.ts';
 import { FormulaReader } from './reader.ts';
-import { flawOf, type Word } from './replay.ts';
+import { type FlawOf, lassoJudge, type Word } from './replay.ts';
 import { shortened } from './shorten.ts';
 import { unmerged } from './unmerged.ts';
 
@@ -111,6 +111,7 @@ class LivenessSearch {
   private readonly graph: StateGraph;
   /** By the formula that the automaton is for: cases often differ in their acceptance conditions alone. */
   private readonly products = new Map<string, Product>();
+  private judge: FlawOf | undefined;
 
   constructor(
     spec: Specification,
@@ -183,13 +184,13 @@ class LivenessSearch {
 
   /** What is wrong with the word as a fair behaviour that satisfies the formula. */
   private flawOf(word: Word, formula: Temporal): string | undefined {
-    const { init, next, fairness, atoms, variables } = this.plan;
+    const { plan } = this;
     const whole = junction('and', [
-      ...fairness.map((condition) => fairnessFormula(condition, false)),
+      ...plan.fairness.map((condition) => fairnessFormula(condition, false)),
       formula,
     ]);
-    const steps = { variables: this.spec.variables, init, next };
-    return flawOf(word, steps, whole, { variables, atoms });
+    this.judge ??= lassoJudge(plan, plan);
+    return this.judge(word, whole);
   }
 }
 

@@ -21,24 +21,26 @@ interface Behaviour {
 }
 
 /** What is wrong with the lasso as a behaviour that satisfies the formula; undefined if nothing is. */
-export function flawOf(
-  word: Word,
-  { variables, init, next }: Behaviour,
-  formula: Temporal,
-  judged: Judged,
-): string | undefined {
+export type FlawOf = (word: Word, formula: Temporal) => string | undefined;
+
+/** It is compiled once: to shorten a lasso, many are judged. */
+export function lassoJudge({ variables, init, next }: Behaviour, judged: Judged): FlawOf {
   const entries: Entry[] = [
     { kind: 'predicate', expr: init, reading: 'next', parameters: [] },
     { kind: 'predicate', expr: next, reading: 'current', parameters: [] },
   ];
-  const steps = new Replay(word, compileProgram(entries, variables));
-  if (!steps.ask(0, 0, 0)) return 'its first state is not initial';
-  for (const [i, state] of word.states.entries()) {
-    const isStuttering = sameRow(state, steps.after(i));
-    if (!isStuttering && !steps.ask(1, i)) return `step ${i + 1} is no step`;
-  }
-  const atoms = new Replay(word, compileAtoms(judged));
-  return atoms.truths(formula)[0] === true ? undefined : 'it satisfies the property';
+  const ofSteps = compileProgram(entries, variables);
+  const ofAtoms = compileAtoms(judged);
+  return (word, formula) => {
+    const steps = new Replay(word, ofSteps);
+    if (!steps.ask(0, 0, 0)) return 'its first state is not initial';
+    for (const [i, state] of word.states.entries()) {
+      const isStuttering = sameRow(state, steps.after(i));
+      if (!isStuttering && !steps.ask(1, i)) return `step ${i + 1} is no step`;
+    }
+    const [holds] = new Replay(word, ofAtoms).truths(formula);
+    return holds === true ? undefined : 'it satisfies the property';
+  };
 }
 
 function sameRow(a: Int32Array, b: Int32Array): boolean {

@@ -1,6 +1,7 @@
 /** Answers that are kept against answers that are computed each time: with `coverage` nothing is kept. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../harness/tla/check.ts';
+import { internedCount } from '../../../harness/tla/values/intern.ts';
 import { counts, load, run } from '../run.ts';
 
 const head = `
@@ -40,6 +41,22 @@ const cases: readonly (readonly [string, string, string])[] = [
     `     N == \\/ c' = c \\cup {a} /\\ UNCHANGED <<a, b>>
           \\/ a' = Sum(c \\cup {1}) % 5 /\\ b' = Sum(c) % 3 /\\ UNCHANGED c`,
     '8 17 5',
+  ],
+  [
+    'an operator over records that are made for the call',
+    `Below(r) == Cardinality({x \\in 0..3 : x < r.high /\\ x \\notin r.out})
+     N == \\/ a' = Below([high |-> b + 2, out |-> c]) /\\ UNCHANGED <<b, c>>
+          \\/ b' = Below([high |-> a, out |-> {b}]) /\\ c' = {a} /\\ UNCHANGED a`,
+    '6 13 4',
+  ],
+  [
+    'ENABLED inside ENABLED, with and without a \\A that splits',
+    `Up == a < 3 /\\ a' = a + 1 /\\ UNCHANGED <<b, c>>
+     Fill == (\\A x \\in {1, 2} : c' = {a} \\/ c' = {b, x}) /\\ c' # c /\\ UNCHANGED <<a, b>>
+     Both == a' = b /\\ ENABLED Fill /\\ ~ENABLED Up /\\ b' = a' /\\ c' = {}
+     N == \\/ Up \\/ Fill
+          \\/ a' = (IF ENABLED Both THEN 0 ELSE a) /\\ b' = (a' + b + 1) % 3 /\\ UNCHANGED c`,
+    '51 133 8',
   ],
   [
     'ENABLED, whose next state is its own',
@@ -92,4 +109,17 @@ describe('answers that are kept are those that are computed', () => {
     expect(counts(kept)).toBe(expected);
     expect(counts(check(load(body, config), { coverage: true }))).toBe(expected);
   });
+});
+
+it('arguments that are new in each state do not stay in memory without end', () => {
+  const body = `
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == x < 5000 /\\ x' = x + 1
+IsAbove(S) == \\E y \\in S : y >= x
+Inv == LET near == {x + i : i \\in 1..500} IN \\A i \\in 1..4 : x + i > 0 /\\ IsAbove(near)`;
+  const result = run(body, 'INIT Init NEXT Next INVARIANT Inv CHECK_DEADLOCK FALSE');
+  expect(counts(result)).toBe('5001 5001 5001');
+  expect(internedCount()).toBeLessThan(2_500);
 });

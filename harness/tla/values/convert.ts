@@ -23,9 +23,35 @@ import {
 interface Memory {
   readonly values: WeakMap<object, Value>;
   /** Names of records that have been seen, by their keys in the order of the object. */
-  readonly names: Map<string, SortedNames>;
+  readonly names: ByKeys<SortedNames>;
   /** The same for maps by strings. */
-  readonly domains: Map<string, NamedDomain>;
+  readonly domains: ByKeys<NamedDomain>;
+}
+
+/** Something for each list of texts, as a tree: to join them would make a new text to be hashed each time. */
+interface ByKeys<T> {
+  found?: T;
+  longer?: Map<string | number, ByKeys<T>>;
+}
+
+/** A longer list is one step in the tree, since a map for each of its texts takes much memory. */
+const shortMax = 16;
+
+function placeOf<T>(root: ByKeys<T>, keys: readonly string[]): ByKeys<T> {
+  let place = behind(root, keys.length);
+  if (keys.length > shortMax) return behind(place, JSON.stringify(keys));
+  for (const key of keys) place = behind(place, key);
+  return place;
+}
+
+function behind<T>(place: ByKeys<T>, key: string | number): ByKeys<T> {
+  place.longer ??= new Map();
+  let next = place.longer.get(key);
+  if (next === undefined) {
+    next = {};
+    place.longer.set(key, next);
+  }
+  return next;
 }
 
 interface NamedDomain {
@@ -41,7 +67,7 @@ interface SortedNames {
 }
 
 const memories = new WeakMap<Vocabulary, Memory>();
-const emptyMemory = (): Memory => ({ values: new WeakMap(), names: new Map(), domains: new Map() });
+const emptyMemory = (): Memory => ({ values: new WeakMap(), names: {}, domains: {} });
 let memory: Memory = emptyMemory();
 let memoryOf: Vocabulary | undefined;
 
@@ -106,15 +132,22 @@ function unconvertible(plain: unknown): string {
 }
 
 function convertObject(plain: object, values: WeakMap<object, Value>): Value {
-  if (Array.isArray(plain)) return makeTuple(Array.from(plain, (item) => convert(item, values)));
+  if (Array.isArray(plain)) return makeTuple(convertAll(plain, values));
   const prototype = Object.getPrototypeOf(plain);
   if (prototype === Object.prototype || prototype === null) {
     return convertRecord(plain as Record<string, unknown>, values);
   }
   if (plain instanceof Map) return convertMap(plain, values);
-  if (plain instanceof Set) return makeSet(Array.from(plain, (item) => convert(item, values)));
+  if (plain instanceof Set) return makeSet(convertAll(plain, values));
   if (isValueObject(plain)) return plain;
   throw new FormatError(unconvertible(plain));
+}
+
+/** A hole in an array is an item, and has no value. */
+function convertAll(items: Iterable<unknown>, values: WeakMap<object, Value>): Value[] {
+  const converted: Value[] = [];
+  for (const item of items) converted.push(convert(item, values));
+  return converted;
 }
 
 function isValueObject(plain: object): plain is Exclude<Value, number | boolean> {
@@ -125,14 +158,12 @@ function isValueObject(plain: object): plain is Exclude<Value, number | boolean>
 
 function convertRecord(plain: Record<string, unknown>, values: WeakMap<object, Value>): Value {
   const keys = Object.keys(plain);
-  const { names } = memory;
-  const together = keys.join('\0');
-  let sorted = names.get(together);
-  if (sorted === undefined) {
+  const place = placeOf(memory.names, keys);
+  if (place.found === undefined) {
     const domain = intern(makeSet(keys.map(str))) as SetValue;
-    sorted = { domain, keys: domain.items.map((name) => (name as Str).text) };
-    names.set(together, sorted);
+    place.found = { domain, keys: domain.items.map((name) => (name as Str).text) };
   }
+  const sorted = place.found;
   return makeFunction(
     sorted.domain,
     sorted.keys.map((key) => convert(plain[key], values)),
@@ -161,14 +192,12 @@ function convertMap(plain: ReadonlyMap<unknown, unknown>, values: WeakMap<object
 
 /** Of a function whose arguments are named by these strings, which maps of one kind have in the same order again and again. */
 function domainOf(keys: readonly string[]): NamedDomain {
-  const together = keys.join('\0');
-  const known = memory.domains.get(together);
-  if (known !== undefined) return known;
+  const place = placeOf(memory.domains, keys);
+  if (place.found !== undefined) return place.found;
   const named: readonly Value[] = keys.map((key) => findModelValue(key) ?? str(key));
   const domain = intern(makeSet(named)) as SetValue;
-  const found = { domain, order: domain.items.map((item) => named.indexOf(item)) };
-  memory.domains.set(together, found);
-  return found;
+  place.found = { domain, order: domain.items.map((item) => named.indexOf(item)) };
+  return place.found;
 }
 
 /** The path to what is wrong, with the reason; undefined if each part can be converted and only the whole cannot. */

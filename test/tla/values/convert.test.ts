@@ -51,6 +51,18 @@ describe('plain data', () => {
     expect(show(withModelValue)).toBe('<<n1>>');
   });
 
+  test('is not taken for earlier data whose names read alike', () => {
+    useVocabulary(new Vocabulary());
+    const many = (prefix: string) => Array.from({ length: 20 }, (_, i) => `${prefix}${i}`);
+    const lists = [[''], ['a', 'b'], ['a\0b'], ['a'], many('x'), many('y')];
+    fromPlain({});
+    for (const names of [...lists, [JSON.stringify(many('x'))]]) {
+      const entries = names.map((name, i) => [name, i] as const);
+      expect(toPlain(fromPlain(Object.fromEntries(entries)))).toEqual(Object.fromEntries(entries));
+      expect(toPlain(fromPlain(new Map(entries)))).toEqual(Object.fromEntries(entries));
+    }
+  });
+
   test('comes back as it was', () => {
     useVocabulary(new Vocabulary());
     expect(toPlain(fromPlain({ ...plain, nothing: [] }))).toEqual({

@@ -23,15 +23,16 @@ const noFaults: FaultScope = { faults: [], crashesMax: 0 };
  */
 export function enabledEvents(world: World, scope: FaultScope = noFaults): Event[] {
   const allowed = new Set<Fault>(scope.faults);
+  const copies = distinct(world.network.inFlight);
   const steps = [
-    ...deliveries(world, allowed.has('reordering')),
+    ...deliveries(world, copies, allowed.has('reordering')),
     ...timers(world),
     ...restarts(world),
     ...syncs(world),
   ];
   const events: Event[] = [...steps];
-  if (allowed.has('loss')) events.push(...drops(world));
-  if (allowed.has('duplication')) events.push(...duplicates(world));
+  if (allowed.has('loss')) events.push(...drops(world, copies));
+  if (allowed.has('duplication')) events.push(...duplicates(world, copies));
   const mayCrash = crashableNodes(world, scope);
   if (allowed.has('crash')) for (const node of mayCrash) events.push(...crashes(world, node));
   if (allowed.has('torn write')) {
@@ -102,10 +103,10 @@ export function nodeOfStep(event: Event): NodeId | undefined {
   }
 }
 
-function deliveries(world: World, reordering: boolean): Event[] {
+function deliveries(world: World, copies: readonly Envelope[], reordering: boolean): Event[] {
   const events: Event[] = [];
   const links = new Set<string>();
-  for (const message of distinct(candidates(world))) {
+  for (const message of candidates(world, copies)) {
     if (!reordering && !isRemembered(world, message)) {
       const link = linkOf(message);
       if (links.has(link)) continue;
@@ -129,14 +130,16 @@ function distinct(messages: readonly Envelope[]): readonly Envelope[] {
 function timers(world: World): Event[] {
   const events: Event[] = [];
   for (const [node, { timers: set }] of world.nodes) {
+    if (set.size === 0) continue;
     for (const timer of [...set.keys()].sort()) events.push({ type: 'timer', node, timer });
   }
   return events;
 }
 
 function restarts(world: World): Event[] {
-  const down = [...world.nodes].filter(([, { up }]) => !up);
-  return down.map(([node]) => ({ type: 'restart', node }));
+  const events: Event[] = [];
+  for (const [node, { up }] of world.nodes) if (!up) events.push({ type: 'restart', node });
+  return events;
 }
 
 function syncs(world: World): Event[] {
@@ -208,7 +211,7 @@ function diskFaultCount(world: World): number {
 function diskFaults(world: World, allowed: ReadonlySet<Fault>): Event[] {
   const events: Event[] = [];
   for (const [node, { up, disk, records }] of world.nodes) {
-    if (allowed.has('failed sync') && up) {
+    if (allowed.has('failed sync') && up && disk.pending.length > 0) {
       for (const tag of new Set(pendingSyncs(disk))) {
         for (const outcome of ['io error', 'no space'] as const) {
           events.push({ type: 'sync', node, tag, outcome });
@@ -238,15 +241,13 @@ function middles(size: number, sectorBytes: number): number[] {
   return offsets;
 }
 
-function drops(world: World): Event[] {
-  const { inFlight } = world.network;
-  const lossy = distinct(inFlight).filter((message) => assumptionOf(world, message).lossy);
+function drops(world: World, copies: readonly Envelope[]): Event[] {
+  const lossy = copies.filter((message) => assumptionOf(world, message).lossy);
   return lossy.map((message) => ({ type: 'drop', message }));
 }
 
-function duplicates(world: World): Event[] {
-  const { inFlight } = world.network;
-  const twice = distinct(inFlight).filter((message) => assumptionOf(world, message).duplicating);
+function duplicates(world: World, copies: readonly Envelope[]): Event[] {
+  const twice = copies.filter((message) => assumptionOf(world, message).duplicating);
   return twice.map((message) => ({ type: 'duplicate', message }));
 }
 
@@ -258,13 +259,18 @@ export function crashCount(world: World): number {
 }
 
 function crashableNodes(world: World, scope: FaultScope): NodeId[] {
-  const up = [...world.nodes].filter(([, node]) => node.up).map(([name]) => name);
-  return up.filter((node) => mayCrashNow(world, scope, node));
+  const names: NodeId[] = [];
+  if (crashCount(world) >= scope.crashesMax) return names;
+  for (const [name, { up }] of world.nodes) if (up && isCrashable(scope, name)) names.push(name);
+  return names;
 }
 
 function mayCrashNow(world: World, scope: FaultScope, node: NodeId): boolean {
-  if (scope.crashable !== undefined && !scope.crashable.includes(node)) return false;
-  return crashCount(world) < scope.crashesMax;
+  return isCrashable(scope, node) && crashCount(world) < scope.crashesMax;
+}
+
+function isCrashable({ crashable }: FaultScope, node: NodeId): boolean {
+  return crashable === undefined || crashable.includes(node);
 }
 
 /**
@@ -276,7 +282,8 @@ function partitions(world: World): Event[] {
   const events: Event[] = [];
   const { blocked } = world.network;
   for (const [from, to] of splits([...world.nodes.keys()])) {
-    const isNew = from.some((a) => to.some((b) => !blocked.has(linkBetween(a, b))));
+    const isNew =
+      blocked.size === 0 || from.some((a) => to.some((b) => !blocked.has(linkBetween(a, b))));
     if (isNew) events.push({ type: 'partition', from, to });
   }
   return events;

@@ -31,13 +31,13 @@ export function isRemembered(world: World, message: Envelope): boolean {
 }
 
 /**
- * The messages that events may name, oldest first: copies under way, and in a `set` network all
- * that was ever sent.
+ * The messages that events may name, oldest first: `copies`, those under way, and in a `set` network all that was
+ * ever sent. No message is in both.
  */
-export function candidates(world: World): readonly Envelope[] {
-  const { inFlight, everSent } = world.network;
-  if (world.options.network !== 'set') return inFlight;
-  return inFlight.length === 0 ? everSent : [...everSent, ...inFlight];
+export function candidates(world: World, copies = world.network.inFlight): readonly Envelope[] {
+  if (world.options.network !== 'set') return copies;
+  const { everSent } = world.network;
+  return copies.length === 0 ? everSent : [...everSent, ...copies];
 }
 
 /** The network's own object for a message that can be delivered now, or undefined. */

@@ -1,9 +1,10 @@
 /**
  * One object for each distinct spec state, with a small number, so that states compare by `===` and steps can be
- * remembered by two numbers. Exact: the key is the tuple of interned values, not a fingerprint.
+ * remembered by two numbers. Exact: states with the same hash are compared.
  */
 import type { State } from '../../tla/spec.ts';
-import { codeOf } from '../../tla/values/intern.ts';
+import { codeOf, mix } from '../../tla/values/intern.ts';
+import type { Value } from '../../tla/values/value.ts';
 
 export interface StateTable {
   /** The number of this state; equal states have equal numbers. Numbers count up from 0. */
@@ -15,21 +16,23 @@ export interface StateTable {
 }
 
 export function createStateTable(): StateTable {
-  const ids = new Map<string, number>();
   const states: State[] = [];
-  // Canonical objects are asked for again and again; this spares them the key.
-  const known = new WeakMap<State, number>();
+  /** By hash the latest state that has it, and for each state the one before it that has the same; -1: none. */
+  const latest = new Map<number, number>();
+  const earlier: number[] = [];
+  // Canonical objects are asked for again and again; this spares them the hash.
+  const known = new Map<State, number>();
   const idOf = (state: State): number => {
     const quick = known.get(state);
     if (quick !== undefined) return quick;
-    const key = keyOf(state);
-    let id = ids.get(key);
-    if (id === undefined) {
-      id = states.length;
-      ids.set(key, id);
-      states.push(state);
-      known.set(state, id);
-    }
+    const hash = hashOf(state);
+    const first = latest.get(hash) ?? -1;
+    for (let id = first; id >= 0; id = earlier[id] as number)
+      if (isSame(states[id] as State, state)) return id;
+    const id = states.push(state) - 1;
+    earlier.push(first);
+    latest.set(hash, id);
+    known.set(state, id);
     return id;
   };
   return {
@@ -40,8 +43,12 @@ export function createStateTable(): StateTable {
   };
 }
 
-function keyOf(state: State): string {
-  let key = '';
-  for (const value of state) key += `${codeOf(value)},`;
-  return key;
+function hashOf(state: State): number {
+  let hash = 0;
+  for (let i = 0; i < state.length; i++) hash = mix(hash + codeOf(state[i] as Value));
+  return hash >> 2;
+}
+
+function isSame(one: State, other: State): boolean {
+  return one.every((value, i) => codeOf(value) === codeOf(other[i] as Value));
 }

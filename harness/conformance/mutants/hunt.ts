@@ -45,7 +45,10 @@ export function createHunter(
   };
   /** What a scenario asks for beyond its events, the honest code must have done as well. */
   const alibiFor = ({ kind, name, events }: Failure): Failure | undefined => {
-    if (kind !== 'scenario') return replayEvents(honest, replaySpec, events, { ...silent, memory });
+    // A wrong step or state shows in the events themselves, and so would the same fault of the honest code.
+    const settles = kind !== 'step' && kind !== 'invariant';
+    if (kind !== 'scenario')
+      return replayEvents(honest, replaySpec, events, { ...silent, memory, settles });
     const scenarios = honest.scenarios?.filter((scenario) => scenario.name === name) ?? [];
     return replay({ ...honest, scenarios }, replaySpec, { ...silent, memory, only: 0 }).failure;
   };

@@ -11,6 +11,20 @@ export async function loadCompiler(): Promise<Compiler> {
   return (await import('ts-morph')).ts;
 }
 
+const trees = new Map<string, ts.SourceFile>();
+const treesMax = 64;
+
+/** The tree of a file, which nobody may change: many mutants are of the same few files. */
+export function syntaxOf(file: string, text: string, compiler: Compiler): ts.SourceFile {
+  const key = `${file}\n${text}`;
+  const known = trees.get(key);
+  if (known !== undefined) return known;
+  const tree = compiler.createSourceFile(file, text, compiler.ScriptTarget.ES2022, true);
+  if (trees.size >= treesMax) trees.clear();
+  trees.set(key, tree);
+  return tree;
+}
+
 /** The patch does not fit the text: no such function, or `find` is not in it exactly once. */
 export class PatchError extends Error {
   override readonly name = 'PatchError';
@@ -67,7 +81,7 @@ function functionsNamed(
   compiler: Compiler,
 ): readonly Place[] {
   const path = name.split('.');
-  const source = compiler.createSourceFile(file, text, compiler.ScriptTarget.ES2022, true);
+  const source = syntaxOf(file, text, compiler);
   const places: Place[] = [];
   const visit = (node: ts.Node, owners: readonly string[]): void => {
     const own = nameOf(node, compiler);

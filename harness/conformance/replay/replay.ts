@@ -95,16 +95,23 @@ function finder(session: Session, { sources }: StoryOptions): FunctionOf {
   return functionFinder(sources, session);
 }
 
-/** Runs a token: the failure that it shows, with its story, or nothing if it shows none. */
+/**
+ * Runs a token: the failure that it shows, with its story, or nothing if it shows none. With `settles: false` the run ends
+ * with its last event.
+ */
 export function replayEvents(
   model: Model,
   spec: Spec,
   events: readonly Event[],
-  options: StoryOptions & Pick<ReplayOptions, 'memory'> = {},
+  options: StoryOptions & Pick<ReplayOptions, 'memory'> & { readonly settles?: boolean } = {},
 ): Failure | undefined {
   const session = bind(spec, model.mapping, strict(model.replay), options.memory);
   const judges = judgesOf(model);
-  return failureOf(session, judges, runEvents(session, judges, events), options);
+  const run =
+    options.settles === false
+      ? runOnce(session, judges, events, false)
+      : runEvents(session, judges, events);
+  return failureOf(session, judges, run, options);
 }
 
 function failureOf(

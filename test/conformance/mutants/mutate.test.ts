@@ -3,9 +3,13 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { Model } from '../../../harness/conformance/model.ts';
-import type { ModuleHost } from '../../../harness/conformance/mutants/module-graph.ts';
+import {
+  createModuleGraph,
+  type ModuleHost,
+} from '../../../harness/conformance/mutants/module-graph.ts';
 import { type CodePatch, type Mutant, patch } from '../../../harness/conformance/mutants/mutant.ts';
 import { type MutateOptions, mutate } from '../../../harness/conformance/mutants/mutate.ts';
+import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
 import { model as complaining } from '../tally-complaining.ts';
 import { model } from '../tally-mutants.ts';
 import { tallySpec } from '../tally-spec.ts';
@@ -128,6 +132,15 @@ describe('mutants', () => {
     expect(result.mutants[0]?.code?.error).toMatch(
       /^the honest code fails on the same events: .* nothing is ever good enough/,
     );
+  });
+
+  it('do not count as killed by a wrong step that the honest code takes as well', async () => {
+    const [wrong] = model.mutants as [Mutant];
+    const texts = applyPatches(wrong.code ?? [], host.read, await loadCompiler());
+    const { model: faulty } = await createModuleGraph(host).load(options.modelFile, texts);
+    const result = await mutate({ ...(faulty as Model), mutants: [wrong] }, options);
+    expect(result).toMatchObject({ verdict: 'unknown', killed: 0 });
+    expect(result.mutants[0]?.code?.error).toMatch(/^the honest code fails .*Handle/);
   });
 
   it('that no longer fit are errors and not dead', async () => {

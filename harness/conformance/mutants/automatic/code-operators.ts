@@ -4,7 +4,7 @@
  * protocol. Whether a change compiles is found out later (type-check.ts).
  */
 import type { ts } from 'ts-morph';
-import type { Compiler } from '../patch.ts';
+import { type Compiler, syntaxOf } from '../patch.ts';
 import type { Edit } from './edit.ts';
 
 /** What stands in the place of a node: another text, for the node or for a part of it. */
@@ -26,7 +26,7 @@ interface Scene {
 
 /** All changes of a file, unnamed and in no particular order. */
 export function codeEdits(file: string, text: string, compiler: Compiler): readonly Edit[] {
-  const source = compiler.createSourceFile(file, text, compiler.ScriptTarget.ES2022, true);
+  const source = syntaxOf(file, text, compiler);
   const scene: Scene = {
     compiler,
     textOf: (node) => node.getText(source),

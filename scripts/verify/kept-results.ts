@@ -9,7 +9,7 @@
  * environment (part-process.ts), a text that changed while the part ran, a protocol outside of this repository.
  */
 import { createHash } from 'node:crypto';
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { verdictOfChecks } from '../../harness/conformance/expectation.ts';
 import { filesBelow, textOf } from '../../harness/files.ts';
@@ -142,10 +142,27 @@ export function textsOf(protocol: string, home: string): readonly string[] {
 function hashOf(path: string, hashes: Map<string, string>): string {
   let hash = hashes.get(path);
   if (hash === undefined) {
-    hash = createHash('sha256')
-      .update(textOf(path) ?? '')
-      .digest('hex');
+    hash = hashOnDisk(path);
     hashes.set(path, hash);
   }
+  return hash;
+}
+
+const stamped = new Map<string, { readonly stamp: string; readonly hash: string }>();
+
+/** Times of files are coarse. One that changed less than this ago may change again and keep its time. */
+const restMilliseconds = 3_000;
+
+/** A process asks after each job for hundreds of files. It reads only those whose size or times have changed. */
+function hashOnDisk(path: string): string {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  const stamp = `${stats?.ino} ${stats?.size} ${stats?.mtimeMs} ${stats?.ctimeMs}`;
+  const known = stamped.get(path);
+  if (known?.stamp === stamp) return known.hash;
+  const isAtRest = stats !== undefined && Date.now() - stats.ctimeMs > restMilliseconds;
+  const hash = createHash('sha256')
+    .update(textOf(path) ?? '')
+    .digest('hex');
+  if (isAtRest) stamped.set(path, { stamp, hash });
   return hash;
 }

@@ -1,10 +1,18 @@
 /** A result is given again only while all that it depends on is the same: each kind of edit once. */
 import { createHash } from 'node:crypto';
-import fs, { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import fs, {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { setTimeout } from 'node:timers/promises';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Model } from '../../../harness/conformance/model.ts';
 import type { RefineResult } from '../../../harness/conformance/result.ts';
 import { loadFor } from '../../../harness/home.ts';
@@ -135,6 +143,21 @@ test('a text that changes while the part runs makes no kept result', () => {
   const keep = resultKeeper(bundled())(job);
   write('specs/lamp/Lamp.tla', 'edited');
   keep(good);
+  expect(found()).toBeUndefined();
+});
+
+test('neither does an old file that is edited to the same size and gets its time back', async () => {
+  const path = join(root, 'specs/lamp/Lamp.tla');
+  utimesSync(path, 1_000, 1_000);
+  const later = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 60_000);
+  onTestFinished(() => later.mockRestore());
+  const keep = resultKeeper(bundled())(job);
+  // Past the tick of the clock that stamps files.
+  await setTimeout(30);
+  write('specs/lamp/Lamp.tla', 'MODULE');
+  utimesSync(path, 1_000, 1_000);
+  keep(good);
+  write('specs/lamp/Lamp.tla', 'module');
   expect(found()).toBeUndefined();
 });
 

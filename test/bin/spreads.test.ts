@@ -2,7 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ts } from 'ts-morph';
 import { expect, test } from 'vitest';
-import { leadingSpread, spreadFolders, withPlainSpreads } from '../../bin/spreads.js';
+import {
+  hasSlowSpreads,
+  leadingSpread,
+  spreadFolders,
+  withPlainSpreads,
+} from '../../bin/spreads.js';
 import { filesBelow } from '../../harness/files.ts';
 import { root } from '../../scripts/repository.ts';
 
@@ -27,6 +32,11 @@ test('an object that begins with a spread gets an empty spread before it', () =>
     'f({ ...null, ...a, b: { ...null, ...c, d } });',
   );
   expect(withPlainSpreads('x = {\n  ...a,\n};')).toBe('x = { ...null,\n  ...a,\n};');
+});
+
+test('only Node 20 has its spreads rewritten', () => {
+  expect(hasSlowSpreads('11.3.244.8-node.33')).toBe(true);
+  expect(hasSlowSpreads('12.4.254.21-node.56')).toBe(false);
 });
 
 test.each(['const { ...rest } = a;', "x = '{ ...a, b }';", '// { ...a, b }', ' * { ...a, b }'])(

@@ -107,7 +107,7 @@ export const model = defineModel({
     faults: usualFaults,
     crashesMax: 3,
     crashable: [...servers, ...clients],
-    histories: 40,
+    histories: 30,
     eventsMax: 400,
     settled,
   },

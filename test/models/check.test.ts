@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Model, ModelConfig } from '../../harness/conformance/model.ts';
 import { parseConfig } from '../../harness/tla/config/config.ts';
-import { configsOf } from '../../harness/verify.ts';
+import { checkModel, configsOf } from '../../harness/verify.ts';
+import { locateModel } from '../../scripts/models/located-model.ts';
 import { readText, root, specFolder } from '../../scripts/repository.ts';
 import { runConfig } from '../../scripts/verify/parts.ts';
 import { reproduceCheck } from '../../scripts/verify/reproduce.ts';
@@ -17,6 +18,15 @@ test('every protocol has one name: of its folder, its model, its specification, 
     expect(existsSync(join(root, 'models', name, 'model.ts')), `models/${name}`).toBe(true);
     expect(existsSync(join(root, 'impl', name)), `impl/${name}`).toBe(true);
   }
+});
+
+test('verify takes a configuration that is `thoroughOnly` with --thorough alone; the suite always', async () => {
+  const located = await locateModel('two-phase-commit');
+  const [first] = located.configs as [ModelConfig];
+  const model = { ...located, configs: [first, { ...first, thoroughOnly: true }] };
+  expect(await checkModel(model, located.home)).toHaveLength(1);
+  expect(await checkModel(model, located.home, { thorough: true })).toHaveLength(2);
+  expect(configsOf(model)).toHaveLength(2);
 });
 
 describe.each(models)('$name', (model) => {

@@ -55,6 +55,11 @@ test('a model brings its configurations and those of its mutants, large ones on 
   ]);
 });
 
+test('what only a thorough verify takes is always a target', () => {
+  const configs = [{ file: 'MCLamp.cfg', expect: ok, thoroughOnly: true }];
+  expect(names(modelTargets({ ...model, configs, mutants: [] }, folder))).toEqual(['MCLamp.cfg']);
+});
+
 test.each([
   ['nowhere.tla', 66],
   ['raftt', 64],

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { isCi } from './scripts/verify/is-ci.ts';
 import { nodeFlags } from './scripts/verify/node-flags.ts';
 
@@ -17,17 +18,27 @@ const leftOut = {
   },
 };
 
+/** These grow with the catalogue, and are short files. Vitest would start them last, and leave one core alone with them. */
+class CatalogueFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) =>
+      /\/test\/(models|study)\/[^/]+$/.test(moduleId) ? 0 : 1;
+    return (await super.sort(files)).sort((one, other) => rank(one) - rank(other));
+  }
+}
+
 export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     setupFiles: ['test/setup.ts'],
     pool: 'forks',
-    execArgv: [...nodeFlags, '--import', 'tsx'],
+    execArgv: [...nodeFlags, '--import', new URL('test/read-typescript.js', import.meta.url).href],
     // Modules are Node's own: where each import is looked up in an object, as Vite's are, everything takes a third longer.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     // The modules are loaded once for all files of a process, which takes a third of the time; see test/setup.ts.
     isolate: false,
     maxWorkers: availableParallelism(),
+    sequence: { sequencer: CatalogueFirst },
     maxConcurrency: 2,
     testTimeout: 300_000,
     hookTimeout: 300_000,

@@ -21,7 +21,8 @@ const repeated = TLC === 'all' ? 1 : 0.05;
 const cases = models.flatMap((model) => {
   const records = new TlcRecords(model.name);
   return modelTargets(model, specFolder(model.name) ?? '').map((target) => {
-    const recorded = records.find(target.spec, target.config);
+    // To find an answer means to hash its texts.
+    const recorded = isWhole ? records.find(target.spec, target.config) : undefined;
     const isAsked = found !== undefined && (recorded === undefined || Math.random() < repeated);
     return {
       ...target,

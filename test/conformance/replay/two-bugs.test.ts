@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { replay } from '../../../harness/conformance/replay/replay.ts';
+import { isWhole } from '../../effort.ts';
 import { tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';
@@ -34,7 +35,11 @@ it('shrinking ends on the failure it began with, where the code has two bugs', (
     return conjunct;
   };
   const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
-  const conjuncts = seeds.map((seed) => conjunctOf(seed, 2_000));
+  const conjuncts = seeds.map((seed) => conjunctOf(seed, 0));
   expect(new Set(conjuncts).size).toBe(2);
-  expect(conjuncts).toEqual(seeds.map((seed) => conjunctOf(seed, 0)));
+  for (const [index, conjunct] of conjuncts.entries()) {
+    // In brief, each of the two once.
+    if (isWhole || conjuncts.indexOf(conjunct) === index)
+      expect(conjunctOf(seeds[index] as number, 2_000)).toBe(conjunct);
+  }
 });

@@ -1,0 +1,25 @@
+/**
+ * How the processes of the tests read TypeScript where Node cannot: the types are cut out, and lines stay. tsx would give
+ * every closure its name again each time it is made, and the harness makes many.
+ */
+import { readFileSync } from 'node:fs';
+import { register } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { isMainThread } from 'node:worker_threads';
+import { forThisNode } from '../bin/spreads.js';
+
+// Node loads this file once more, in the thread of its hooks.
+if (isMainThread && !process.features.typescript) register(import.meta.url);
+
+export async function load(url, context, next) {
+  if (!/^file:[^?]*\.m?ts(\?|$)/.test(url)) return next(url, context);
+  const { transform } = await import('sucrase');
+  const filePath = fileURLToPath(url);
+  const { code } = transform(forThisNode(filePath, readFileSync(filePath, 'utf8')), {
+    transforms: ['typescript'],
+    disableESTransforms: true,
+    keepUnusedImports: true,
+    filePath,
+  });
+  return { format: 'module', source: code, shortCircuit: true };
+}

@@ -18,7 +18,7 @@ const leftOut = {
   },
 };
 
-/** These grow with the catalogue, and are short files. Vitest would start them last, and leave one core alone with them. */
+/** Starts the tests that run every protocol first. Vitest starts short files last, and these are short but slow. */
 class CatalogueFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification) =>

@@ -102,7 +102,7 @@ function addVerify(program: Command): void {
     'verify [protocols...]',
     'check, replay, refine and mutants of each protocol, by name or path',
   )
-    .option('--thorough', 'large models too, ten times the histories, and drive')
+    .option('--thorough', 'every configuration, ten times the histories, and drive')
     .option('--twice', 'every run twice, and compared (where CI is set: always)')
     .option('--sample', 'a few automatic mutants, too (where CI is set: always)')
     .option('--seed <n>', 'the seed of the random histories', natural)

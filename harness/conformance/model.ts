@@ -24,7 +24,7 @@ export interface ModelConfig {
   /** A file in specs/<protocol>/; its module is the longest prefix of its name that has a .tla file. */
   readonly file: string;
   readonly expect: Expectation;
-  /** `verify` leaves it out without `--thorough`. `check` and `tlc` always take it, which they do not with a `...Large.cfg`. */
+  /** `verify` checks it only with `--thorough`. `check` and `tlc` ignore this mark. */
   readonly thoroughOnly?: boolean;
 }
 

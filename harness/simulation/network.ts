@@ -31,7 +31,7 @@ export function isRemembered(world: World, message: Envelope): boolean {
 }
 
 /**
- * The messages that events may name, oldest first: `copies`, those under way, and in a `set` network all that was
+ * The messages that events may name, oldest first: the `copies` under way, and in a `set` network all that was
  * ever sent. No message is in both.
  */
 export function candidates(world: World, copies = world.network.inFlight): readonly Envelope[] {

@@ -41,7 +41,7 @@ const holding = [
   { file: 'MCRaftLeadershipOneWay.cfg', expect: ok(256, 666, 3) },
 ] as const;
 
-/** CI and `check` run them. In a plain `verify` the planted bugs show that the checks can fail. */
+/** CI, `check` and `verify --thorough` run these. No planted bug breaks some of their properties, such as LogMatchingInv. */
 const failing = [
   { file: 'MCReplicatedLogBrokenForgets.cfg', expect: { violation: 'RefinesConsensus' } },
   { file: 'MCRaftCoreLiveBrokenSilent.cfg', expect: { violation: 'RequestsCommitProp' } },

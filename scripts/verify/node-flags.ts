@@ -1,8 +1,8 @@
 /**
  * How Node is started where every core is busy with short runs. Node 20 optimizes a function early, and copies into it much
  * of what it calls, for its compiler has a thread of its own; without a free core that takes from the run what it should
- * give, a quarter of `verify`. Newer ones have a quick compiler between, and know no such flags. The last flag is explained
- * in bin/lockstep.js; the processes of the tests have it from here.
+ * give, a quarter of `verify`. Newer ones have a quick compiler between, and know no such flags. bin/lockstep.js explains
+ * the last flag. It is repeated here for the tests, which do not start there.
  */
 const [v8 = 0] = process.versions.v8.split('.').map(Number);
 

@@ -20,7 +20,7 @@ test('every protocol has one name: of its folder, its model, its specification, 
   }
 });
 
-test('verify takes a configuration that is `thoroughOnly` with --thorough alone; the suite always', async () => {
+test('verify checks a `thoroughOnly` configuration only with --thorough, and CI always does', async () => {
   const located = await locateModel('two-phase-commit');
   const [first] = located.configs as [ModelConfig];
   const model = { ...located, configs: [first, { ...first, thoroughOnly: true }] };

@@ -17,7 +17,7 @@ export interface StateTable {
 
 export function createStateTable(): StateTable {
   const states: State[] = [];
-  /** By hash the latest state that has it, and for each state the one before it that has the same; -1: none. */
+  /** A chained hash table: `latest` gives a hash's newest state, `earlier` a state's predecessor or -1. */
   const latest = new Map<number, number>();
   const earlier: number[] = [];
   // Canonical objects are asked for again and again; this spares them the hash.

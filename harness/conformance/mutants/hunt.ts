@@ -45,7 +45,7 @@ export function createHunter(
   };
   /** What a scenario asks for beyond its events, the honest code must have done as well. */
   const alibiFor = ({ kind, name, events }: Failure): Failure | undefined => {
-    // A wrong step or state shows in the events themselves, and so would the same fault of the honest code.
+    // A wrong step or state shows within the events, so the honest run need not settle after them.
     const settles = kind !== 'step' && kind !== 'invariant';
     if (kind !== 'scenario')
       return replayEvents(honest, replaySpec, events, { ...silent, memory, settles });

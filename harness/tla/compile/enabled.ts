@@ -26,7 +26,7 @@ export function enabledIn(
     open: false,
     mergesCopies: true,
   };
-  // The comment tells it from that of an ENABLED inside.
+  // The name makes this line unique: a nested ENABLED throws too.
   const found = `throw FOUND; // ${saved}`;
   context.builder.action(expr, inner, path, {
     small: true,
@@ -52,7 +52,10 @@ export function enabledIn(
   return saved;
 }
 
-/** A `try` that sets `result` and ends at the line `found`. Only a throw leaves a function, but it costs more than most actions. */
+/**
+ * Wraps `lines` in a `try` that sets `result` and stops at the line `found`. A throw is slow, so that line becomes a `break`
+ * unless it may stand in a nested function.
+ */
 function untilFound(lines: readonly string[], found: string, result: string): readonly string[] {
   if (lines.some((line) => line.startsWith('function ')))
     return [

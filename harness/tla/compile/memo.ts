@@ -10,7 +10,7 @@ const sizeMin = 1 << 10;
 const sizeMax = 1 << 15;
 const window = 1 << 10;
 const restMax = 1 << 22;
-/** A value that is interned to be a key stays as long as the specification does. So many items take about 8 MB. */
+/** Interned arguments are never freed, so one memo may intern only this many items: about 8 MB. */
 const itemsMax = 1 << 20;
 
 class Memo {
@@ -21,7 +21,7 @@ class Memo {
   keys = new Int32Array(0);
   values: unknown[] = [];
   hits = 0;
-  /** For how many more items its arguments may be interned (`keyOf` in runtime.ts). */
+  /** How many more items of arguments it may intern (`keyOf` in runtime.ts). */
   room: number;
   private misses = 0;
   private lost = 0;
@@ -81,7 +81,7 @@ export interface MemoCode {
   readonly keep: string;
 }
 
-/** A new memo among the constants of a program. `internsAll`: for arguments that are met again, as in a recursion. */
+/** A new memo among the constants of a program. `internsAll` lifts the limit, for arguments that come back, as in a recursion. */
 export function memoIn(assembly: Assembly, width: number, internsAll = false): MemoCode {
   const [find, keep] = accessOf(width);
   return {

@@ -124,7 +124,7 @@ function keyOf(value: Value | (() => Value), memo: { room: number }): number {
   if (value.id !== 0) return value.id << 1;
   if (memo.room <= 0 || value.tag === Tag.lazySet || value.tag === Tag.lazyFunction) return 0;
   const code = codeOf(value);
-  // It has an id now if it is the first of its value.
+  // It got an id only if no equal value was interned before.
   if (value.id !== 0) memo.room -= itemsOf(value);
   return code;
 }

@@ -87,7 +87,7 @@ export class StateGraph {
     }
   }
 
-  /** What the program has computed of a state stays while the state does, and its steps are mostly asked in a row. */
+  /** Loading a state discards what the program computed for it. Its steps are mostly judged in a row, so it stays loaded. */
   private load(state: number, target: number): void {
     const { table, program } = this;
     if (state !== this.loaded) program.load(table.chunkOf(state), table.offsetOf(state));

@@ -23,7 +23,7 @@ interface Behaviour {
 /** What is wrong with the lasso as a behaviour that satisfies the formula; undefined if nothing is. */
 export type FlawOf = (word: Word, formula: Temporal) => string | undefined;
 
-/** It is compiled once: to shorten a lasso, many are judged. */
+/** Compiles the judge once, since shortening a lasso asks it many times. */
 export function lassoJudge({ variables, init, next }: Behaviour, judged: Judged): FlawOf {
   const entries: Entry[] = [
     { kind: 'predicate', expr: init, reading: 'next', parameters: [] },

@@ -28,13 +28,13 @@ interface Memory {
   readonly domains: ByKeys<NamedDomain>;
 }
 
-/** Something for each list of texts, as a tree: to join them would make a new text to be hashed each time. */
+/** A trie from lists of keys to cached results. Joining the keys would be slower, and ambiguous. */
 interface ByKeys<T> {
   found?: T;
   longer?: Map<string | number, ByKeys<T>>;
 }
 
-/** A longer list is one step in the tree, since a map for each of its texts takes much memory. */
+/** A longer list takes one node of the trie: a node for each key would cost too much memory. */
 const shortMax = 16;
 
 function placeOf<T>(root: ByKeys<T>, keys: readonly string[]): ByKeys<T> {

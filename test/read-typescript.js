@@ -2,7 +2,7 @@
  * How the processes of the tests read TypeScript where Node cannot: the types are cut out, and lines stay. tsx would give
  * every closure its name again each time it is made, and the harness makes many.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
@@ -11,11 +11,20 @@ import { forThisNode } from '../bin/spreads.js';
 // Node loads this file once more, in the thread of its hooks.
 if (isMainThread && !process.features.typescript) register(import.meta.url);
 
+/** Ours are named with their ending, so there is nothing to look for. Node says what is wrong with one that is missing. */
+export function resolve(specifier, context, next) {
+  const url = /^\.\.?\/.*\.ts$/.test(specifier) && new URL(specifier, context.parentURL);
+  if (!url || !existsSync(url)) return next(specifier, context);
+  return { url: url.href, shortCircuit: true };
+}
+
+let sucrase;
+
 export async function load(url, context, next) {
   if (!/^file:[^?]*\.m?ts(\?|$)/.test(url)) return next(url, context);
-  const { transform } = await import('sucrase');
+  sucrase ??= await import('sucrase');
   const filePath = fileURLToPath(url);
-  const { code } = transform(forThisNode(filePath, readFileSync(filePath, 'utf8')), {
+  const { code } = sucrase.transform(forThisNode(filePath, readFileSync(filePath, 'utf8')), {
     transforms: ['typescript'],
     disableESTransforms: true,
     keepUnusedImports: true,

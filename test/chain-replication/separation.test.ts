@@ -34,11 +34,9 @@ function readingWith(bound: number): typeof model {
 
 describe('a generated history', () => {
   test('of reads with a bound is not linearizable', () => {
-    const { failure } = replay(readingWith(boundMax), spec, {
-      tellsStory: false,
-      shrinkTriesMax: 0,
-    });
-    expect(failure?.kind).toBe('consistency');
+    // Other seeds show it too, some histories later.
+    const options = { seed: 3, tellsStory: false, shrinkTriesMax: 0 };
+    expect(replay(readingWith(boundMax), spec, options).failure?.kind).toBe('consistency');
   });
 
   test('of strong reads is', () => {

@@ -25,12 +25,13 @@ function codeOf(...names: readonly string[]): readonly CodePatch[] {
   });
 }
 
+const host = moduleHost(root);
+const graph = createModuleGraph(host);
+
 /** The implementation with bugs in it. */
 async function planted(patches: readonly CodePatch[], options = {}): Promise<Protocol> {
   const compiler = await loadCompiler();
-  const host = moduleHost(root);
   const patched = applyPatches(patches, (file) => host.read(file), compiler);
-  const graph = createModuleGraph(host);
   const scopes = await graph.load('models/raft/scopes.ts', patched);
   const { configured, replayedRaft } = scopes as typeof import('../../models/raft/scopes.ts');
   return configured({ ...replayedRaft, ...options });

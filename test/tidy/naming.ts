@@ -4,8 +4,9 @@
  * specification's Next must be somewhere: as such a tag, or in the mapping, if it is the environment's.
  */
 import { ts } from 'ts-morph';
+import { implementationLike } from './syntax.ts';
 import { actionsOfNext, definitionsOf } from './tla.ts';
-import { type Finding, filesLike, lineAt, type Tree } from './tree.ts';
+import { type Finding, lineAt, type Tree } from './tree.ts';
 
 interface Tag {
   readonly path: string;
@@ -20,9 +21,10 @@ interface Tag {
 const tagPattern = /@spec\s+(\w+)!(\w+)/g;
 
 function tagsOf(tree: Tree): readonly Tag[] {
-  return filesLike(tree, /^impl\/[^/]+\/.*\.ts$/).flatMap(([path, text]) => {
+  return implementationLike(tree, /^impl\/[^/]+\//).flatMap((source) => {
+    const { fileName: path, text } = source;
     const tags = [...text.matchAll(tagPattern)];
-    const names = tags.length === 0 ? [] : documentedNames(path, text);
+    const names = tags.length === 0 ? [] : documentedNames(source);
     return tags.map(({ index, 1: module = '', 2: action = '' }) => {
       const name = names.find(({ from, to }) => from <= index && index < to)?.name;
       const protocol = path.split('/')[1] ?? '';
@@ -32,8 +34,7 @@ function tagsOf(tree: Tree): readonly Tag[] {
 }
 
 /** For each JSDoc comment, the function, constant or method that it stands over. */
-function documentedNames(path: string, text: string) {
-  const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
+function documentedNames(source: ts.SourceFile) {
   const found: { readonly from: number; readonly to: number; readonly name: string }[] = [];
   const visit = (node: ts.Node): void => {
     const name = nameOf(node);

@@ -3,7 +3,8 @@
  * not to be named in impl/<protocol>; time, chance and identity arrive as input.
  */
 import { ts } from 'ts-morph';
-import { type Finding, filesLike, type Tree } from './tree.ts';
+import { implementationLike } from './syntax.ts';
+import type { Finding, Tree } from './tree.ts';
 
 const bannedGlobals: Readonly<Record<string, string>> = {
   Date: 'the clock',
@@ -35,15 +36,12 @@ const bannedMembers: Readonly<Record<string, string>> = {
 };
 
 export function purity(tree: Tree): readonly Finding[] {
-  return filesLike(tree, /^impl\/.*\.ts$/)
-    .filter(([path]) => !path.startsWith('impl/runtime/'))
-    .flatMap(([path, text]) => {
-      const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
-      return offences(source).map(({ node, message }) => {
-        const { line } = source.getLineAndCharacterOfPosition(node.getStart());
-        return { path, line: line + 1, message };
-      });
-    });
+  return implementationLike(tree, /^impl\/(?!runtime\/)/).flatMap((source) =>
+    offences(source).map(({ node, message }) => {
+      const { line } = source.getLineAndCharacterOfPosition(node.getStart());
+      return { path: source.fileName, line: line + 1, message };
+    }),
+  );
 }
 
 interface Offence {

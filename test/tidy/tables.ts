@@ -3,13 +3,14 @@
  * nodes and of configured objects may be keys of plain objects; what travels as JSON is `NamedValues` (impl/protocol.ts).
  */
 import { ts } from 'ts-morph';
-import { type Finding, filesLike, type Tree } from './tree.ts';
+import { implementationLike } from './syntax.ts';
+import type { Finding, Tree } from './tree.ts';
 
 const configured = new Set(['NodeId', 'Actor', 'ObjectName']);
 
 export function openTables(tree: Tree): readonly Finding[] {
-  return filesLike(tree, /^impl\/[^/]+\/.*\.ts$/).flatMap(([path, text]) => {
-    const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
+  return implementationLike(tree, /^impl\/[^/]+\//).flatMap((source) => {
+    const path = source.fileName;
     return tablesIn(source).map((node) => {
       const { line } = source.getLineAndCharacterOfPosition(node.getStart());
       return { path, line: line + 1, message: 'a plain object keyed by text: take a ReadonlyMap' };

@@ -32,6 +32,7 @@ import {
   withDelta,
 } from '../../impl/crdts/store.ts';
 import { dotsOf } from '../../models/crdts/abstraction.ts';
+import { cases } from '../effort.ts';
 import { decompose, type Part } from './decomposition.ts';
 import { choices, play, typeNames } from './runs.ts';
 
@@ -43,7 +44,7 @@ const specifications: Record<TypeName, ReplicatedType<never>> = {
   OrSet: addWinsSet,
   Rga: stronglyOrderedList,
 };
-const few = { numRuns: 60, seed: 7 };
+const few = { numRuns: cases(60, 20), seed: 7 };
 const three = fc.tuple(fc.nat(99), fc.nat(99), fc.nat(99));
 
 function isBelow(schema: Schema, a: Store, b: Store): boolean {

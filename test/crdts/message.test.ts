@@ -6,9 +6,10 @@ import { deltaFrom, plainDelta, storeFrom, storeMessage } from '../../impl/crdts
 import { recover } from '../../impl/crdts/replica.ts';
 import { emptyStore, type Store } from '../../impl/crdts/store.ts';
 import { fromBytes, toBytes } from '../../impl/runtime/cbor.ts';
+import { cases } from '../effort.ts';
 import { choices, play, typeNames } from './runs.ts';
 
-const few = { numRuns: 40, seed: 3 };
+const few = { numRuns: cases(40, 15), seed: 3 };
 const throughBytes = <T>(value: T): T => fromBytes(toBytes(value)) as T;
 
 describe.each(typeNames)('%s', (type) => {

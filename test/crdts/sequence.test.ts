@@ -17,6 +17,7 @@ import {
   withDelta,
   withoutDead,
 } from '../../impl/crdts/store.ts';
+import { cases } from '../effort.ts';
 
 const schema = { text: 'Rga' } as const;
 
@@ -84,7 +85,7 @@ const rounds = fc.array(fc.array(edit, { maxLength: 12 }), { maxLength: 6 });
  * Concurrent insertions behind the same element are in no specified order, and the two differ there; so each round gives
  * every element to one editor, who alone may insert behind it, or behind what he inserted in this round.
  */
-test.prop([rounds], { numRuns: 80, seed: 3 })(
+test.prop([rounds], { numRuns: cases(80, 25), seed: 3 })(
   'yjs has the same text, wherever concurrent insertions have different predecessors',
   (list) => {
     const all = editors();

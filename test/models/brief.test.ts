@@ -15,14 +15,13 @@ it.each(models)('$name: every step of the code is explained', async (model) => {
     const path = `${specFolder(model.name)}/${config}`;
     return loadSpecFile(rootModule(path), path);
   };
-  // Replay lets histories grow in four rounds: one of each length, at the least.
-  const histories = cases(Math.ceil(model.replay.histories / 8), 4);
+  const histories = cases(Math.ceil(model.replay.histories / 8), 2);
   const brief = { ...model, scenarios: [] };
   const replayed = replay(brief, await specOf(model.replay.config), { histories });
   expect(replayed.failure?.story).toBeUndefined();
   const share = histories / model.replay.histories;
   expect(replayed.operations).toBeGreaterThan((model.evidence.operations * share) / 2);
-  const refined = refine(model, await specOf(model.refine.config), { worldsMax: cases(300, 100) });
+  const refined = refine(model, await specOf(model.refine.config), { worldsMax: cases(300, 50) });
   expect(refined.failure?.story).toBeUndefined();
   expect(refined.explained).toBe(refined.steps);
 });

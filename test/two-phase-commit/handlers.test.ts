@@ -68,7 +68,7 @@ describe('in any world', () => {
 
 test('these worlds are not all alike: every phase is among them', () => {
   const phases = new Set<string>();
-  for (const visited of fc.sample(worlds, { numRuns: 60, seed: 1 })) {
+  for (const visited of fc.sample(worlds, { numRuns: cases(60, 10), seed: 1 })) {
     for (const { nodes } of visited) {
       for (const { state } of nodes.values()) {
         if (state !== undefined) phases.add((state as { phase: string }).phase);

@@ -11,11 +11,12 @@ import { queue } from '../../../harness/consistency/objects/queue.ts';
 import { stack } from '../../../harness/consistency/objects/stack.ts';
 import { compareOne, type Tally } from '../../../scripts/fuzz-consistency/compare.ts';
 import { kinds, searchedKinds } from '../../../scripts/fuzz-consistency/generate.ts';
+import { cases } from '../../effort.ts';
 import { isLinearization } from '../obvious.ts';
 import { info, ok } from '../operations.ts';
 
 /** `npm run fuzz:consistency` is the long run. */
-const count = 900;
+const count = cases(900, 300);
 
 describe('every algorithm for a special kind of history agrees with the definition', () => {
   for (const kind of kinds) {
@@ -33,7 +34,7 @@ describe('the search, and what one operation tells, agree with the definition', 
   for (const kind of searchedKinds) {
     it(`on histories of the kind ${kind.name}`, () => {
       const tally: Tally = { ok: 0, violation: 0, declined: 0 };
-      for (let seed = 1; seed <= 400; seed++)
+      for (let seed = 1; seed <= cases(400, 150); seed++)
         expect(compareOne(kind, seed, tally), `seed ${seed}`).toBeUndefined();
     });
   }

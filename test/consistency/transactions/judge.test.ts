@@ -8,7 +8,7 @@ import type {
   Transaction,
 } from '../../../harness/consistency/transactions/transactions.ts';
 import { longTransactions } from '../../../scripts/bench/histories.ts';
-import { cases } from '../../effort.ts';
+import { cases, isWhole } from '../../effort.ts';
 import { obviousLevels } from './obvious.ts';
 import { randomHistory } from './random.ts';
 
@@ -94,7 +94,7 @@ describe('what breaks the assumptions has no verdict', () => {
   });
 });
 
-describe('a long history with one write that does not follow what was read', () => {
+describe.runIf(isWhole)('a long history with one write that does not follow what was read', () => {
   const long = longTransactions('rw-register', 10_000, 10).transactions;
   const late = Math.max(...long.map((one) => one.return)) + 1;
   const one = (process: string, at: number, ...accesses: Access[]): Transaction => ({

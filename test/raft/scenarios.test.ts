@@ -12,6 +12,7 @@ import type { Protocol } from '../../impl/protocol.ts';
 import { deliver, get, put, servers } from '../../models/raft/moves.ts';
 import { countsReplicasAlone, mutants } from '../../models/raft/mutants.ts';
 import { root } from '../../scripts/repository.ts';
+import { isWhole } from '../effort.ts';
 import { Stage } from './stage.ts';
 
 const verdict = (stage: Stage) => checkLinearizable(stage.history(), kv).verdict;
@@ -115,14 +116,17 @@ describe('figure 8 of the paper', () => {
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/figure-8.txt');
   });
 
-  test('a client is told of an entry that is overwritten, where the leader counts replicas alone', async () => {
-    const stage = ready({}, await planted(countsReplicasAlone, options));
-    spread(stage).play(deliver('ClientResponse', 's1', 'c1'));
-    expect(stage.server('s1').commitIndex).toBe(2);
-    overwrite(stage).play(get('c2')).settle();
-    expect(stage.outcomes()).toEqual(['c1 null', 'c2 null']);
-    expect(verdict(stage)).toBe('violation');
-  });
+  test.runIf(isWhole)(
+    'a client is told of an entry that is overwritten, where the leader counts replicas alone',
+    async () => {
+      const stage = ready({}, await planted(countsReplicasAlone, options));
+      spread(stage).play(deliver('ClientResponse', 's1', 'c1'));
+      expect(stage.server('s1').commitIndex).toBe(2);
+      overwrite(stage).play(get('c2')).settle();
+      expect(stage.outcomes()).toEqual(['c1 null', 'c2 null']);
+      expect(verdict(stage)).toBe('violation');
+    },
+  );
 });
 
 describe('a leader that is cut off', () => {
@@ -144,22 +148,25 @@ describe('a leader that is cut off', () => {
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/stale-read.txt');
   });
 
-  test('answers from its own store if it does not ask: sequentially consistent, and no more', async () => {
-    const stage = new Stage({}, await planted(codeOf('a deposed leader answers reads')));
-    stage
-      .synced(...servers)
-      .elect('s1', 's2', 's3')
-      .work(...servers);
-    stage.play(put('c1', '1a')).work(...servers, 'c1');
-    stage.play(cut(['s1'], ['s2', 's3']), cut(['s2', 's3'], ['s1']));
-    stage.elect('s2', 's3').play(put('c2', '2a'), timer('c2', 'retry')).work('c2', 's2', 's3');
-    stage.play(get('c3')).work('c3', 's1');
-    expect(stage.outcomes()).toEqual(['c1 null', 'c2 null', 'c3 "1a"']);
-    expect(verdict(stage)).toBe('violation');
-    // Each client has made one request: without the clock, any order of them will do.
-    const timeless = stage.history().map((one) => ({ ...one, invoke: 0, return: 1 }));
-    expect(checkLinearizable(timeless, kv).verdict).toBe('ok');
-  });
+  test.runIf(isWhole)(
+    'answers from its own store if it does not ask: sequentially consistent, and no more',
+    async () => {
+      const stage = new Stage({}, await planted(codeOf('a deposed leader answers reads')));
+      stage
+        .synced(...servers)
+        .elect('s1', 's2', 's3')
+        .work(...servers);
+      stage.play(put('c1', '1a')).work(...servers, 'c1');
+      stage.play(cut(['s1'], ['s2', 's3']), cut(['s2', 's3'], ['s1']));
+      stage.elect('s2', 's3').play(put('c2', '2a'), timer('c2', 'retry')).work('c2', 's2', 's3');
+      stage.play(get('c3')).work('c3', 's1');
+      expect(stage.outcomes()).toEqual(['c1 null', 'c2 null', 'c3 "1a"']);
+      expect(verdict(stage)).toBe('violation');
+      // Each client has made one request: without the clock, any order of them will do.
+      const timeless = stage.history().map((one) => ({ ...one, invoke: 0, return: 1 }));
+      expect(checkLinearizable(timeless, kv).verdict).toBe('ok');
+    },
+  );
 
   test('steps down when no quorum has answered it for an election timeout', () => {
     const stage = ready().play(cut(['s1'], ['s2', 's3']), cut(['s2', 's3'], ['s1']));
@@ -183,7 +190,7 @@ describe('a partial partition', () => {
   });
 });
 
-describe('without PreVote and without heeding a leader', () => {
+describe.runIf(isWhole)('without PreVote and without heeding a leader', () => {
   test('the same partition deposes leaders for ever', async () => {
     const stage = new Stage(
       {},

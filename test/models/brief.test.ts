@@ -23,5 +23,6 @@ it.each(models)('$name: every step of the code is explained', async (model) => {
   expect(replayed.operations).toBeGreaterThan((model.evidence.operations * share) / 2);
   const refined = refine(model, await specOf(model.refine.config), { worldsMax: cases(300, 50) });
   expect(refined.failure?.story).toBeUndefined();
+  expect(refined.steps).toBeGreaterThan(0);
   expect(refined.explained).toBe(refined.steps);
 });

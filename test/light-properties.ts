@@ -1,7 +1,7 @@
 /**
- * When it is loaded, @fast-check/vitest copies all that hangs on Vitest's `test`, for every order of modifiers. `test.describe` and
- * `test.suite` have modifiers of their own, and with them that takes two seconds and 240 MB in each process. So it is not shown
- * those two: take `describe` from Vitest.
+ * Hides `test.describe` and `test.suite` from @fast-check/vitest. On import it wraps every member of Vitest's `test`, once for each
+ * order of modifiers (`skip`, `only`, ...). With those two that takes two seconds and 240 MB in each process. Import `describe`
+ * from Vitest.
  */
 import { TestRunner } from 'vitest';
 

@@ -11,7 +11,7 @@ import { forThisNode } from '../bin/spreads.js';
 // Node loads this file once more, in the thread of its hooks.
 if (isMainThread && !process.features.typescript) register(import.meta.url);
 
-/** Ours are named with their ending, so there is nothing to look for. Node says what is wrong with one that is missing. */
+/** Our imports name the exact file, so they skip Node's slower search. A missing file still gets Node's error. */
 export function resolve(specifier, context, next) {
   const url = /^\.\.?\/.*\.ts$/.test(specifier) && new URL(specifier, context.parentURL);
   if (!url || !existsSync(url)) return next(specifier, context);

@@ -5,5 +5,5 @@ import { useVocabulary, Vocabulary } from '../harness/tla/values/intern.ts';
 
 useVocabulary(new Vocabulary());
 
-// A test that names no seed has the same cases every time, too.
+// The default seed: every run draws the same cases.
 fc.configureGlobal({ seed: 1 });

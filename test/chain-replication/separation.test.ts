@@ -34,7 +34,7 @@ function readingWith(bound: number): typeof model {
 
 describe('a generated history', () => {
   test('of reads with a bound is not linearizable', () => {
-    // Other seeds show it too, some histories later.
+    // This seed shows it in the first history. Other seeds need more.
     const options = { seed: 3, tellsStory: false, shrinkTriesMax: 0 };
     expect(replay(readingWith(boundMax), spec, options).failure?.kind).toBe('consistency');
   });

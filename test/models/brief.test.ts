@@ -15,12 +15,19 @@ it.each(models)('$name: every step of the code is explained', async (model) => {
     const path = `${specFolder(model.name)}/${config}`;
     return loadSpecFile(rootModule(path), path);
   };
-  const histories = cases(Math.ceil(model.replay.histories / 8), 2);
-  const brief = { ...model, scenarios: [] };
-  const replayed = replay(brief, await specOf(model.replay.config), { histories });
-  expect(replayed.failure?.story).toBeUndefined();
-  const share = histories / model.replay.histories;
-  expect(replayed.operations).toBeGreaterThan((model.evidence.operations * share) / 2);
+  const spec = await specOf(model.replay.config);
+  const run = (histories: number) => {
+    const { failure, operations, faults } = replay({ ...model, scenarios: [] }, spec, {
+      histories,
+    });
+    expect(failure?.story).toBeUndefined();
+    const share = histories / model.replay.histories;
+    expect(operations).toBeGreaterThan((model.evidence.operations * share) / 2);
+    return { hasBitten: Object.values(faults).some(({ bitten }) => bitten > 0) };
+  };
+  // Some fault must bite. If none does in so few histories, there are twice as many.
+  const few = cases(Math.ceil(model.replay.histories / 8), 2);
+  expect(run(few).hasBitten || run(2 * few).hasBitten).toBe(true);
   const refined = refine(model, await specOf(model.refine.config), { worldsMax: cases(300, 50) });
   expect(refined.failure?.story).toBeUndefined();
   expect(refined.steps).toBeGreaterThan(0);

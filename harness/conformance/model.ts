@@ -7,7 +7,11 @@ import type { World, WorldOptions } from '../simulation/world.ts';
 import type { Condition, FinishedRun } from './condition.ts';
 import type { Mapping } from './mapping/mapping.ts';
 import type { Mutant } from './mutants/mutant.ts';
+import type { NodeInvariant } from './node-invariant.ts';
 import type { Scenario } from './scenario.ts';
+import type { SoakScope } from './soak/soak-scope.ts';
+import type { ClockScope } from './timed/clock-scope.ts';
+import type { TimedProperty } from './timed/timed-property.ts';
 
 /** The expected result of model checking a configuration, as TLC reports it. `ok` builds the first form. */
 export type Expectation =
@@ -44,6 +48,8 @@ export interface Scope extends FaultScope {
   readonly outside: (world: World) => readonly Event[];
   /** Marks long timers, which then fire rarely in random histories. A client that keeps timing out would never get a response. */
   readonly isRare?: (timer: string) => boolean;
+  /** Lets some random histories run on a clock. Only the replay scope uses it. */
+  readonly clock?: ClockScope;
 }
 
 export interface Excuse {
@@ -109,6 +115,12 @@ export interface Model {
   readonly sources?: readonly string[];
   readonly configs: readonly ModelConfig[];
   readonly mapping: Mapping;
+  /** Invariants on the state of a single node, checked after each of its steps. */
+  readonly invariants?: readonly NodeInvariant[];
+  /** Bounds on durations, checked in the histories that run on a clock and in the soak. */
+  readonly timed?: readonly TimedProperty[];
+  /** Long runs under steady load and lasting faults, and the bounds that they must meet. */
+  readonly soak?: SoakScope;
   /** For random replay: generous bounds, real network. */
   readonly replay: Scope & {
     readonly histories: number;

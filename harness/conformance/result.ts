@@ -88,6 +88,8 @@ export interface Failure {
     | 'initial'
     /** An invariant of the configuration is false in a state of the code. */
     | 'invariant'
+    /** A property of the code is false: a node invariant, a timed property, or a check that needs no model. */
+    | 'property'
     /** The client history is not linearizable, or violates the model's condition. */
     | 'consistency'
     | 'condition'

@@ -7,7 +7,7 @@ import { type Applied, applyDetailed } from './apply.ts';
 import { pendingSyncs } from './disk.ts';
 import type { Event } from './event.ts';
 import { keyOf, numberedWorldKeys } from './key.ts';
-import { linkOf } from './link.ts';
+import { assumptionOf, linkOf } from './link.ts';
 import { staysDeliverable } from './network.ts';
 import type { World } from './world.ts';
 
@@ -25,14 +25,22 @@ export interface Settled {
   readonly cycle?: number;
 }
 
+export interface SettleOptions {
+  readonly eventsMax?: number;
+  /** Nodes that are not restarted. Messages to them are dropped where the link allows it. */
+  readonly down?: readonly NodeId[];
+  /** Ends settling, as `unfinished`, at the first world for which it returns true. */
+  readonly until?: (world: World) => boolean;
+}
+
 /**
  * Completes pending syncs successfully, then delivers the oldest copy of each link in turn. Time advances only when
  * nothing can be delivered, to the next timer that is due (ties are broken by name, then by node). In a `set` network
  * every message is delivered once more, and once for each time it is sent again.
  */
-export function settle(world: World, options: { readonly eventsMax?: number } = {}): Settled {
-  const { eventsMax = 10_000 } = options;
-  const schedule = new Schedule(world);
+export function settle(world: World, options: SettleOptions = {}): Settled {
+  const { eventsMax = 10_000, down = [], until } = options;
+  const schedule = new Schedule(world, down);
   const worldKey = numberedWorldKeys();
   const seen = new Map<string, number>();
   const steps: Applied[] = [];
@@ -50,7 +58,7 @@ export function settle(world: World, options: { readonly eventsMax?: number } = 
     seen.set(key, steps.length);
     const event = schedule.next(current);
     if (event === undefined) return end('quiet');
-    if (steps.length >= eventsMax) return end('unfinished');
+    if (steps.length >= eventsMax || until?.(current) === true) return end('unfinished');
     const step = applyDetailed(current, event);
     if (step === undefined) throw new Error(`unreachable: ${keyOf(event)} is not enabled`);
     schedule.record(step);
@@ -67,8 +75,10 @@ class Schedule {
   #pending: readonly Envelope[];
   #now = 0;
   #served = '';
+  readonly #down: readonly NodeId[];
 
-  constructor(world: World) {
+  constructor(world: World, down: readonly NodeId[]) {
+    this.#down = down;
     this.#pending = world.options.network === 'set' ? world.network.everSent : [];
     for (const [node, { timers }] of world.nodes) {
       for (const [timer, ticks] of timers) this.#due.set(timerKey(node, timer), ticks);
@@ -83,7 +93,12 @@ class Schedule {
 
   next(world: World): Event | undefined {
     if (world.network.blocked.size > 0) return { type: 'heal' };
-    for (const [node, { up }] of world.nodes) if (!up) return { type: 'restart', node };
+    for (const [node, { up }] of world.nodes)
+      if (!up && !this.#down.includes(node)) return { type: 'restart', node };
+    const lost = world.network.inFlight.find(
+      (message) => !isUp(world, message.dest) && assumptionOf(world, message).lossy,
+    );
+    if (lost !== undefined) return { type: 'drop', message: lost };
     for (const [node, { disk }] of world.nodes) {
       const [tag] = pendingSyncs(disk);
       if (tag !== undefined) return { type: 'sync', node, tag };
@@ -118,7 +133,8 @@ class Schedule {
   #nextMessage(world: World): Envelope | undefined {
     const oldest = new Map<string, Envelope>();
     for (const message of [...this.#pending, ...world.network.inFlight]) {
-      if (!oldest.has(linkOf(message))) oldest.set(linkOf(message), message);
+      if (isUp(world, message.dest) && !oldest.has(linkOf(message)))
+        oldest.set(linkOf(message), message);
     }
     const links = [...oldest.keys()].sort();
     const turn = links.find((link) => link > this.#served) ?? links[0];
@@ -139,6 +155,10 @@ class Schedule {
       ? undefined
       : { type: 'timer', node: first.node, timer: first.timer };
   }
+}
+
+function isUp(world: World, node: NodeId): boolean {
+  return world.nodes.get(node)?.up === true;
 }
 
 function timerKey(node: NodeId, timer: string): string {

@@ -14,12 +14,10 @@ import type {
 import type {
   AutomaticBudget,
   DriveModelOptions,
-  Part,
-  PartResult,
   RandomOptions,
   RefineModelOptions,
-  VerifyOptions,
-} from '../../harness/verify.ts';
+} from '../../harness/parts.ts';
+import type { Part, PartResult, VerifyOptions } from '../../harness/verify.ts';
 import { CommandError } from '../command/command-error.ts';
 import type { ExitCode } from '../command/exit-codes.ts';
 import { root } from '../repository.ts';

@@ -19,7 +19,6 @@ import type {
 } from '../../harness/conformance/result.ts';
 import { recordEvents, recordHistory } from '../../harness/conformance/trace/record.ts';
 import { loadFor, reportOptionsOf, sourcesOf } from '../../harness/home.ts';
-import type { Event } from '../../harness/simulation/event.ts';
 import {
   type AutomaticBudget,
   checkOne,
@@ -28,12 +27,15 @@ import {
   type MutateModelOptions,
   mutateModel,
   mutateModelAutomatically,
-  type Part,
-  type PartResult,
   type RandomOptions,
   type RefineModelOptions,
   refineModel,
   replayModel,
+} from '../../harness/parts.ts';
+import type { Event } from '../../harness/simulation/event.ts';
+import {
+  type Part,
+  type PartResult,
   type VerifyOptions,
   verifyPart,
 } from '../../harness/verify.ts';

@@ -132,6 +132,7 @@ const titles: Readonly<Record<Finding['kind'], string>> = {
   step: 'The specification does not allow this step.',
   initial: 'The initial state violates Init.',
   invariant: 'An invariant is violated.',
+  property: 'A property of the code is violated.',
   consistency: 'The client history is inconsistent.',
   condition: 'The client history violates a guarantee.',
   settled: 'The final state is wrong after the faults stop.',

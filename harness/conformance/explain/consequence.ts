@@ -102,6 +102,8 @@ export function describeConsequence({ run: { found }, start }: Consequence): str
   switch (found?.kind) {
     case 'invariant':
       return `${when}the code violates the invariant ${found.name}`;
+    case 'property':
+      return `${when}${found.summary}`;
     case 'consistency':
       return `${when}the client history is not linearizable as a ${found.name}`;
     case 'condition':

@@ -59,6 +59,11 @@ export function assignBlame(
         party: 'specification',
         reason: `every step was allowed, and the specification's own ${found.isOfSteps ? 'property' : 'invariant'} ${found.name} is still violated`,
       };
+    case 'property':
+      return {
+        party: 'implementation',
+        reason: 'the property is about the code alone, and does not depend on the specification',
+      };
     case 'consistency':
     case 'condition':
       return blameSharedFailure(session, checks, run);

@@ -80,6 +80,8 @@ function foundLines(
       return [initialLines(spec, found.state)];
     case 'invariant':
       return [falsehoodLines(found.falsehood), ['In the state', ...stateLines(spec, found.state)]];
+    case 'property':
+      return [found.details];
     case 'consistency':
     case 'condition':
       return [historyLines(found)];

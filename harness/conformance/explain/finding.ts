@@ -41,6 +41,14 @@ export type Finding =
       readonly state: State;
       readonly falsehood: Falsehood | undefined;
     }
+  /** A property of the code that is checked without the specification. `details` are lines of the report. */
+  | {
+      readonly kind: 'property';
+      readonly name: string;
+      readonly class: string;
+      readonly summary: string;
+      readonly details: readonly string[];
+    }
   | {
       readonly kind: 'consistency';
       readonly name: string;
@@ -116,6 +124,14 @@ export function violatedStepProperty(spec: Spec, name: string, from: State, to: 
   return { kind: 'invariant', isOfSteps: true, ...about };
 }
 
+export function violatedProperty(
+  name: string,
+  summary: string,
+  details: readonly string[] = [],
+): Finding {
+  return { kind: 'property', name, class: `property|${name}`, summary, details };
+}
+
 export function thrown(
   error: Error,
   thrower: 'implementation' | 'mapping' | 'specification',
@@ -141,6 +157,8 @@ export function summaryOf(found: Finding): string {
       return found.isOfSteps
         ? `property ${found.name} is false for a step that the code takes`
         : `invariant ${found.name} is false in a state that the code reaches`;
+    case 'property':
+      return found.summary;
     case 'consistency':
       return `the client history is not linearizable as a ${found.name}`;
     case 'condition':

@@ -20,6 +20,8 @@ import { isInterrupted, MappingError } from '../mapping/dictionary.ts';
 import { CandidateStates } from '../mapping/hidden-variables.ts';
 import type { Explained, Session } from '../mapping/session.ts';
 import type { Model, Scope } from '../model.ts';
+import { timedMonitors } from '../timed/monitor.ts';
+import { type StartMonitor, startMonitors } from './monitor.ts';
 import { toHistory } from './operations.ts';
 
 /** The checks that apply to a run. */
@@ -27,6 +29,7 @@ export interface Checks {
   /** Whether steps are compared with the spec's actions. */
   readonly steps: boolean;
   readonly invariants: boolean;
+  readonly monitors: readonly StartMonitor[];
   readonly object: SequentialObject | undefined;
   readonly condition: Condition | undefined;
   readonly settled: Model['replay']['settled'];
@@ -39,12 +42,20 @@ export interface Checks {
 export function checksOf(model: Model): Checks {
   const { object, condition, replay } = model;
   const { settled = allOperationsComplete, eventsMax } = replay;
-  return { steps: true, invariants: true, object, condition, settled, model, eventsMax };
+  const monitors = timedMonitors(model.timed ?? []);
+  return { steps: true, invariants: true, monitors, object, condition, settled, model, eventsMax };
 }
 
 /** Turns the checks off, for runs that are only executed. The model's condition still applies. */
 export function unchecked(checks: Checks): Checks {
-  return { ...checks, steps: false, invariants: false, object: undefined, settled: undefined };
+  return {
+    ...checks,
+    steps: false,
+    invariants: false,
+    monitors: [],
+    object: undefined,
+    settled: undefined,
+  };
 }
 
 /** The default condition after settling. Without it, a protocol that does nothing would pass every check. */
@@ -92,6 +103,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
   let found = from.length === 0 ? checkInitial(session, checks, candidates) : undefined;
   let world = from.at(-1)?.after ?? initial;
   let unjudged: string | undefined;
+  const monitor = startMonitors(checks.monitors, initial, from);
 
   const accept = (step: Applied): void => {
     steps.push(step);
@@ -101,6 +113,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
         candidates === undefined
           ? checkStep(session, checks, step, explained)
           : candidates.take(step, explained);
+      found ??= monitor(step);
     } catch (error) {
       found = blame(error);
     }

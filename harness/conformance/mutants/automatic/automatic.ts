@@ -22,7 +22,7 @@ import { checkSpecMutant, type SpecSide } from './check-spec-mutant.ts';
 import { codeEdits } from './code-operators.ts';
 import { applyEdit, type NamedEdit, named } from './edit.ts';
 import { recordCalls } from './recorded-calls.ts';
-import { shuffled } from './sample.ts';
+import { inSampleOrder } from './sample.ts';
 import { scoreOf } from './score.ts';
 import { specEdits } from './spec-operators.ts';
 import { countLoops, createStepMeter, metered } from './step-limit.ts';
@@ -87,7 +87,7 @@ export async function mutateAutomatically(
   const elapsed = () => (clock() - begun) / 1000;
   const compiler = await loadCompiler();
   const all = [...codeOf(options, compiler), ...specOf(options)];
-  const sample = shuffled(chosen(all, options), seed).slice(0, options.budget);
+  const sample = inSampleOrder(chosen(all, options), seed).slice(0, options.budget);
   const context = createContext(model, options, compiler);
   const mutants: AutomaticMutant[] = [];
   const { seconds: secondsMax = Number.POSITIVE_INFINITY, living = sample.length } = options;

@@ -1,22 +1,17 @@
-/** Seeded shuffling for samples. The same seed gives the same order on every machine. */
+/** The order in which a sample takes its mutants. */
+import { hash } from './edit.ts';
 
-/** A Fisher-Yates shuffle with the 32-bit generator mulberry32. */
-export function shuffled<T>(items: readonly T[], seed: number): readonly T[] {
-  const result = [...items];
-  const next = mulberry32(seed);
-  for (let at = result.length - 1; at > 0; at--) {
-    const other = Math.floor(next() * (at + 1));
-    [result[at], result[other]] = [result[other] as T, result[at] as T];
-  }
-  return result;
-}
-
-function mulberry32(seed: number): () => number {
-  let state = seed >>> 0;
-  return () => {
-    state = (state + 0x6d2b79f5) >>> 0;
-    let value = Math.imul(state ^ (state >>> 15), state | 1);
-    value ^= value + Math.imul(value ^ (value >>> 7), value | 61);
-    return ((value ^ (value >>> 14)) >>> 0) / 2 ** 32;
-  };
+/**
+ * Sorts mutants by a seeded hash of their keys. A mutant's rank does not depend on the others, so an edit elsewhere in
+ * the code leaves the sample as it was.
+ */
+export function inSampleOrder<T extends { readonly key: string }>(
+  mutants: readonly T[],
+  seed: number,
+): readonly T[] {
+  // Hashed twice, because FNV-1a gives close values to keys that differ only at the end.
+  return mutants
+    .map((mutant) => ({ mutant, rank: Number.parseInt(hash(hash(`${seed} ${mutant.key}`)), 16) }))
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ mutant }) => mutant);
 }

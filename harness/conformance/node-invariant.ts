@@ -1,0 +1,47 @@
+/** Invariants on the state of a single node. They check mechanisms that lie below the specification. */
+import type { NodeId } from '../../impl/protocol.ts';
+
+/** A property of one node's state, checked after each of its steps. See `nodeInvariant`. */
+export interface NodeInvariant {
+  readonly name: string;
+  /** Returns a description of the violation, or undefined if the invariant holds or does not apply to this node. */
+  readonly violation: (state: unknown, node: NodeId) => string | undefined;
+}
+
+/**
+ * Defines an invariant on the state of each node of one role.
+ *
+ * @param name The property, as a statement. Reports print it.
+ * @param appliesTo Selects the nodes, by their state or their name.
+ * @param holds Returns true, or else false or a description of what is wrong.
+ * @example
+ * nodeInvariant('the window is never exceeded', isSender, ({ unacknowledged, window }) =>
+ *   unacknowledged.length <= window || `${unacknowledged.length} segments are in flight`);
+ */
+export function nodeInvariant<State>(
+  name: string,
+  appliesTo: (state: State, node: NodeId) => boolean,
+  holds: (state: State, node: NodeId) => boolean | string,
+): NodeInvariant {
+  return {
+    name,
+    violation(state, node) {
+      if (!appliesTo(state as State, node)) return undefined;
+      const result = holds(state as State, node);
+      return result === true ? undefined : result || 'it does not hold';
+    },
+  };
+}
+
+/** The first invariant that this state violates, with the description. */
+export function violatedNodeInvariant(
+  invariants: readonly NodeInvariant[],
+  state: unknown,
+  node: NodeId,
+): { readonly name: string; readonly problem: string } | undefined {
+  for (const { name, violation } of invariants) {
+    const problem = violation(state, node);
+    if (problem !== undefined) return { name, problem };
+  }
+  return undefined;
+}

@@ -1,0 +1,5 @@
+/** The part of a model that describes its soak. */
+
+export interface SoakScope {
+  readonly ticks: number;
+}

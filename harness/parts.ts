@@ -1,0 +1,308 @@
+/** The parts of a verification that compare code and specification. Each loads its files and can run alone. */
+import { defineModel } from './conformance/define-model.ts';
+import { drive } from './conformance/drive/drive.ts';
+import { withExpectation } from './conformance/expectation.ts';
+import { unknownTags } from './conformance/explain/spec-tags.ts';
+import type { Model, ModelConfig, RefineScope } from './conformance/model.ts';
+import {
+  type AutomaticOptions,
+  mutateAutomatically,
+} from './conformance/mutants/automatic/automatic.ts';
+import { branchesTaken } from './conformance/mutants/branch-coverage.ts';
+import { mutate } from './conformance/mutants/mutate.ts';
+import { refine, together } from './conformance/refine/refine.ts';
+import { replay } from './conformance/replay/replay.ts';
+import {
+  type AutomaticResult,
+  type CheckResult,
+  type DriveResult,
+  type MutantsResult,
+  type OnProgress,
+  type Progress,
+  type RefineResult,
+  type ReplayResult,
+  worst,
+} from './conformance/result.ts';
+import { moduleHost, textOf } from './files.ts';
+import { checkConfig, guardsOf, type Home, loadFor, reportOptionsOf, sourcesOf } from './home.ts';
+import { HomeError } from './home-error.ts';
+import { checkMutant, modelFileOf, sourceFilesOf, specSideOf } from './mutant-files.ts';
+import type { Spec } from './tla/spec.ts';
+
+export interface PartOptions {
+  readonly onProgress?: OnProgress | undefined;
+}
+
+export interface RandomOptions extends PartOptions {
+  /** Default: a fixed seed. */
+  readonly seed?: number | undefined;
+  /** Default: `model.replay.histories`. */
+  readonly histories?: number | undefined;
+  /** Measure the coverage of code branches and spec guards. This needs extra runs, so it is off by default. */
+  readonly coverage?: boolean | undefined;
+  /** Run everything twice and compare, to detect nondeterminism. */
+  readonly twice?: boolean | undefined;
+}
+
+export interface RefineModelOptions extends PartOptions, Pick<RandomOptions, 'twice'> {
+  /** Include the large scopes (`...Large.cfg`). */
+  readonly thorough?: boolean | undefined;
+}
+
+export interface DriveModelOptions extends PartOptions {
+  readonly seed?: number | undefined;
+  /** The number of random walks. Default: 6. */
+  readonly walks?: number | undefined;
+  /** Also cover every edge of the state graph of the refine configuration. */
+  readonly covers?: boolean | undefined;
+}
+
+export interface MutateModelOptions extends RandomOptions {
+  /** Check all automatic mutants. */
+  readonly thorough?: boolean | undefined;
+  /** Check a sample of automatic mutants. */
+  readonly sample?: boolean | undefined;
+}
+
+export interface CheckModelOptions {
+  /** Include the large configurations and those marked `thoroughOnly`. */
+  readonly thorough?: boolean | undefined;
+  /** Called with the progress of the search in one configuration. */
+  readonly onProgress?: (part: 'check', config: string, progress: Progress) => void;
+}
+
+/** The configurations of a model. Large ones (`...Large.cfg`) are included only with `thorough`. */
+export function configsOf({ configs }: Model, thorough = false): readonly ModelConfig[] {
+  return configs.filter(({ file }) => thorough || !isLarge(file));
+}
+
+function isLarge(config: string): boolean {
+  return config.endsWith('Large.cfg');
+}
+
+/** Checks one configuration, and compares the result with the model's expectation. */
+export async function checkOne(
+  home: Home,
+  { file, expect }: ModelConfig,
+  onProgress?: OnProgress,
+): Promise<CheckResult> {
+  return withExpectation(await checkConfig(home, file, { onProgress }), expect);
+}
+
+/**
+ * Model-checks the model's configurations, and compares each result with its expectation.
+ *
+ * @param model The protocol's model.
+ * @param home The project paths.
+ * @param options `thorough` includes the large configurations and those marked `thoroughOnly`.
+ * @returns One result for each configuration. Errors in the specification are results too.
+ * @throws HomeError if a file is missing.
+ */
+export async function checkModel(
+  model: Model,
+  home: Home,
+  { thorough, onProgress }: CheckModelOptions = {},
+): Promise<readonly CheckResult[]> {
+  const results: CheckResult[] = [];
+  for (const config of configsOf(model, thorough)) {
+    if (config.thoroughOnly === true && thorough !== true) continue;
+    const report = (progress: Progress) => onProgress?.('check', config.file, progress);
+    results.push(await checkOne(home, config, report));
+  }
+  return results;
+}
+
+/**
+ * Runs random histories and the scenarios, and checks every step against the specification and each client history for
+ * consistency.
+ *
+ * @param model The protocol's model.
+ * @param home The project paths.
+ * @param options The seed, the number of histories, and whether to measure coverage.
+ * @returns The statistics and, if a check failed, the shrunk failure.
+ * @throws HomeError, DiagnosticError or MappingError, as `verify` does.
+ * @example
+ * const { verdict, failure } = await replayModel(model, home, { histories: 100, seed: 7 });
+ */
+export async function replayModel(
+  model: Model,
+  home: Home,
+  { seed, histories, twice, onProgress, coverage }: RandomOptions = {},
+): Promise<ReplayResult> {
+  const replaySpec = await loadFor(home, model.replay.config);
+  const result = replay(defineModel(model), replaySpec, {
+    ...reportOptionsOf(home),
+    twice,
+    ...(seed === undefined ? {} : { seed }),
+    ...(histories === undefined ? {} : { histories }),
+    ...(onProgress === undefined ? {} : { onProgress }),
+  });
+  if (coverage !== true || result.failure !== undefined) return result;
+  return withCoverage(result, model, home, replaySpec);
+}
+
+/** Runs the same histories again on instrumented code, and adds the coverage to the result. */
+async function withCoverage(
+  result: ReplayResult,
+  model: Model,
+  home: Home,
+  replaySpec: Spec,
+): Promise<ReplayResult> {
+  if (home.model === undefined)
+    throw new HomeError('branch coverage needs `home.model`, the file that exports `model`');
+  const { histories, seed } = result;
+  const asked = { ...sourceFilesOf(home), modelFile: home.model, replaySpec, histories, seed };
+  const code = await branchesTaken(asked);
+  // The refine configuration is the smallest one that has the mapping's actions.
+  const spec = await guardsOf(home, model.refine.config);
+  const wanted = model.evidence.branches ?? 0;
+  const share = `${code.taken} of ${code.branches} branches of the code were covered, at least ${wanted * 100} % required`;
+  const isEnough = code.taken >= wanted * code.branches;
+  return {
+    ...result,
+    coverage: { code, spec },
+    shortfalls: [...result.shortfalls, ...(isEnough ? [] : [share])],
+    verdict: isEnough ? result.verdict : worst([result.verdict, 'vacuous']),
+  };
+}
+
+/**
+ * Compares code and specification exhaustively in each refine scope of the model: every step of the code must be
+ * allowed, and every edge of the specification must be covered or waived.
+ *
+ * @param model The protocol's model.
+ * @param home The project paths.
+ * @param options `thorough` includes the large scopes, and `twice` detects nondeterminism.
+ * @returns The counts summed over the scopes, and the first failure.
+ * @throws HomeError, DiagnosticError or MappingError, as `verify` does. The mapping must not hide variables.
+ */
+export async function refineModel(
+  model: Model,
+  home: Home,
+  { thorough, twice, onProgress }: RefineModelOptions = {},
+): Promise<RefineResult> {
+  const options = {
+    ...reportOptionsOf(home),
+    twice,
+    ...(onProgress === undefined ? {} : { onProgress }),
+  };
+  const refineIn = async (scope: RefineScope): Promise<RefineResult> =>
+    refine(defineModel({ ...model, refine: scope }), await loadFor(home, scope.config), options);
+  const first = await refineIn(model.refine);
+  const others: RefineResult[] = [];
+  for (const scope of model.refineAlso ?? [])
+    if (thorough === true || !isLarge(scope.config)) others.push(await refineIn(scope));
+  const remarks = unknownTags(sourcesOf(home), (module) => moduleText(home, module));
+  return { ...together([first, ...others]), ...(remarks.length === 0 ? {} : { remarks }) };
+}
+
+function moduleText({ specs, libraries = [] }: Home, module: string): string | undefined {
+  const texts = [specs, ...libraries].map((folder) => textOf(`${folder}/${module}.tla`));
+  return texts.find((text) => text !== undefined);
+}
+
+/**
+ * Lets the specification choose behaviours, and checks that the code can perform them.
+ *
+ * @param model The protocol's model.
+ * @param home The project paths.
+ * @param options The seed and the number of random walks. `covers` also requests every edge at the bounds of refine.
+ * @returns The edges requested and taken, and the first failure.
+ * @throws HomeError, DiagnosticError or MappingError, as `verify` does. The mapping must not hide variables.
+ */
+export async function driveModel(
+  model: Model,
+  home: Home,
+  { seed, walks, covers, onProgress }: DriveModelOptions = {},
+): Promise<DriveResult> {
+  const specs = {
+    replaySpec: await loadFor(home, model.replay.config),
+    ...(covers === true ? { refineSpec: await loadFor(home, model.refine.config) } : {}),
+  };
+  return drive(defineModel(model), specs, {
+    ...reportOptionsOf(home),
+    ...(seed === undefined ? {} : { seed }),
+    ...(walks === undefined ? {} : { walks }),
+    ...(onProgress === undefined ? {} : { onProgress }),
+  });
+}
+
+/** The number of automatic mutants in a sample. */
+const sampled = 5;
+
+/**
+ * Checks that each named mutant of the model is killed. If the model has `equivalents`, their keys are always
+ * validated, and automatic mutants run on request.
+ *
+ * @param model The protocol's model.
+ * @param home The project paths. Code mutants need `home.model`.
+ * @param options `sample` adds a few automatic mutants, and `thorough` adds all of them.
+ * @returns The result for each mutant. The verdict is `vacuous` if a named mutant survives.
+ * @throws HomeError, DiagnosticError or MappingError, as `verify` does.
+ */
+export async function mutateModel(
+  model: Model,
+  home: Home,
+  options: MutateModelOptions = {},
+): Promise<MutantsResult> {
+  const specs = {
+    replaySpec: await loadFor(home, model.replay.config),
+    refineSpec: await loadFor(home, model.refine.config),
+  };
+  const named = await mutateByName(model, home, { ...options, ...specs });
+  // Automatic mutants need `equivalents`, because a survivor that is not a bug must be listed there.
+  if (home.model === undefined || model.equivalents === undefined) return named;
+  const { seed, thorough, sample, onProgress } = options;
+  const living = sample === true ? sampled : 0;
+  const automatic = await mutateModelAutomatically(model, home, {
+    ...(thorough === true ? {} : { effort: 'sample', living, side: 'code' }),
+    seed,
+    onProgress,
+    ...specs,
+  });
+  if (automatic.mutants.length === 0 && automatic.misjudged.length === 0) return named;
+  const verdict = worst([named.verdict, automatic.verdict]);
+  return { ...named, verdict, seconds: named.seconds + automatic.seconds, automatic };
+}
+
+async function mutateByName(
+  model: Model,
+  home: Home,
+  { seed, onProgress, replaySpec, refineSpec }: RandomOptions & LoadedSpecs,
+): Promise<MutantsResult> {
+  return mutate(model, {
+    host: moduleHost(home.root ?? '.', home.load),
+    modelFile: modelFileOf(model, home),
+    replaySpec,
+    refineSpec,
+    check: (config) => checkMutant(home, config),
+    ...(seed === undefined ? {} : { seed }),
+    ...(onProgress === undefined ? {} : { onProgress }),
+  });
+}
+
+type LoadedSpecs = Pick<AutomaticOptions, 'replaySpec' | 'refineSpec'>;
+
+export type AutomaticBudget = PartOptions &
+  Pick<
+    AutomaticOptions,
+    'effort' | 'seed' | 'budget' | 'living' | 'seconds' | 'only' | 'side' | 'onMutant'
+  >;
+
+/** Generates mutants of the implementation and the specification, and checks whether each is killed. */
+export async function mutateModelAutomatically(
+  model: Model,
+  home: Home,
+  options: AutomaticBudget & Partial<LoadedSpecs> = {},
+): Promise<AutomaticResult> {
+  if (home.model === undefined)
+    throw new HomeError('automatic mutants need `home.model`, the file that exports `model`');
+  return mutateAutomatically(model, {
+    ...options,
+    ...sourceFilesOf(home),
+    modelFile: home.model,
+    replaySpec: options.replaySpec ?? (await loadFor(home, model.replay.config)),
+    refineSpec: options.refineSpec ?? (await loadFor(home, model.refine.config)),
+    spec: specSideOf(home),
+  });
+}

@@ -99,8 +99,42 @@ export interface Step<State, E extends Effect = Effect> {
 }
 
 /**
+ * A node's clocks at the start of a step, in whole ticks. It is the last argument of every handler, and may be read
+ * only if the protocol declares `readsClock`.
+ *
+ * @example
+ * const receive = (state: Cache, message: Get, now: Time) => (now.monotonic < state.expires ? hit(state) : miss(state));
+ */
+export interface Time {
+  /**
+   * Ticks since the node last started. It never goes back, but may run fast or slow. Timers run on it: a timer that is
+   * set at `t` for `n` ticks fires at `t + n` or later. It means nothing on another node or after a restart.
+   */
+  readonly monotonic: number;
+  /** Ticks since an origin that all nodes share. It survives a restart, and may jump in both directions. */
+  readonly wall: number;
+}
+
+/** The time that drivers pass to the programs of a protocol without `readsClock`. Reading it throws. */
+export const undeclaredTime: Time = Object.freeze({
+  get monotonic(): number {
+    return refuseClock();
+  },
+  get wall(): number {
+    return refuseClock();
+  },
+});
+
+function refuseClock(): never {
+  throw new TypeError('a handler reads the time, but its protocol does not set `readsClock: true`');
+}
+
+/**
  * The handlers of one node. Each handler dispatches to the action functions, which are named after the spec's actions.
  * Handlers must be pure. One that returns `undefined` ignores its input: nothing changes and nothing is sent.
+ *
+ * Drivers always pass `now`, so a handler may declare it as `now: Time`. It is optional for callers of programs that do
+ * not read it. A program that wraps another must pass it on.
  */
 export interface Program<
   State,
@@ -118,22 +152,23 @@ export interface Program<
     self: NodeId,
     records: readonly Durable[],
     files: ReadonlyMap<FileName, Bytes>,
+    now?: Time,
   ): Step<State, E>;
   /** A message has arrived. */
-  receive(state: State, message: Message): Step<State, E> | undefined;
-  /** A timer that was set has fired; it is no longer set. In the simulator any timer that is set may fire at any time. */
-  timeout?(state: State, timer: string): Step<State, E> | undefined;
+  receive(state: State, message: Message, now?: Time): Step<State, E> | undefined;
+  /** A timer that was set has fired; it is no longer set. In a history without a clock, it may fire at any time. */
+  timeout?(state: State, timer: string, now?: Time): Step<State, E> | undefined;
   /** A sync that this node requested has completed. */
-  synced?(state: State, tag: string, outcome: SyncOutcome): Step<State, E> | undefined;
+  synced?(state: State, tag: string, outcome: SyncOutcome, now?: Time): Step<State, E> | undefined;
   /** A client begins an operation. It ends with one `complete` effect; clients have at most one operation open. */
-  call?(state: State, operation: Operation): Step<State, E> | undefined;
+  call?(state: State, operation: Operation, now?: Time): Step<State, E> | undefined;
   /**
    * Compacts the records. `start` must give the same result for the compacted records as for the originals, also with
    * further records appended. This bounds the size of the disk. Without it, every record is kept forever.
    */
   compacted?(self: NodeId, records: readonly Durable[]): readonly Durable[];
   /** An external input: an operator's command, a local refusal, or a failure detector's report. */
-  input?(state: State, input: Input): Step<State, E> | undefined;
+  input?(state: State, input: Input, now?: Time): Step<State, E> | undefined;
 }
 
 /** Nodes of different roles have different states, messages and records; their driver treats them as opaque. */
@@ -150,6 +185,8 @@ export interface Protocol<P extends AnyProgram = AnyProgram> {
   /** The nodes that call operations and whose calls make up the history. */
   readonly clients: readonly NodeId[];
   program(node: NodeId): P;
+  /** Whether handlers read their `now` argument. Only then is time a part of a node's simulated state. */
+  readonly readsClock?: boolean;
   /**
    * Why the client `node` must not be given this operation, or undefined if it is valid. The message names the cause and
    * any limit. The runtime asks before `Program.call`, so a refused operation has no effect. It takes any value and never

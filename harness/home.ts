@@ -146,7 +146,8 @@ export async function guardsOf(home: Home, config: string): Promise<GuardCoverag
   };
 }
 
-function filesOf({ specs, libraries = [], texts }: Home, config: string) {
+function filesOf(home: Home, config: string): SpecificationFiles {
+  const { specs, libraries = [], texts } = home;
   const file = locateConfig(`${specs}/${config}`);
   const text = textOf(file);
   if (text === undefined) throw new HomeError(`there is no file ${file}`);
@@ -156,8 +157,7 @@ function filesOf({ specs, libraries = [], texts }: Home, config: string) {
   }
   const disk = fileResolver([specs, ...libraries]);
   const resolver = { ...disk, read: (path: string) => texts?.get(path) ?? disk.read(path) };
-  const files = { resolver, specPath, config: { text, file } };
-  return files satisfies SpecificationFiles;
+  return { resolver, specPath, config: { text, file }, ofConfig: (other) => filesOf(home, other) };
 }
 
 /** The source files of the implementation. */

@@ -21,6 +21,7 @@ export type {
 // Models and mutants.
 export {
   defineModel,
+  defineSettings,
   type ModelDefinition,
   type RefineScopeDefinition,
   type RunScopeDefinition,
@@ -28,9 +29,12 @@ export {
 } from './conformance/define-model.ts';
 export {
   type Expectation,
+  type FurtherMapping,
   type Model,
   ok,
   type Scope,
+  type SettingScope,
+  type Settings,
 } from './conformance/model.ts';
 export { brokenSpec, type CodePatch, type Mutant, patch } from './conformance/mutants/mutant.ts';
 export { nodeNames } from './conformance/node-names.ts';
@@ -50,6 +54,15 @@ export {
   type SpecAction,
   stutter,
 } from './conformance/mapping/mapping.ts';
+
+// Checks below the specification, and drawn settings.
+export { type NodeInvariant, nodeInvariant } from './conformance/node-invariant.ts';
+export {
+  type FastCheck,
+  minoritiesOf,
+  similarNames,
+} from './conformance/settings.ts';
+export { type NodeStep, type StepProperty, stepProperty } from './conformance/step-property.ts';
 
 // Worlds.
 export { type Applied, apply } from './simulation/apply.ts';

@@ -150,7 +150,8 @@ async function withCoverage(
 ): Promise<ReplayResult> {
   if (home.model === undefined)
     throw new HomeError('branch coverage needs `home.model`, the file that exports `model`');
-  const { histories, seed } = result;
+  const { seed } = result;
+  const histories = result.histories - (result.depth?.varied ?? 0);
   const asked = { ...sourceFilesOf(home), modelFile: home.model, replaySpec, histories, seed };
   const code = await branchesTaken(asked);
   // The refine configuration is the smallest one that has the mapping's actions.

@@ -3,19 +3,20 @@
  * one event list.
  */
 import { type LeftOut, leftOut } from '../harness/conformance/replay/left-out-events.ts';
+import { variationProblem } from '../harness/conformance/replay/stored-variation.ts';
+import { inVariation, variationLines } from '../harness/conformance/replay/variation.ts';
 import { mermaid } from '../harness/conformance/report/mermaid.ts';
 import type { Scene } from '../harness/conformance/report/scene.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
 import type { Failure, ReplayResult, Verdict } from '../harness/conformance/result.ts';
-import type { Event } from '../harness/simulation/event.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { bracket, command, count, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { locateModel } from './models/located-model.ts';
-import { parseEvents, readEvents } from './replay/failure-file.ts';
-import { refuseMissingFolders, writeText } from './repository.ts';
+import { type LocatedModel, locateModel } from './models/located-model.ts';
+import { parseRun, type StoredRun } from './replay/failure-file.ts';
+import { readText, refuseMissingFolders, writeText } from './repository.ts';
 import type { ShownRun } from './site.ts';
 import { runAlone } from './verify/part-command.ts';
 import { recordTrace, runEvents, runScene } from './verify/parts.ts';
@@ -47,9 +48,9 @@ export async function replay(name: string, options: ReplayCommandOptions): Promi
   refuseMissingFolders(options.record, options.diagram);
   if (options.diagram !== undefined && !/\.(svg|mmd|mermaid)$/.test(options.diagram))
     throw new CommandError(exitCodes.usage, `${options.diagram} is neither .svg nor .mmd`);
-  const events = eventsOf(options);
-  if (options.record !== undefined) return record(name, options.record, events, options);
-  if (events !== undefined) return replayList(name, events, options);
+  const stored = storedRunOf(options);
+  if (options.record !== undefined) return record(name, options.record, stored, options);
+  if (stored !== undefined) return replayList(name, stored, options);
   const line = progressUnless(json, `replay ${name}`);
   const result = await runAlone('replay', name, { histories, seed, twice, coverage }, line);
   const scene = result.failure?.scene ?? result.sample;
@@ -88,17 +89,27 @@ function printResult(name: string, result: ReplayResult, histories: number | und
   if (again !== undefined) print(again);
 }
 
-function eventsOf({ file, token }: ReplayCommandOptions): readonly Event[] | undefined {
-  if (token !== undefined) return parseEvents(token, 'the token');
-  return file === undefined ? undefined : readEvents(file);
+function storedRunOf({ file, token }: ReplayCommandOptions): StoredRun | undefined {
+  if (token !== undefined) return parseRun(token, 'the token');
+  return file === undefined ? undefined : parseRun(readText(file), file);
+}
+
+/** The model in the setting of a stored run. */
+async function modelFor(name: string, stored: StoredRun | undefined): Promise<LocatedModel> {
+  const model = await locateModel(name);
+  const problem = stored && variationProblem(model, stored);
+  if (problem !== undefined)
+    throw new CommandError(exitCodes.usage, `the event list does not fit the model: ${problem}`);
+  return { ...model, ...inVariation(model, stored) };
 }
 
 async function replayList(
   name: string,
-  events: readonly Event[],
+  stored: StoredRun,
   { json, file, token, diagram, ...options }: ReplayCommandOptions,
 ): Promise<number> {
-  const model = await locateModel(name);
+  const { events } = stored;
+  const model = await modelFor(name, stored);
   const failure: Failure | undefined = await runEvents(model, events);
   if (diagram !== undefined || options.mermaid === true) {
     const scene = failure?.scene ?? (await runScene(model, events));
@@ -115,14 +126,14 @@ async function replayList(
     printJson({ verdict, exitCode: exitCodeOf(verdict), ...counts, ...found });
   } else if (options.mermaid !== true) {
     for (const line of leftOutLines(left, events.length)) print(line);
-    if (failure !== undefined) print(plain(failure.story));
+    for (const text of failure ? [failure.story] : variationLines(stored)) print(plain(text));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
     const isPart = verdict === 'ok' && left.length > 0;
     print(isPart ? `${bracket(verdict)} ${happened}` : bracket(verdict));
     const how = token === undefined ? ['--file', file ?? ''] : ['--token', token];
     if (failure !== undefined) print(command('npx', 'lockstep', 'replay', name, ...how));
   }
-  if (options.open === true) await stepThrough(name, failure ?? { events });
+  if (options.open === true) await stepThrough(name, failure ?? stored);
   return exitCodeOf(verdict);
 }
 
@@ -160,12 +171,17 @@ function draw(scene: Scene, file: string): void {
 async function record(
   name: string,
   file: string,
-  events: readonly Event[] | undefined,
+  stored: StoredRun | undefined,
   { seed, hide, json }: ReplayCommandOptions,
 ): Promise<number> {
-  const model = await locateModel(name);
+  if (stored?.setting !== undefined) {
+    const message =
+      'a trace names a configuration, so a run with a drawn setting cannot be recorded';
+    throw new CommandError(exitCodes.usage, message);
+  }
+  const model = await modelFor(name, stored);
   const hidden = hide === undefined ? [] : hide.split(',').map((variable) => variable.trim());
-  const text = await recordTrace(model, { events, seed, hidden });
+  const text = await recordTrace(model, { events: stored?.events, seed, hidden });
   writeText(file, text);
   const lines = text.trimEnd().split('\n').length - 1;
   if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, file, events: lines });

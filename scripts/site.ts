@@ -52,7 +52,8 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
  * A run to step through. `kind` says whether the system settles after it. A `Failure` fits this
  * type.
  */
-export type ShownRun = Pick<Failure, 'events'> & Partial<Pick<Failure, 'kind'>>;
+export type ShownRun = Pick<Failure, 'events' | 'setting' | 'down'> &
+  Partial<Pick<Failure, 'kind'>>;
 
 /** Opens the protocol's page at the end of this run, or at its scenarios if there is no run. */
 export async function openRun(name: string, run?: ShownRun): Promise<void> {
@@ -63,9 +64,11 @@ export async function openRun(name: string, run?: ShownRun): Promise<void> {
 }
 
 /** The URL fragment that shows the end of this run. */
-function endOf({ events, kind }: ShownRun): string {
+function endOf({ events, kind, setting, down }: ShownRun): string {
+  const json = JSON.stringify({ setting, down });
+  const variation = json === '{}' ? '' : `&variation=${encodeURIComponent(json)}`;
   const packed = deflateRawSync(JSON.stringify(events)).toString('base64url');
-  return `#path=${packed}&${kind === 'settled' ? 'end=settled' : `step=${events.length}`}`;
+  return `#path=${packed}${variation}&${kind === 'settled' ? 'end=settled' : `step=${events.length}`}`;
 }
 
 /**

@@ -2,7 +2,8 @@
  * A model as its author writes it. Four fields have two names: the current one, and the one of the first release. `Model`
  * keeps the latter, so code that reads or overrides them on a defined model goes on working.
  */
-import type { Model, RefineScope, RunScope, Scope } from './model.ts';
+import type { Model, RefineScope, RunScope, Scope, Settings, SettingsDefinition } from './model.ts';
+import { settingKey } from './settings.ts';
 
 /** `T`, in which the field `Old` may be given as `New` instead. */
 type Renamed<T, Old extends keyof T, New extends string> = Omit<T, Old> &
@@ -79,4 +80,23 @@ function withStoredNames(section: unknown): unknown {
     delete fields[current];
   }
   return fields;
+}
+
+/**
+ * Defines the settings of a model, as `replay.settings`.
+ *
+ * @returns The definition with a method `of`, which gives mappings, workloads and conditions the setting of a world.
+ * @example
+ * const settings = defineSettings({
+ *   draw: (fc) => fc.record({ servers: fc.integer({ min: 3, max: 5 }) }),
+ *   scope: ({ servers }) => ({
+ *     protocol: store(nodeNames('s', servers)),
+ *     constants: { Server: new Set(nodeNames('s', servers)) },
+ *   }),
+ * });
+ */
+export function defineSettings<Setting>(
+  definition: SettingsDefinition<Setting>,
+): Settings<Setting> {
+  return { ...definition, of: ({ options }) => (options as Record<symbol, Setting>)[settingKey] };
 }

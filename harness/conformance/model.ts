@@ -1,15 +1,19 @@
 /** What is checked for a protocol, what is expected, and what counts as evidence. Pure data; see models/<protocol>/. */
+import type { Arbitrary } from 'fast-check';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import type { SequentialObject } from '../consistency/history.ts';
 import type { Event } from '../simulation/event.ts';
 import type { Fault, FaultScope } from '../simulation/fault.ts';
 import type { World, WorldOptions } from '../simulation/world.ts';
+import type { CompactionRule } from './compaction.ts';
 import type { Condition, FinishedRun } from './condition.ts';
 import type { Mapping } from './mapping/mapping.ts';
 import type { Mutant } from './mutants/mutant.ts';
 import type { NodeInvariant } from './node-invariant.ts';
 import type { Scenario } from './scenario.ts';
+import type { FastCheck, Variation } from './settings.ts';
 import type { SoakScope } from './soak/soak-scope.ts';
+import type { StepProperty } from './step-property.ts';
 import type { ClockScope } from './timed/clock-scope.ts';
 import type { TimedProperty } from './timed/timed-property.ts';
 
@@ -39,6 +43,11 @@ export interface ModelConfig {
 export interface Scope extends FaultScope {
   /** The .cfg in specs/<protocol>/ whose constants fit `protocol`. */
   readonly config: string;
+  /**
+   * Values that replace the configuration's constants, as plain data, in every mapped specification that declares them.
+   * A key `Module!Name` applies only to the mapping of that module.
+   */
+  readonly constants?: Readonly<Record<string, unknown>>;
   readonly protocol: Protocol;
   readonly options: WorldOptions;
   /**
@@ -59,6 +68,8 @@ export interface Excuse {
 
 export interface RefineScope extends Scope {
   readonly worldsMax: number;
+  /** The mapping to the specification of `config`, for a scope of `refineAlso`. Default: the model's. */
+  readonly mapping?: Mapping;
   /**
    * Sets of interchangeable nodes, for symmetry reduction. The claim is tested on a sample of worlds, and refused if it is
    * false (symmetry.ts).
@@ -92,6 +103,47 @@ export interface RunScope {
   readonly doing?: (state: any) => string;
 }
 
+type ModelFields = 'mapping' | 'object' | 'condition' | 'invariants' | 'stepProperties' | 'timed';
+
+/** The fields that a setting replaces, in the replay scope and in the model. The others keep their values. */
+export interface SettingScope
+  extends Partial<
+      Omit<Model['replay'], 'config' | 'histories' | 'settings' | 'variation' | 'outside'>
+    >,
+    Partial<Pick<Model, ModelFields>> {
+  readonly workload?: Scope['outside'];
+}
+
+/** The argument of `defineSettings`. */
+export interface SettingsDefinition<Setting> {
+  /** Returns the arbitrary of settings. A setting must be plain JSON. List simple values first: shrinking prefers them. */
+  draw(fc: FastCheck): Arbitrary<Setting>;
+  /** The protocol of a setting, the specification's constants for it, and whatever else depends on it. */
+  scope(setting: Setting): SettingScope;
+  /** The number of histories with a drawn setting. They run after the fixed ones. Default: `replay.histories`. */
+  readonly histories?: number;
+}
+
+/** The result of `defineSettings`. */
+export interface Settings<Setting = unknown> extends SettingsDefinition<Setting> {
+  /** The setting of a world; undefined in a fixed scope (scenarios, refine, and the histories without a setting). */
+  of(world: Pick<World, 'options'>): Setting | undefined;
+}
+
+/** A mapping to a further module, with the configuration whose constants fit the replay scope. */
+export interface FurtherMapping {
+  readonly mapping: Mapping;
+  readonly config: string;
+}
+
+/** The model's statement about the fair actions of its specification. See replay/at-rest.ts. */
+export interface FairnessRule {
+  /** Actions of Next that may stay enabled at rest, each with the reason. */
+  readonly waived?: Readonly<Record<string, string>>;
+  /** The code repeats lost messages, so a lost message is no excuse for an enabled action. */
+  readonly retransmits?: boolean;
+}
+
 /** Paths relative to the folder of the model. */
 export interface ModelFiles {
   /** The folder with the .tla and .cfg files; default: the model's own. */
@@ -115,8 +167,16 @@ export interface Model {
   readonly sources?: readonly string[];
   readonly configs: readonly ModelConfig[];
   readonly mapping: Mapping;
+  /** Mappings to further modules. Replay checks them in the same runs as `mapping`. */
+  readonly mappings?: readonly FurtherMapping[];
   /** Invariants on the state of a single node, checked after each of its steps. */
   readonly invariants?: readonly NodeInvariant[];
+  /** Properties of a single step of a node. */
+  readonly stepProperties?: readonly StepProperty[];
+  /** What may differ between a start from compacted records and one from all records. Default: nothing. */
+  readonly compaction?: CompactionRule;
+  /** If given, even empty, every fair action must be disabled at rest. Default: only those that are clearly the code's. */
+  readonly fairness?: FairnessRule;
   /** Bounds on durations, checked in the histories that run on a clock and in the soak. */
   readonly timed?: readonly TimedProperty[];
   /** Long runs under steady load and lasting faults, and the bounds that they must meet. */
@@ -125,6 +185,12 @@ export interface Model {
   readonly replay: Scope & {
     readonly histories: number;
     readonly eventsMax: number;
+    /** Further histories, each with a drawn setting. See `defineSettings`. */
+    readonly settings?: Settings;
+    /** The sets of nodes that may stay down for good. Further histories settle with one of them down. */
+    readonly survives?: readonly (readonly NodeId[])[];
+    /** Set by the harness in the copy of a model that runs with a setting, or with nodes down. */
+    readonly variation?: Variation;
     /**
      * Must hold after the harness has healed partitions, restarted nodes and delivered all messages. Default: every call has
      * been answered.

@@ -4,6 +4,8 @@ import type { NodeId } from '../../impl/protocol.ts';
 /** A property of one node's state, checked after each of its steps. See `nodeInvariant`. */
 export interface NodeInvariant {
   readonly name: string;
+  /** Whether the invariant is about this node. Default: always. */
+  readonly appliesTo?: (state: unknown, node: NodeId) => boolean;
   /** Returns a description of the violation, or undefined if the invariant holds or does not apply to this node. */
   readonly violation: (state: unknown, node: NodeId) => string | undefined;
 }
@@ -25,6 +27,7 @@ export function nodeInvariant<State>(
 ): NodeInvariant {
   return {
     name,
+    appliesTo: (state, node) => Boolean(appliesTo(state as State, node)),
     violation(state, node) {
       if (!appliesTo(state as State, node)) return undefined;
       const result = holds(state as State, node);

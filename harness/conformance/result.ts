@@ -7,7 +7,9 @@ import type { Event } from '../simulation/event.ts';
 import type { Fault } from '../simulation/fault.ts';
 import type { BlameSummary } from './explain/blame.ts';
 import type { Expectation } from './model.ts';
+import type { Depth } from './replay/depth.ts';
 import type { Place, Scene } from './report/scene.ts';
+import type { Variation } from './settings.ts';
 import type { TraceFailure } from './trace/trace-failure.ts';
 
 /**
@@ -81,7 +83,7 @@ export interface CheckResult {
 }
 
 /** A failure of replay, refine or drive, with its report and the events that reproduce it. */
-export interface Failure {
+export interface Failure extends Variation {
   readonly kind: /** The code took a step that is not the spec action (or stutter) that the mapping names. */
     | 'step'
     /** The first abstract state is not an initial state of the specification. */
@@ -114,6 +116,8 @@ export interface Failure {
   readonly events: readonly Event[];
   /** The name of the action, invariant, object or condition concerned. */
   readonly name?: string;
+  /** The module of the further mapping that found the failure, if it was not the main mapping. */
+  readonly module?: string;
   /** The location of the false conjunct, or else of the action. */
   readonly at?: Place;
   /** The run as data for diagrams, such as `mermaid`. */
@@ -186,6 +190,8 @@ export interface ReplayResult {
   readonly coverage?: { readonly code: BranchCoverage; readonly spec: GuardCoverage };
   /** The number of distinct edges of the spec's state graph that the code took. */
   readonly edges: number;
+  /** The counts of node properties, further mappings, settings and generic checks. */
+  readonly depth?: Depth;
   /** The reasons for a `vacuous` verdict: `crash was effective in 12 histories, at least 50 required`. */
   readonly shortfalls: readonly string[];
   /** A passing history with many kinds of effective faults, short enough for a diagram. */

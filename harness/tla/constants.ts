@@ -266,6 +266,8 @@ class ConstantsSection {
         return str(value.value);
       case 'modelValue':
         return modelValue(value.name);
+      case 'computed':
+        return value.compute();
       case 'set': {
         const items = value.items.map((item) => this.value(item));
         return items.every((item) => item !== undefined) ? this.set(value, items) : undefined;

@@ -18,6 +18,16 @@ const scope = {
   crashesMax: 'number',
 } as const;
 
+const mapping = { module: 'text', abstraction: 'function', actions: {} } as const;
+
+/** The shape of the items of each list. */
+const itemShapes = {
+  configs: { file: 'text', expect: {} },
+  mappings: { mapping, config: 'text' },
+  invariants: { name: 'text', violation: 'function' },
+  stepProperties: { name: 'text', appliesTo: 'function', holds: 'function' },
+} as const;
+
 /** A name with a question mark may be absent. */
 const modelShape = {
   name: 'text',
@@ -25,8 +35,19 @@ const modelShape = {
   'book?': 'list',
   'sources?': 'list',
   configs: 'list',
-  mapping: { module: 'text', abstraction: 'function', actions: {} },
-  replay: { ...scope, histories: 'number', eventsMax: 'number' },
+  mapping,
+  'mappings?': 'list',
+  'invariants?': 'list',
+  'stepProperties?': 'list',
+  'compaction?': { normalise: 'function', why: 'text' },
+  'fairness?': { 'waived?': {} },
+  replay: {
+    ...scope,
+    histories: 'number',
+    eventsMax: 'number',
+    'settings?': { draw: 'function', scope: 'function', 'histories?': 'number' },
+    'survives?': 'list',
+  },
   refine: { ...scope, worldsMax: 'number' },
   'run?': {
     'protocol?': 'function',
@@ -43,7 +64,7 @@ export function modelProblem(model: unknown): string | undefined {
   if (model === undefined) return 'exports no `model`';
   const problem = problemOf(model, modelShape, 'model');
   if (problem !== undefined) return problem;
-  const { replay, refine, configs } = model as Readonly<Record<string, Readonly<Fields>>>;
+  const { replay, refine } = model as Readonly<Record<string, Readonly<Fields>>>;
   for (const [name, { faults }] of Object.entries({ replay, refine }) as [string, Fields][]) {
     const unknown = (faults as readonly unknown[]).find((each) => !isFault(each));
     if (unknown !== undefined) {
@@ -51,11 +72,14 @@ export function modelProblem(model: unknown): string | undefined {
       return `has ${JSON.stringify(unknown)} in model.${name}.faults; the faults are ${known}`;
     }
   }
-  for (const [index, config] of Object.entries(configs as Fields)) {
-    const wrong = problemOf(config, { file: 'text', expect: {} }, `model.configs[${index}]`);
-    if (wrong !== undefined) return wrong;
+  for (const [list, shape] of Object.entries(itemShapes)) {
+    for (const [index, item] of Object.entries((model as Fields)[list] ?? [])) {
+      const wrong = problemOf(item, shape, `model.${list}[${index}]`);
+      if (wrong !== undefined) return wrong;
+    }
   }
-  return undefined;
+  const isFlat = (replay?.survives as unknown[] | undefined)?.some((set) => !Array.isArray(set));
+  return isFlat ? 'has a model.replay.survives that is not a list of lists of nodes' : undefined;
 }
 
 /** Messages name a field as the manual does. */

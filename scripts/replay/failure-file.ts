@@ -5,7 +5,9 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import type { Failure } from '../../harness/conformance/result.ts';
+import type { Variation } from '../../harness/conformance/settings.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { CommandError, isRefusedBySystem } from '../command/command-error.ts';
@@ -13,9 +15,22 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { outFolder, readText } from '../repository.ts';
 import { eventProblem } from './event-shape.ts';
 
+/** An event list, with the setting and the nodes that stay down, if it has them. */
+export interface StoredRun extends Variation {
+  readonly events: readonly Event[];
+}
+
+/** The JSON of a run: the list of its events, or `{ setting, down, events }` if it ran in a variation. */
+export function textOfRun(run: StoredRun, separator = '\n'): string {
+  const events = run.events.map((event) => JSON.stringify(event)).join(`,${separator}`);
+  const list = `[${separator}${events}${separator}]`;
+  const variation = JSON.stringify(variationOf(run));
+  return variation === '{}' ? list : `${variation.slice(0, -1)},"events":${list}}`;
+}
+
 /** Writes the events to out/failures/ in the working folder and returns the path of the file; undefined if it cannot. */
-export function saveFailure(protocol: string, { events }: Failure): string | undefined {
-  const text = `[\n${events.map((event) => JSON.stringify(event)).join(',\n')}\n]\n`;
+export function saveFailure(protocol: string, failure: Failure): string | undefined {
+  const text = `${textOfRun(failure)}\n`;
   const hash = createHash('sha256').update(text).digest('hex').slice(0, 8);
   const file = join(outFolder('failures'), `${fileNameOf(protocol)}-${hash}.json`);
   try {
@@ -34,14 +49,29 @@ export function fileNameOf(protocol: string): string {
   return name.replace(/[^\w.-]+/g, '-');
 }
 
-/** Reads an event list. Throws CommandError if the file is not one. */
-export function readEvents(file: string): readonly Event[] {
-  return parseEvents(readText(file), file);
+/** Parses a stored run. `from` names its source in messages. Throws CommandError if the text is not one. */
+export function parseRun(text: string, from: string): StoredRun {
+  const data = dataOf(text, from);
+  if (typeof data !== 'object' || data === null || !('events' in data))
+    return { events: eventsIn(data, from) };
+  const { events, setting, down, ...others } = data as Readonly<Record<string, unknown>>;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) {
+    const message = `${from} is not a list of events: beside \`events\` it may have \`setting\` and \`down\`, but not \`${unknown}\``;
+    throw new CommandError(exitCodes.usage, message);
+  }
+  const isNodes = Array.isArray(down) && down.every((node) => typeof node === 'string');
+  if (down !== undefined && !isNodes)
+    throw new CommandError(exitCodes.usage, `${from}: \`down\` is not a list of nodes`);
+  return { ...variationOf({ setting, down } as Variation), events: eventsIn(events, from) };
 }
 
-/** Parses an event list. `from` names its source in messages. */
+/** The events of a stored run. */
 export function parseEvents(text: string, from: string): readonly Event[] {
-  const data = dataOf(text, from);
+  return parseRun(text, from).events;
+}
+
+function eventsIn(data: unknown, from: string): readonly Event[] {
   if (!Array.isArray(data)) {
     throw new CommandError(exitCodes.usage, `${from} is not a list of events`);
   }

@@ -12,7 +12,7 @@ import type {
 } from '../../harness/conformance/result.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
 import { command } from '../command/output.ts';
-import { saveFailure } from '../replay/failure-file.ts';
+import { saveFailure, textOfRun } from '../replay/failure-file.ts';
 import { shortPath } from '../repository.ts';
 
 /**
@@ -54,14 +54,15 @@ export function reproduceReplay(
   // expected result.
   if (failure?.kind === 'scenario') return lockstep('replay', name, '--seed', String(seed));
   if (failure === undefined || ['nondeterminism', 'inconsistent check'].includes(failure.kind)) {
-    const histories = failure === undefined ? result.histories : asked;
+    const histories =
+      failure === undefined ? result.histories - (result.depth?.varied ?? 0) : asked;
     const random = ['--seed', String(seed), ...(failure === undefined ? [] : ['--twice'])];
     const many = histories === undefined ? [] : ['--histories', String(histories)];
     return lockstep('replay', name, ...random, ...many);
   }
   const file = saveFailure(name, failure);
   const events =
-    file === undefined ? ['--token', JSON.stringify(failure.events)] : ['--file', shortPath(file)];
+    file === undefined ? ['--token', textOfRun(failure, '')] : ['--file', shortPath(file)];
   return lockstep('replay', name, ...events);
 }
 

@@ -5,7 +5,7 @@
 import type { Event } from '../../harness/simulation/event.ts';
 import type { Bug, ProtocolData } from '../player/data.ts';
 import type { Play, Player, PlayOptions } from '../player/player.ts';
-import { type Address, unpackEvents } from './address.ts';
+import { type Address, unpackEvents, variationIn } from './address.ts';
 
 export interface ChosenRun {
   readonly address: Address;
@@ -21,7 +21,9 @@ export async function chosenRun(player: Player, wanted: Address): Promise<Chosen
   const bug = player.data.bugs.find(({ slug }) => slug === wanted.bug);
   const events = await eventsOf(player.data, wanted, bug);
   const settles = path === undefined ? bug?.code?.settles : end === 'settled';
-  const play = events && (await playOrNothing(player, events, { bug, settles }));
+  const play =
+    events &&
+    (await playOrNothing(player, events, { bug, settles, variation: variationIn(address) }));
   if (play !== undefined) return { address, bug, play, isLost: false };
   const [first] = player.data.stories;
   return {
@@ -47,11 +49,11 @@ async function eventsOf(
 async function playOrNothing(
   player: Player,
   events: readonly Event[],
-  { bug, settles }: Pick<PlayOptions, 'bug' | 'settles'>,
+  { bug, settles, variation }: Omit<PlayOptions, 'scope'>,
 ): Promise<Play | undefined> {
   const { scope = 'replay' } = bug?.code ?? {};
   try {
-    const play = await player.play(events, { bug, scope, settles });
+    const play = await player.play(events, { bug, scope, settles, variation });
     return play.run.steps.length === 0 ? undefined : play;
   } catch {
     return undefined; // The link's events are invalid.

@@ -176,7 +176,8 @@ class ProtocolView {
     const before = play.run.steps.slice(0, details.index + 1).map(({ event }) => event);
     const path = await packEvents([...before, chosen.event]);
     const bug = address.bug === undefined ? {} : { bug: address.bug };
-    location.hash = writeAddress({ ...bug, path, step: details.index + 2 });
+    const variation = address.variation === undefined ? {} : { variation: address.variation };
+    location.hash = writeAddress({ ...bug, ...variation, path, step: details.index + 2 });
   }
 
   /** The command that replays the run up to this step. */

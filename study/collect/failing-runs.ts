@@ -5,11 +5,7 @@
 import { eventListOf } from '../../harness/conformance/explain/failure.ts';
 import { summaryOf } from '../../harness/conformance/explain/finding.ts';
 import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
-import {
-  bind,
-  createSessionCache,
-  type SessionCache,
-} from '../../harness/conformance/mapping/session.ts';
+import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import { historiesMax } from '../../harness/conformance/mutants/check-mutant.ts';
 import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
@@ -19,27 +15,18 @@ import { replay } from '../../harness/conformance/replay/replay.ts';
 import { checksOf, runOnce } from '../../harness/conformance/replay/run.ts';
 import { shrink } from '../../harness/conformance/replay/shrink.ts';
 import { shrinkersOf } from '../../harness/conformance/replay/shrink-simplify.ts';
+import { variationProblem } from '../../harness/conformance/replay/stored-variation.ts';
+import { inVariation, variationOf } from '../../harness/conformance/replay/variation.ts';
 import type { Failure } from '../../harness/conformance/result.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { ProgramError } from '../../harness/simulation/program-error.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
 import type { Bug } from '../player/data.ts';
 
-export type Shown = Pick<NonNullable<Bug['code']>, 'events' | 'scope' | 'settles' | 'summary'>;
-
-/**
- * Cached results about the specification are shared by all bugs. Only the mapping may have been
- * reloaded.
- */
-const caches = new WeakMap<Spec, SessionCache>();
-
-function cacheFor(spec: Spec, { mapping }: Model): SessionCache {
-  const fresh = createSessionCache(spec, mapping);
-  const { states, invariants, answers } = caches.get(spec) ?? fresh;
-  const cache = { ...fresh, states, invariants, answers };
-  caches.set(spec, cache);
-  return cache;
-}
+export type Shown = Pick<
+  NonNullable<Bug['code']>,
+  'events' | 'scope' | 'settles' | 'summary' | 'setting' | 'down'
+>;
 
 export interface Specs {
   readonly replay: Spec;
@@ -85,7 +72,7 @@ function byScenario(model: Model, name: string | undefined, specs: Specs): Shown
   const all = model.scenarios ?? [];
   const named = all.filter((each) => each.name === name);
   const order = named.length > 0 ? named : all;
-  const session = bind(specs.replay, model.mapping, model.replay, cacheFor(specs.replay, model));
+  const session = bind(specs.replay, model.mapping, model.replay, sharedCache(specs.replay));
   const judges = checksOf(model);
   let unexpectedResult: Failing | undefined;
   for (const scenario of order) {
@@ -103,27 +90,29 @@ function shownBy(run: Failing): Shown {
 }
 
 /** The same events, if they still fail. */
-function byKnown(model: Model, known: Shown, specs: Specs): Shown | undefined {
+function byKnown(fixed: Model, known: Shown, specs: Specs): Shown | undefined {
+  if (variationProblem(fixed, known) !== undefined) return undefined;
+  const model = inVariation(fixed, known);
   const { events, scope, settles } = known;
   const session = bind(specs[scope], model.mapping, model[scope]);
   const { found, steps } = runOnce(session, checksOf(model), events, settles);
   const isWhole = settles || steps.length === events.length;
   return found === undefined || !isWhole
     ? undefined
-    : { events, scope, settles, summary: summaryOf(found) };
+    : { ...variationOf(known), events, scope, settles, summary: summaryOf(found) };
 }
 
 function byHistory(model: Model, only: number | undefined, specs: Specs): Shown | undefined {
   const { failure } = replay({ ...model, scenarios: [] }, specs.replay, {
     buildsReport: false,
     shrinkTriesMax: 0,
-    cache: cacheFor(specs.replay, model),
+    cache: sharedCache(specs.replay),
     // Use the same history count as mutation testing, because a numeric hint is an index into those
     // histories.
     histories: Math.min(historiesMax, model.replay.histories),
     ...(only === undefined ? {} : { only }),
   });
-  return failure && shrunk(model, shownFrom(failure, 'replay'), specs);
+  return failure && shrunk(inVariation(model, failure), shownFrom(failure, 'replay'), specs);
 }
 
 const triesMax = 300;
@@ -133,7 +122,7 @@ const triesMax = 300;
  * most of the time.
  */
 function shrunk(model: Model, shown: Shown, specs: Specs): Shown {
-  const session = bind(specs.replay, model.mapping, model.replay, cacheFor(specs.replay, model));
+  const session = bind(specs.replay, model.mapping, model.replay, sharedCache(specs.replay));
   const judges = checksOf(model);
   const play = (events: readonly Event[]) => runOnce(session, judges, events, shown.settles);
   const { found } = play(shown.events);
@@ -150,11 +139,12 @@ function byRefine(model: Model, specs: Specs): Shown | undefined {
   const { failure } = refine(model, specs.refine, {
     buildsReport: false,
     failFast: true,
-    cache: cacheFor(specs.refine, model),
+    cache: sharedCache(specs.refine),
   });
   return failure && shownFrom(failure, 'refine');
 }
 
-function shownFrom({ events, summary, kind }: Failure, scope: Shown['scope']): Shown {
-  return { events, summary, scope, settles: kind === 'settled' };
+function shownFrom(failure: Failure, scope: Shown['scope']): Shown {
+  const { events, summary, kind } = failure;
+  return { ...variationOf(failure), events, summary, scope, settles: kind === 'settled' };
 }

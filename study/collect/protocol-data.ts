@@ -25,7 +25,8 @@ export async function collectProtocol(
   const bugs: Bug[] = [];
   for (const mutant of model.mutants) bugs.push(await plant(mutant, context));
   const broken = bugs.flatMap(({ spec }) => spec?.config ?? []);
-  const configs = [model.replay.config, model.refine.config, ...broken];
+  const further = (model.mappings ?? []).map(({ config }) => config);
+  const configs = [model.replay.config, model.refine.config, ...further, ...broken];
   const texts = specificationTexts(home, configs);
   const session = bind(specs.replay, model.mapping, model.replay);
   const scripted = scenariosOf(model, session);

@@ -3,6 +3,7 @@
  * the player runs it. All of it is derived from the specification, the code, the model and the
  * README.
  */
+import type { Variation } from '../../harness/conformance/settings.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 
 /**
@@ -66,7 +67,7 @@ export interface Bug {
   readonly title: string;
   readonly source: string;
   /** Absent where the bug is in the specification alone, or no run of the code shows it. */
-  readonly code?: {
+  readonly code?: Variation & {
     readonly patches: readonly Patch[];
     readonly functions: readonly ChangedFunction[];
     readonly events: readonly Event[];

@@ -7,6 +7,8 @@ import { bind, type Session } from '../../harness/conformance/mapping/session.ts
 import type { Model, Scope } from '../../harness/conformance/model.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
 import { checksOf, type Run, startRun } from '../../harness/conformance/replay/run.ts';
+import { inVariation } from '../../harness/conformance/replay/variation.ts';
+import type { Variation } from '../../harness/conformance/settings.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { loadSpec } from '../../harness/tla/engine.ts';
 import { memoryResolver } from '../../harness/tla/resolver.ts';
@@ -32,6 +34,8 @@ export interface PlayOptions {
   readonly bug?: Bug | undefined;
   readonly scope?: ScopeName;
   readonly settles?: boolean | undefined;
+  /** Default: that of the bug's run. */
+  readonly variation?: Variation | undefined;
 }
 
 export interface Player {
@@ -64,9 +68,10 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
   let original: Promise<Model> | undefined;
   return {
     data,
-    async play(events, { bug, scope = 'replay', settles = false } = {}) {
+    async play(events, { bug, scope = 'replay', settles = false, variation = bug?.code } = {}) {
       original ??= load(undefined);
-      const model = bug?.code === undefined ? await original : await load(bug);
+      const fixed = bug?.code === undefined ? await original : await load(bug);
+      const model = inVariation(fixed, variation);
       const bounds: Scope = model[scope];
       const session = bind(specOf(bounds.config), model.mapping, bounds);
       const open = startRun(session, checksOf(model));
@@ -95,6 +100,7 @@ export function specificationFiles(
     resolver: memoryResolver(texts),
     specPath,
     config: { text: texts[file] ?? '', file },
+    ofConfig: (other) => specificationFiles(data, other),
   };
 }
 

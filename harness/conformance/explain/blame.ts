@@ -8,6 +8,7 @@ export type BlamedParty =
   | 'implementation'
   | 'specification'
   | 'mapping'
+  | 'model'
   | 'consistency only'
   | 'undecided';
 

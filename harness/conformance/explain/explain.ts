@@ -14,6 +14,8 @@ import { stepsOf } from '../mapping/named-steps.ts';
 import { remarksOnRecords } from '../mapping/record-or-function.ts';
 import type { Forbidden, Session } from '../mapping/session.ts';
 import type { Run } from '../replay/run.ts';
+import { variationLines } from '../replay/variation.ts';
+import type { Variation } from '../settings.ts';
 import type { Consequence } from './consequence.ts';
 import type { Blame } from './decide-blame.ts';
 import { eventLines, stepLines } from './event-table.ts';
@@ -37,6 +39,7 @@ export function formatReport(
     readonly blame: Blame;
     readonly functionOf: FunctionOf;
     readonly reproduce?: string | undefined;
+    readonly variation?: Variation | undefined;
   },
 ): Report {
   const { blame, functionOf, reproduce } = about;
@@ -47,7 +50,7 @@ export function formatReport(
   ];
   const [story = '', whole] = [false, true].map((isWhole) =>
     [
-      [capital(summaryOf(found))],
+      [capital(summaryOf(found)), ...variationLines(about.variation)],
       eventLines(session, run, { functionOf, isWhole }),
       ...middle,
       ...consequenceLines(blame.consequence, isWhole),

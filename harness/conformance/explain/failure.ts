@@ -5,6 +5,7 @@ import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
 import { NondeterminismError } from '../../simulation/program-error.ts';
 import { show } from '../../tla/values/print.ts';
+import { activate } from '../../tla/variants.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Edge } from '../refine/edges.ts';
@@ -31,10 +32,32 @@ export interface ReportOptions {
   readonly buildsReport?: boolean;
 }
 
+type FailingRun = Run & { readonly found: Finding };
+
 export function reportRun(
   session: Session,
   checks: Checks,
-  run: Run & { readonly found: Finding },
+  run: FailingRun,
+  options: ReportOptions,
+): Failure {
+  const { variation } = checks.model.replay;
+  const further = run.found.further && run.further?.[run.found.further.index];
+  if (further === undefined) return { ...reportIn(session, checks, run, options), ...variation };
+  // The report and the blame treat the further mapping as the only one.
+  const { fairness: _, ...model } = {
+    ...checks.model,
+    mapping: further.session.mapping,
+    mappings: [],
+  };
+  const itsRun = { ...run, explained: further.explained };
+  const failure = reportIn(further.session, { ...checks, model, atRest: false }, itsRun, options);
+  return { ...failure, module: model.mapping.module, ...variation };
+}
+
+function reportIn(
+  session: Session,
+  checks: Checks,
+  run: FailingRun,
   options: ReportOptions,
 ): Failure {
   const { found } = run;
@@ -43,14 +66,17 @@ export function reportRun(
     const summary = summaryOf(found);
     return { kind: found.kind, name: found.name, summary, story: summary, events };
   }
+  activate(session.spec);
   const blame = assignBlame(session, checks, run, found, options.check);
+  activate(session.spec);
+  const { variation } = checks.model.replay;
   const functionOf = functionFinder(options.sources, session);
   const reproduce = options.reproduce?.(events);
   return {
     kind: kindOf(found),
     name: found.name,
     summary: summaryOf(found),
-    ...formatReport(session, run, found, { blame, functionOf, reproduce }),
+    ...formatReport(session, run, found, { blame, functionOf, reproduce, variation }),
     events,
     scene: sceneOf(session, run, functionOf),
     ...placeOf(session, found),

@@ -15,7 +15,14 @@ import { whyNotBetween } from '../mapping/named-steps.ts';
 import type { Forbidden } from '../mapping/session.ts';
 import { placesIn } from '../mapping/stack-places.ts';
 
-export type Finding =
+export type Finding = AnyFinding & {
+  /** Set if a further mapping found it: its index in `Model.mappings`, and its module. */
+  readonly further?: { readonly index: number; readonly module: string };
+};
+
+type Thrower = 'implementation' | 'mapping' | 'model' | 'specification';
+
+type AnyFinding =
   /** A step of the code that the spec does not allow under its name. */
   | {
       readonly kind: 'step';
@@ -82,7 +89,7 @@ export type Finding =
       readonly name: string;
       readonly class: string;
       readonly error: Error;
-      readonly thrower: 'implementation' | 'mapping' | 'specification';
+      readonly thrower: Thrower;
     };
 
 /** A step the spec does not allow. The class holds the actions' names and the conjunct at fault. */
@@ -132,10 +139,7 @@ export function violatedProperty(
   return { kind: 'property', name, class: `property|${name}`, summary, details };
 }
 
-export function thrown(
-  error: Error,
-  thrower: 'implementation' | 'mapping' | 'specification',
-): Finding {
+export function thrown(error: Error, thrower: Thrower): Finding {
   const [first] = error.message.split('\n');
   return {
     kind: 'exception',
@@ -148,6 +152,11 @@ export function thrown(
 
 /** One sentence, with the names of the action and of the property. */
 export function summaryOf(found: Finding): string {
+  const summary = plainSummaryOf(found);
+  return found.further === undefined ? summary : `in ${found.further.module}, ${summary}`;
+}
+
+function plainSummaryOf(found: Finding): string {
   switch (found.kind) {
     case 'step':
       return stepSummary(found.forbidden, found.falsehood);

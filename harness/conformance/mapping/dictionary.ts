@@ -30,7 +30,17 @@ export interface NamedAction {
 
 /** The mapping does not match the spec, or it threw. The message has both locations. This is never the code's fault. */
 export class MappingError extends Error {
-  override readonly name = 'MappingError';
+  override readonly name: string = 'MappingError';
+}
+
+/** Another part of the model is invalid or threw, such as an invariant or its settings. */
+export class ModelError extends MappingError {
+  override readonly name = 'ModelError';
+}
+
+/** Runs a function of the model, and wraps anything that it throws in a ModelError. */
+export function callModel<T>(what: string, compute: () => T): T {
+  return callMapping(what, compute, ModelError);
 }
 
 /** `the mapping of Raft (models/raft/mapping.ts:21:24)` */
@@ -44,14 +54,14 @@ export function abstractionOf(mapping: Mapping, world: World): Readonly<Record<s
 }
 
 /** Runs a function of the mapping, and wraps anything that it throws in a MappingError. */
-function callMapping<T>(what: string, compute: () => T): T {
+function callMapping<T>(what: string, compute: () => T, Wrapper = MappingError): T {
   try {
     return compute();
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const [place] = placesIn(error);
     const where = place === undefined ? '' : ` at ${place}`;
-    throw new MappingError(`${what} threw ${error.name}${where}: ${error.message}`, {
+    throw new Wrapper(`${what} threw ${error.name}${where}: ${error.message}`, {
       cause: error,
     });
   }

@@ -8,6 +8,7 @@ import { createWorld } from '../../simulation/start.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import type { Scope } from '../model.ts';
+import { specInScope } from './constants.ts';
 import {
   abstractionOf,
   type Dictionary,
@@ -79,23 +80,30 @@ export interface Session {
 }
 
 /**
- * The caches of a session, reusable with the same spec and mapping. They do not depend on the code, and the mutants of
+ * The caches of a session, reusable with the same spec. They depend on neither the mapping nor the code, and the mutants of
  * a protocol check the same steps many times.
  */
 export interface SessionCache {
   readonly states: StateTable;
-  readonly dictionary: Dictionary;
   readonly invariants: Map<State, string | undefined>;
   readonly answers: Map<string, Explained>;
 }
 
-export function createSessionCache(spec: Spec, mapping: Mapping): SessionCache {
+export function createSessionCache(): SessionCache {
   return {
     states: createStateTable(),
-    dictionary: dictionaryOf(spec, mapping),
     invariants: new Map(),
     answers: new Map(),
   };
+}
+
+const sharedCaches = new WeakMap<Spec, SessionCache>();
+
+/** A cache whose results about the specification are shared by all its sessions. */
+export function sharedCache(spec: Spec): SessionCache {
+  const known = sharedCaches.get(spec) ?? createSessionCache();
+  sharedCaches.set(spec, known);
+  return known;
 }
 
 /** A cache is cleared at this size, to bound the memory of long replays. */
@@ -109,14 +117,16 @@ const cacheSizeMax = 400_000;
  * Throws MappingError, and ProgramError if a program fails to start.
  */
 export function bind(
-  spec: Spec,
+  configured: Spec,
   mapping: Mapping,
   scope: Scope,
-  cache: SessionCache = createSessionCache(spec, mapping),
+  cache: SessionCache = createSessionCache(),
 ): Session {
+  const spec = specInScope(configured, mapping, scope);
   const initial = createWorld(scope.protocol, scope.options);
   checkVocabulary(spec, mapping, initial);
-  const { states, dictionary, invariants, answers } = cache;
+  const { states, invariants, answers } = spec === configured ? cache : sharedCache(spec);
+  const dictionary = dictionaryOf(spec, mapping);
   const ofWorld = new WeakMap<World, State>();
   const session: Session = {
     spec,

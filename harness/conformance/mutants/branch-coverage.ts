@@ -8,8 +8,9 @@ import type { Spec } from '../../tla/spec.ts';
 import { bind } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import { scenarioRuns } from '../replay/play-scenario.ts';
-import { histories, strict } from '../replay/replay.ts';
-import { checksOf, runOnce, unchecked } from '../replay/run.ts';
+import { allHistories } from '../replay/replay.ts';
+import { checksOf, runOnce } from '../replay/run.ts';
+import { strict } from '../replay/stage.ts';
 import type { BranchCoverage } from '../result.ts';
 import { isNoBehaviour } from './automatic/code-operators.ts';
 import { stepName } from './automatic/step-limit.ts';
@@ -51,10 +52,10 @@ export async function branchesTaken(options: BranchOptions): Promise<BranchCover
   let played = 0;
   // Choosing an event calls handlers for steps that are never taken. So each history is counted in a second run.
   isCounted = false;
-  for (const { steps } of histories(marked, session, options)) {
-    const events = steps.map(({ event }) => event);
+  for (const staged of allHistories(marked, session, options)) {
+    const events = staged.run.steps.map(({ event }) => event);
     isCounted = true;
-    runOnce(session, unchecked(checksOf(marked)), events, false, 'scripted');
+    runOnce(staged.session, staged.checks, events, false, 'scripted');
     isCounted = false;
     played += 1;
   }

@@ -5,11 +5,12 @@
  */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
-import { dictionaryOf, MappingError } from '../mapping/dictionary.ts';
+import { MappingError } from '../mapping/dictionary.ts';
 import { bind, createSessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import { refine, refineEvents } from '../refine/refine.ts';
 import { replay, replayEvents } from '../replay/replay.ts';
+import { inVariation, varies } from '../replay/variation.ts';
 import type { Failure } from '../result.ts';
 import type { Mutant } from './mutant.ts';
 
@@ -37,18 +38,20 @@ export function createMutantChecker(
 ): MutantChecker {
   const { replaySpec, refineSpec } = specs;
   // Mutants and the unmutated code mostly check the same steps, so they share the caches.
-  const cache = createSessionCache(replaySpec, unmutated.mapping);
+  const cache = createSessionCache();
   let baselineRefined: Failure | 'none' | undefined;
   const refineBaseline = (): Failure | undefined => {
     baselineRefined ??= refine(unmutated, refineSpec, noReport).failure ?? 'none';
     return baselineRefined === 'none' ? undefined : baselineRefined;
   };
   /** Runs the failing events or scenario on the unmutated code, and returns its failure if it has one. */
-  const baselineFailure = ({ kind, name, events }: Failure): Failure | undefined => {
+  const baselineFailure = (failure: Failure): Failure | undefined => {
+    const { kind, name, events } = failure;
     // A forbidden step or a violated invariant shows within the events, so this run need not settle.
     const settles = kind !== 'step' && kind !== 'invariant';
+    const alike = inVariation(unmutated, failure);
     if (kind !== 'scenario')
-      return replayEvents(unmutated, replaySpec, events, { ...noReport, cache, settles });
+      return replayEvents(alike, replaySpec, events, { ...noReport, cache, settles });
     const scenarios = unmutated.scenarios?.filter((scenario) => scenario.name === name) ?? [];
     return replay({ ...unmutated, scenarios }, replaySpec, { ...noReport, cache, only: 0 }).failure;
   };
@@ -56,7 +59,7 @@ export function createMutantChecker(
     const { seed, histories = Math.min(historiesMax, mutated.replay.histories) } = options;
     const replayed = replay(mutated, replaySpec, {
       ...noReport,
-      cache: { ...cache, dictionary: dictionaryOf(replaySpec, mutated.mapping) },
+      cache,
       histories,
       // Any failing run kills the mutant, so it is not shrunk.
       shrinkTriesMax: 0,
@@ -99,6 +102,12 @@ export function createMutantChecker(
     if (replayed.killed || replayed.error !== undefined) return replayed;
     return checkByRefine(mutated, replayed.histories);
   };
+  let areSettingsChecked = !varies(unmutated);
+  /** Throws if the unmutated code cannot run in a drawn setting either. */
+  const checkSettings = (): void => {
+    if (!areSettingsChecked) checkByReplay(unmutated);
+    areSettingsChecked = true;
+  };
   return {
     check(mutated, shownBy) {
       bind(replaySpec, unmutated.mapping, unmutated.replay);
@@ -107,6 +116,7 @@ export function createMutantChecker(
       } catch (error) {
         // Some mutants fail at startup, or produce a state that the mapping cannot read.
         if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
+        checkSettings();
         return { killed: true, killedBy: `exception ${error.name}`, histories: 0 };
       }
     },

@@ -11,6 +11,8 @@ import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { State } from '../../tla/spec.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import type { Allowed, Session } from '../mapping/session.ts';
+import type { Model } from '../model.ts';
+import { checkNodeStep, checkNodes, hasNodeProperties } from '../replay/node-properties.ts';
 import { createEdgeCoverage, type EdgeCoverage } from './edges.ts';
 import type { Symmetry } from './symmetry.ts';
 import { type Answer, type Visitor, type Walk, type WalkOptions, walkWorlds } from './worlds.ts';
@@ -36,6 +38,8 @@ export interface ForwardOptions extends WalkOptions {
   /** Stop at the first failure, instead of counting all allowed steps. */
   readonly failFast: boolean;
   readonly symmetry?: Symmetry | undefined;
+  /** The model's node invariants and step properties. */
+  readonly properties?: Pick<Model, 'invariants' | 'stepProperties'>;
 }
 
 export function walkForward(session: Session, options: ForwardOptions): Forward {
@@ -63,8 +67,10 @@ class StepChecker implements Visitor {
   readonly #states: State[] = [];
 
   readonly #symmetry: Symmetry | undefined;
+  readonly #properties: ForwardOptions['properties'];
 
-  constructor(session: Session, { failFast, symmetry }: ForwardOptions) {
+  constructor(session: Session, { failFast, symmetry, properties = {} }: ForwardOptions) {
+    this.#properties = hasNodeProperties(properties) ? properties : undefined;
     this.#session = session;
     this.#failFast = failFast;
     this.#symmetry = symmetry;
@@ -85,6 +91,7 @@ class StepChecker implements Visitor {
     if (id === 0 && !(this.#session.startsInInit() && this.#keepsInvariants(state))) {
       return this.#fail(0);
     }
+    if (id === 0 && !this.#holds((model) => checkNodes(model, world))) return this.#fail(0);
     if (id === 0 && this.#within.has(state)) this.expanded.add(state);
     return this.#within.has(state) ? 'go on' : 'turn back';
   }
@@ -104,6 +111,7 @@ class StepChecker implements Visitor {
       return this.#fail(from, step.event);
     }
     this.explained += 1;
+    if (!this.#holds((model) => checkNodeStep(model, step))) return this.#fail(from, step.event);
     const known = this.#states[to] as State;
     if (this.#within.has(known)) this.expanded.add(known);
     if (answer.kind === 'stutter') return 'go on';
@@ -123,6 +131,11 @@ class StepChecker implements Visitor {
       this.coverage.cover(source, name, path[index + 1] as State);
       this.#note(source, name);
     }
+  }
+
+  #holds(check: (model: NonNullable<ForwardOptions['properties']>) => unknown): boolean {
+    const model = this.#properties;
+    return model === undefined || guarded(() => check(model) === undefined) === true;
   }
 
   #keepsInvariants(state: State): boolean {

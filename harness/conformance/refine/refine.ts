@@ -44,17 +44,18 @@ const listedMax = 3;
 export function refine(model: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
   const clock = options.clock ?? (() => performance.now());
   const begun = clock();
-  const session = bindWhole(spec, model.mapping, scopeOf(model, options), options.cache);
+  const session = bindWhole(spec, mappingOf(model), scopeOf(model, options), options.cache);
   const symmetry = symmetryOf(session, model.refine);
   const forward = walkForward(session, {
     symmetry,
+    properties: model,
     twinsOf: symmetry?.twinsOf,
     worldsMax: options.worldsMax ?? model.refine.worldsMax,
     failFast: options.failFast ?? false,
     onProgress: (worlds, queued) =>
       options.onProgress?.({ done: worlds, unit: 'worlds', detail: `${queued} on the queue` }),
   });
-  const backward = forward.coverage.compare(spec, forward.expanded, symmetry?.twins);
+  const backward = forward.coverage.compare(session.spec, forward.expanded, symmetry?.twins);
   const waivers = model.refine.unrealised ?? {};
   // After an incomplete or pruned search, an uncovered edge may still be possible, so none is reported.
   const sawAll = forward.walk.complete && forward.wrong === undefined;
@@ -78,6 +79,10 @@ export function refine(model: Model, spec: Spec, options: RefineOptions = {}): R
     missing: fewOfEach(open).map((edge) => describe(session, forward, edge)),
     ...(failure === undefined ? {} : { failure }),
   };
+}
+
+function mappingOf({ refine, mapping }: Model): Model['mapping'] {
+  return refine.mapping ?? mapping;
 }
 
 function scopeOf({ refine: scope }: Model, { twice }: RefineOptions): Model['refine'] {
@@ -119,7 +124,7 @@ export function refineEvents(
   events: readonly Event[],
   options: ReportOptions & Pick<RefineOptions, 'cache'> = {},
 ): Failure | undefined {
-  const session = bindWhole(spec, model.mapping, model.refine, options.cache);
+  const session = bindWhole(spec, mappingOf(model), model.refine, options.cache);
   const checks = refineChecks(model);
   const run = runOnce(session, checks, events, false);
   const { found } = run;
@@ -128,7 +133,7 @@ export function refineEvents(
 
 // The sequential object stays, because the search for the consequences of a failure checks client histories.
 function refineChecks(model: Model): Checks {
-  return { ...checksOf(model), settled: undefined };
+  return { ...checksOf({ ...model, mappings: [] }), settled: undefined, atRest: false };
 }
 
 function verdictOf(forward: Forward, failure: Failure | undefined): Verdict {

@@ -10,6 +10,8 @@ import {
 import type { Event } from '../../simulation/event.ts';
 import { type Fault, faultKinds } from '../../simulation/fault.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
+import type { Spec } from '../../tla/spec.ts';
+import { activate } from '../../tla/variants.ts';
 import { edgesTaken } from '../drive/code-steps.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
@@ -31,8 +33,8 @@ export type Measures = Pick<
 >;
 
 export interface Meter {
-  /** `refused` has the workload events that the programs refused. */
-  add(run: Run, refused?: readonly Event[]): void;
+  /** `refused` has the workload events that the programs refused. `played` is the run's session, if it is another. */
+  add(run: Run, refused?: readonly Event[], played?: Session): void;
   total(): Measures;
   /** The most informative run that is short enough for a diagram, if there is one. */
   sample(): Run | undefined;
@@ -49,12 +51,17 @@ export function createMeter(model: Model, session: Session): Meter {
   const offers: Offers = {};
   for (const name of session.spec.steps) actions[name] = 0;
   const edges = new Set<string>();
+  /** State IDs are local to a specification, and each setting may have its own. */
+  const specs = new WeakMap<Spec, number>();
+  let specCount = 0;
   const injected = new Map<Fault, number>();
   const bitten = new Map<Fault, number>();
   const outcomes = { ok: 0, fail: 0, info: 0 };
   let sample: { readonly run: Run; readonly score: number } | undefined;
   return {
-    add(run, refused = []) {
+    add(run, refused = [], played = session) {
+      activate(played.spec);
+      if (!specs.has(played.spec)) specs.set(played.spec, specCount++);
       countOffers(offers, run, refused);
       histories += 1;
       events += run.steps.length;
@@ -62,15 +69,15 @@ export function createMeter(model: Model, session: Session): Meter {
         eventsByType[event.type] = (eventsByType[event.type] ?? 0) + 1;
       for (const answer of run.explained) {
         if (answer.kind !== 'actions') continue;
-        for (const { source, key } of edgesTaken(session, answer)) {
-          edges.add(`${session.states.idOf(source)}:${key}`);
+        for (const { source, key } of edgesTaken(played, answer)) {
+          edges.add(`${specs.get(played.spec)}:${played.states.idOf(source)}:${key}`);
         }
         for (const { name } of answer.actions) actions[name] = (actions[name] ?? 0) + 1;
       }
       const faults = faultCountsOf(run);
       addFaultCounts(faults, injected, bitten);
       const score = sampleScore(run, faults);
-      if (score > (sample?.score ?? 0)) sample = { run, score };
+      if (played === session && score > (sample?.score ?? 0)) sample = { run, score };
       const isJudged = model.object !== undefined || model.condition !== undefined;
       if (!isJudged || run.unjudged !== undefined) return;
       const counts = outcomeCounts(toHistory(run.world.history));

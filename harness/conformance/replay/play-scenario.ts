@@ -16,11 +16,13 @@ export function failingScenario(
   session: Session,
   checks: Checks,
   scenarios: readonly Scenario[] = [],
+  onRun?: (run: Run) => void,
 ): Failing | undefined {
   for (const scenario of scenarios) {
     const run = startRun(session, checks);
     const impossible = play(run, scenario.events);
     const finished = run.finish(false);
+    onRun?.(finished);
     if (finished.found !== undefined) return { ...finished, found: finished.found };
     const message = impossible ?? scenario.wrong(finished);
     if (message === undefined) continue;

@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import type { Event } from '../../simulation/event.ts';
 import type { Spec } from '../../tla/spec.ts';
+import { activate } from '../../tla/variants.ts';
 import {
   eventListOf,
   type ReportOptions,
@@ -15,40 +16,35 @@ import {
 import type { Finding } from '../explain/finding.ts';
 import { type FunctionOf, functionFinder } from '../explain/function-of-action.ts';
 import { sceneOf } from '../explain/scene-of-run.ts';
-import { isInterrupted, MappingError, nameOf } from '../mapping/dictionary.ts';
-import { bind, type Session, type SessionCache } from '../mapping/session.ts';
+import { isInterrupted } from '../mapping/dictionary.ts';
+import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Scene } from '../report/scene.ts';
-import type { Failure, OnProgress, ReplayResult, Verdict } from '../result.ts';
-import { chosenEvents } from './choices.ts';
+import type { Failure, ReplayResult, Verdict } from '../result.ts';
 import { Coverage } from './coverage.ts';
-import { createMeter, type Meter, shortfallsOf } from './evidence.ts';
-import { type Plan, plans } from './plan.ts';
+import { DepthMeter, depthShortfalls } from './depth.ts';
+import { createMeter, shortfallsOf } from './evidence.ts';
+import { plans } from './plan.ts';
 import { failingScenario } from './play-scenario.ts';
-import { type Checks, checksOf, type Run, runEvents, runOnce, startRun, unchecked } from './run.ts';
+import { type Checks, checksOf, type Run, runEvents, runOnce, unchecked } from './run.ts';
 import { hiddenNondeterminism } from './run-twice.ts';
+import { type SearchOptions, searchFailure } from './search.ts';
 import { shrink } from './shrink.ts';
 import { shrinkersOf } from './shrink-simplify.ts';
+import { type Played, play, type Stage, stageOf } from './stage.ts';
 import { reportUnrepeatable } from './unrepeatable.ts';
+import { variationLines } from './variation.ts';
+import { type Staged, shrinkVariation, variedCount, variedHistories } from './varied-histories.ts';
 
 /** The value is arbitrary. A fixed seed keeps passing runs reproducible. */
 export const defaultSeed = 2020;
 
-export interface ReplayOptions extends ReportOptions {
+export interface ReplayOptions extends ReportOptions, SearchOptions {
   /** Default: `defaultSeed`. */
   readonly seed?: number;
-  /** Default: the model's. */
-  readonly histories?: number;
-  /** Check only the history with this number, counted from 1. */
-  readonly only?: number;
-  readonly onProgress?: OnProgress;
-  /** The limit on runs for each phase of shrinking: first the plan (fast-check), then the event list. */
-  readonly shrinkTriesMax?: number;
   /** Milliseconds, from any origin. */
   readonly clock?: () => number;
   readonly cache?: SessionCache | undefined;
-  /** Run every history twice, and compare. See run-twice.ts. */
-  readonly twice?: boolean | undefined;
 }
 
 /**
@@ -57,46 +53,87 @@ export interface ReplayOptions extends ReportOptions {
 export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): ReplayResult {
   const { seed = defaultSeed, clock = () => performance.now() } = options;
   const begun = clock();
-  const session = bind(spec, model.mapping, strict(model.replay), options.cache);
-  if (!spec.modules.includes(model.mapping.module))
-    throw new MappingError(
-      `${nameOf(model.mapping)} does not name a module of ${spec.module}: ${spec.modules.join(', ')}`,
-    );
-  const checks = checksOf(model);
+  const { cache = createSessionCache() } = options;
+  const fixed = stageOf(model, spec, cache);
+  const { session, checks } = fixed;
   const meter = createMeter(model, session);
-  const search = searchFailure(session, checks, meter, model, options, seed);
-  const measures = meter.total();
-  const failure =
-    search.failing === undefined
-      ? search.hidden
-        ? { ...search.hidden, seed }
-        : scenarioFailure(session, checks, model, options)
-      : { ...shrinkAndReport(session, checks, search.failing, options), seed };
-  const shortfalls = failure === undefined ? shortfallsOf(model, measures) : [];
+  const depthMeter = new DepthMeter(model);
+  const onRun: OnRun = (stage, run) => {
+    meter.add(run, run.refused, stage.session);
+    depthMeter.add(run, stage.checks.model);
+  };
+  const first = searchFailure(fixed, onRun, options, seed);
+  const random =
+    first.failing === undefined
+      ? first.hidden
+      : shrinkAndReport(session, checks, first.failing, options);
+  // Scenarios run after the random histories, because only a random failure can be shrunk.
+  const scripted =
+    random === undefined
+      ? failingScenario(session, checks, model.scenarios, (run) => depthMeter.add(run, model))
+      : undefined;
+  const second =
+    (random ?? scripted) === undefined
+      ? searchVaried({ spec, fixed }, onRun, { ...options, cache }, seed)
+      : { failure: undefined, unjudged: 0 };
+  const generated = random ?? second.failure;
+  const failure = generated
+    ? { ...generated, seed }
+    : scripted && reportRun(session, checks, scripted, options);
+  const unjudged = first.unjudged + second.unjudged;
+  const [measures, depth] = [meter.total(), depthMeter.total()];
+  const shortfalls = failure ? [] : [...shortfallsOf(model, measures), ...depthShortfalls(depth)];
   const sample = failure === undefined ? meter.sample() : undefined;
+  activate(session.spec);
   return {
-    verdict: verdictOf(failure, search.unjudged, shortfalls),
+    verdict: verdictOf(failure, unjudged, shortfalls),
     seconds: (clock() - begun) / 1000,
     seed,
     ...measures,
+    ...(Object.keys(depth).length === 0 ? {} : { depth }),
     shortfalls:
-      search.unjudged > 0
-        ? [`${search.unjudged} histories could not be checked`, ...shortfalls]
-        : shortfalls,
+      unjudged > 0 ? [`${unjudged} histories could not be checked`, ...shortfalls] : shortfalls,
     ...(sample === undefined ? {} : { sample: sceneOf(session, sample, finder(session, options)) }),
     ...(failure === undefined ? {} : { failure }),
   };
 }
 
-/** Scenarios run after the random histories, because only a random failure can be shrunk. */
-function scenarioFailure(
-  session: Session,
-  checks: Checks,
-  { scenarios }: Model,
-  options: ReportOptions,
-): Failure | undefined {
-  const failing = failingScenario(session, checks, scenarios);
-  return failing && reportRun(session, checks, failing, options);
+type OnRun = (stage: Stage, run: Played) => void;
+
+/** Runs the histories with a drawn setting or with nodes down. Their numbers follow those of the fixed scope. */
+function searchVaried(
+  { spec, fixed }: { readonly spec: Spec; readonly fixed: Stage },
+  onRun: OnRun,
+  options: ReplayOptions,
+  seed: number,
+): { readonly failure: Failure | undefined; readonly unjudged: number } {
+  const { model } = fixed.checks;
+  const { histories: before = model.replay.histories, cache } = options;
+  const only = options.only === undefined ? undefined : options.only - before;
+  const total = variedCount(model, before);
+  const count = only !== undefined && (only < 1 || only > total) ? 0 : total;
+  const asked = { seed, count, only, cache, judged: true };
+  let unjudged = 0;
+  let done = before;
+  for (const staged of variedHistories(model, { spec, fixed: fixed.session }, asked)) {
+    const { session, checks, run } = staged;
+    onRun(staged, run);
+    if (++done % 16 === 0) options.onProgress?.({ done, total: before + total, unit: 'histories' });
+    if (run.unjudged !== undefined) unjudged += 1;
+    if (run.found !== undefined) {
+      const simple =
+        options.shrinkTriesMax === 0 ? staged : shrinkVariation(model, spec, staged, asked);
+      const failure = shrinkAndReport(simple.session, simple.checks, simple.run, options);
+      return { failure: { ...failure, ...simple.checks.model.replay.variation }, unjudged };
+    }
+    const hidden = options.twice && hiddenNondeterminism(session.scope, session.initial, run.steps);
+    if (hidden) {
+      const { variation } = checks.model.replay;
+      const story = [hidden.story, ...variationLines(variation)].join('\n');
+      return { failure: { ...hidden, story, ...variation }, unjudged };
+    }
+  }
+  return { failure: undefined, unjudged };
 }
 
 function finder(session: Session, { sources }: ReportOptions): FunctionOf {
@@ -113,8 +150,7 @@ export function replayEvents(
   events: readonly Event[],
   options: ReportOptions & Pick<ReplayOptions, 'cache'> & { readonly settles?: boolean } = {},
 ): Failure | undefined {
-  const session = bind(spec, model.mapping, strict(model.replay), options.cache);
-  const checks = checksOf(model);
+  const { session, checks } = stageOf(model, spec, options.cache);
   const run =
     options.settles === false
       ? runOnce(session, checks, events, false)
@@ -144,8 +180,7 @@ export function checkRecorded(
   events: readonly Event[],
   options: ReportOptions = {},
 ): RecordedRunResult {
-  const session = bind(spec, model.mapping, strict(model.replay));
-  const checks = checksOf(model);
+  const { session, checks } = stageOf(model, spec);
   const run = runOnce(session, checks, events, false, 'scripted');
   return { failure: failureOf(session, checks, run, options), unjudged: run.unjudged };
 }
@@ -157,13 +192,14 @@ export function sceneOfEvents(
   events: readonly Event[],
   options: ReportOptions = {},
 ): Scene {
-  const session = bind(spec, model.mapping, strict(model.replay));
-  const run = runEvents(session, checksOf(model), events);
+  const { session, checks } = stageOf(model, spec);
+  const run = runEvents(session, checks, events);
+  activate(session.spec);
   return sceneOf(session, run, finder(session, options));
 }
 
 /**
- * Yields the same histories as `replay`, for callers that record what the code executes. They are checked only with
+ * Yields the histories of `replay` in the fixed scope, for callers that record what the code executes. They are checked only with
  * `judged`.
  */
 export function* histories(
@@ -183,123 +219,17 @@ export function* histories(
     yield play(session, checks, { plan, coverage }, true);
 }
 
-/**
- * Enables the strict checks of replay. They catch a handler that is nondeterministic or modifies its state in place,
- * and a message or record that the runtime could not carry.
- */
-export function strict<S extends Model['replay']>(scope: S): S {
-  return { ...scope, options: { runtimeLimits: true, ...scope.options, strict: true } };
-}
-
-interface Search {
-  readonly failing: Run | undefined;
-  /** The first run that diverged when it was repeated. */
-  readonly hidden: Failure | undefined;
-  readonly unjudged: number;
-}
-
-const fastCheckTriesMax = 300;
-const othersMax = 100;
-
-function searchFailure(
-  session: Session,
-  checks: Checks,
-  meter: Meter,
+/** Yields all histories of `replay`, the varied ones too, each with its stage. */
+export function* allHistories(
   model: Model,
-  options: ReplayOptions,
-  seed: number,
-): Search {
-  const { histories: total = model.replay.histories, only } = options;
-  const { shrinkTriesMax: triesMax = fastCheckTriesMax } = options;
-  const numRuns = only === undefined ? total : only > total ? 0 : only;
-  let failing: Run | undefined;
-  let hidden: Failure | undefined;
-  let unjudged = 0;
-  let done = 0;
-  let tries = 0;
-  /**
-   * The coverage of all passing histories, so that a plan being shrunk starts from the same coverage as the failing
-   * one.
-   */
-  let covered = new Coverage();
-  // fast-check treats an exception as a failure, and its report is not read here. Without this list, a workload or
-  // condition that throws would end the search early and pass.
-  const thrown: unknown[] = [];
-  const holds = (plan: Plan): boolean => {
-    const coverage = new Coverage(covered);
-    done += 1;
-    if (only !== undefined && done < only) {
-      // Each history depends on what the earlier ones have covered.
-      play(session, unchecked(checks), { plan, coverage }, false);
-      covered = coverage;
-      return true;
-    }
-    const run = play(session, checks, { plan, coverage }, true);
-    meter.add(run, run.refused);
-    if (done % 64 === 0) options.onProgress?.({ done, total, unit: 'histories' });
-    if (run.unjudged !== undefined) unjudged += 1;
-    if (run.found !== undefined) {
-      failing = run;
-      return false;
-    }
-    covered = coverage;
-    if (options.twice === true)
-      hidden = hiddenNondeterminism(session.scope, session.initial, run.steps);
-    return hidden === undefined;
-  };
-  // Only the same failure counts. Otherwise fast-check could shrink towards a different one.
-  const failsAlike = (plan: Plan, known: Run): boolean => {
-    const run = play(session, checks, { plan, coverage: new Coverage(covered) }, showsLate(known));
-    if (run.found?.class !== known.found?.class) return false;
-    if (run.steps.length <= known.steps.length) failing = run;
-    return true;
-  };
-  const attempt = (plan: Plan): boolean => {
-    // Neither nondeterminism nor an exception in the model can be shrunk.
-    if (hidden !== undefined || thrown.length > 0) return true;
-    try {
-      if (failing === undefined) return holds(plan);
-      return ++tries > triesMax || !failsAlike(plan, failing);
-    } catch (error) {
-      if (failing === undefined) thrown.push(error);
-      return true;
-    }
-  };
-  const property = fc.property(plans(session.scope, model.replay.eventsMax), attempt);
-  if (numRuns > 0) fc.check(property, { seed, numRuns, endOnFailure: triesMax === 0 });
-  if (thrown.length > 0) throw thrown[0];
-  // Removing events cannot turn a second request into a first one. A new, shorter history may reach the failure sooner.
-  tries = 0;
-  for (let other = 1; failing !== undefined && other <= Math.min(triesMax, othersMax); other++) {
-    const shorter = plans(session.scope, Math.max(1, failing.chosen));
-    for (const plan of fc.sample(shorter, { seed: other, numRuns: 1 })) attempt(plan);
-  }
-  return { failing, hidden, unjudged };
-}
-
-/** Whether the failure needs the end of the run: settling, or the check of the client history. */
-function showsLate({ found, steps, chosen }: Run): boolean {
-  const isOfTheEnd = ['settled', 'consistency', 'condition'].includes(found?.kind ?? '');
-  return isOfTheEnd || steps.length > chosen;
-}
-
-/** `refused` has the workload events that the program refused. */
-interface Played extends Run {
-  readonly refused: readonly Event[];
-}
-
-function play(
   session: Session,
-  checks: Checks,
-  { plan, coverage }: { readonly plan: Plan; readonly coverage: Coverage },
-  settles: boolean,
-): Played {
-  const run = startRun(session, checks);
-  const refused: Event[] = [];
-  for (const event of chosenEvents(session.scope, plan, run, coverage)) {
-    if (!run.take(event)) refused.push(event);
-  }
-  return { ...run.finish(settles), refused };
+  options: Parameters<typeof histories>[2],
+): Generator<Staged> {
+  const { seed = defaultSeed, judged = false } = options;
+  const checks = judged ? checksOf(model) : unchecked(checksOf(model));
+  for (const run of histories(model, session, options)) yield { session, checks, run };
+  const count = variedCount(model, options.histories);
+  yield* variedHistories(model, { spec: session.spec, fixed: session }, { seed, count, judged });
 }
 
 const eventTriesMax = 2_000;

@@ -10,25 +10,31 @@ import { crashCount } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
-import { ProgramError } from '../../simulation/program-error.ts';
-import { type Settled, settle } from '../../simulation/settle.ts';
+import { type Settled, type SettleOptions, settle } from '../../simulation/settle.ts';
 import type { World } from '../../simulation/world.ts';
-import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Condition, FinishedRun } from '../condition.ts';
-import { type Finding, forbiddenStep, thrown, violatedInvariant } from '../explain/finding.ts';
-import { isInterrupted, MappingError } from '../mapping/dictionary.ts';
-import { CandidateStates } from '../mapping/hidden-variables.ts';
+import type { Finding } from '../explain/finding.ts';
+import { isInterrupted } from '../mapping/dictionary.ts';
+import { furtherSessions } from '../mapping/further-mappings.ts';
 import type { Explained, Session } from '../mapping/session.ts';
 import type { Model, Scope } from '../model.ts';
 import { timedMonitors } from '../timed/monitor.ts';
+import { checkAtRest } from './at-rest.ts';
 import { type StartMonitor, startMonitors } from './monitor.ts';
+import { checkCompaction, checkNodeStep, checkNodes } from './node-properties.ts';
 import { toHistory } from './operations.ts';
+import { settleWithNodesDown } from './settle-down.ts';
+import { orThrown, StepChecker } from './step-checker.ts';
 
 /** The checks that apply to a run. */
 export interface Checks {
   /** Whether steps are compared with the spec's actions. */
   readonly steps: boolean;
   readonly invariants: boolean;
+  /** Whether node invariants, step properties and compaction are checked. */
+  readonly nodes: boolean;
+  /** Whether a run that has come to rest is checked for enabled fair actions. It needs `steps`. */
+  readonly atRest: boolean;
   readonly monitors: readonly StartMonitor[];
   readonly object: SequentialObject | undefined;
   readonly condition: Condition | undefined;
@@ -43,7 +49,8 @@ export function checksOf(model: Model): Checks {
   const { object, condition, replay } = model;
   const { settled = allOperationsComplete, eventsMax } = replay;
   const monitors = timedMonitors(model.timed ?? []);
-  return { steps: true, invariants: true, monitors, object, condition, settled, model, eventsMax };
+  const all = { steps: true, invariants: true, nodes: true, atRest: true };
+  return { ...all, monitors, object, condition, settled, model, eventsMax };
 }
 
 /** Turns the checks off, for runs that are only executed. The model's condition still applies. */
@@ -52,6 +59,7 @@ export function unchecked(checks: Checks): Checks {
     ...checks,
     steps: false,
     invariants: false,
+    nodes: false,
     monitors: [],
     object: undefined,
     settled: undefined,
@@ -75,6 +83,12 @@ export interface Run {
   readonly chosen: number;
   /** Set if a checker ran out of budget, so that the result is unknown. */
   readonly unjudged: string | undefined;
+  /** The session of each further mapping, with its verdict on each step. */
+  readonly further?: readonly Pick<StepChecker, 'session' | 'explained'>[];
+  /** How often each node invariant and step property applied. */
+  readonly applied?: ReadonlyMap<string, number>;
+  /** Whether the run came to rest and was checked for enabled fair actions. */
+  readonly wasAtRest?: boolean;
 }
 
 /** A run in progress, which takes one event at a time. */
@@ -97,70 +111,94 @@ const checkerStepsMax = 2_000_000;
 
 export function startRun(session: Session, checks: Checks, from: readonly Applied[] = []): OpenRun {
   const { scope, initial } = session;
+  const { model } = checks;
   const steps: Applied[] = [...from];
-  const explained: Explained[] = from.map(() => ({ kind: 'stutter' }));
-  const candidates = session.infers && checks.steps ? new CandidateStates(session) : undefined;
-  let found = from.length === 0 ? checkInitial(session, checks, candidates) : undefined;
+  const main = new StepChecker(session, checks, from);
+  const further = (checks.steps ? furtherSessions(session, model) : []).map(
+    (each) => new StepChecker(each, checks, from),
+  );
+  const applied = new Map<string, number>();
+  const count = (name: string) => applied.set(name, (applied.get(name) ?? 0) + 1);
+  const monitor = startMonitors(checks.monitors, initial, from);
+  const byMappings = (check: (checker: StepChecker) => Finding | undefined) =>
+    check(main) ?? firstOfFurther(further, check);
+  let found =
+    from.length > 0
+      ? undefined
+      : (byMappings((checker) => checker.begin()) ??
+        orThrown(() => (checks.nodes ? checkNodes(model, initial, count) : undefined)));
   let world = from.at(-1)?.after ?? initial;
   let unjudged: string | undefined;
-  const monitor = startMonitors(checks.monitors, initial, from);
+  let rest: Settled | undefined;
+  let wasAtRest = false;
 
+  const byNodes = (step: Applied): Finding | undefined => {
+    if (!checks.nodes) return undefined;
+    const { before, after, node } = step;
+    const crashed = before.nodes.get(node)?.crashes !== after.nodes.get(node)?.crashes;
+    return crashed ? checkCompaction(model, after, [node]) : checkNodeStep(model, step, count);
+  };
   const accept = (step: Applied): void => {
     steps.push(step);
     world = step.after;
-    try {
-      found =
-        candidates === undefined
-          ? checkStep(session, checks, step, explained)
-          : candidates.take(step, explained);
-      found ??= monitor(step);
-    } catch (error) {
-      found = blame(error);
-    }
+    found =
+      byMappings((checker) => checker.take(step)) ?? orThrown(() => byNodes(step) ?? monitor(step));
   };
   const take = (event: Event, scripted?: 'scripted'): boolean => {
     if (scripted === undefined && !mayHappen(scope, world, event)) return false;
     let step: Applied | undefined;
-    try {
+    const error = orThrown(() => {
       step = applyDetailed(world, event);
-    } catch (error) {
-      found = blame(error);
-      steps.push(notTaken(world, event));
-      return true;
-    }
-    if (step === undefined) return false;
-    accept(step);
-    return true;
-  };
-  const settleAndCheck = (): Settled['end'] | undefined => {
-    try {
-      const rest = settle(world, { eventsMax: settlingMax });
-      for (const step of rest.steps) if (found === undefined) accept(step);
-      return rest.end;
-    } catch (error) {
-      found = blame(error);
       return undefined;
-    }
+    });
+    if (error !== undefined) {
+      found = error;
+      steps.push(notTaken(world, event));
+    } else if (step !== undefined) accept(step);
+    return error !== undefined || step !== undefined;
+  };
+  const settleAndCheck = (options: SettleOptions): void => {
+    const error = orThrown(() => {
+      rest = settle(world, { eventsMax: settlingMax, ...options });
+      for (const step of rest.steps) if (found === undefined) accept(step);
+      return undefined;
+    });
+    found = error ?? found;
+  };
+  const byFairness = (settled: Settled): Finding | undefined => {
+    const result = checkAtRest(session, model, { steps, explained: main.explained, rest: settled });
+    wasAtRest = result !== 'unchecked';
+    return result === 'unchecked' ? undefined : result;
   };
   const finish = (settles: boolean): Run => {
     const chosen = steps.length;
-    const end = settles && found === undefined ? settleAndCheck() : undefined;
+    const down = model.replay.variation?.down;
+    if (settles && found === undefined) {
+      if (down === undefined) settleAndCheck({});
+      else settleWithNodesDown(open, scope, down);
+    }
     if (found === undefined) ({ found, unjudged } = checkHistory(checks, world));
     if (found === undefined && unjudged === undefined)
       ({ found, unjudged } = checkCondition(checks, { world, steps }));
-    if (found === undefined && end !== undefined)
-      found = checkSettled(checks, { world, steps }, end);
+    const settled = settles ? rest : undefined;
+    if (settled !== undefined) found ??= checkSettled(checks, { world, steps }, settled.end);
+    if (checks.nodes) found ??= orThrown(() => checkCompaction(model, world, world.nodes.keys()));
+    if (settled !== undefined && checks.steps && checks.atRest)
+      found ??= orThrown(() => byFairness(settled));
     return {
       initial,
       world,
       steps,
-      explained,
+      explained: main.explained,
       found,
       chosen,
-      unjudged: unjudged ?? candidates?.lost,
+      unjudged: unjudged ?? [main, ...further].find(({ lost }) => lost !== undefined)?.lost,
+      further,
+      applied,
+      wasAtRest,
     };
   };
-  return {
+  const open = {
     get world() {
       return world;
     },
@@ -168,8 +206,24 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
       return found;
     },
     take,
+    settle: settleAndCheck,
     finish,
   };
+  return open;
+}
+
+/** The first finding of a further mapping. Its class has the module, because two modules may use the same names. */
+function firstOfFurther(
+  checkers: readonly StepChecker[],
+  check: (checker: StepChecker) => Finding | undefined,
+): Finding | undefined {
+  for (const [index, checker] of checkers.entries()) {
+    const found = check(checker);
+    if (found === undefined) continue;
+    const { module } = checker.session.mapping;
+    return { ...found, class: `${module}|${found.class}`, further: { index, module } };
+  }
+  return undefined;
 }
 
 /**
@@ -219,43 +273,6 @@ export function mayHappen(scope: Scope, world: World, event: Event): boolean {
   return scope.outside(world).some((offered) => offered === event || keyOf(offered) === key);
 }
 
-function checkInitial(
-  session: Session,
-  checks: Checks,
-  candidates: CandidateStates | undefined,
-): Finding | undefined {
-  if (!checks.steps) return undefined;
-  try {
-    if (candidates !== undefined) return candidates.begin();
-    const state = session.stateOf(session.initial);
-    if (!session.startsInInit()) return { kind: 'initial', name: 'Init', class: 'initial', state };
-    return checkState(session, session.initial);
-  } catch (error) {
-    return blame(error);
-  }
-}
-
-function checkStep(
-  session: Session,
-  checks: Checks,
-  step: Applied,
-  explained: Explained[],
-): Finding | undefined {
-  if (!checks.steps) return checks.invariants ? checkState(session, step.after) : undefined;
-  const answer = session.explains(step);
-  explained.push(answer);
-  if (answer.kind === 'forbidden') return forbiddenStep(session.spec, answer);
-  if (answer.kind === 'stutter' || !checks.invariants) return undefined;
-  return checkState(session, step.after);
-}
-
-function checkState(session: Session, world: World): Finding | undefined {
-  if (session.infers) return undefined; // With hidden variables, a world does not determine its state.
-  const state = session.stateOf(world);
-  const name = session.violatedInvariant(state);
-  return name === undefined ? undefined : violatedInvariant(session.spec, name, state);
-}
-
 interface CheckOutcome {
   readonly found: Finding | undefined;
   readonly unjudged: string | undefined;
@@ -301,16 +318,6 @@ function checkSettled(checks: Checks, run: FinishedRun, end: Settled['end']): Fi
   const [property] = /(?<=: )\w+$/.exec(problem) ?? [];
   const name = property ?? 'settled';
   return { kind: 'settled', name, class: `settled|${name}`, message };
-}
-
-/**
- * Attributes an error to the code, the mapping or the spec. Any other error is a bug in the harness, and is rethrown.
- */
-function blame(error: unknown): Finding {
-  if (error instanceof ProgramError) return thrown(error, 'implementation');
-  if (error instanceof MappingError) return thrown(error, 'mapping');
-  if (error instanceof EvaluationError) return thrown(error, 'specification');
-  throw error;
 }
 
 /** A placeholder for the step at which a program threw, so that the report can show it. */

@@ -90,6 +90,8 @@ export function textOf(value: ConfigValue): string {
       return value.value ? 'TRUE' : 'FALSE';
     case 'modelValue':
       return value.name;
+    case 'computed':
+      return '(computed)';
     case 'set':
       return `{${value.items.map(textOf).join(', ')}}`;
   }

@@ -8,7 +8,8 @@ import { bind } from '../../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../../harness/conformance/model.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
 import { applyPatches, loadCompiler } from '../../../harness/conformance/mutants/patch.ts';
-import { histories, replayEvents } from '../../../harness/conformance/replay/replay.ts';
+import { allHistories, replayEvents } from '../../../harness/conformance/replay/replay.ts';
+import { inVariation } from '../../../harness/conformance/replay/variation.ts';
 import { moduleHost } from '../../../harness/files.ts';
 import { loadFor } from '../../../harness/home.ts';
 import { ProgramError } from '../../../harness/simulation/program-error.ts';
@@ -60,7 +61,7 @@ function eventsUntil({ honest, spec, seed, eventsMax }: Ground, mutated: Model):
     for (let first = seed * 1_000_000; ; first++) {
       // One `replay` after another.
       const before = events;
-      for (const run of histories(mutated, session, {
+      for (const { run, checks } of allHistories(mutated, session, {
         seed: first,
         histories: honest.replay.histories,
         judged: true,
@@ -69,7 +70,13 @@ function eventsUntil({ honest, spec, seed, eventsMax }: Ground, mutated: Model):
         if (events > eventsMax) return undefined;
         // A failure that the unmutated code also has does not detect the mutant.
         const isSign =
-          run.found && !replayEvents(honest, spec, eventListOf(run), { buildsReport: false });
+          run.found &&
+          !replayEvents(
+            inVariation(honest, checks.model.replay.variation),
+            spec,
+            eventListOf(run),
+            { buildsReport: false },
+          );
         if (isSign) return events;
       }
       // Not a single event is possible.

@@ -267,7 +267,11 @@ async function loadMutant(
     const exports = await graph.load(modelFile, new Map([[edit.file, text]]), { step });
     const { refine, replay } = exports.model as Model;
     const protocol = (of: Protocol) => metered(of, meter);
-    return { refine: protocol(refine.protocol), replay: protocol(replay.protocol) };
+    const inSetting = (setting: unknown) => {
+      const own = replay.settings?.scope(setting).protocol;
+      return own && protocol(own);
+    };
+    return { refine: protocol(refine.protocol), replay: protocol(replay.protocol), inSetting };
   } catch (error) {
     if (error instanceof SyntaxError) return { status: 'stillborn', reason: error.message };
     if (error instanceof PatchError)

@@ -10,8 +10,8 @@ import {
   type Session,
   type SessionCache,
 } from '../../mapping/session.ts';
-import type { Model } from '../../model.ts';
-import { strict } from '../../replay/replay.ts';
+import type { Model, Settings } from '../../model.ts';
+import { strict } from '../../replay/stage.ts';
 
 export interface Baseline {
   readonly model: Model;
@@ -27,16 +27,21 @@ export interface Baseline {
 export interface Protocols {
   readonly refine: Protocol;
   readonly replay: Protocol;
+  /** The protocol of a setting; undefined if the setting keeps that of the replay scope. */
+  readonly inSetting?: (setting: unknown) => Protocol | undefined;
 }
 
-export function baselineOf(model: Model, specs: Baseline['specs']): Baseline {
+export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline {
+  let installed: Protocols | undefined;
+  const model = withSettingsOf(unmutated, () => installed);
   const caches = {
-    refine: createSessionCache(specs.refine, model.mapping),
-    replay: createSessionCache(specs.replay, model.mapping),
+    refine: createSessionCache(),
+    replay: createSessionCache(),
   };
   // Mappings and workloads may compare their protocol by identity, so only its `program` is replaced.
   const own = [model.refine.protocol, model.replay.protocol].map((protocol) => protocol.program);
   const install = (protocols?: Protocols): void => {
+    installed = protocols;
     for (const [index, scope] of (['refine', 'replay'] as const).entries()) {
       const program = own[index] as Protocol['program'];
       const other = protocols?.[scope];
@@ -53,11 +58,23 @@ export function baselineOf(model: Model, specs: Baseline['specs']): Baseline {
   };
 }
 
+/** A copy of the model whose settings run the programs of a mutant, while there is one. */
+function withSettingsOf(model: Model, mutant: () => Protocols | undefined): Model {
+  const { settings } = model.replay;
+  if (settings === undefined) return model;
+  const scope: Settings['scope'] = (setting) => {
+    const own = settings.scope(setting);
+    const protocol = mutant()?.inSetting?.(setting);
+    return protocol === undefined ? own : { ...own, protocol };
+  };
+  return { ...model, replay: { ...model.replay, settings: { ...settings, scope } } };
+}
+
 /** A copy of the model for a mutant that has different nodes. */
 export function withProtocols(model: Model, protocols: Protocols): Model {
   return {
     ...model,
-    replay: { ...model.replay, protocol: protocols.replay },
+    replay: { ...withSettingsOf(model, () => protocols).replay, protocol: protocols.replay },
     refine: { ...model.refine, protocol: protocols.refine },
   };
 }

@@ -9,8 +9,10 @@ import type { Model } from '../../model.ts';
 import { refine, refineEvents } from '../../refine/refine.ts';
 import { neverAccepted, untakenActions } from '../../replay/evidence.ts';
 import { failingScenario } from '../../replay/play-scenario.ts';
-import { defaultSeed, replay, replayEvents, strict } from '../../replay/replay.ts';
+import { defaultSeed, replay, replayEvents } from '../../replay/replay.ts';
 import { checksOf, type Run } from '../../replay/run.ts';
+import { strict } from '../../replay/stage.ts';
+import { inVariation, varies } from '../../replay/variation.ts';
 import type { Failure, ReplayResult } from '../../result.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
@@ -57,7 +59,7 @@ export function createCodeMutantChecker(
     const unmutated =
       scope === 'refine'
         ? refineEvents(model, specs.refine, failure.events, inRefine)
-        : replayEvents(model, specs.replay, failure.events, inReplay);
+        : replayEvents(inVariation(model, failure), specs.replay, failure.events, inReplay);
     if (unmutated !== undefined) {
       return { status: 'faulty', why: `the unmutated code fails too: ${unmutated.summary}` };
     }
@@ -150,10 +152,16 @@ export function createCodeMutantChecker(
 
   const check = (protocols: MutantProtocols): MutantOutcome => {
     const infection = infectionOf(calls, baseline, protocols);
+    // Only calls of the fixed scope are recorded, so a mutant that agrees on them may still differ in a variation.
+    const inVariations = (): MutantOutcome | undefined => {
+      if (!varies(model)) return undefined;
+      baseline.install(protocols);
+      return byHistories(model);
+    };
     if (infection.kind === 'durations') {
       const why =
         'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
-      return { status: 'durations', why };
+      return inVariations() ?? { status: 'durations', why };
     }
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
     const install = () => mutated === model && baseline.install(protocols);
@@ -167,6 +175,7 @@ export function createCodeMutantChecker(
     if (scripted?.status === 'killed') return scripted;
     if (infection.kind === 'none')
       return (
+        inVariations() ??
         scripted ?? {
           status: 'alike',
           why: 'it behaves like the unmutated code on every recorded input',
@@ -185,6 +194,9 @@ export function createCodeMutantChecker(
       } catch (error) {
         // Some mutants fail at startup, or produce a state that makes the mapping or the workload throw.
         if (!(error instanceof Error)) throw error;
+        baseline.install();
+        // This throws if the unmutated code cannot run in a drawn setting either.
+        if (varies(model)) unmutated ??= replay(model, specs.replay, replayOptions);
         return { status: 'killed', killedBy: `exception ${error.name}` };
       } finally {
         baseline.install();

@@ -1,0 +1,30 @@
+/** Applies the `constants` of a scope to the specification of one mapping. */
+import { keyOf } from '../../simulation/key.ts';
+import type { Spec } from '../../tla/spec.ts';
+import { isConfigurable, withGivenConstants } from '../../tla/variants.ts';
+import type { Scope } from '../model.ts';
+import { ModelError } from './dictionary.ts';
+import type { Mapping } from './mapping.ts';
+
+/** `Module!Name` is a constant only for the mapping of that module. */
+export function constantName(key: string, { module }: Mapping): string {
+  return key.startsWith(`${module}!`) ? key.slice(module.length + 1) : key;
+}
+
+/** The specification with those of the scope's constants that it declares. Throws ModelError for an invalid value. */
+export function specInScope(spec: Spec, mapping: Mapping, { constants }: Scope): Spec {
+  if (constants === undefined) return spec;
+  const own = Object.fromEntries(
+    Object.keys(constants)
+      // A qualified name comes last, and so takes precedence.
+      .sort((a, b) => Number(a.includes('!')) - Number(b.includes('!')))
+      .map((key) => [constantName(key, mapping), constants[key]] as const)
+      .filter(([name]) => isConfigurable(spec, name)),
+  );
+  try {
+    return withGivenConstants(spec, own, keyOf(own));
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+    throw new ModelError(`\`constants\` has an invalid value for ${spec.module}: ${error.message}`);
+  }
+}

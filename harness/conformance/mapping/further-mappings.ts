@@ -1,0 +1,39 @@
+/** Binds the further mappings of a model (`Model.mappings`) to their specifications, in the scope of a replay. */
+import { isConfigurable, otherConfig } from '../../tla/variants.ts';
+import type { Model } from '../model.ts';
+import { constantName } from './constants.ts';
+import { MappingError, ModelError, nameOf } from './dictionary.ts';
+import { bind, type Session, sharedCache } from './session.ts';
+
+const bound = new WeakMap<Session, readonly Session[]>();
+
+/** Empty outside the replay scope, which is the only one that their configurations fit. Throws MappingError. */
+export function furtherSessions(session: Session, model: Model): readonly Session[] {
+  const { mappings = [], replay } = model;
+  const { scope } = session;
+  if (scope.config !== replay.config || scope.outside !== replay.outside) return [];
+  if (mappings.length === 0 && scope.constants === undefined) return [];
+  const known = bound.get(session);
+  if (known !== undefined) return known;
+  const sessions = mappings.map(({ mapping, config }) => {
+    const spec = otherConfig(session.spec, config);
+    if (!spec.modules.includes(mapping.module))
+      throw new MappingError(
+        `${nameOf(mapping)} does not name a module of ${config}: ${spec.modules.join(', ')}`,
+      );
+    return bind(spec, mapping, { ...scope, config }, sharedCache(spec));
+  });
+  refuseUnusedConstants([session, ...sessions]);
+  bound.set(session, sessions);
+  return sessions;
+}
+
+/** A misspelt constant would leave the configuration's value in force. */
+function refuseUnusedConstants(sessions: readonly [Session, ...Session[]]): void {
+  for (const key of Object.keys(sessions[0].scope.constants ?? {})) {
+    if (sessions.some(({ spec, mapping }) => isConfigurable(spec, constantName(key, mapping))))
+      continue;
+    const modules = sessions.map(({ spec }) => spec.module).join(' or ');
+    throw new ModelError(`\`constants\` has ${key}, which is not a constant of ${modules}`);
+  }
+}

@@ -1,0 +1,128 @@
+/**
+ * Checks that no fair action of the specification is enabled once the code is at rest. A run that rests for ever with
+ * such an action enabled is not a behaviour of the specification. Fairness often also covers the environment or assumes
+ * a reliable network, so the check leaves out everything that it cannot attribute to the code:
+ *
+ * - worlds with a node down, mappings with hidden variables, and states or successors outside the CONSTRAINTs;
+ * - an action that an event of the workload would take, or a message that is delivered once more;
+ * - unless the model has `fairness`: runs with a crash, and every action that the run has not taken before, or has
+ *   taken through anything but a delivery, a timer or a sync.
+ */
+import { type Applied, applyDetailed } from '../../simulation/apply.ts';
+import { crashCount } from '../../simulation/enabled.ts';
+import type { Event } from '../../simulation/event.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
+import type { Settled } from '../../simulation/settle.ts';
+import type { World } from '../../simulation/world.ts';
+import { DiagnosticError, EvaluationError } from '../../tla/diagnostic.ts';
+import { fairSuccessors, hasFairness } from '../../tla/fair-steps.ts';
+import type { Spec, Successor } from '../../tla/spec.ts';
+import type { Finding } from '../explain/finding.ts';
+import { MappingError, ModelError, showAction } from '../mapping/dictionary.ts';
+import type { Explained, Session } from '../mapping/session.ts';
+import type { Model } from '../model.ts';
+
+interface RestingRun {
+  readonly steps: readonly Applied[];
+  readonly explained: readonly Explained[];
+  readonly rest: Settled;
+}
+
+/** Throws ModelError if the model waives an action that the specification does not have. */
+export function checkWaivers({ fairness }: Model, spec: Spec): void {
+  if (fairness === undefined) return;
+  if (!hasFairness(spec))
+    throw new ModelError(
+      'the model has `fairness`, but the configuration of replay has no SPECIFICATION with WF or SF',
+    );
+  const unknown = Object.keys(fairness.waived ?? {}).find((name) => !spec.steps.includes(name));
+  if (unknown !== undefined)
+    throw new ModelError(
+      `fairness.waived names ${unknown}, which is not an action of Next; it has ${spec.steps.join(', ')}`,
+    );
+}
+
+/** Returns `'unchecked'` if the check does not apply to this run. */
+export function checkAtRest(
+  session: Session,
+  { fairness }: Model,
+  run: RestingRun,
+): Finding | 'unchecked' | undefined {
+  const { world } = run.rest;
+  if (session.infers || !hasFairness(session.spec) || !isAtRest(session, run.rest))
+    return 'unchecked';
+  if (fairness === undefined && crashCount(world) > 0) return 'unchecked';
+  const own = fairness === undefined ? internalActions(run) : undefined;
+  if (own?.size === 0) return 'unchecked';
+  const enabled = enabledFairSteps(session, world)?.filter(
+    ({ action }) => own?.has(action) ?? !Object.hasOwn(fairness?.waived ?? {}, action),
+  );
+  if (enabled === undefined) return 'unchecked';
+  if (enabled.length === 0) return undefined;
+  const external = externalActions(session, world, fairness?.retransmits === true);
+  const step = enabled.find(({ action }) => !external.has(action));
+  if (step === undefined) return undefined;
+  const { action: name, args } = step;
+  const message = `the code is at rest, but the fair action ${showAction({ name, args })} of ${session.mapping.module} is enabled`;
+  return { kind: 'settled', name: `fair ${name}`, class: `settled|fair ${name}`, message };
+}
+
+function isAtRest(session: Session, { end, cycle, steps, world }: Settled): boolean {
+  if (end === 'unfinished' || [...world.nodes.values()].some(({ up }) => !up)) return false;
+  const state = session.stateOf(world);
+  return (
+    end === 'quiet' || steps.slice(cycle).every(({ after }) => session.stateOf(after) === state)
+  );
+}
+
+/** Undefined outside the constraints, or if the engine cannot enumerate the successors or expand the fairness. */
+function enabledFairSteps(session: Session, world: World): readonly Successor[] | undefined {
+  const { spec } = session;
+  const state = session.stateOf(world);
+  try {
+    if (!spec.withinConstraints(state)) return undefined;
+    return fairSuccessors(spec, state).filter((step) => spec.withinConstraints(step.state));
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof DiagnosticError) return undefined;
+    throw error;
+  }
+}
+
+/** The actions that this run took, and only on the code's own initiative. */
+function internalActions({ steps, explained }: RestingRun): ReadonlySet<string> {
+  const [internal, external] = [new Set<string>(), new Set<string>()];
+  for (const [index, answer] of explained.entries()) {
+    if (answer.kind !== 'actions') continue;
+    const isInternal = ['deliver', 'timer', 'sync'].includes(steps[index]?.event.type ?? '');
+    for (const { name } of answer.actions) (isInternal ? internal : external).add(name);
+  }
+  return new Set([...internal].filter((name) => !external.has(name)));
+}
+
+/** The actions that the code would take for an event of the workload, or for another copy of an earlier message. */
+function externalActions(
+  session: Session,
+  world: World,
+  retransmits: boolean,
+): ReadonlySet<string> {
+  const { network } = world;
+  const copies = retransmits ? [] : network.everSent;
+  const flooded: World = { ...world, network: { ...network, inFlight: copies } };
+  return new Set([
+    ...session.scope.outside(world).flatMap((event) => actionsOf(session, world, event)),
+    ...copies.flatMap((message) => actionsOf(session, flooded, { type: 'deliver', message })),
+  ]);
+}
+
+function actionsOf(session: Session, world: World, event: Event): readonly string[] {
+  try {
+    const step = applyDetailed(world, event);
+    if (step === undefined || step.ignored) return [];
+    if (session.stateOf(step.after) === session.stateOf(world)) return [];
+    return session.actionsOf(step).map(({ name }) => name);
+  } catch (error) {
+    // The step is hypothetical. A history that really takes it reports the error.
+    if (error instanceof ProgramError || error instanceof MappingError) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * Statistics of the checks beside the main mapping: node properties, further mappings, settings, nodes that stay down,
+ * and fairness. A check that never applied proves nothing, and makes the verdict `vacuous`.
+ */
+import type { Model } from '../model.ts';
+import type { Run } from './run.ts';
+
+/** Counts over all histories and scenarios of a replay. Each field is absent if the model does not use the check. */
+export interface Depth {
+  /** For each node invariant and step property: the number of states or steps that it applied to. */
+  readonly properties?: Readonly<Record<string, number>>;
+  /** For each mapped module, the main one first: the number of checked steps that do not stutter. */
+  readonly modules?: Readonly<Record<string, number>>;
+  /** The number of histories that ran after those of the fixed scope. They are included in `histories`. */
+  readonly varied?: number;
+  /** The histories with a drawn setting, the distinct settings, and the values of each field (at most 20). */
+  readonly settings?: {
+    readonly histories: number;
+    readonly distinct: number;
+    readonly values: Readonly<Record<string, readonly unknown[]>>;
+  };
+  /** The number of histories that settled with nodes down for good. */
+  readonly survived?: number;
+  /** The number of histories that came to rest and were checked for enabled fair actions. */
+  readonly atRest?: number;
+}
+
+const valuesMax = 20;
+
+export class DepthMeter {
+  readonly #model: Model;
+  readonly #properties = new Map<string, number>();
+  readonly #modules = new Map<string, number>();
+  readonly #settings: unknown[] = [];
+  #keptDown = false;
+  #varied = 0;
+  #survived = 0;
+  #atRest = 0;
+
+  constructor(model: Model) {
+    const { invariants = [], stepProperties = [], mappings = [] } = model;
+    this.#model = model;
+    for (const { name } of [...invariants, ...stepProperties]) this.#properties.set(name, 0);
+    if (mappings.length > 0) for (const name of moduleNames(model)) this.#modules.set(name, 0);
+  }
+
+  /** `model` is the one that the run was played with, in its variation. */
+  add(run: Run, model: Model): void {
+    const { invariants = [], stepProperties = [] } = model;
+    for (const { name } of [...invariants, ...stepProperties])
+      addTo(this.#properties, name, run.applied?.get(name) ?? 0);
+    const explained = [run.explained, ...(run.further ?? []).map((each) => each.explained)];
+    for (const [index, name] of [...this.#modules.keys()].entries())
+      addTo(this.#modules, name, explained[index]?.filter(({ kind }) => kind === 'actions').length);
+    if (run.wasAtRest === true) this.#atRest += 1;
+    const { variation } = model.replay;
+    if (variation === undefined) return;
+    this.#varied += 1;
+    if (variation.setting !== undefined) this.#settings.push(variation.setting);
+    if (variation.down?.some((node) => run.world.nodes.get(node)?.up === false))
+      this.#survived += 1;
+    if (variation.down !== undefined) this.#keptDown = true;
+  }
+
+  total(): Depth {
+    const { replay, fairness } = this.#model;
+    const survives = this.#keptDown || (replay.survives ?? []).length > 0;
+    return {
+      ...(this.#properties.size > 0 ? { properties: Object.fromEntries(this.#properties) } : {}),
+      ...(this.#modules.size > 0 ? { modules: Object.fromEntries(this.#modules) } : {}),
+      ...(this.#varied > 0 ? { varied: this.#varied } : {}),
+      ...(replay.settings === undefined ? {} : { settings: settingsOf(this.#settings) }),
+      ...(survives ? { survived: this.#survived } : {}),
+      ...(fairness !== undefined || this.#atRest > 0 ? { atRest: this.#atRest } : {}),
+    };
+  }
+}
+
+/** A module that is mapped twice is distinguished by its configuration. */
+function moduleNames({ mapping, mappings = [] }: Model): readonly string[] {
+  const names = [mapping.module];
+  for (const { mapping: further, config } of mappings) {
+    const name = further.module;
+    names.push(names.includes(name) ? `${name} (${config}, mapping ${names.length + 1})` : name);
+  }
+  return names;
+}
+
+function addTo(counts: Map<string, number>, name: string, count = 0): void {
+  counts.set(name, (counts.get(name) ?? 0) + count);
+}
+
+function settingsOf(settings: readonly unknown[]): NonNullable<Depth['settings']> {
+  const fields = new Map<string, Set<string>>();
+  for (const setting of settings) {
+    const isRecord = typeof setting === 'object' && setting !== null && !Array.isArray(setting);
+    for (const [name, value] of Object.entries(isRecord ? setting : { setting }))
+      fields.set(name, (fields.get(name) ?? new Set<string>()).add(JSON.stringify(value)));
+  }
+  const listed = (texts: ReadonlySet<string>): readonly unknown[] =>
+    [...texts]
+      .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+      .slice(0, valuesMax)
+      .map((text) => JSON.parse(text));
+  return {
+    histories: settings.length,
+    distinct: new Set(settings.map((setting) => JSON.stringify(setting))).size,
+    values: Object.fromEntries([...fields].map(([name, texts]) => [name, listed(texts)])),
+  };
+}
+
+/** Describes each check that never applied. */
+export function depthShortfalls(depth: Depth): readonly string[] {
+  const unused = (counts: Depth['modules'] = {}) =>
+    Object.keys(counts).filter((name) => counts[name] === 0);
+  return [
+    ...unused(depth.properties).map((name) => `'${name}' applied to no state or step`),
+    ...unused(depth.modules).map((name) => `the mapping of ${name} saw only stuttering steps`),
+    ...(depth.settings?.histories === 0 ? ['no history had a drawn setting'] : []),
+    ...(depth.survived === 0 ? ['no history settled with a node of `survives` down'] : []),
+    ...(depth.atRest === 0 ? ['no history came to rest, so `fairness` was never checked'] : []),
+  ];
+}
+
+/** The lines of a terminal report. With `details`, also the counts of properties and the values of settings. */
+export function depthLines(depth: Depth = {}, details = false): readonly string[] {
+  const { properties, modules, settings, survived, atRest } = depth;
+  const counts = (of: Readonly<Record<string, number>>) =>
+    Object.entries(of).map(([name, count]) => `${name}: ${count.toLocaleString('en')}`);
+  const detail = (lines: readonly string[]) => (details ? lines.map((line) => `  ${line}`) : []);
+  const lines: string[] = [];
+  if (modules !== undefined) lines.push(`steps by module: ${counts(modules).join(', ')}`);
+  if (properties !== undefined)
+    lines.push(`node properties: ${Object.keys(properties).length}`, ...detail(counts(properties)));
+  if (settings !== undefined) {
+    const values = Object.entries(settings.values).map(
+      ([name, all]) => `${name}: ${all.map((value) => JSON.stringify(value)).join(' ')}`,
+    );
+    const title = `settings: ${settings.distinct} distinct in ${settings.histories} histories`;
+    lines.push(title, ...detail(values));
+  }
+  if (survived !== undefined) lines.push(`histories that settled with nodes down: ${survived}`);
+  if (details && atRest !== undefined)
+    lines.push(`histories checked for fairness at rest: ${atRest}`);
+  return lines;
+}

@@ -1,0 +1,189 @@
+/**
+ * The histories that run in a variation (variation.ts). They follow those of the fixed scope and are drawn from a random
+ * stream of their own, so giving a model settings changes none of its other histories.
+ */
+import fc from 'fast-check';
+import { sameData } from '../../simulation/same.ts';
+import { createWorld } from '../../simulation/start.ts';
+import type { Spec } from '../../tla/spec.ts';
+import { eventListOf } from '../explain/failure.ts';
+import { callModel, MappingError, ModelError } from '../mapping/dictionary.ts';
+import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
+import type { Model } from '../model.ts';
+import type { Variation } from '../settings.ts';
+import { Coverage } from './coverage.ts';
+import { type Plan, plans } from './plan.ts';
+import { checksOf, type Run, runEvents, unchecked } from './run.ts';
+import { type Played, play, type Stage, stageOf, strict } from './stage.ts';
+import { inVariation, varies } from './variation.ts';
+
+/** A run, and the stage on which it ran. */
+export interface Staged<R extends Run = Run> extends Stage {
+  readonly run: R;
+}
+
+/** The number of varied histories that follow this many fixed ones. */
+export function variedCount(model: Model, fixed: number): number {
+  const { settings, histories } = model.replay;
+  if (!varies(model)) return 0;
+  if (settings === undefined) return Math.ceil(fixed / 4);
+  return Math.ceil((fixed * (settings.histories ?? histories)) / Math.max(1, histories));
+}
+
+/** The random decisions of one varied history, other than its plan, which depends on the scope. */
+interface Draw {
+  readonly setting: unknown;
+  /** Selects the nodes that stay down, if any. */
+  readonly down: number;
+  readonly planSeed: number;
+}
+
+function drawsOf({ replay: { settings } }: Model): fc.Arbitrary<Draw> {
+  const setting: fc.Arbitrary<unknown> =
+    settings === undefined
+      ? fc.constant(undefined)
+      : callModel('settings.draw', () => settings.draw(fc));
+  const [down, planSeed] = [fc.noShrink(fc.nat()), fc.noShrink(fc.nat())];
+  return fc.noBias(fc.record({ setting, down, planSeed }));
+}
+
+/** With settings, one history in three keeps nodes down. Without them, that is the only variation. */
+function variationFor(model: Model, draw: Draw): Variation {
+  const setting = draw.setting === undefined ? undefined : asJson(draw.setting);
+  const { survives = [], protocol } = inVariation(model, { setting }).replay;
+  const unknown = survives.flat().find((node) => !protocol.nodes.includes(node));
+  if (unknown !== undefined)
+    throw new ModelError(
+      `\`survives\` names ${unknown}, which is not one of the nodes ${protocol.nodes.join(', ')}`,
+    );
+  const keepsDown = setting === undefined || draw.down % 3 === 0;
+  const down = keepsDown ? survives[Math.floor(draw.down / 3) % survives.length] : undefined;
+  return { setting, ...(down === undefined ? {} : { down }) };
+}
+
+/** A stored list has only the JSON of its setting, so anything that JSON loses is refused. */
+function asJson(setting: unknown): unknown {
+  const text = JSON.stringify(setting, (_, value: unknown) => {
+    const isPlain =
+      typeof value === 'object'
+        ? value === null ||
+          Array.isArray(value) ||
+          [Object, undefined].includes(value.constructor as never)
+        : ['string', 'boolean', 'undefined'].includes(typeof value) || Number.isFinite(value);
+    if (isPlain) return value;
+    throw new ModelError(
+      `settings.draw must give plain JSON, but a setting contains ${String(value)}`,
+    );
+  });
+  return JSON.parse(text);
+}
+
+function planOf({ replay }: Model, seed: number): Plan {
+  return fc.sample(plans(replay, replay.eventsMax), { seed, numRuns: 1 })[0] as Plan;
+}
+
+export interface VariedOptions {
+  readonly seed: number;
+  readonly count: number;
+  /** Yield only the history with this number, counted from 1. */
+  readonly only?: number | undefined;
+  /** Without it, the histories are only executed. */
+  readonly judged: boolean;
+  readonly cache?: SessionCache | undefined;
+}
+
+/** `fixed` is the session of the fixed scope, and `spec` the specification with the constants of its configuration. */
+export function* variedHistories(
+  model: Model,
+  { spec, fixed }: { readonly spec: Spec; readonly fixed: Session },
+  { seed, count, only, judged, cache = createSessionCache() }: VariedOptions,
+): Generator<Staged<Played>> {
+  if (count === 0) return;
+  const coverage = new Coverage();
+  const draws = fc.sample(drawsOf(model), { seed: seed + 1, numRuns: count });
+  for (const [index, draw] of draws.slice(0, only).entries()) {
+    const varied = inVariation(model, variationFor(model, draw));
+    const isSkipped = only !== undefined && index + 1 < only;
+    const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);
+    const plan = planOf(varied, draw.planSeed);
+    const run = play(stage.session, stage.checks, { plan, coverage }, !isSkipped);
+    if (!isSkipped) yield { ...stage, run };
+  }
+}
+
+/** A stage for runs that are only executed. It saves loading the specification with the setting's constants. */
+function unbound(varied: Model, fixed: Session): Stage {
+  const scope = strict(varied.replay);
+  const initial = createWorld(scope.protocol, scope.options);
+  return { session: { ...fixed, scope, initial }, checks: unchecked(checksOf(varied)) };
+}
+
+/** The limits of shrinking: the settings that are tried, and the new histories for each. */
+const settingsMax = 20;
+const historiesPerSetting = 10;
+
+/**
+ * Looks for the same failure in a simpler variation: without nodes down, and with the settings that fast-check shrinks
+ * the drawn one to. Each gets the known events, and then some new histories.
+ */
+export function shrinkVariation(
+  model: Model,
+  spec: Spec,
+  failing: Staged,
+  options: Pick<VariedOptions, 'seed' | 'count' | 'cache'>,
+): Staged {
+  let best = failing;
+  const current = (): Variation => best.checks.model.replay.variation ?? {};
+  const failsIn = (variation: () => Variation): boolean => {
+    const found = sameFailure(model, spec, { known: best.run, variation, cache: options.cache });
+    best = found ?? best;
+    return found !== undefined;
+  };
+  if (current().down !== undefined) failsIn(() => ({ setting: current().setting }));
+  if (current().setting === undefined) return best;
+  let tries = -1;
+  // The same seed draws the same settings, and fast-check shrinks the first one for which the property fails.
+  const holds = (draw: Draw): boolean => {
+    if (tries < 0) {
+      if (!sameData(asJson(draw.setting), current().setting)) return true;
+      tries = 0;
+      return false;
+    }
+    if (++tries > settingsMax) return true;
+    return !failsIn(() => {
+      const setting = asJson(draw.setting);
+      const { down } = current();
+      if (down === undefined) return { setting };
+      const { survives = [] } = inVariation(model, { setting }).replay;
+      const allowed = survives.find((set) => set.includes(down[0] ?? '')) ?? survives[0];
+      return { setting, ...(allowed === undefined ? {} : { down: allowed }) };
+    });
+  };
+  fc.check(fc.property(drawsOf(model), holds), { seed: options.seed + 1, numRuns: options.count });
+  return best;
+}
+
+interface Attempt {
+  readonly known: Run;
+  readonly variation: () => Variation;
+  readonly cache: SessionCache | undefined;
+}
+
+function sameFailure(model: Model, spec: Spec, { known, variation, cache }: Attempt) {
+  try {
+    const varied = inVariation(model, variation());
+    const { session, checks } = stageOf(varied, spec, cache);
+    const coverage = new Coverage();
+    for (let seed = 0; seed <= historiesPerSetting; seed++) {
+      const run =
+        seed === 0
+          ? runEvents(session, checks, eventListOf(known))
+          : play(session, checks, { plan: planOf(varied, seed), coverage }, true);
+      if (run.found?.class === known.found?.class) return { session, checks, run };
+    }
+  } catch (error) {
+    // A simpler setting that the model cannot run does not hide the failure that is known.
+    if (!(error instanceof MappingError)) throw error;
+  }
+  return undefined;
+}

@@ -1,0 +1,60 @@
+/**
+ * Loads the relatives of a loaded specification: another configuration of the same project, or the same one with other
+ * constants. Modules are parsed once (semantics/load.ts); resolving and compiling are repeated for each variant.
+ */
+import type { GivenConstants } from './config/given-constants.ts';
+import { type LoadedSpec, loadSpec } from './engine.ts';
+import type { Spec } from './spec.ts';
+import { useVocabulary } from './values/intern.ts';
+
+/** The specification that a variant was derived from, and the variants of each such specification. */
+const roots = new WeakMap<Spec, LoadedSpec>();
+const variants = new WeakMap<Spec, Map<string, Spec>>();
+/** The least recently used variant is dropped at this size, to bound the memory. */
+const variantsMax = 48;
+
+function rootOf(spec: Spec): LoadedSpec {
+  return roots.get(spec) ?? (spec as LoadedSpec);
+}
+
+/** The specification of another configuration. Throws what loading throws. */
+export function otherConfig(spec: Spec, config: string): Spec {
+  const root = rootOf(spec);
+  return cached(root, `config ${config}`, () => {
+    const files = root.files.ofConfig?.(config);
+    if (files === undefined) throw new TypeError(`${config} cannot be found from ${spec.module}`);
+    return loadSpec(files);
+  });
+}
+
+/** Whether a configuration could give this name a value. */
+export function isConfigurable(spec: Spec, name: string): boolean {
+  const kind = rootOf(spec).specification.resolved.scope.find(name)?.kind;
+  return kind === 'constant' || kind === 'definitionEntity';
+}
+
+/** The specification with these constants in place of its configuration's. `key` identifies the values. */
+export function withGivenConstants(spec: Spec, constants: GivenConstants, key: string): Spec {
+  const root = rootOf(spec);
+  if (Object.keys(constants).length === 0) return root;
+  return cached(root, `constants ${key}`, () => {
+    const variant = loadSpec({ ...root.files, constants });
+    roots.set(variant, root);
+    return variant;
+  });
+}
+
+/** Values belong to one specification. Call this before computing with them, if another one was used in between. */
+export function activate(spec: Spec): void {
+  useVocabulary((spec as LoadedSpec).specification.vocabulary);
+}
+
+function cached(root: Spec, key: string, load: () => Spec): Spec {
+  const known = variants.get(root) ?? new Map<string, Spec>();
+  variants.set(root, known);
+  const spec = known.get(key) ?? load();
+  known.delete(key);
+  known.set(key, spec);
+  if (known.size > variantsMax) known.delete(known.keys().next().value as string);
+  return spec;
+}

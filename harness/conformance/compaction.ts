@@ -2,7 +2,7 @@
  * The contract of `Program.compacted`: a node starts from compacted records, also with further records appended, exactly
  * as it starts from all records. The check needs no specification and no world.
  */
-import type { Bytes, FileName, NodeId, Program, Step } from '../../impl/protocol.ts';
+import type { Bytes, FileName, NodeId, Program, Step, Time } from '../../impl/protocol.ts';
 import { keyOf } from '../simulation/key.ts';
 import { sameData } from '../simulation/same.ts';
 
@@ -18,6 +18,8 @@ export interface CompactionRule {
 export interface Stored {
   readonly records: readonly unknown[];
   readonly files: ReadonlyMap<FileName, Bytes>;
+  /** The time of every start. Default: zero. */
+  readonly now?: Time;
 }
 
 /**
@@ -29,24 +31,24 @@ export interface Stored {
 export function compactionProblem(
   program: Pick<Program<unknown>, 'start' | 'compacted'>,
   node: NodeId,
-  { records, files }: Stored,
+  { records, files, now = { monotonic: 0, wall: 0 } }: Stored,
   normalise: CompactionRule['normalise'] = (state) => state,
 ): readonly string[] | undefined {
   const total = records.length;
   if (program.compacted === undefined || total === 0) return undefined;
   const compact = (some: readonly unknown[]) => program.compacted?.(node, some) ?? some;
-  const expected = attempt(() => program.start(node, records, files));
+  const expected = attempt(() => program.start(node, records, files, now));
   // A start that fails without compaction is reported when the node restarts.
   if (typeof expected === 'string') return undefined;
   const compare = (what: string, stored: () => readonly unknown[]) => {
-    const actual = attempt(() => program.start(node, stored(), files));
-    if (typeof actual === 'string') return [`${node} throws after ${what}`, actual];
+    const actual = attempt(() => program.start(node, stored(), files, now));
+    if (typeof actual === 'string') return [`node ${node} throws after ${what}`, actual];
     const comparable = ({ state, effects }: Step<unknown>) => ({
       state: normalise(state, node),
       effects,
     });
     const lines = difference(comparable(expected), comparable(actual), '');
-    return lines && [`${node} starts differently after ${what}`, ...lines];
+    return lines && [`node ${node} starts differently after ${what}`, ...lines];
   };
   for (const split of new Set([total, total - 1, total >> 1, 1])) {
     if (split === 0) continue;

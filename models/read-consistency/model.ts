@@ -1,6 +1,7 @@
 /** Five levels of reading: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
 import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
+import { epochAt, type Log } from '../../impl/read-consistency/log.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { leads, type Replica } from '../../impl/read-consistency/replica.ts';
 import { boundTicks, levels } from './condition.ts';
@@ -11,6 +12,16 @@ import { scenarios } from './scenarios.ts';
 import { anything, failOver, few, put, read, settled } from './workload.ts';
 
 const replicas = ['r1', 'r2', 'r3'];
+
+function withoutCommitted(log: Log): Log {
+  const { start, commit, entries } = log;
+  return {
+    ...log,
+    start: commit,
+    startEpoch: epochAt(log, commit),
+    entries: entries.slice(commit - start),
+  };
+}
 
 /** Two replicas without clocks, and clients that ask once. */
 const pair = {
@@ -59,6 +70,10 @@ export const model = defineModel({
     },
   ],
   mapping,
+  compaction: {
+    normalise: (replica: Replica) => ({ ...replica, log: withoutCommitted(replica.log) }),
+    why: 'compaction drops the committed entries that a replica keeps for slow followers, which then get a snapshot',
+  },
   replay: {
     config: 'MCReadConsistencyReplay.cfg',
     // Followers soon lack entries that are dropped, the store soon forgets a client, and clients soon give up.

@@ -2,6 +2,7 @@
  * The controller of a protocol's page: renders what the URL selects, and turns the reader's actions
  * into URLs.
  */
+import type { Model } from '../../harness/conformance/model.ts';
 import { markup } from '../../harness/conformance/report/markup.ts';
 import { diagramView, headsView, rowHeight } from '../page/diagram-view.ts';
 import { optionsView, refusalsView, sentenceView, stepView } from '../page/step-view.ts';
@@ -184,7 +185,9 @@ class ProtocolView {
   #command(): string {
     const { play, details } = this.#shown as Shown;
     const events = play.run.steps.slice(0, details.index + 1).map(({ event }) => event);
-    return `${at('replay').dataset.command} '${JSON.stringify(events).replaceAll("'", "'\\''")}'`;
+    const { variation } = play.session.scope as Partial<Model['replay']>;
+    const run = variation === undefined ? events : { ...variation, events };
+    return `${at('replay').dataset.command} '${JSON.stringify(run).replaceAll("'", "'\\''")}'`;
   }
 
   async #ask(): Promise<void> {

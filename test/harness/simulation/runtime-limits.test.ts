@@ -3,12 +3,8 @@
 import { expect, test } from 'vitest';
 import { bind } from '../../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../../harness/conformance/model.ts';
-import {
-  histories,
-  replay,
-  replayEvents,
-  strict,
-} from '../../../harness/conformance/replay/replay.ts';
+import { histories, replay, replayEvents } from '../../../harness/conformance/replay/replay.ts';
+import { strict } from '../../../harness/conformance/replay/stage.ts';
 import { locateConfig } from '../../../harness/files.ts';
 import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';

@@ -262,7 +262,7 @@ describe('compaction', () => {
       ).verdict,
     ).toBe('ok');
     const { failure } = replay(modelWith({}, noCrash, reversed), spec);
-    expect(failure?.summary).toBe('s starts differently after compacting 2 of its 2 records');
+    expect(failure?.summary).toBe('node s starts differently after compacting 2 of its 2 records');
     expect(failure?.story).toMatch(/state\.last\["c\d"\]\.\w+\n {2}from all records/);
   });
 
@@ -297,7 +297,7 @@ describe('compaction', () => {
     expect(problem(sum, (records) => [sum(records)])).toBeUndefined();
     const last = (records: readonly number[]) => (records.length === 1 ? 3 : records.length);
     expect(problem(last, () => [0])).toBe(
-      'n starts differently after compacting 2 of its 3 records',
+      'node n starts differently after compacting 2 of its 3 records',
     );
     expect(problem(sum, (records) => [...records, 0])).toMatch(/again adds records/);
   });

@@ -2,7 +2,7 @@
  * The contract of `Program.compacted`: a node starts from compacted records, also with further records appended, exactly
  * as it starts from all records. The check needs no specification and no world.
  */
-import type { Bytes, FileName, NodeId, Program, Step, Time } from '../../impl/protocol.ts';
+import type { Bytes, Effect, FileName, NodeId, Program, Step, Time } from '../../impl/protocol.ts';
 import { keyOf } from '../simulation/key.ts';
 import { sameData } from '../simulation/same.ts';
 
@@ -11,6 +11,8 @@ export interface CompactionRule {
   /** Removes from a node's state what may differ. It receives the states of all nodes that have `compacted`. */
   // biome-ignore lint/suspicious/noExplicitAny: nodes have different states.
   readonly normalise: (state: any, node: NodeId) => unknown;
+  /** The same for each effect of `start`. Default: the effects must be equal. */
+  readonly normaliseEffect?: (effect: Effect) => unknown;
   readonly why: string;
 }
 
@@ -32,7 +34,7 @@ export function compactionProblem(
   program: Pick<Program<unknown>, 'start' | 'compacted'>,
   node: NodeId,
   { records, files, now = { monotonic: 0, wall: 0 } }: Stored,
-  normalise: CompactionRule['normalise'] = (state) => state,
+  rule?: CompactionRule,
 ): readonly string[] | undefined {
   const total = records.length;
   if (program.compacted === undefined || total === 0) return undefined;
@@ -44,8 +46,8 @@ export function compactionProblem(
     const actual = attempt(() => program.start(node, stored(), files, now));
     if (typeof actual === 'string') return [`node ${node} throws after ${what}`, actual];
     const comparable = ({ state, effects }: Step<unknown>) => ({
-      state: normalise(state, node),
-      effects,
+      state: rule === undefined ? state : rule.normalise(state, node),
+      effects: effects.map((effect) => rule?.normaliseEffect?.(effect) ?? effect),
     });
     const lines = difference(comparable(expected), comparable(actual), '');
     return lines && [`node ${node} starts differently after ${what}`, ...lines];

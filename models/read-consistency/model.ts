@@ -1,7 +1,8 @@
 /** Five levels of reading: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
 import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
-import { epochAt, type Log } from '../../impl/read-consistency/log.ts';
+import { endOf, epochAt, type Log } from '../../impl/read-consistency/log.ts';
+import type { Piece } from '../../impl/read-consistency/message.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { leads, type Replica } from '../../impl/read-consistency/replica.ts';
 import { boundTicks, levels } from './condition.ts';
@@ -72,6 +73,10 @@ export const model = defineModel({
   mapping,
   compaction: {
     normalise: (replica: Replica) => ({ ...replica, log: withoutCommitted(replica.log) }),
+    normaliseEffect: (effect) =>
+      effect.kind === 'send' && 'piece' in effect.message
+        ? { ...effect.message, piece: endOf(effect.message.piece as Piece) }
+        : effect,
     why: 'compaction drops the committed entries that a replica keeps for slow followers, which then get a snapshot',
   },
   replay: {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { filesOf } from '../../simulation/disk.ts';
 import type { World } from '../../simulation/world.ts';
-import { compactionProblem } from '../compaction.ts';
+import { type CompactionRule, compactionProblem } from '../compaction.ts';
 import { type Finding, violatedProperty } from '../explain/finding.ts';
 import { callModel } from '../mapping/dictionary.ts';
 import type { Model } from '../model.ts';
@@ -85,17 +85,20 @@ export function checkCompaction(
   world: World,
   nodes: Iterable<NodeId>,
 ): Finding | undefined {
-  const normalise =
-    compaction &&
-    ((state: unknown, node: NodeId) =>
-      callModel('compaction.normalise', () => compaction.normalise(state, node)));
+  const rule: CompactionRule | undefined = compaction && {
+    why: compaction.why,
+    normalise: (state, node) =>
+      callModel('compaction.normalise', () => compaction.normalise(state, node)),
+    normaliseEffect: (effect) =>
+      callModel('compaction.normaliseEffect', () => compaction.normaliseEffect?.(effect)),
+  };
   return firstOf(nodes, (node) => {
     const own = world.nodes.get(node);
     if (own === undefined || own.records.length === 0) return undefined;
     const program = world.protocol.program(node);
     if (program.compacted === undefined) return undefined;
     const stored = { records: own.records, files: filesOf(own.disk) };
-    const [summary, ...details] = compactionProblem(program, node, stored, normalise) ?? [];
+    const [summary, ...details] = compactionProblem(program, node, stored, rule) ?? [];
     return summary === undefined ? undefined : violatedProperty('compaction', summary, details);
   });
 }

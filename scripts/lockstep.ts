@@ -16,6 +16,7 @@ import {
   addNew,
   addPartProcess,
   addReplay,
+  addSoak,
   addVerify,
 } from './definitions/protocols.ts';
 import {
@@ -102,6 +103,7 @@ function commands(json: boolean, tlc: TlcWords): Command {
   addVerify(program);
   addReplay(program);
   addConformance(program);
+  addSoak(program);
   addMutants(program);
   addNew(program);
   addPartProcess(program);

@@ -12,7 +12,14 @@ import type { ProtocolResult } from './verify-result.ts';
  * @example
  * expect(complaintsOf(await verify(model, home))).toBe('');
  */
-export function complaintsOf({ check, replay, refine, drive, mutants }: ProtocolResult): string {
+export function complaintsOf({
+  check,
+  replay,
+  refine,
+  drive,
+  soak,
+  mutants,
+}: ProtocolResult): string {
   const checks = check
     .filter((result) => !isAsExpected(result))
     .map((result) => {
@@ -39,6 +46,8 @@ export function complaintsOf({ check, replay, refine, drive, mutants }: Protocol
     ...checks,
     ...failures,
     ...replay.shortfalls,
+    ...(soak?.failures.map(({ report }) => report) ?? []),
+    ...(soak?.shortfalls ?? []),
     ...unfinished,
     ...none,
     ...survivors,

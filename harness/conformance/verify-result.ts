@@ -7,6 +7,7 @@ import type {
   ReplayResult,
   Verdict,
 } from './result.ts';
+import type { SoakResult } from './soak/soak-result.ts';
 
 /** The result of `verify` for one protocol: the result of each part, and the worst of their verdicts. */
 export interface ProtocolResult {
@@ -19,6 +20,8 @@ export interface ProtocolResult {
   readonly refine: RefineResult;
   /** Present only with `--thorough`. */
   readonly drive?: DriveResult;
+  /** Present only if the model has a soak. */
+  readonly soak?: SoakResult;
   readonly mutants: MutantsResult;
   /** The parts whose results came from the cache, each with the time of its original run in ISO 8601. */
   readonly kept?: Readonly<Record<string, string>>;

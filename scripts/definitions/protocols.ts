@@ -1,17 +1,18 @@
 /** The commands that verify a protocol, with their options. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { natural, positive } from '../command/option-values.ts';
+import { parseShard } from '../verify/shard.ts';
 import { jsonCommand } from './define.ts';
 
 export function addVerify(program: Command): void {
   jsonCommand(
     program,
     'verify [protocols...]',
-    'run check, replay, refine and mutants on protocols, by name or path (default: all)',
+    'run check, replay, refine, soak and mutants on protocols, by name or path (default: all)',
   )
     .option(
       '--thorough',
-      'check every configuration, replay ten times as many histories, and run drive',
+      'check every configuration, replay ten times as many histories, soak longer, and run drive',
     )
     .option('--twice', 'repeat every run to detect nondeterminism (always on if CI is set)')
     .option('--sample', 'also test a sample of automatic mutants (always on if CI is set)')
@@ -21,6 +22,7 @@ export function addVerify(program: Command): void {
       'report branch coverage of the code and guard coverage of the specification',
     )
     .option('--jobs <n>', 'number of worker processes (default: one per core)', positive)
+    .option('--shard <i/n>', 'verify only the i-th of n equal shares of the protocols', parseShard)
     .option('--fresh', 'ignore cached results')
     .option('--details', 'print the result of every part, not only failures')
     .option('--slowest <n>', 'list the n slowest parts', positive)
@@ -121,6 +123,22 @@ export function addConformance(program: Command): void {
     .action(async (protocol, trace, options) => {
       const { validate } = await import('../validate.ts');
       process.exitCode = await validate(protocol, trace, options);
+    });
+}
+
+export function addSoak(program: Command): void {
+  jsonCommand(
+    program,
+    'soak <protocol>',
+    'simulate long runs under load and lasting faults, and check the bounds of the model',
+  )
+    .option('--seed <n>', 'the seed of the runs', natural)
+    .option('--runs <n>', "number of runs (default: the model's)", positive)
+    .option('--run <n>', 'make only the run with this number; the first is 0', natural)
+    .option('--scale <n>', 'make the phases of each run n times as long', positive)
+    .action(async (protocol, options) => {
+      const { soak } = await import('../soak.ts');
+      process.exitCode = await soak(protocol, options);
     });
 }
 

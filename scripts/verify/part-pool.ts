@@ -11,6 +11,7 @@ import type {
   AutomaticResult,
   OnProgress,
 } from '../../harness/conformance/result.ts';
+import type { SoakOptions } from '../../harness/conformance/soak/soak.ts';
 import type {
   AutomaticBudget,
   DriveModelOptions,
@@ -28,7 +29,7 @@ export type AlonePart = Exclude<Part, 'check'> | 'automatic';
 
 /** The options of all those commands, as plain data. */
 export type AloneOptions = Omit<
-  RandomOptions & RefineModelOptions & DriveModelOptions & AutomaticBudget,
+  RandomOptions & RefineModelOptions & DriveModelOptions & AutomaticBudget & SoakOptions,
   'onProgress' | 'onMutant'
 >;
 

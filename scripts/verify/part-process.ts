@@ -3,10 +3,14 @@
  * disconnects.
  */
 import type { AutomaticMutant, Progress } from '../../harness/conformance/result.ts';
+import { type SoakOptions, soakModel } from '../../harness/conformance/soak/soak.ts';
+import { SoakError } from '../../harness/conformance/soak/soak-error.ts';
 import type { Home } from '../../harness/home.ts';
 import type { Host } from '../../harness/tla/modules/host.ts';
 import { commandErrorOf } from '../command/command-error.ts';
-import { locateModel } from '../models/located-model.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { type LocatedModel, locateModel } from '../models/located-model.ts';
+import { blamed } from '../models/model-error.ts';
 import type { Message, PartJob } from './part-pool.ts';
 import { runAutomatic, runDrive, runMutants, runPart, runRefine, runReplay } from './parts.ts';
 import { resultCacher } from './result-cache.ts';
@@ -96,11 +100,15 @@ const runAlone = {
   replay: runReplay,
   refine: runRefine,
   drive: runDrive,
+  soak: (model: LocatedModel, options: SoakOptions) =>
+    blamed(model, async () => soakModel(model, options)),
   mutants: runMutants,
   automatic: runAutomatic,
 } as const satisfies Record<PartJob['part'], unknown>;
 
 function errorMessageOf(error: unknown): Omit<Extract<Message, { kind: 'error' }>, 'kind'> {
+  if (error instanceof SoakError)
+    return { message: error.message, exitCode: exitCodes.usage, hint: 'See docs/soak.md.' };
   const known = commandErrorOf(error);
   if (known !== undefined) {
     const { message, exitCode, hint } = known;

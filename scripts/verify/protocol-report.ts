@@ -33,9 +33,10 @@ import {
   table,
 } from '../command/output.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
+import { soakLines } from '../soak/soak-report.ts';
 import { edgesOf, secondsOf } from './protocol-table.ts';
 
-const parts: readonly Part[] = ['check', 'replay', 'refine', 'drive', 'mutants'];
+const parts: readonly Part[] = ['check', 'replay', 'refine', 'drive', 'soak', 'mutants'];
 
 /**
  * The summary line, followed by the parts that failed or have remarks. `showsAll` includes every
@@ -47,7 +48,8 @@ export function protocolLines(result: ProtocolResult, showsAll: boolean): readon
     `${bracket(result.verdict)} ${plain(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}`,
     ...shown.flatMap((part) => {
       const found = result[part];
-      return found === undefined ? [] : partLines(part, found);
+      if (found !== undefined) return partLines(part, found);
+      return part === 'soak' ? [`  ${part.padEnd(8)} the model has none`] : [];
     }),
   ];
 }
@@ -88,6 +90,8 @@ function linesOf(part: Part, result: never): readonly string[] {
       return refineLines(result);
     case 'drive':
       return driveLines(result);
+    case 'soak':
+      return soakLines(result, margin);
     case 'mutants':
       return mutantLines(result);
   }

@@ -23,6 +23,7 @@ export function protocolTable(protocols: readonly ProtocolResult[]): string {
       { title: 'states', align: 'right' },
       { title: 'steps', align: 'right' },
       { title: 'edges', align: 'right' },
+      { title: 'soak', align: 'right' },
       { title: 'mutants', align: 'right' },
       { title: 'time', align: 'right' },
       { title: 'verdict' },
@@ -41,10 +42,18 @@ function rowOf(result: ProtocolResult): readonly string[] {
     count(statesOf(result)),
     part(result.refine.explained, result.refine.steps),
     part(result.refine.realised + result.refine.excused, result.refine.edges),
+    boundsOf(result),
     fraction(result.mutants.killed, result.mutants.total),
     seconds < 100 ? duration(seconds) : `${count(seconds)} s`,
     bracket(result.verdict),
   ];
+}
+
+/** The bounds that the soak met, of those that apply and are not waived. */
+function boundsOf({ soak }: ProtocolResult): string {
+  if (soak === undefined) return '-';
+  const bounds = soak.bounds.filter(({ status }) => status !== 'waived');
+  return fraction(bounds.filter(({ status }) => status === 'met').length, bounds.length);
 }
 
 /** The distinct states of the passing configurations. */
@@ -84,9 +93,9 @@ export function secondsOf(result: ProtocolResult): number {
   return secondsOfParts(result).reduce((sum, [, seconds]) => sum + seconds, 0);
 }
 
-function secondsOfParts({ check, replay, refine, drive, mutants }: ProtocolResult) {
+function secondsOfParts({ check, replay, refine, drive, soak, mutants }: ProtocolResult) {
   const checks = check.reduce((sum, { seconds }) => sum + seconds, 0);
-  const parts = { replay, refine, ...(drive === undefined ? {} : { drive }), mutants };
+  const parts = { replay, refine, ...(drive && { drive }), ...(soak && { soak }), mutants };
   const others = Object.entries(parts).map(([part, { seconds }]) => [part, seconds] as const);
   return [['check', checks] as const, ...others];
 }

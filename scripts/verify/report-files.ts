@@ -10,10 +10,11 @@ import { mermaid } from '../../harness/conformance/report/mermaid.ts';
 import { reportPage } from '../../harness/conformance/report/page.ts';
 import { sarif } from '../../harness/conformance/report/sarif.ts';
 import { spaceTime } from '../../harness/conformance/report/space-time.ts';
-import type { VerifyResult } from '../../harness/conformance/verify-result.ts';
+import type { ProtocolResult, VerifyResult } from '../../harness/conformance/verify-result.ts';
 import { command, plain } from '../command/output.ts';
 import { fileNameOf } from '../replay/failure-file.ts';
 import { outFolder, shortPath, version } from '../repository.ts';
+import { reproduceSoak } from '../soak/soak-report.ts';
 import { placeInModel } from './model-locations.ts';
 import { reproduce } from './reproduce.ts';
 
@@ -47,13 +48,23 @@ export function writeReport(
   }
 }
 
+/** The command that reproduces a failure of the protocol, if it has one. `name`: the command-line argument. */
+export function reproduceProtocol(result: ProtocolResult, name = result.name): string | undefined {
+  if (result.verdict === 'ok') return undefined;
+  const ofSoak = reproduceSoak(name, result.soak);
+  // A soak that fails can make mutants survive, so it goes before them.
+  const mutants =
+    ofSoak === undefined ? result.mutants : { ...result.mutants, verdict: 'ok' as const };
+  return reproduce({ ...result, mutants }, name) ?? ofSoak;
+}
+
 function drawn(
   result: VerifyResult,
   words: readonly string[],
   { named, stages }: Names,
 ): Readonly<Record<string, string>> {
   const again = result.protocols.flatMap((each) => {
-    const line = each.verdict === 'ok' ? undefined : reproduce(each, named.get(each.name));
+    const line = reproduceProtocol(each, named.get(each.name));
     return line === undefined ? [] : [[each.name, line] as const];
   });
   const about = {

@@ -11,6 +11,7 @@ import type {
   MutantResult,
   Verdict,
 } from '../result.ts';
+import type { SoakResult } from '../soak/soak-result.ts';
 import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
 import { type Markup, markup } from './markup.ts';
 
@@ -56,7 +57,7 @@ function caseOf(suite: string, { name, seconds, wrong }: Case): Markup {
 `;
 }
 
-function casesOf({ check, replay, refine, drive, mutants }: ProtocolResult): readonly Case[] {
+function casesOf({ check, replay, refine, drive, soak, mutants }: ProtocolResult): readonly Case[] {
   return [
     ...(check.length === 0 ? [nothingIn('check')] : check.map(ofCheck)),
     ofPart('replay', replay, replay.shortfalls),
@@ -66,6 +67,7 @@ function casesOf({ check, replay, refine, drive, mutants }: ProtocolResult): rea
       refine.missing.map(({ action, args }) => `no step of the code covers ${action}${args}`),
     ),
     ...(drive === undefined ? [] : [ofPart('drive', drive, untakenOf(drive))]),
+    ...(soak === undefined ? [] : [ofSoak(soak)]),
     ...(mutants.total === 0 ? [nothingIn('mutants')] : mutants.mutants.map(ofMutant)),
     ...(mutants.automatic === undefined
       ? []
@@ -106,6 +108,14 @@ function ofPart(
   const summary = failure?.summary ?? shortfalls[0] ?? `the verdict is ${verdict}`;
   const text = failure?.story ?? [summary, ...shortfalls.slice(1)].join('\n');
   return { name, seconds, wrong: { kind: failure?.kind ?? verdict, summary, text } };
+}
+
+function ofSoak(soak: SoakResult): Case {
+  const { verdict, seconds, failures, shortfalls } = soak;
+  const [first] = failures;
+  if (first === undefined) return ofPart('soak', { verdict, seconds }, shortfalls);
+  const text = failures.map(({ report }) => report).join('\n\n');
+  return { name: 'soak', seconds, wrong: { kind: first.name, summary: first.summary, text } };
 }
 
 function ofMutant({ name, source, code, spec }: MutantResult): Case {

@@ -9,19 +9,19 @@ import { Markup, markup } from './markup.ts';
 
 export function overview(protocols: readonly ProtocolResult[]): Markup {
   return markup`${protocols.length < 2 ? '' : filters(protocols)}<div class="scroll"><table class="overview"><thead><tr><th>verdict<th>protocol<th>topic<th class="number">states<th class="number">histories
-<th class="number">operations<th class="number">effective faults<th class="number">allowed steps<th class="number">covered edges<th class="number">mutants</tr></thead>
+<th class="number">operations<th class="number">effective faults<th class="number">allowed steps<th class="number">covered edges<th>soak<th class="number">mutants</tr></thead>
 <tbody>${protocols.map(row)}</tbody></table></div>`;
 }
 
 function row(protocol: ProtocolResult): Markup {
-  const { name, topic, verdict, check, replay, refine, mutants } = protocol;
+  const { name, topic, verdict, check, replay, refine, soak, mutants } = protocol;
   const states = check
     .filter((each) => each.verdict === 'ok')
     .reduce((sum, { distinct }) => sum + distinct, 0);
   const bitten = Object.values(replay.faults).reduce((sum, fault) => sum + fault.bitten, 0);
   return markup`<tr ${filtered(protocol)}><td>${badge(verdict)}<td><a href="#${name}">${name}</a><td>${topic}<td class="number">${count(states)}<td class="number">${count(replay.histories)}
 <td class="number">${count(replay.operations)}<td class="number">${count(bitten)}<td class="number">${share(refine.explained, refine.steps)}
-<td class="number">${edgesOf(refine)}<td class="number">${mutants.killed}/${mutants.total}</tr>`;
+<td class="number">${edgesOf(refine)}<td>${soak === undefined ? 'none' : badge(soak.verdict)}<td class="number">${mutants.killed}/${mutants.total}</tr>`;
 }
 
 export function badge(verdict: Verdict): Markup {

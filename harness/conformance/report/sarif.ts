@@ -6,6 +6,7 @@
 import type { Location, Log, Message, Result } from 'sarif';
 import { isAsExpected } from '../expectation.ts';
 import type { CheckResult, Failure, MutantResult } from '../result.ts';
+import type { SoakFailure } from '../soak/soak-result.ts';
 import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
 import type { Place, SceneStep } from './scene.ts';
 
@@ -14,6 +15,7 @@ const rules = {
   check: 'The specification has the properties of its configuration, with the recorded counts.',
   replay: 'Every step of a random history of the code is allowed by the specification.',
   refine: 'Code and specification allow the same steps, at small bounds.',
+  soak: 'Long runs under load and lasting faults meet the bounds of the model.',
   mutants: 'Every mutant is killed.',
 } as const;
 
@@ -50,7 +52,7 @@ const schema =
   'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
 function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly Result[] {
-  const { name, check, replay, refine, drive, mutants } = protocol;
+  const { name, check, replay, refine, drive, soak, mutants } = protocol;
   const warning = (ruleId: keyof typeof rules, text: string, at: Place): Result => {
     const message = messageOf(`${name}: ${text}`);
     return { ruleId, level: 'warning', message, locations: [locationOf(at)] };
@@ -62,6 +64,8 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
       .flatMap((part) => part?.failure ?? [])
       .map((failure) => ofFailure(name, failure, placeOf)),
     ...replay.shortfalls.map((text) => warning('replay', text, placeOf(name, 'evidence:'))),
+    ...(soak?.failures ?? []).map((failure) => ofSoak(name, failure, placeOf)),
+    ...(soak?.shortfalls ?? []).map((text) => warning('soak', text, placeOf(name, 'defineSoak('))),
     ...mutants.mutants
       .filter(isAlive)
       .map((one) => warning('mutants', `survived: ${one.name}`, placeOf(name, quoted(one.name)))),
@@ -106,6 +110,16 @@ function ofFailure(name: string, failure: Failure, placeOf: PlaceInModel): Resul
     locations: [locationOf(at)],
     ...flowOf((scene?.steps ?? []).map((step) => ({ text: textOf(step), places: placesOf(step) }))),
     properties: { protocol: name, story, events },
+  };
+}
+
+function ofSoak(name: string, failure: SoakFailure, placeOf: PlaceInModel): Result {
+  return {
+    ruleId: 'soak',
+    level: 'error',
+    message: messageOf(`${name}: ${failure.summary}`),
+    locations: [locationOf(placeOf(name, failure.name))],
+    properties: { protocol: name, story: failure.report },
   };
 }
 

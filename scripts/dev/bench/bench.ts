@@ -17,6 +17,7 @@ import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth
 import { exerciseLargeStore } from './large-store.ts';
 import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
+import { measureSoaks } from './soak.ts';
 import { measureStores } from './store.ts';
 import { median } from './timed.ts';
 import { measureTla, type TlaRow, tlaModels } from './tla.ts';
@@ -233,6 +234,13 @@ function huntCells(hunts: readonly Hunt[], budget: number): string[] {
   return [count(budget), count(noticed), ((1000 * noticed) / spent).toFixed(2)];
 }
 
+/** Measures the protocols and model files that are named, or else all bundled protocols. */
+async function benchSoak(selected: (name: string) => boolean): Promise<void> {
+  if (!selected('soak')) return;
+  const named = names.filter((name) => protocolNames().includes(name) || name.endsWith('.ts'));
+  await measureSoaks(named.length > 0 ? named : protocolNames(), options.runs);
+}
+
 /** Each suite receives a predicate for the requested names. */
 const suites: Readonly<Record<string, (selected: (name: string) => boolean) => Promise<void>>> = {
   tla: benchTla,
@@ -241,6 +249,7 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   durability: benchLargeStore,
   growth: benchGrowth,
   histories: benchHistories,
+  soak: benchSoak,
 };
 
 for (const [suite, run] of Object.entries(suites)) {

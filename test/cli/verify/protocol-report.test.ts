@@ -28,7 +28,7 @@ test('a protocol is one line, under it what went wrong or is remarked, or all of
   const told = (result: typeof lamp, isWhole = false) =>
     protocolLines(result, isWhole).flatMap((line) => /^ {2}(\w+)/.exec(line)?.[1] ?? []);
   expect(protocolLines(lamp, false)).toEqual(['[ok] lamp  7.10 s']);
-  expect(told(lamp, true)).toEqual(['check', 'replay', 'refine', 'drive', 'mutants']);
+  expect(told(lamp, true)).toEqual(['check', 'replay', 'refine', 'drive', 'soak', 'mutants']);
   const remarked = { ...lamp, refine: { ...lamp.refine, remarks: ['@spec Lamp!Lihgt'] } };
   expect(told(remarked)).toEqual(['refine']);
   const mutants = { ...lamp.mutants, verdict: 'vacuous' } as const;

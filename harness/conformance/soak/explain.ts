@@ -1,0 +1,109 @@
+/** The text of a soak failure: the timeline of the run, and the details that fit the kind of bound. */
+import type { NodeId } from '../../../impl/protocol.ts';
+import {
+  alignColumns,
+  describeEffect,
+  describeEvent,
+  showValue,
+} from '../../simulation/describe.ts';
+import type { NodeStep } from '../timed/timed-property.ts';
+import type { Driver } from './driver.ts';
+import type { Phase, Traffic } from './meter.ts';
+import type { Sizes } from './sizes.ts';
+
+/** A figure with at most three significant digits in its fraction. */
+export function rounded(value: number): number {
+  return value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+}
+
+const lineLengthMax = 160;
+const rowsMax = 8;
+
+function section(title: string, rows: readonly (readonly string[])[]): readonly string[] {
+  if (rows.length === 0) return [];
+  // The empty first column indents the rows.
+  const lines = alignColumns(rows.map((row) => ['', ...row.map(shortened)])).split('\n');
+  return ['', `${title}:`, ...lines.map((line) => line.trimEnd())];
+}
+
+function shortened(text: string): string {
+  return text.length > lineLengthMax ? `${text.slice(0, lineLengthMax)}...` : text;
+}
+
+export function timeline(phases: readonly Phase[], clients: readonly NodeId[]): readonly string[] {
+  const shown = clients.length > rowsMax ? [] : clients;
+  const rows = phases.map(({ from, kind, messages, successes, successesOf, errors }) =>
+    [
+      Math.floor(from),
+      kind,
+      messages,
+      errors,
+      successes,
+      ...shown.map((client) => successesOf.get(client) ?? 0),
+    ].map(String),
+  );
+  const faults = phases.flatMap(({ notes }) => notes.map((note) => [note]));
+  return [
+    ...section('Timeline', [
+      ['tick', 'phase', 'messages', 'errors', 'successes', ...shown],
+      ...rows,
+    ]),
+    ...section('Faults', faults),
+  ];
+}
+
+export function frequentMessages(phases: readonly Phase[], by: keyof Traffic): readonly string[] {
+  const totals = new Map<string, Traffic>();
+  for (const [type, { messages, bytes }] of phases.flatMap(({ traffic }) => [...traffic])) {
+    const total = totals.get(type) ?? { messages: 0, bytes: 0 };
+    totals.set(type, { messages: total.messages + messages, bytes: total.bytes + bytes });
+  }
+  const rows = [...totals]
+    .sort(([, a], [, b]) => b[by] - a[by])
+    .map(([type, { messages, bytes }]) => [type, `${messages} messages`, `${bytes} bytes`]);
+  return section('Messages by type', rows.slice(0, rowsMax));
+}
+
+export function grownParts(early: Sizes, late: Sizes): readonly string[] {
+  const rows = [...late.parts]
+    .map(([part, bytes]) => ({ part, before: early.parts.get(part) ?? 0, bytes }))
+    .filter(({ before, bytes }) => bytes > before)
+    .sort((a, b) => b.bytes - b.before - (a.bytes - a.before))
+    .map(({ part, before, bytes }) => [part, `${before} -> ${bytes} bytes`]);
+  return section('What grew', rows.slice(0, rowsMax));
+}
+
+/** The last calls of the waiting clients, and every node's timers. */
+export function stuckNodes(driver: Driver, clients: readonly NodeId[]): readonly string[] {
+  const calls = clients.slice(0, rowsMax).flatMap((client) =>
+    driver.history
+      .filter(({ process }) => process === client)
+      .slice(-2)
+      .map(({ operation, outcome }) => [
+        client,
+        showValue(operation),
+        outcome === undefined ? 'open' : showValue(outcome),
+      ]),
+  );
+  const timers = [...driver.machines.values()].map(({ name, up, postponed, timers: set }) => {
+    const due = [...set].map(
+      ([timer, { ticks, due: at }]) => `${timer} in ${rounded(at - driver.agenda.now)} of ${ticks}`,
+    );
+    const status = postponed === undefined ? due.join(', ') || 'none' : 'hangs';
+    return [name, up ? status : 'is down'];
+  });
+  return [...section('Last calls of the waiting clients', calls), ...section('Timers', timers)];
+}
+
+/** The last of these steps. With `node`, its own steps, if it has any among them. */
+export function lastSteps(steps: readonly NodeStep[], node?: NodeId): readonly string[] {
+  const own = steps.filter((step) => step.node === node);
+  const rows = (own.length > 0 ? own : steps)
+    .slice(-rowsMax)
+    .map(({ at, node: actor, event, effects }) => [
+      at.toFixed(2),
+      actor,
+      [describeEvent(event), effects.map(describeEffect).join('; ')].filter(Boolean).join(' => '),
+    ]);
+  return section(own.length > 0 ? `Last steps of ${node}` : 'Last steps', rows);
+}

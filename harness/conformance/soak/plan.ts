@@ -1,0 +1,160 @@
+/** The plan of one run: its setting, faults, bounds and lengths. It depends only on the model, the seed and the run's number. */
+import fc from 'fast-check';
+import type { NodeId, Protocol } from '../../../impl/protocol.ts';
+import type { Fault } from '../../simulation/fault.ts';
+import type { Model } from '../model.ts';
+import { seedOf } from './random.ts';
+import { SoakError } from './soak-error.ts';
+import type { Growth, LastingFault, SoakBounds, SoakScope, Waiver } from './soak-scope.ts';
+
+export type BoundName = keyof SoakBounds;
+
+/** In the order of the reports. */
+export const boundNames = [
+  'recoveryTicks',
+  'failoverTicks',
+  'starvationTicks',
+  'errorRate',
+  'errorRateWithFault',
+  'messagesPerOperation',
+  'messagesPerOperationWithFault',
+  'bytesPerOperation',
+  'bytesPerOperationWithFault',
+  'messagesPerTickInOutage',
+  'messagesPerTickAtRest',
+  'openCallsAtRest',
+  'stateGrowth',
+  'diskGrowth',
+] as const satisfies readonly BoundName[];
+
+/** What a soak needs of a model. */
+export type SoakedModel = Pick<Model, 'object' | 'condition' | 'invariants' | 'timed'> & {
+  readonly soak: SoakScope;
+  readonly replay: Pick<Model['replay'], 'protocol' | 'options' | 'faults' | 'crashable'>;
+};
+
+export interface PlannedFault extends LastingFault {
+  readonly name: string;
+  /** Whether the service must continue during the fault. */
+  readonly isSurvived: boolean;
+}
+
+export interface Plan {
+  readonly model: SoakedModel;
+  readonly seed: number;
+  readonly run: number;
+  readonly scale: number;
+  readonly setting: unknown;
+  readonly protocol: Protocol;
+  readonly servers: readonly NodeId[];
+  readonly crashable: readonly NodeId[];
+  /** The length of a phase. */
+  readonly ticks: number;
+  readonly bounds: ReadonlyMap<BoundName, number | Growth | Waiver>;
+  readonly transient: readonly Fault[];
+  readonly lasting: PlannedFault | undefined;
+  /** Whether the lasting fault strikes the busiest node, or another. */
+  readonly strikesBusiest: boolean;
+}
+
+/** Resolves a field that may be a function of the run's setting or view. */
+export function resolved<T>(value: T, argument: unknown): Exclude<T, (...all: never[]) => unknown> {
+  return typeof value === 'function' ? value(argument) : (value as never);
+}
+
+export function isWaiver(value: unknown): value is Waiver {
+  return typeof value === 'object' && value !== null && 'waived' in value;
+}
+
+/** The number of a stated bound. */
+export function limitOf({ bounds }: Plan, name: BoundName): number | undefined {
+  const bound = bounds.get(name);
+  if (isWaiver(bound)) return undefined;
+  return typeof bound === 'object' ? bound.factor : bound;
+}
+
+/** These destroy durable data, which most protocols survive only with an operator's help. */
+const destructive: readonly Fault[] = ['disk loss', 'bit rot', 'old backup'];
+
+export function transientFaultsOf({ soak, replay }: SoakedModel): readonly Fault[] {
+  return soak.faults?.kinds ?? replay.faults.filter((kind) => !destructive.includes(kind));
+}
+
+export function lastingFaultsOf({ survives = [], recoversFrom = [] }: SoakScope): PlannedFault[] {
+  return [...survives, ...recoversFrom].map((entry, index) => {
+    const fault = typeof entry === 'string' ? { kind: entry } : entry;
+    const name = (fault as LastingFault).name ?? fault.kind ?? 'custom fault';
+    return { ...fault, name, isSurvived: index < survives.length };
+  });
+}
+
+export function defaultRuns(soak: SoakScope): number {
+  return soak.runs ?? Math.max(4, 1 + 2 * lastingFaultsOf(soak).length);
+}
+
+/** Run 0 has no faults. The others take the lasting faults in turn, and every other round strikes the busiest node. */
+export function planOf(model: SoakedModel, which: Pick<Plan, 'seed' | 'run' | 'scale'>): Plan {
+  const { soak } = model;
+  const { seed, run, scale } = which;
+  const setting = drawSetting(soak, seedOf(seed, run, 'setting'));
+  const protocol = soak.cluster(setting);
+  const others = protocol.nodes.filter((node) => !protocol.clients.includes(node));
+  const lasting = lastingFaultsOf(soak);
+  const ticks = resolved(soak.ticks, setting) ?? 200;
+  if (!(ticks >= 1 && Number.isFinite(ticks)))
+    throw new SoakError(`soak.ticks is ${ticks}; it must be at least 1`);
+  return {
+    model,
+    ...which,
+    setting,
+    protocol,
+    servers: resolved(soak.servers, setting) ?? (others.length > 0 ? others : protocol.nodes),
+    crashable: resolved(soak.faults?.crashable, setting) ?? crashableAsInReplay(model, protocol),
+    ticks: Math.ceil(ticks * scale),
+    bounds: boundsOf(soak, setting),
+    transient: run === 0 ? [] : transientFaultsOf(model),
+    lasting: run === 0 ? undefined : lasting[(run - 1) % lasting.length],
+    strikesBusiest: Math.floor((run - 1) / lasting.length) % 2 === 0,
+  };
+}
+
+function drawSetting({ draw }: SoakScope, seed: number): unknown {
+  if (draw === undefined) return undefined;
+  const [setting] = fc.sample(draw(fc), { seed, numRuns: 1, unbiased: true });
+  return JSON.parse(JSON.stringify(setting ?? null));
+}
+
+/** A node that `replay` lacks may crash if all clients of `replay` may, or all its servers, whichever the node is. */
+function crashableAsInReplay({ replay }: SoakedModel, protocol: Protocol): readonly NodeId[] {
+  const { nodes, clients } = replay.protocol;
+  const { crashable = nodes } = replay;
+  return protocol.nodes.filter((node) => {
+    const alike = nodes.filter(
+      (each) => clients.includes(each) === protocol.clients.includes(node),
+    );
+    return (nodes.includes(node) ? [node] : alike).every((each) => crashable.includes(each));
+  });
+}
+
+/** The last calm phase comes after about 3.5 times the operations of the first, so linear growth passes a larger factor. */
+const growthFactorMax = 2.5;
+
+function boundsOf({ bounds }: SoakScope, setting: unknown): Plan['bounds'] {
+  const stated = new Map<BoundName, number | Growth | Waiver>();
+  for (const name of boundNames) {
+    const bound = resolved(bounds[name], setting);
+    if (bound === undefined) continue;
+    stated.set(name, bound);
+    if (isWaiver(bound) && bound.waived) continue;
+    const limit = typeof bound === 'object' ? (bound as Growth | null)?.factor : bound;
+    if (typeof limit !== 'number' || !Number.isFinite(limit) || limit < 0)
+      throw new SoakError(
+        `soak.bounds.${name} must be a finite number, or { waived: 'the reason' }`,
+      );
+    if (name.endsWith('Growth') && limit > growthFactorMax)
+      throw new SoakError(
+        `soak.bounds.${name} is ${limit}, but a factor above ${growthFactorMax} lets linear growth pass; use slackBytes or except`,
+      );
+  }
+  return stated;
+}

@@ -1,0 +1,246 @@
+/**
+ * One run in progress: the driver with its load, its operator, and the properties that are checked all the time. It
+ * collects figures and violations. phases.ts decides what happens when.
+ */
+import type { NodeId } from '../../../impl/protocol.ts';
+import type { Event } from '../../simulation/event.ts';
+import { violatedNodeInvariant } from '../node-invariant.ts';
+import type { NodeStep, TimedObserver } from '../timed/timed-property.ts';
+import { Driver } from './driver.ts';
+import { lastSteps, rounded, timeline } from './explain.ts';
+import { Load } from './load.ts';
+import { Meter } from './meter.ts';
+import { type BoundName, limitOf, type Plan, resolved } from './plan.ts';
+import { createRandom, seedOf } from './random.ts';
+import { bytesOf } from './sizes.ts';
+import type { SoakCheck, SoakView } from './soak-scope.ts';
+
+export interface Violation {
+  readonly name: string;
+  readonly summary: string;
+  readonly events: number;
+  readonly details: readonly string[];
+}
+
+export interface Figure {
+  readonly measured: number;
+  readonly limit: number | undefined;
+}
+
+/** A measured figure in words, and the sections that explain it. Computed only for a violation. */
+type Explanation = () => { readonly text: string; readonly details?: readonly string[] };
+
+export interface RunOptions {
+  /** Selects the violations that end the run. Default: none does. */
+  readonly stopsAt?: (name: string) => boolean;
+  readonly onEvent?: (event: Event, at: number) => void;
+}
+
+/** Thrown to end a run early. */
+export class RunStopped extends Error {}
+
+/** The budget of one run at scale 1. It ends a run whose messages or timers multiply. */
+const eventsMax = 400_000;
+const recentStepsMax = 200;
+
+export class Session {
+  readonly plan: Plan;
+  readonly driver: Driver;
+  readonly meter: Meter;
+  readonly load: Load;
+  readonly violations = new Map<string, Violation>();
+  readonly figures: (Figure & { readonly name: BoundName })[] = [];
+  /** The names of the properties that were checked beside the bounds. */
+  readonly checked = new Set<string>();
+  faulty: readonly NodeId[] = [];
+  isExhausted = false;
+  observers: { readonly name: string; readonly observer: TimedObserver }[] = [];
+  #recent: NodeStep[] = [];
+  /** Since when each check with `withinTicks` has been false. */
+  readonly #falseSince = new Map<SoakCheck, number>();
+  readonly #options: RunOptions;
+  readonly #fixedView: Omit<SoakView, 'now' | 'phase' | 'isLoaded' | 'faulty' | 'world'>;
+  readonly #invariants: NonNullable<Plan['model']['invariants']>;
+
+  constructor(plan: Plan, options: RunOptions) {
+    const { model, setting, protocol, seed, run } = plan;
+    const { soak } = model;
+    const { delayTicks = [0.5, 1] as const, syncTicks = [0.5, 1] as const } = soak;
+    const random = createRandom(seedOf(seed, run, 'network'));
+    this.plan = plan;
+    this.#options = options;
+    this.#invariants = resolved(soak.invariants, setting) ?? model.invariants ?? [];
+    const worldOptions = { ...model.replay.options, ...resolved(soak.options, setting) };
+    this.driver = new Driver(protocol, worldOptions, {
+      delayTicks: (message) =>
+        random.ticks(typeof delayTicks === 'function' ? delayTicks(message, setting) : delayTicks),
+      syncTicks: () => random.ticks(syncTicks),
+      onEvent: (event) => options.onEvent?.(event, this.now),
+      onStep: (step) => this.#onStep(step),
+      onSend: (message) => this.meter.sent(message),
+      onCall: (client) => this.load.onCall(client),
+      onReturn: (call, outcome) => this.load.onReturn(call, outcome),
+    });
+    const { driver } = this;
+    this.meter = new Meter(driver.agenda, protocol.clients, soak.isProgress !== undefined);
+    this.load = new Load(plan, { driver, meter: this.meter, view: this.view });
+    this.#fixedView = {
+      setting,
+      protocol,
+      memory: soak.memory?.(setting),
+      random: createRandom(seedOf(seed, run, 'model')),
+      state: (node) => driver.machine(node).state as never,
+      stateBytes: (node) => bytesOf(driver.machine(node).state),
+      sent: (type) =>
+        this.meter.phases.reduce((sum, { traffic }) => sum + (traffic.get(type)?.messages ?? 0), 0),
+    };
+  }
+
+  get now(): number {
+    return this.driver.agenda.now;
+  }
+
+  readonly view = (): SoakView => {
+    const { driver } = this;
+    return {
+      ...this.#fixedView,
+      now: Math.floor(this.now),
+      phase: this.meter.phase.kind,
+      isLoaded: this.load.isActive,
+      faulty: this.faulty,
+      get world() {
+        return driver.world();
+      },
+    };
+  };
+
+  start(): void {
+    const { model, setting } = this.plan;
+    this.driver.start();
+    const initial = new Map([...this.driver.machines].map(([node, { state }]) => [node, state]));
+    const timed = resolved(model.soak.timed, setting) ?? model.timed ?? [];
+    this.observers = timed.map(({ name, observe }) => ({ name, observer: observe(initial) }));
+    for (const { name } of [...this.#invariants, ...timed]) this.checked.add(name);
+    for (const [node, state] of initial) this.#checkInvariants(node, state);
+    this.#tick();
+    this.load.begin();
+  }
+
+  /** Lets time pass, unless the budget of events ends first. */
+  advance(ticks: number): void {
+    const { driver } = this;
+    const end = this.now + ticks;
+    const budget = eventsMax * Math.max(1, this.plan.scale);
+    while (!this.isExhausted && driver.agenda.runNext(end))
+      this.isExhausted = driver.events > budget;
+    this.#advanceObservers();
+  }
+
+  /** Lets time pass tick by tick, until the condition holds or `ticksMax` have passed. */
+  advanceUntil(isDone: () => boolean, ticksMax: number): void {
+    for (let ticks = 0; ticks < ticksMax && !this.isExhausted && !isDone(); ticks++)
+      this.advance(1);
+  }
+
+  /** Records a figure, and a violation if it is above the limit. */
+  measure(
+    name: BoundName,
+    measured: number,
+    explain: Explanation,
+    limit = limitOf(this.plan, name),
+  ): void {
+    this.figures.push({ name, measured, limit });
+    if (limit === undefined || measured <= limit) return;
+    this.violate(name, () => {
+      const { text, details = [] } = explain();
+      return { text: `${rounded(measured)} is above the bound of ${limit}: ${text}`, details };
+    });
+  }
+
+  /** Only the first violation of each name is kept. */
+  violate(name: string, explain: Explanation): void {
+    if (this.violations.has(name)) return;
+    const { text, details = [] } = explain();
+    this.violations.set(name, {
+      name,
+      summary: `${name}: ${text}`,
+      events: this.driver.events,
+      details: [...timeline(this.meter.phases, this.plan.protocol.clients), ...details],
+    });
+    if (this.#options.stopsAt?.(name) === true) throw new RunStopped();
+  }
+
+  lastSteps(node?: NodeId): readonly string[] {
+    return lastSteps(this.#recent, node);
+  }
+
+  /** Runs the model's checks for this moment. */
+  checkAt(moment: Extract<SoakCheck, { at: string }>['at']): void {
+    for (const check of this.plan.model.soak.checks ?? []) {
+      if (!('at' in check) || check.at !== moment) continue;
+      this.checked.add(check.name);
+      const result = check.holds(this.view());
+      if (result !== true) this.#violateNow(check.name, result || 'it does not hold');
+    }
+  }
+
+  #violateNow(name: string, problem: string, node?: NodeId): void {
+    this.violate(name, () => ({
+      text: `${problem} (${node === undefined ? '' : `${node}, `}tick ${rounded(this.now)})`,
+      details: this.lastSteps(node),
+    }));
+  }
+
+  #tick(): void {
+    const { operator, operatorTicks = 5 } = this.plan.model.soak;
+    this.driver.agenda.after(operatorTicks, () => this.#tick());
+    for (const event of operator?.(this.view()) ?? []) this.driver.apply(event);
+    this.checkAt('always');
+    this.#checkDeadlines();
+  }
+
+  #checkDeadlines(): void {
+    const { kind } = this.meter.phase;
+    const hasFault = kind === 'transient faults' || kind === 'lasting fault';
+    for (const check of this.plan.model.soak.checks ?? []) {
+      if (!('withinTicks' in check)) continue;
+      this.checked.add(check.name);
+      const result = hasFault || check.holds(this.view());
+      if (result === true) {
+        this.#falseSince.delete(check);
+        continue;
+      }
+      const since = this.#falseSince.get(check) ?? this.now;
+      this.#falseSince.set(check, since);
+      const limit = resolved(check.withinTicks, this.plan.setting);
+      if (this.now - since <= limit) continue;
+      const problem = `false for more than ${limit} ticks without a fault`;
+      this.#violateNow(check.name, result === false ? problem : `${problem}: ${result}`);
+    }
+  }
+
+  #onStep(step: NodeStep): void {
+    if (this.#recent.push(step) > 2 * recentStepsMax)
+      this.#recent = this.#recent.slice(recentStepsMax);
+    if (step.after !== step.before) this.#checkInvariants(step.node, step.after);
+    if (this.plan.model.soak.isProgress?.(step) === true) this.meter.progressed(step.node);
+    this.#advanceObservers();
+    for (const { name, observer } of this.observers) {
+      const problem = observer.step(step);
+      if (problem !== undefined) this.#violateNow(name, problem, step.node);
+    }
+  }
+
+  #advanceObservers(): void {
+    for (const { name, observer } of this.observers) {
+      const problem = observer.advance(this.now);
+      if (problem !== undefined) this.#violateNow(name, problem);
+    }
+  }
+
+  #checkInvariants(node: NodeId, state: unknown): void {
+    if (state === undefined) return;
+    const violated = violatedNodeInvariant(this.#invariants, state, node);
+    if (violated !== undefined) this.#violateNow(violated.name, violated.problem, node);
+  }
+}

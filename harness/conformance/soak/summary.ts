@@ -1,0 +1,153 @@
+/** Adds up the runs of a soak: the figures, the status of each bound, and what is too little evidence. */
+import { rounded } from './explain.ts';
+import type { Run } from './phases.ts';
+import {
+  type BoundName,
+  boundNames,
+  isWaiver,
+  lastingFaultsOf,
+  limitOf,
+  type SoakedModel,
+  transientFaultsOf,
+} from './plan.ts';
+import type { Figure } from './session.ts';
+import type { SoakBoundResult, SoakResult } from './soak-result.ts';
+
+type Totals = Pick<
+  SoakResult,
+  | 'runs'
+  | 'events'
+  | 'ticks'
+  | 'operations'
+  | 'successes'
+  | 'faults'
+  | 'bounds'
+  | 'checked'
+  | 'notChecked'
+>;
+
+export class Summary {
+  readonly #model: SoakedModel;
+  readonly #counts = { runs: 0, events: 0, ticks: 0, operations: 0, successes: 0 };
+  readonly #faults = new Map<string, number>();
+  /** For each bound, the figure that came closest to its limit, or else the largest. */
+  readonly #worst = new Map<BoundName, Figure>();
+  readonly #limits = new Map<BoundName, number>();
+  readonly #waivers = new Map<BoundName, string>();
+  readonly #checked = new Set<string>();
+  readonly #skipped = new Set<string>();
+  /** For each property of histories, the reasons of the runs in which it could not be decided. */
+  readonly #undecided = new Map<string, string[]>();
+  readonly #shortfalls: string[] = [];
+  readonly #exhausted: string[] = [];
+
+  constructor(model: SoakedModel) {
+    this.#model = model;
+  }
+
+  add(run: Run): void {
+    const { plan, driver, meter, figures, checked, isExhausted, now } = run.session;
+    const successes = meter.phases.reduce((sum, phase) => sum + phase.successes, 0);
+    const counts = this.#counts;
+    counts.runs += 1;
+    counts.events += driver.events;
+    counts.ticks += Math.round(now);
+    counts.operations += driver.history.length;
+    counts.successes += successes;
+    for (const [name, count] of run.faults)
+      this.#faults.set(name, (this.#faults.get(name) ?? 0) + count);
+    for (const [name, bound] of plan.bounds) {
+      if (isWaiver(bound)) this.#waivers.set(name, bound.waived);
+      else this.#limits.set(name, limitOf(plan, name) as number);
+    }
+    for (const { name, ...figure } of figures) {
+      const known = this.#worst.get(name);
+      if (known === undefined || isWorse(figure, known)) this.#worst.set(name, figure);
+    }
+    for (const name of checked) this.#checked.add(name);
+    this.#addHistory(run);
+    const { successesMin = 20 } = this.#model.soak;
+    if (isExhausted)
+      this.#exhausted.push(
+        `run ${plan.run} used up its budget of events at tick ${rounded(now)}, in the phase "${meter.phase.kind}"`,
+      );
+    else if (successes < successesMin)
+      this.#shortfalls.push(
+        `run ${plan.run} had ${successes} successes, at least ${successesMin} required`,
+      );
+    else this.#shortfalls.push(...run.shortfalls.slice(0, 1));
+  }
+
+  #addHistory({ history }: Run): void {
+    for (const { name, verdict, text } of history) {
+      if (verdict === 'skipped') this.#skipped.add(`${name}: ${text?.()}`);
+      else if (verdict !== 'unknown') this.#checked.add(name);
+      else this.#undecided.set(name, [...(this.#undecided.get(name) ?? []), text?.() ?? '']);
+    }
+  }
+
+  totals(): Totals {
+    const injected = transientFaultsOf(this.#model);
+    const omitted = this.#model.replay.faults.filter((kind) => !injected.includes(kind));
+    return {
+      ...this.#counts,
+      faults: Object.fromEntries(this.#faults),
+      bounds: boundNames.flatMap((name) => this.#boundOf(name) ?? []),
+      checked: [...this.#checked],
+      notChecked: [
+        ...this.#skipped,
+        ...this.#undecidedIn(1),
+        ...omitted.map((kind) => `${kind}: a fault of replay that is not in \`faults.kinds\``),
+      ],
+    };
+  }
+
+  /** Why nothing can be said. */
+  unknowns(): readonly string[] {
+    return [...this.#exhausted, ...this.#undecidedIn(Math.floor(this.#counts.runs / 2) + 1)];
+  }
+
+  /** Why the soak is too little evidence. One run alone need not meet every fault and every bound. */
+  shortfalls(isSingleRun: boolean): readonly string[] {
+    if (isSingleRun) return this.#shortfalls;
+    const lasting = lastingFaultsOf(this.#model.soak).map(({ name }) => name);
+    const idle = [...transientFaultsOf(this.#model), ...lasting].filter(
+      (name) => !this.#faults.has(name),
+    );
+    const unmeasured = [...this.#limits.keys()].filter((name) => !this.#worst.has(name));
+    return [
+      ...this.#shortfalls,
+      ...idle.map((name) => `the fault "${name}" never took effect under load`),
+      ...unmeasured.map((name) => `the bound ${name} is stated, but no run measured it`),
+    ];
+  }
+
+  #undecidedIn(runsMin: number): readonly string[] {
+    return [...this.#undecided]
+      .filter(([, reasons]) => reasons.length >= runsMin)
+      .map(
+        ([name, reasons]) =>
+          `${name}: undecided in ${reasons.length} of ${this.#counts.runs} runs: ${reasons[0]}`,
+      );
+  }
+
+  /** Undefined for a bound that is not stated and does not apply. */
+  #boundOf(name: BoundName): SoakBoundResult | undefined {
+    const figure = this.#worst.get(name);
+    const measured = figure === undefined ? {} : { measured: rounded(figure.measured) };
+    if (figure?.limit !== undefined) {
+      const status = figure.measured > figure.limit ? 'violated' : 'met';
+      return { name, status, limit: figure.limit, ...measured };
+    }
+    const [reason, limit] = [this.#waivers.get(name), this.#limits.get(name)];
+    if (reason !== undefined) return { name, status: 'waived', reason, ...measured };
+    if (limit !== undefined) return { name, status: 'not measured', limit };
+    return figure === undefined ? undefined : { name, status: 'not stated', ...measured };
+  }
+}
+
+function isWorse(a: Figure, b: Figure): boolean {
+  if (a.limit === b.limit) return a.measured > b.measured;
+  if (a.limit === undefined || b.limit === undefined) return b.limit === undefined;
+  return a.measured * b.limit > b.measured * a.limit;
+}

@@ -1,0 +1,52 @@
+/** The text report of a soak, and the command that reproduces its failure. */
+import type { SoakBoundResult, SoakResult } from '../../harness/conformance/soak/soak-result.ts';
+import { colors, command, count, duration, inLines, plain, plural } from '../command/output.ts';
+
+/** `margin`: the indentation that the caller adds. */
+export function soakLines(result: SoakResult, margin: number): readonly string[] {
+  const { runs, ticks, events, successes, operations, seed, seconds, bounds } = result;
+  const totals = [
+    plural(runs, 'run'),
+    `${count(ticks)} ticks`,
+    `${count(events)} events`,
+    `${count(operations)} calls`,
+    `${count(successes)} successes`,
+    `seed ${seed}`,
+    duration(seconds),
+  ];
+  const listed = (title: string, items: readonly string[]): readonly string[] =>
+    items.length === 0 ? [] : inLines([`${title}:`, ...items.map(plain)], margin);
+  const faults = Object.entries(result.faults).map(([name, times]) => `${name} ${count(times)}`);
+  const width = Math.max(0, ...bounds.map(({ name }) => name.length));
+  return [
+    ...inLines(totals, margin),
+    ...listed('faults', faults),
+    ...bounds.map((bound) => boundLine(bound, width)),
+    ...listed('checked', result.checked),
+    ...result.notChecked.map((text) => `not checked: ${plain(text)}`),
+    ...result.shortfalls.map((text) => colors.magenta(plain(text))),
+    ...result.failures.flatMap(({ report }) => ['', ...report.split('\n').map(plain)]),
+  ];
+}
+
+function boundLine(bound: SoakBoundResult, width: number): string {
+  const { name, status, measured = '-', limit, reason = '' } = bound;
+  const remarks = {
+    met: `at most ${limit}`,
+    violated: colors.red(`violates the bound of ${limit}`),
+    waived: `waived: ${plain(reason)}`,
+    'not stated': colors.magenta('not stated'),
+    'not measured': `at most ${limit}, not measured`,
+  };
+  return `${name.padEnd(width)} ${String(measured).padStart(7)}  ${remarks[status]}`;
+}
+
+/** The command that repeats the first failing run, or the whole soak if it is vacuous or unknown. */
+export function reproduceSoak(name: string, result: SoakResult | undefined): string | undefined {
+  if (result === undefined || result.verdict === 'ok') return undefined;
+  const { seed, scale, runs, failures } = result;
+  const run = failures[0]?.run ?? result.run;
+  const which = run === undefined ? ['--runs', `${runs}`] : ['--run', `${run}`];
+  const length = scale === 1 ? [] : ['--scale', `${scale}`];
+  return command('npx', 'lockstep', 'soak', name, '--seed', `${seed}`, ...which, ...length);
+}

@@ -1,0 +1,189 @@
+import { describe, expect, test } from 'vitest';
+import { nodeInvariant } from '../../../../harness/conformance/node-invariant.ts';
+import { soakModel } from '../../../../harness/conformance/soak/soak.ts';
+import { checkBySoak } from '../../../../harness/conformance/soak/soak-mutant.ts';
+import { defineSoak, type SoakScope } from '../../../../harness/conformance/soak/soak-scope.ts';
+import { reproduceSoak, soakLines } from '../../../../scripts/soak/soak-report.ts';
+import { type Bug, bounds, register, registerModel, type Server } from './register.ts';
+
+const soaked = (bug?: Bug, changes?: Partial<SoakScope>) => soakModel(registerModel(bug, changes));
+const violated = (bug?: Bug, changes?: Partial<SoakScope>) =>
+  soaked(bug, changes).failures.map(({ name }) => name);
+
+test('correct code meets every bound', () => {
+  const result = soaked();
+  expect(result.verdict, soakLines(result, 0).join('\n')).toBe('ok');
+  expect(result.bounds.map(({ name, status }) => [name, status])).toEqual(
+    Object.keys(bounds).map((name) => [name, 'met']),
+  );
+  expect(result.checked).toEqual(['finalReads', 'linearizability']);
+});
+
+describe('a violation', () => {
+  test.each<[Bug, keyof typeof bounds | 'linearizability' | 'exception' | 'finalReads', RegExp]>([
+    ['retries late', 'recoveryTicks', /Timers:[\s\S]*wait in \S+ of 150/],
+    [
+      'waits for all mirrors',
+      'failoverTicks',
+      /no success for \d+ ticks during "node down \(m\d\)"/,
+    ],
+    ['ignores bob', 'starvationTicks', /bob had no success[\s\S]*Last steps of bob/],
+    ['ignores bob', 'errorRate', /calls did not succeed without faults/],
+    ['waits for all mirrors', 'errorRateWithFault', /late during "node down/],
+    ['chatters', 'messagesPerOperation', /Gossip +\d+ messages/],
+    ['waits for all mirrors', 'messagesPerOperationWithFault', /Copy +\d+ messages/],
+    ['chatters', 'bytesPerOperation', /bytes for \d+ successes/],
+    ['waits for all mirrors', 'bytesPerOperationWithFault', /during and after "node down/],
+    ['chatters', 'messagesPerTickInOutage', /during "node isolated/],
+    ['chatters', 'messagesPerTickAtRest', /40 messages in 80 ticks at rest/],
+    ['never retries', 'openCallsAtRest', /Last calls of the waiting clients:\n.*\n.* open/],
+    ['leaks', 'stateGrowth', /What grew:\n +s seen /],
+    ['never compacts', 'diskGrowth', /What grew:\n +s Value /],
+    ['forgets writes', 'linearizability', /get/],
+    ['throws', 'exception', /s: the program threw Error: out of range/],
+    ['ignores bob', 'finalReads', /1 reads remain/],
+  ])('by a server or client that %s is reported as %s', (bug, name, explanation) => {
+    const stated = Object.entries(bounds).filter(([bound]) => bound === name);
+    const { verdict, failures } = soaked(bug, { bounds: Object.fromEntries(stated) });
+    expect(verdict).toBe('violation');
+    expect(failures.find((failure) => failure.name === name)?.report).toMatch(explanation);
+  });
+
+  test('is reduced, and its run alone gives the same report', () => {
+    const model = registerModel('waits for all mirrors');
+    const result = soakModel(model, { seed: 5 });
+    const [failure] = result.failures;
+    expect(failure?.report).toMatch(/which it does not need: loss, .*crash/);
+    expect(soakModel(model, { seed: 5, run: failure?.run }).failures[0]).toEqual(failure);
+    expect(reproduceSoak('register', result)).toBe('npx lockstep soak register --seed 5 --run 1');
+  });
+
+  test('kills a mutant only if the unmutated code passes', () => {
+    const [mutant, options] = [registerModel('leaks'), { histories: 0 }];
+    expect(checkBySoak(mutant, registerModel(), options).killedBy).toBe('soak: stateGrowth');
+    expect(checkBySoak(mutant, mutant, options)).toMatchObject({
+      killed: false,
+      error: /unmutated/,
+    });
+    expect(checkBySoak(registerModel(), registerModel(), options).killed).toBe(false);
+  });
+});
+
+test('a bound is waived, not stated, or narrowed to some fields', () => {
+  const stateGrowth = { factor: 1.5, except: { seen: 'an audit trail' } };
+  const result = soaked('leaks', { bounds: { stateGrowth, diskGrowth: { waived: 'a log' } } });
+  expect(result.verdict).toBe('ok');
+  expect(result.bounds.slice(-3)).toMatchObject([
+    { name: 'openCallsAtRest', status: 'not stated', measured: 0 },
+    { name: 'stateGrowth', status: 'met' },
+    { name: 'diskGrowth', status: 'waived', reason: 'a log' },
+  ]);
+});
+
+test('each run draws a setting, which bounds may follow', () => {
+  const soak = defineSoak({
+    ...(registerModel().soak as Pick<SoakScope, 'load' | 'ticks'>),
+    draw: (fc) => fc.record({ isLeaky: fc.boolean() }),
+    cluster: ({ isLeaky }) => register(isLeaky ? 'leaks' : undefined),
+    bounds: { stateGrowth: ({ isLeaky }) => (isLeaky ? 1.25 : 1) },
+    runs: 8,
+  });
+  const [failure] = soakModel({ ...registerModel(), soak }).failures;
+  expect(failure).toMatchObject({ setting: { isLeaky: true }, summary: /bound of 1.25/ });
+});
+
+test('invariants, timed properties, checks and the condition are checked', () => {
+  const isSmall = (state: Server | undefined) => (state?.seen.length ?? 0) < 20;
+  const changes: Partial<SoakScope> = {
+    bounds: {},
+    runs: 1,
+    invariants: [nodeInvariant<Server>('invariant', (_, node) => node === 's', isSmall)],
+    timed: [
+      {
+        name: 'timed',
+        observe: () => ({
+          step: ({ node, after }) =>
+            node !== 's' || isSmall(after as Server) ? undefined : 'large',
+          advance: () => undefined,
+        }),
+      },
+    ],
+    checks: [
+      {
+        name: 'within',
+        withinTicks: 20,
+        holds: ({ state, now }) => isSmall(state('s')) && now % 20 > 0,
+      },
+      ...(['always', 'end of load', 'rest', 'end'] as const).map((at) => ({
+        name: at,
+        at,
+        holds: ({ state }: { state: (node: string) => Server | undefined }) => isSmall(state('s')),
+      })),
+    ],
+    condition: {
+      name: 'condition',
+      judge: ({ world }) =>
+        isSmall(world.nodes.get('s')?.state as Server)
+          ? { verdict: 'ok' }
+          : { verdict: 'violation', broken: 'Small', words: 'large' },
+    },
+  };
+  expect(violated(undefined, changes)).toEqual([]);
+  expect(violated('leaks', changes).toSorted()).toEqual([
+    'always',
+    'condition',
+    'end',
+    'end of load',
+    'invariant',
+    'rest',
+    'timed',
+    'within',
+  ]);
+});
+
+test('an open-loop arrival that finds no free client is an error', () => {
+  const open = (arrivalTicks: number) => ({ arrivalTicks, bounds: { errorRate: 0 }, runs: 1 });
+  expect(violated(undefined, open(5))).toEqual([]);
+  expect(violated(undefined, open(0.5))).toEqual(['errorRate']);
+});
+
+test('steps can count as successes', () => {
+  const changes: Partial<SoakScope> = {
+    isProgress: ({ event }) => event.type === 'timer',
+    load: () => undefined,
+    bounds: { starvationTicks: 3 },
+    runs: 1,
+  };
+  expect(violated('chatters', changes)).toEqual([]);
+  expect(violated(undefined, changes)).toEqual(['starvationTicks']);
+});
+
+test.each<[Partial<SoakScope>, RegExp]>([
+  [{ load: () => undefined, bounds: {} }, /run 0 had 2 successes, at least 20/],
+  [{ runs: 2 }, /"node isolated" never took effect/],
+  [{ survives: [{ name: 'idle', blocks: () => false }] }, /"idle" never took effect/],
+  [{ survives: [] }, /failoverTicks is stated, but no run measured it/],
+])('too little evidence is vacuous: %j', (changes, reason) => {
+  const { verdict, shortfalls } = soaked(undefined, changes);
+  expect(verdict).toBe('vacuous');
+  expect(shortfalls.join('\n')).toMatch(reason);
+});
+
+test('a run that never gets past one moment is unknown', () => {
+  const step = { state: null, effects: [{ kind: 'setTimer', timer: 'spin', ticks: 0 } as const] };
+  const program = () => ({ start: () => step, receive: () => step, timeout: () => step });
+  const cluster = () => ({ name: 'spin', nodes: ['n'], clients: [], program });
+  expect(soaked(undefined, { cluster, bounds: {}, runs: 1 }).verdict).toBe('unknown');
+});
+
+test.each<[object, RegExp]>([
+  [{ survive: [] }, /soak has "survive"/],
+  [{ survives: ['node gone'] }, /"node gone", which is not one of: node down/],
+  [{ bounds: { recovery: 1 } }, /soak.bounds has "recovery"/],
+  [{ bounds: { errorRate: { waived: '' } } }, /must be a finite number/],
+  [{ bounds: { diskGrowth: 10 } }, /lets linear growth pass/],
+  [{ thinkTicks: Number.NaN }, /not a valid number of ticks/],
+  [{ condition: true }, /the model has none/],
+])('a malformed soak is refused: %j', (changes, message) => {
+  expect(() => soaked(undefined, changes)).toThrow(message);
+});

@@ -136,7 +136,7 @@ function crashableAsInReplay({ replay }: SoakedModel, protocol: Protocol): reado
   });
 }
 
-/** The last calm phase comes after about 3.5 times the operations of the first, so linear growth passes a larger factor. */
+/** The last calm phase comes after about three times the operations of the first, so linear growth passes a larger factor. */
 const growthFactorMax = 2.5;
 
 function boundsOf({ bounds }: SoakScope, setting: unknown): Plan['bounds'] {

@@ -1,7 +1,7 @@
 /** The plan of one run: its setting, faults, bounds and lengths. It depends only on the model, the seed and the run's number. */
 import fc from 'fast-check';
 import type { NodeId, Protocol } from '../../../impl/protocol.ts';
-import type { Fault } from '../../simulation/fault.ts';
+import { type Fault, usualFaults } from '../../simulation/fault.ts';
 import type { Model } from '../model.ts';
 import { seedOf } from './random.ts';
 import { SoakError } from './soak-error.ts';
@@ -28,7 +28,10 @@ export const boundNames = [
 ] as const satisfies readonly BoundName[];
 
 /** What a soak needs of a model. */
-export type SoakedModel = Pick<Model, 'object' | 'condition' | 'invariants' | 'timed'> & {
+export type SoakedModel = Pick<
+  Model,
+  'object' | 'condition' | 'invariants' | 'stepProperties' | 'timed' | 'compaction'
+> & {
   readonly soak: SoakScope;
   readonly replay: Pick<Model['replay'], 'protocol' | 'options' | 'faults' | 'crashable'>;
 };
@@ -73,11 +76,18 @@ export function limitOf({ bounds }: Plan, name: BoundName): number | undefined {
   return typeof bound === 'object' ? bound.factor : bound;
 }
 
-/** These destroy durable data, which most protocols survive only with an operator's help. */
-const destructive: readonly Fault[] = ['disk loss', 'bit rot', 'old backup'];
+const byDefault: readonly Fault[] = [...usualFaults, 'torn write', 'failed sync'];
+
+/** The last three destroy durable data, which most protocols survive only with an operator's help. */
+export const transientFaultKinds: readonly Fault[] = [
+  ...byDefault,
+  'disk loss',
+  'bit rot',
+  'old backup',
+];
 
 export function transientFaultsOf({ soak, replay }: SoakedModel): readonly Fault[] {
-  return soak.faults?.kinds ?? replay.faults.filter((kind) => !destructive.includes(kind));
+  return soak.faults?.kinds ?? replay.faults.filter((kind) => byDefault.includes(kind));
 }
 
 export function lastingFaultsOf({ survives = [], recoversFrom = [] }: SoakScope): PlannedFault[] {

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import { lastingFaultKinds } from '../../../../harness/conformance/soak/lasting-fault.ts';
 import { performRun } from '../../../../harness/conformance/soak/phases.ts';
-import { planOf } from '../../../../harness/conformance/soak/plan.ts';
+import { planOf, transientFaultKinds } from '../../../../harness/conformance/soak/plan.ts';
 import type { LastingFaultKind } from '../../../../harness/conformance/soak/soak-scope.ts';
 import { applyAll } from '../../../../harness/simulation/apply.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
-import { faultKinds } from '../../../../harness/simulation/fault.ts';
 import { createWorld } from '../../../../harness/simulation/start.ts';
 import type { LinkAssumption, World } from '../../../../harness/simulation/world.ts';
 import type { Program, Time } from '../../../../impl/protocol.ts';
@@ -32,7 +31,7 @@ test.each(Object.entries(links))(
     const options = { link: () => link };
     const model = registerModel(undefined, {
       options,
-      faults: { kinds: faultKinds, diskFaultsMax: 5 },
+      faults: { kinds: transientFaultKinds, diskFaultsMax: 5 },
       survives: [],
       recoversFrom: (lastingFaultKinds as LastingFaultKind[]).map((kind) =>
         kind === 'one link cut' ? { kind, among: ['s', 'm1'] } : kind,
@@ -53,9 +52,9 @@ test.each(Object.entries(links))(
       for (const name of faults.keys()) struck.add(name);
     }
     const impossible = link.lossy ? [] : ['loss', 'duplication', 'packet loss'];
-    expect([...faultKinds, ...lastingFaultKinds].filter((name) => !struck.has(name))).toEqual(
-      impossible,
-    );
+    expect(
+      [...transientFaultKinds, ...lastingFaultKinds].filter((name) => !struck.has(name)),
+    ).toEqual(impossible);
   },
 );
 

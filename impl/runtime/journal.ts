@@ -3,9 +3,9 @@
  * clock that all processes of a machine share. A digit is appended for each executed effect, and `;` after the last. So
  * the last line before a crash shows how far the step got.
  */
-import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Envelope, NodeId, SyncOutcome } from '../protocol.ts';
+import type { Envelope, NodeId, SyncOutcome, Time } from '../protocol.ts';
 
 /** An input, in the form of the simulator's events. */
 export type Input =
@@ -25,6 +25,8 @@ export interface Entry {
   /** See `now` in greeting.ts. */
   readonly at: number;
   readonly input: Input;
+  /** The time that the handler was given, if the protocol reads the clock. */
+  readonly now?: Time;
   /** For a restart, the number of records recovered from the disk. */
   readonly records?: number;
   /** For each executed effect, the number of copies sent; 1 for effects other than `send`. */
@@ -40,7 +42,11 @@ export class Journal {
     this.#file = openSync(join(folder, 'journal'), 'a');
   }
 
-  begin(entry: Pick<Entry, 'at' | 'input' | 'records'>): void {
+  get isEmpty(): boolean {
+    return fstatSync(this.#file).size === 0;
+  }
+
+  begin(entry: Pick<Entry, 'at' | 'input' | 'now' | 'records'>): void {
     writeSync(this.#file, `\n${JSON.stringify(entry)}\t`);
   }
 

@@ -4,8 +4,19 @@
  * written or the program throws, the node stops as in a crash. Everything that it has sent by then rests on durable
  * records.
  */
-import type { Effect, Envelope, NodeId, Outcome, Program, Protocol, Step } from '../protocol.ts';
+import type {
+  Effect,
+  Envelope,
+  NodeId,
+  Outcome,
+  Program,
+  Protocol,
+  Step,
+  Time,
+} from '../protocol.ts';
+import { undeclaredTime } from '../protocol.ts';
 import { toBytes } from './cbor.ts';
+import { RealClock } from './clock.ts';
 import type { Address } from './connection.ts';
 import { type FileCalls, systemCalls } from './file-calls.ts';
 import { frameOf } from './frame.ts';
@@ -35,6 +46,8 @@ export interface NodeOptions {
   readonly secret?: string;
   /** The length of a tick in milliseconds. Default: 10. */
   readonly tickMillis?: number;
+  /** The origin of the wall clock, in milliseconds since 1970. The same for all nodes and restarts. Default: 0. */
+  readonly wallOriginMillis?: number;
   /**
    * Fault injection: the delay in milliseconds of each copy of a message. `[]` drops it. Default: one copy, at once.
    */
@@ -138,6 +151,7 @@ export class RealNode {
   readonly #disk: Storage;
   readonly #listener: Listener;
   readonly #timers: Timers;
+  readonly #clock: RealClock;
   readonly #links: ReadonlyMap<NodeId, Link>;
   readonly #delayed = new Set<NodeJS.Timeout>();
   readonly #journal: Journal | undefined;
@@ -155,9 +169,11 @@ export class RealNode {
     this.#program = protocol.program(source) as AnyProgram;
     this.#disk = disk;
     this.#listener = listener;
+    this.#clock = new RealClock(tickMillis, options.wallOriginMillis);
     this.#timers = realTimers(tickMillis, (timer) => {
+      this.#clock.fire(timer);
       const input = { type: 'timer', node: source, timer } as const;
-      this.#take(input, (program, state) => program.timeout?.(state, timer));
+      this.#take(input, (program, state, time) => program.timeout?.(state, timer, time));
     });
     const others = protocol.nodes.filter((node) => node !== source);
     this.#links = new Map(others.map((dest) => [dest, this.#linkTo(dest)]));
@@ -176,7 +192,9 @@ export class RealNode {
     const { records, files } = this.#disk;
     const { self } = this.#options;
     const input = { type: 'restart', node: self } as const;
-    this.#take(input, (program) => program.start(self, records.records, files.read()));
+    this.#take(input, (program, _, time) =>
+      program.start(self, records.records, files.read(), time),
+    );
     if (this.#isUp) this.#listener.begin();
   }
 
@@ -206,7 +224,9 @@ export class RealNode {
   }
 
   receive(message: Envelope): void {
-    this.#take({ type: 'deliver', message }, (program, state) => program.receive(state, message));
+    this.#take({ type: 'deliver', message }, (program, state, time) =>
+      program.receive(state, message, time),
+    );
   }
 
   /**
@@ -221,7 +241,8 @@ export class RealNode {
       this.#onComplete = resolve;
     });
     const input = { type: 'call', node: this.#options.self, operation } as const;
-    if (this.#take(input, (program, state) => program.call?.(state, operation))) return outcome;
+    if (this.#take(input, (program, state, time) => program.call?.(state, operation, time)))
+      return outcome;
     this.#onComplete = undefined;
     return undefined;
   }
@@ -234,7 +255,7 @@ export class RealNode {
       return false;
     }
     const taken = { type: 'input', node: this.#options.self, input } as const;
-    return this.#take(taken, (program, state) => program.input?.(state, input));
+    return this.#take(taken, (program, state, time) => program.input?.(state, input, time));
   }
 
   /** Stops the node like a crash, but closes its files and connections. */
@@ -268,19 +289,20 @@ export class RealNode {
   }
 
   /** Executes one step. It is called only from the event loop, so steps never nest. */
-  #take(input: Input, ask: (program: AnyProgram, state: unknown) => Answer): boolean {
+  #take(input: Input, ask: (program: AnyProgram, state: unknown, time: Time) => Answer): boolean {
     if (!this.#isUp) return false;
     const at = this.#journal === undefined ? 0 : now();
+    const time = this.#readClock(input);
     let step: Answer;
     try {
-      step = ask(this.#program, this.#state);
+      step = ask(this.#program, this.#state, time ?? undeclaredTime);
     } catch (error) {
       this.#halt(`${programThrew} ${wordsOf(error)}`);
       return false;
     }
     // A refused call or input has not happened. An ignored message is still consumed.
     if (step === undefined && (input.type === 'call' || input.type === 'input')) return false;
-    this.#note(input, at);
+    this.#note(input, at, time);
     if (step !== undefined) this.#state = step.state;
     for (const effect of step?.effects ?? []) {
       try {
@@ -297,11 +319,18 @@ export class RealNode {
     return step !== undefined;
   }
 
+  /** With a journal the first start is at time 0, as in the simulator, where it is not an event. */
+  #readClock({ type }: Input): Time | undefined {
+    if (this.#options.protocol.readsClock !== true) return undefined;
+    const time = this.#clock.read();
+    return type === 'restart' && this.#journal?.isEmpty === true ? { ...time, wall: 0 } : time;
+  }
+
   /** Journals an input. A restart is dated to when listening began, because messages were accepted from then on. */
-  #note(input: Input, at: number): void {
+  #note(input: Input, at: number, time: Time | undefined): void {
     const isStart = input.type === 'restart';
     const started = { at: this.#listener.since, records: this.#disk.records.records.length };
-    this.#journal?.begin({ input, ...(isStart ? started : { at }) });
+    this.#journal?.begin({ input, ...(time && { now: time }), ...(isStart ? started : { at }) });
   }
 
   #carryOut(effect: Exclude<Effect, { readonly kind: 'send' }>): void {
@@ -309,8 +338,10 @@ export class RealNode {
       case 'persist':
         return this.#disk.records.append(effect.record);
       case 'setTimer':
+        this.#clock.set(effect.timer, effect.ticks);
         return this.#timers.set(effect.timer, effect.ticks);
       case 'cancelTimer':
+        this.#clock.cancel(effect.timer);
         return this.#timers.cancel(effect.timer);
       case 'complete': {
         // A restarted client may learn the outcome of an operation whose caller is gone.
@@ -323,7 +354,7 @@ export class RealNode {
           const { tag } = effect;
           const ended = { type: 'sync', node: this.#options.self, tag } as const;
           const input = outcome === 'ok' ? ended : { ...ended, outcome };
-          this.#take(input, (program, state) => program.synced?.(state, tag, outcome));
+          this.#take(input, (program, state, time) => program.synced?.(state, tag, outcome, time));
         });
       case 'halt':
         return this.#halt(effect.reason);

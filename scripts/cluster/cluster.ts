@@ -57,6 +57,7 @@ export class Cluster {
   #cluster = '';
   #history: TimedOperation[] = [];
   #time = 0;
+  readonly #createdMillis = Date.now();
   #isOver = false;
 
   constructor(model: LocatedModel, options: ClusterOptions) {
@@ -139,6 +140,8 @@ export class Cluster {
       keepsRecords: this.#options.keepsRecords ?? false,
       hasFaultyDisk: this.#options.hasFaultyDisks ?? false,
       keepsJournal: this.#options.keepsJournal ?? false,
+      // A journal is checked against the specification, whose integers are small.
+      wallOriginMillis: this.keepsJournal ? this.#createdMillis : 0,
       servers: this.#options.servers,
       ...(places === undefined
         ? {}

@@ -25,6 +25,8 @@ export interface NodeSettings {
   readonly hasFaultyDisk: boolean;
   /** The node keeps a journal and stays within the bounds of random histories. */
   readonly keepsJournal: boolean;
+  /** See NodeOptions. */
+  readonly wallOriginMillis?: number;
   /** See protocolToRun. */
   readonly servers: number | undefined;
   /** Default: a free local port. */

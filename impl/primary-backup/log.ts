@@ -50,7 +50,7 @@ export function storeAt(log: Log, to: number, { length, store }: Omit<Snapshot, 
 }
 
 /** Entries written before operations were validated may hold anything. Those of an unknown type change nothing. */
-function isOperation(request: Request | null): request is Request {
+export function isOperation(request: Request | null): request is Request {
   return /^(get|read|put|cas)$/.test(asText(request?.operation?.type));
 }
 

@@ -2,7 +2,8 @@
 import type { Program } from '../protocol.ts';
 import type { Message, PrimaryBackupEffect, ReplicaRecord } from './message.ts';
 import { beat, begin, receiveHave, receiveParted, receiveRequest } from './primary.ts';
-import { type Kept, type Replica, receiveAppend, receiveFence, recover } from './replica.ts';
+import { compact, type Kept } from './records.ts';
+import { type Replica, receiveAppend, receiveFence, recover } from './replica.ts';
 import type { Setting } from './setting.ts';
 
 export function replicaProgram(
@@ -32,9 +33,6 @@ export function replicaProgram(
       }
     },
     timeout: beat,
-    compacted(self, records) {
-      const { epoch, log, serving } = recover(self, setting, records);
-      return [{ type: 'kept', epoch, isPrimary: serving !== null, log }];
-    },
+    compacted: (self, records) => [compact(self, setting, records)],
   };
 }

@@ -5,8 +5,9 @@
 
 import { send } from '../lib/effects.ts';
 import type { NodeId } from '../protocol.ts';
-import { endOf, endsOf, epochAt, firstLog, joined, type Log, shortened, withLast } from './log.ts';
+import { endOf, endsOf, epochAt, joined, type Log, shortened } from './log.ts';
 import type { Message, MessageOf, ReplicaRecord, StepOf } from './message.ts';
+import { type Kept, replayRecords } from './records.ts';
 import { type Serving, serve } from './serving.ts';
 import type { Setting } from './setting.ts';
 
@@ -20,14 +21,6 @@ export interface Replica {
   readonly serving: Serving | null;
 }
 
-/** What all records before it come to. */
-export interface Kept {
-  readonly type: 'kept';
-  readonly epoch: number;
-  readonly isPrimary: boolean;
-  readonly log: Log;
-}
-
 export type ReplicaStep = StepOf<Replica>;
 
 /** The state after a restart. A primary goes on as the primary, until it hears of a new epoch. */
@@ -36,26 +29,7 @@ export function recover(
   setting: Setting,
   records: readonly (ReplicaRecord | Kept)[],
 ): Replica {
-  let epoch = 1;
-  let log = firstLog;
-  let isPrimary = self === setting.founder;
-  for (const record of records) {
-    switch (record.type) {
-      case 'heard':
-        epoch = record.epoch;
-        isPrimary = false;
-        break;
-      case 'wrote':
-        log = shortened(withLast(log, record.entry), setting.logMax);
-        isPrimary = true;
-        break;
-      case 'took':
-        log = shortened(joined(log, record), setting.logMax);
-        break;
-      case 'kept':
-        ({ epoch, isPrimary, log } = record);
-    }
-  }
+  const { epoch, isPrimary, log } = replayRecords(self, setting, records);
   return { self, setting, epoch, log, serving: isPrimary ? serve(log) : null };
 }
 

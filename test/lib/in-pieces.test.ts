@@ -126,3 +126,36 @@ describe('a large message', () => {
     expect(names(deliver(play(begun, drop, timeout, send(x))), 'b')).toEqual(['X']);
   });
 });
+
+describe('the pieces of a record', () => {
+  const keeper = inPieces<Protocol>({
+    ...protocol,
+    program: () => ({
+      ...program,
+      start: (_, got) => ({ state: { got }, effects: [] }),
+      compacted: (_, all) => all,
+    }),
+  }).program('a');
+  const opened = (records: readonly unknown[]) => keeper.start('a', records, new Map()).state.got;
+  const text = 'x'.repeat(3 << 19);
+
+  test.each([1.5, -0, Number.NaN, Number.POSITIVE_INFINITY, undefined, 1n, '\ud800'])(
+    'keep %s',
+    (value) => {
+      const pieces = keeper.compacted?.('a', [[text, value]]) ?? [];
+      expect(pieces.length).toBeGreaterThan(1);
+      expect(isDeepStrictEqual(opened(pieces), [[text, value]])).toBe(true);
+    },
+  );
+
+  test('open as arrays of tokens too, as older data folders hold them', () => {
+    const type = 'piece of a record';
+    const pieces = split([text]).map((piece, index, all) => ({
+      type,
+      index,
+      count: all.length,
+      piece,
+    }));
+    expect(isDeepStrictEqual(opened(pieces), [[text]])).toBe(true);
+  });
+});

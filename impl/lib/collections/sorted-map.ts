@@ -107,7 +107,7 @@ class TreeMap<K extends Key, T> extends Map<K, T> {
 
   /** A built-in Map, such as a decoded one, is sorted first. */
   static treeOf<K extends Key, T>(map: ReadonlyMap<K, T>): Tree<K, T> {
-    return map instanceof TreeMap ? map.#tree : treeOf([...sortedMap(map)]);
+    return map instanceof TreeMap ? map.#tree : treeOf([...map].sort(byKey));
   }
 
   override get size(): number {

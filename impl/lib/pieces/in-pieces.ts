@@ -102,7 +102,8 @@ interface PieceRecord {
   readonly type: 'piece of a record';
   readonly index: number;
   readonly count: number;
-  readonly piece: Piece;
+  /** A string is the piece as JSON. */
+  readonly piece: Piece | string;
 }
 
 /** A record is split well before it fills a frame, because flat pieces encode much faster than a large nested snapshot. */
@@ -110,8 +111,21 @@ function splitRecord(record: unknown): readonly unknown[] {
   if (!exceedsPiece(record)) return [record];
   const type = 'piece of a record';
   return split(record).map(
-    (piece, index, all): PieceRecord => ({ type, index, count: all.length, piece }),
+    (piece, index, all): PieceRecord => ({ type, index, count: all.length, piece: packed(piece) }),
   );
+}
+
+/** One string encodes many times faster than its tokens one by one. A piece that JSON would change stays as it is. */
+function packed(piece: Piece): Piece | string {
+  const fitsJson = (token: unknown): boolean =>
+    typeof token === 'number'
+      ? Number.isFinite(token) && !Object.is(token, -0)
+      : typeof token === 'string' || typeof token === 'object' || typeof token === 'boolean';
+  return piece.every(fitsJson) ? JSON.stringify(piece) : piece;
+}
+
+function unpacked({ piece }: PieceRecord): Piece {
+  return typeof piece === 'string' ? JSON.parse(piece) : piece;
 }
 
 function isPieceRecord(record: unknown): record is PieceRecord {
@@ -129,7 +143,7 @@ function joinRecords(records: readonly unknown[]): {
     if (!isPieceRecord(record) || record.index === 0) unfinished = [];
     if (!isPieceRecord(record)) whole.push(record);
     else if (unfinished.push(record) === record.count) {
-      whole.push(join(unfinished.map(({ piece }) => piece)));
+      whole.push(join(unfinished.map(unpacked)));
       unfinished = [];
     }
   }

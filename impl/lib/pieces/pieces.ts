@@ -89,7 +89,8 @@ function slicesOf(text: string): readonly string[] {
 
 /** The value of which these are all the pieces, in order. */
 export function join(pieces: readonly Piece[]): unknown {
-  const tokens = pieces.flat();
+  // `flat` takes several times as long.
+  const tokens = ([] as Token[]).concat(...pieces);
   let at = 0;
   const next = (): unknown => {
     const token = tokens[at++];

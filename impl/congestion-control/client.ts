@@ -1,4 +1,8 @@
-/** A client transfers data to the server, one text after another on the same connection, and is told when all has arrived. */
+/**
+ * A client transfers data to the server, one text after another on the same connection, and is told when all has arrived.
+ * It does not use the shared retrying client, because its retransmission is what the protocol teaches: it resends single packets,
+ * within a window and after a timeout that it estimates from round trips.
+ */
 import { completeOperation } from '../lib/client/complete.ts';
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { cancelTimer, send as sendMessage, setTimer } from '../lib/effects.ts';

@@ -4,8 +4,16 @@
  * When it learns of a newer view, it begins the step again with the owners of that view.
  */
 
-import { completeOperation } from '../lib/client/complete.ts';
-import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
+import type { BlockTaken } from '../lib/client/request-numbers.ts';
+import {
+  abandonRequest,
+  beginRequest,
+  type ClientState,
+  endRequest,
+  type RequestRules,
+  retryRequest,
+  startClient,
+} from '../lib/client/retrying-client.ts';
 import { send } from '../lib/effects.ts';
 import type { Operation as AnyOperation } from '../lib/key-value.ts';
 import type { GiveUp, NodeId, Program, Step } from '../protocol.ts';
@@ -16,7 +24,7 @@ import {
   type MessageOf,
   nothing,
   type RingEffect,
-  setTimer,
+  ticks,
   type Version,
 } from './message.ts';
 import { isQuorum, ownersOf, type Setting, type View } from './view.ts';
@@ -34,26 +42,29 @@ interface Open {
   readonly has: ReadonlyMap<NodeId, Version>;
 }
 
-export interface Client {
+export interface Client extends ClientState<Open> {
   readonly setting: Setting;
-  readonly self: NodeId;
-  /** Of the last request; after a crash, a number that is no smaller. */
-  readonly number: number;
   readonly view: View;
-  readonly open: Open | undefined;
 }
 
 type ClientStep = Step<Client, RingEffect>;
 
+const rules: RequestRules<Client, Message> = {
+  retryTicks: ticks.retry,
+  setsTimersFirst: true,
+  request: ask,
+  unanswered: () => ({ type: 'info', reason: 'no answer in time' }),
+};
+
 /** All owners are asked, also those that have answered: a request does no harm twice. */
-function ask(state: Client, { operation, wanted }: Open): readonly RingEffect[] {
+function ask(state: Client, { operation, wanted }: Open): readonly Message[] {
   const { setting, self: source, view, number } = state;
   const { key } = operation;
   const owners = ownersOf(setting, view, key);
   return [...new Set([...owners.old, ...owners.new])].map((dest) => {
     const request = { source, dest, view, number, key };
-    if (wanted === undefined) return send({ type: 'Read', ...request });
-    return send({ type: 'Write', ...request, entry: wanted });
+    if (wanted === undefined) return { type: 'Read', ...request };
+    return { type: 'Write', ...request, entry: wanted };
   });
 }
 
@@ -76,13 +87,13 @@ function goOn(state: Client, open: Open): ClientStep | undefined {
   if (!isQuorum(there, ownersOf(state.setting, state.view, operation.key)))
     return { state: { ...state, open }, effects: [] };
   if (wanted !== undefined)
-    return completeOperation(state, {
+    return endRequest(state, {
       type: 'ok',
       output: operation.type === 'get' ? wanted.value : null,
     });
   const next = { ...open, wanted: wantedBy(state, open) };
   const step = goOn(state, next);
-  return step?.state.open === undefined ? step : { ...step, effects: ask(state, next) };
+  return step?.state.open === undefined ? step : { ...step, effects: ask(state, next).map(send) };
 }
 
 function wantedBy({ self, number }: Client, { operation, newest }: Open): Entry {
@@ -94,25 +105,20 @@ function learn(state: Client, view: View): ClientStep | undefined {
   if (view.version <= state.view.version) return undefined;
   const open = state.open && { ...state.open, has: new Map() };
   const next = { ...state, view, open };
-  return { state: next, effects: open ? ask(next, open) : [] };
+  return { state: next, effects: open ? ask(next, open).map(send) : [] };
 }
 
 export type ClientProgram = Program<Client, Message, BlockTaken, Operation, GiveUp, RingEffect>;
 
 export function clientProgram(setting: Setting): ClientProgram {
   return {
-    start(self, records) {
-      const { first: view } = setting;
-      const number = lastNumber(records);
-      return { state: { setting, self, number, view, open: undefined }, effects: [] };
-    },
-    call(old, operation) {
+    start: (self, records) => ({
+      state: { ...startClient(self, records), setting, view: setting.first },
+      effects: [],
+    }),
+    call(state, operation) {
       const open: Open = { operation, newest: nothing, wanted: undefined, has: new Map() };
-      const state = { ...old, number: old.number + 1, open };
-      return {
-        state,
-        effects: [...takeBlock(state.number), setTimer('retry'), ...ask(state, open)],
-      };
+      return beginRequest(state, open, rules);
     },
     receive(state, message) {
       if (message.type === 'View') return learn(state, message.view);
@@ -120,11 +126,10 @@ export function clientProgram(setting: Setting): ClientProgram {
     },
     /** Something was lost; or the nodes that the client knows have all gone, and only the service knows the others. */
     timeout(state) {
-      if (state.open === undefined) return undefined;
-      const { self: source, setting } = state;
-      const look = send({ type: 'Look', source, dest: setting.service });
-      return { state, effects: [setTimer('retry'), ...ask(state, state.open), look] };
+      const step = retryRequest(state, rules);
+      const look = send({ type: 'Look', source: state.self, dest: setting.service });
+      return step && { ...step, effects: [...step.effects, look] };
     },
-    input: (state) => completeOperation(state, { type: 'info', reason: 'no answer in time' }),
+    input: (state) => abandonRequest(state, rules),
   };
 }

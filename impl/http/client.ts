@@ -1,6 +1,8 @@
 /**
  * A client with one connection, which it keeps for the next request. When the connection breaks, the client decides what may be
  * sent again; where nobody can know what became of a request, only the caller may decide.
+ * It does not use the shared retrying client, because that rule is what the protocol teaches: HTTP has no request numbers by which
+ * a server could deduplicate a retry.
  */
 
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';

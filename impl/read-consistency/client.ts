@@ -3,22 +3,27 @@
  * much of the log it has seen. A replica that has less lets the read wait, and after a while the client asks another one.
  */
 
-import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
-import { cancelTimer, complete, optionalTimer, send } from '../lib/effects.ts';
-import type { NodeId, Outcome, Program, Step } from '../protocol.ts';
-import type { Message, MessageOf, Operation, Output, ReadEffect, Setting } from './message.ts';
+import type { BlockTaken } from '../lib/client/request-numbers.ts';
+import {
+  beginRequest,
+  type ClientState,
+  endRequest,
+  followRedirect,
+  nextServer,
+  type RequestRules,
+  retryRequest,
+  startClient,
+} from '../lib/client/retrying-client.ts';
+import type { NodeId, Program, Step } from '../protocol.ts';
+import type { Message, Operation, Output, ReadEffect, Setting } from './message.ts';
 
-export interface Client {
-  readonly self: NodeId;
-  /** Of the last operation; after a crash, a number that is no smaller. */
-  readonly number: number;
+export interface Client extends ClientState<Asked> {
   /** How much of the log its answers have shown. A crash ends the session, and the next one begins with nothing. */
   readonly seen: number;
   /** Where the log was when the store forgot this client, or 0. The next write tells that, and begins another session there. */
   readonly forgotten: number;
   /** As far as this client was told. */
   readonly leader: NodeId;
-  readonly asked: Asked | undefined;
 }
 
 /** The operation that is open. */
@@ -26,10 +31,6 @@ export interface Asked {
   readonly operation: Operation;
   /** The replica that was asked last. */
   readonly replica: NodeId;
-  /** How often the client will ask again. */
-  readonly patience: number;
-  /** It was redirected since its last retry, and follows no second redirection: two replicas could name each other for ever. */
-  readonly wasSent: boolean;
 }
 
 export interface ClientSetting extends Pick<Setting, 'replicas'> {
@@ -40,37 +41,36 @@ export interface ClientSetting extends Pick<Setting, 'replicas'> {
   readonly retryTicks: number;
 }
 
-type ClientStep = Step<Client, ReadEffect>;
+type ClientStep = Step<Client, ReadEffect> | undefined;
 
-function ask(client: Client, asked: Asked): ClientStep {
+function ask(client: Client, { operation, replica: dest }: Asked): Message {
   const { self: source, number, seen, forgotten } = client;
-  const { operation, replica: dest } = asked;
-  const state: Client = { ...client, asked };
   if (operation.type === 'read') {
     const { level, keys } = operation;
-    const read = { type: 'Read', source, dest, number, level, keys, token: seen } as const;
-    return { state, effects: [send(read)] };
+    return { type: 'Read', source, dest, number, level, keys, token: seen };
   }
   const { type, key, value } = operation;
   const opened = Math.max(seen, forgotten);
   const request = { client: source, number, operation: { type, key, value }, opened };
-  return { state, effects: [send({ type: 'Put', source, dest, request })] };
+  return { type: 'Put', source, dest, request };
 }
 
-function end(client: Client, outcome: Outcome<Output>): ClientStep {
-  const state: Client = { ...client, asked: undefined };
-  return { state, effects: [cancelTimer('retry'), complete(outcome)] };
-}
+/** The rules for steps other than calls and retries. A redirect does not restart the timer. */
+const untimed: RequestRules<Client, Message> = {
+  retryTicks: Number.POSITIVE_INFINITY,
+  cancelsTimersFirst: true,
+  request: ask,
+};
 
 /** An old answer takes nothing back: the session goes on from the most that the client has seen. */
 function show(client: Client, at: number, output: Output): ClientStep {
   const seen = Math.max(client.seen, at);
-  return end({ ...client, seen }, { type: 'ok', output });
+  return endRequest({ ...client, seen }, { type: 'ok', output }, untimed);
 }
 
-function hear(client: Client, message: Message): ClientStep | undefined {
-  const { asked } = client;
-  if (asked === undefined) return undefined;
+function hear(client: Client, message: Message): ClientStep {
+  const { open } = client;
+  if (open === undefined) return undefined;
   if (!('number' in message) || message.number !== client.number) return undefined;
   switch (message.type) {
     case 'Written':
@@ -79,30 +79,20 @@ function hear(client: Client, message: Message): ClientStep | undefined {
       const { at, values } = message;
       return show(client, at, { at, values });
     }
-    case 'Elsewhere':
-      return goTo(client, asked, message);
+    case 'Elsewhere': {
+      const { leader } = message;
+      return followRedirect<Client, Message>(
+        { ...client, leader, open: { ...open, replica: leader } },
+        untimed,
+      );
+    }
     case 'Expired': {
-      const next = { ...client, forgotten: message.ended };
-      return end(next, { type: 'info', reason: 'the store has forgotten this client' });
+      const reason = 'the store has forgotten this client';
+      return endRequest({ ...client, forgotten: message.ended }, { type: 'info', reason }, untimed);
     }
     default:
       return undefined;
   }
-}
-
-function goTo(
-  client: Client,
-  asked: Asked,
-  { leader }: MessageOf<'Elsewhere'>,
-): ClientStep | undefined {
-  if (asked.wasSent) return undefined;
-  return ask({ ...client, leader }, { ...asked, replica: leader, wasSent: true });
-}
-
-/** A read that was not answered has changed nothing. A write may still happen. */
-function giveUp(client: Client): ClientStep {
-  const type = client.asked?.operation.type === 'read' ? 'fail' : 'info';
-  return end(client, { type, reason: 'no answer' });
 }
 
 const followerLevels: readonly string[] = ['bounded', 'session', 'any'];
@@ -110,41 +100,35 @@ const followerLevels: readonly string[] = ['bounded', 'session', 'any'];
 export type ClientProgram = Program<Client, Message, BlockTaken, Operation, never, ReadEffect>;
 
 export function clientProgram(setting: ClientSetting): ClientProgram {
-  const { replicas, clients, attemptsMax, retryTicks: ticks } = setting;
-  const waiting = optionalTimer('retry', ticks);
+  const { replicas, clients, attemptsMax, retryTicks } = setting;
+  const rules: RequestRules<Client, Message> = {
+    ...untimed,
+    retryTicks,
+    attemptsMax,
+    failover({ open, ...client }) {
+      return { ...client, open: open && { ...open, replica: nextServer(replicas, open.replica) } };
+    },
+    // A read that was not answered has changed nothing. A write may still happen.
+    unanswered: ({ operation }) => ({
+      type: operation.type === 'read' ? 'fail' : 'info',
+      reason: 'no answer',
+    }),
+  };
   const first = replicas[0] as NodeId;
   const nearest = (self: NodeId) =>
     replicas[(clients.indexOf(self) + 1) % replicas.length] as NodeId;
   return {
     start: (self, records) => ({
-      state: {
-        self,
-        number: lastNumber(records),
-        seen: 0,
-        forgotten: 0,
-        leader: first,
-        asked: undefined,
-      },
+      state: { ...startClient(self, records), seen: 0, forgotten: 0, leader: first },
       effects: [],
     }),
     call(client, operation) {
       const { self, leader } = client;
       const isNear = operation.type === 'read' && followerLevels.includes(operation.level);
       const replica = operation.at ?? (isNear ? nearest(self) : leader);
-      const number = client.number + 1;
-      const asked = { operation, replica, patience: attemptsMax - 1, wasSent: false };
-      const { state, effects } = ask({ ...client, number }, asked);
-      return { state, effects: [...takeBlock(number), ...effects, ...waiting] };
+      return beginRequest(client, { operation, replica }, rules);
     },
     receive: hear,
-    timeout(client) {
-      const { asked } = client;
-      if (!asked?.patience) return giveUp(client);
-      const { replica: last, patience } = asked;
-      const replica = replicas[(replicas.indexOf(last) + 1) % replicas.length] as NodeId;
-      const again = { ...asked, replica, patience: patience - 1, wasSent: false };
-      const { state, effects } = ask(client, again);
-      return { state, effects: [...effects, ...waiting] };
-    },
+    timeout: (client) => retryRequest(client, rules),
   };
 }

@@ -183,7 +183,7 @@ function ended({ node, before, event }: Context, effect: Extract<Effect, { kind:
   if (outcome.type !== 'ok') return isStrong ? (['GiveUp', node] as const) : stutter;
   const { at } = outcome.output as Output;
   if (isStrong) return ['ReadStrong', node, at] as const;
-  const asked = clientOf(before, node)?.asked?.operation;
+  const asked = clientOf(before, node)?.open?.operation;
   const { source } = messageOf(event);
   if (asked?.type === 'put') return ['Written', node, source, at] as const;
   return [asked?.level === 'session' ? 'ReadSession' : 'ReadAny', node, source, at] as const;
@@ -195,7 +195,7 @@ export function clientOf({ nodes }: World, client: NodeId): Client | undefined {
 }
 
 function asksStrongly(world: World, client: NodeId): boolean {
-  const asked = clientOf(world, client)?.asked?.operation;
+  const asked = clientOf(world, client)?.open?.operation;
   if (asked?.type !== 'read') return false;
   // Without leases a lease read is a strong one.
   return asked.level === 'strong' || (asked.level === 'lease' && isSmall(world));

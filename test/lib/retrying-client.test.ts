@@ -236,3 +236,18 @@ test.prop([fc.array(event, { maxLength: 80, size: 'max' })])(
     expect(new Set(executed).size).toBe(executed.length);
   },
 );
+
+test('other timers run from the call to its outcome, and timers may come first', () => {
+  const client = driver({
+    otherTimers: { look: 30 },
+    setsTimersFirst: true,
+    cancelsTimersFirst: true,
+  });
+  expect(client.call()?.slice(1)).toEqual([
+    setTimer('look', 30),
+    setTimer('retry', 10),
+    send(request('s1')),
+  ]);
+  expect(client.timeout()).toEqual([setTimer('retry', 10), send(request('s2'))]);
+  expect(client.giveUp()).toEqual([cancelTimer('retry'), cancelTimer('look'), noAnswer]);
+});

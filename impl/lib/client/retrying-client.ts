@@ -46,6 +46,14 @@ export interface RetryPolicy extends Backoff {
   readonly deadlineTicks?: number | undefined;
   /** The size of a block of request numbers; see request-numbers.ts. */
   readonly numbersAtOnce?: number | undefined;
+  /** The ticks of further timers, by name. They start with the call and stop with its outcome; the protocol handles them. */
+  readonly otherTimers?: Readonly<Record<string, number>>;
+  /**
+   * Whether timers are set before the messages are sent, and cancelled before the outcome is returned. Neither changes the
+   * behaviour, but `crashAfter` in a stored event list counts effects, so an existing protocol must keep its order.
+   */
+  readonly setsTimersFirst?: boolean;
+  readonly cancelsTimersFirst?: boolean;
 }
 
 /** What a protocol supplies for sending its requests. */
@@ -80,14 +88,26 @@ export function beginRequest<State extends AnyClient, Message extends Envelope>(
   rules: RequestRules<State, Message>,
 ): Step<State, ClientEffect<Message>> {
   const state = { ...client, ...idle, number: client.number + 1, open };
-  return {
-    state,
-    effects: [
-      ...takeBlock(state.number, rules.numbersAtOnce),
-      ...sendRequest(state, rules).effects,
-      ...optionalTimer('deadline', rules.deadlineTicks),
-    ],
-  };
+  const timers = callTimers(rules).flatMap(([timer, ticks]) => optionalTimer(timer, ticks));
+  const attempt = inOrder(sendRequest(state, rules).effects, timers, rules.setsTimersFirst);
+  return { state, effects: [...takeBlock(state.number, rules.numbersAtOnce), ...attempt] };
+}
+
+/** The timers that run from the call to its outcome. */
+function callTimers({
+  deadlineTicks = Number.POSITIVE_INFINITY,
+  otherTimers = {},
+}: Partial<RetryPolicy>): readonly (readonly [timer: string, ticks: number])[] {
+  const others = Object.entries(otherTimers);
+  return Number.isFinite(deadlineTicks) ? [['deadline', deadlineTicks], ...others] : others;
+}
+
+function inOrder<Main, Timer>(
+  effects: readonly Main[],
+  timers: readonly Timer[],
+  timersFirst = false,
+): readonly (Main | Timer)[] {
+  return timersFirst ? [...timers, ...effects] : [...effects, ...timers];
 }
 
 /** Sends the open request, if any, and restarts the timer `retry`. A client with several phases calls this for each phase. */
@@ -99,7 +119,8 @@ export function sendRequest<State extends AnyClient, Message extends Envelope>(
   if (open === undefined) return { state, effects: [] };
   const messages = [rules.request(state, open as OpenOf<State>)].flat() as Message[];
   const ticks = jitteredTicks(rules, retries, `${self} ${number}`);
-  return { state, effects: [...messages.map(send), ...optionalTimer('retry', ticks)] };
+  const timer = optionalTimer('retry', ticks);
+  return { state, effects: inOrder(messages.map(send), timer, rules.setsTimersFirst) };
 }
 
 /** Handles the timer `retry`: sends the next attempt, or gives up after the last one. */
@@ -134,11 +155,12 @@ export function followRedirect<State extends AnyClient, Message extends Envelope
 export function endRequest<State extends AnyClient, Output = never>(
   state: State,
   outcome: Outcome<Output>,
-  { deadlineTicks }: Pick<RetryPolicy, 'deadlineTicks'> = {},
+  policy: Partial<RetryPolicy> = {},
 ): Step<State, Complete<Output> | CancelTimer> | undefined {
   if (state.open === undefined) return undefined;
-  const timers = Number.isFinite(deadlineTicks) ? ['retry', 'deadline'] : ['retry'];
-  return { state: { ...state, ...idle }, effects: [complete(outcome), ...timers.map(cancelTimer)] };
+  const timers = ['retry', ...callTimers(policy).map(([timer]) => timer)].map(cancelTimer);
+  const effects = inOrder([complete(outcome)], timers, policy.cancelsTimersFirst);
+  return { state: { ...state, ...idle }, effects };
 }
 
 /** Gives up the open operation without a reply. */

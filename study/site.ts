@@ -1,6 +1,6 @@
 /**
- * Writes the study site: a front page, a page and a data script per protocol, and one shared script
- * and stylesheet. The files are static, work from disk or from any server, and load nothing
+ * Writes the study site: a front page, a page and a data script per protocol, and shared scripts
+ * and a stylesheet. The files are static, work from disk or from any server, and load nothing
  * external.
  */
 import type { Model } from '../harness/conformance/model.ts';
@@ -8,13 +8,13 @@ import { moduleHost } from '../harness/files.ts';
 import type { Home } from '../harness/home.ts';
 import { collectProtocol } from './collect/protocol-data.ts';
 import { slugOf } from './collect/readme-parts.ts';
-import { dataScript, readDataScript } from './data-script.ts';
+import { dataScripts, readDataScript } from './data-script.ts';
 import { type Card, frontPage } from './page/front-page.ts';
 import { protocolPage } from './page/protocol-page.ts';
 import type { ProtocolData } from './player/data.ts';
 import { diagramOf } from './player/diagram.ts';
 import { createPlayer, type Play } from './player/player.ts';
-import { refusalsAt, type StepDetails, stepDetailsOf } from './player/step-details.ts';
+import { type StepDetails, stepDetailsOf } from './player/step-details.ts';
 
 export interface StudyModel extends Model {
   readonly home: Home;
@@ -58,20 +58,20 @@ export async function writeSite<M extends StudyModel>(
     const name = fileName(model.name, protocols);
     const former = readDataScript(read(`${name}.js`));
     const data = await collect(model, () => collectProtocol(model, model.home, former));
-    const script = dataScript(data);
+    const scripts = dataScripts(data);
     const play = await firstPlay(data, model.home);
     const diagram = diagramOf(play);
     const view = {
       diagram,
       details: stepDetailsOf(data, play, 0),
-      refusals: refusalsAt(data, play, 0),
       phases: data.phases,
       command: commandFor(model),
       replay: replayFor(model),
     };
-    write(`${name}.js`, script);
-    write(`${name}.html`, protocolPage(data, name, view));
-    protocols.push({ name, page: `${name}.html`, bytes: script.length });
+    const files = new Map([...scripts.shared, [`${name}.js`, scripts.own]]);
+    for (const [file, text] of files) write(file, text);
+    write(`${name}.html`, protocolPage(data, [...files.keys()], view));
+    protocols.push({ name, page: `${name}.html`, bytes: scripts.own.length });
     cards.push({ file: `${name}.html`, data, diagram, excerpt: excerptStep(data, play) });
   }
   write('index.html', frontPage(cards));

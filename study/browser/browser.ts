@@ -14,10 +14,14 @@ import { showProtocol } from './protocol-view.ts';
 declare global {
   /** Data scripts push onto this. Those that load before this script wait in the array. */
   var lockstep: { push(packed: string): void } | string[];
+  /** The modules that pages share. Their scripts load before the page's data script. */
+  var lockstepModules: string[] | undefined;
 }
 
 async function open(packed: string): Promise<void> {
-  const data = readStoredData(await unpackedText(packed));
+  const own = readStoredData(await unpackedText(packed));
+  const shared = await Promise.all((globalThis.lockstepModules ?? []).map(unpackedText));
+  const data = { ...own, modules: [...own.modules, ...shared.map((text) => JSON.parse(text))] };
   await loadGrammar(grammarOf(bytesOf));
   await showProtocol(createPlayer(data, sharedModule));
 }

@@ -1,8 +1,8 @@
 /**
  * Compiles the model and its imports, except the harness, so that the page can evaluate them with
  * the module graph used for mutants. Each tagged function is wrapped to record its index when it
- * returns a step. Scenarios and mutants are removed, because the page has them as plain events and
- * patches.
+ * returns a step. Fields of the model that the page never reads are removed; it has scenarios and
+ * mutants as plain events and patches.
  */
 import type { ts } from 'ts-morph';
 import { stepName } from '../../harness/conformance/mutants/automatic/step-limit.ts';
@@ -40,7 +40,7 @@ export function compileModules(
       collect(target, source);
     }
   };
-  collect(model, withoutScenarios(read(model) ?? '', compilation.compiler));
+  collect(model, withoutUnusedFields(read(model) ?? '', compilation.compiler));
   return modules;
 }
 
@@ -49,7 +49,7 @@ export function compileModule(
   text: string,
   { compiler, functions }: Compilation,
 ): string {
-  const { outputText } = compiler.transpileModule(text, {
+  const { outputText: code } = compiler.transpileModule(text, {
     fileName,
     compilerOptions: {
       module: compiler.ModuleKind.CommonJS,
@@ -58,41 +58,70 @@ export function compileModule(
       removeComments: true,
     },
   });
-  const code = outputText.replace(/^(?: {4})+/gm, (spaces) => ' '.repeat(spaces.length / 4));
   const wraps = [...functions.entries()]
     .filter(([, { file, name }]) => file === fileName && isDeclared(name, code))
     .map(([mark, { name }]) => `${name} = marked(${name}, ${mark});`);
-  if (wraps.length === 0) return code;
+  if (wraps.length === 0) return withoutSpacing(code, compiler);
   // Function declarations are hoisted, so they can be wrapped first. The exports that follow get
   // the wrapped functions.
   const marked = `const marked = (f, mark) => (...given) => { const answer = f(...given); if (answer !== undefined) ${stepName}(mark); return answer; };`;
-  return code.replace(/^("use strict";)?/, (strict) => `${strict}${marked}${wraps.join('')}`);
+  const wrapped = code.replace(/^("use strict";)?/, (strict) => strict + marked + wraps.join(''));
+  return withoutSpacing(wrapped, compiler);
 }
+
+/** Joins the tokens of compiled code, in which every statement ends with its semicolon. */
+function withoutSpacing(code: string, compiler: Compiler): string {
+  const source = compiler.createSourceFile('module.js', code, compiler.ScriptTarget.ES2022);
+  const tokens: string[] = [];
+  const visit = (node: ts.Node): void => {
+    const children = node.getChildren(source);
+    for (const child of children) visit(child);
+    const token = children.length === 0 ? node.getText(source) : '';
+    if (token === '') return;
+    // Two tokens may touch if one of them is a bracket, a separator or a lone `=`, or if a dot follows no digit.
+    const last = tokens.at(-1) ?? ';';
+    const isMember = last === '.' || (token === '.' && !/^\d/.test(last));
+    const mayTouch = isMember || separator.test(last) || separator.test(token);
+    tokens.push(...(mayTouch ? [] : [' ']), token);
+  };
+  visit(source);
+  return tokens.join('');
+}
+
+const separator = /^(?:[()[\]{},;:=]|=>)$/;
 
 function isDeclared(name: string, code: string): boolean {
   return new RegExp(`^function ${name}\\(`, 'm').test(code);
 }
 
-const omitted = ['scenarios', 'mutants', 'equivalents'];
+/** The fields that the page never reads, each with its replacement. */
+const unusedFields: ReadonlyMap<string, string> = new Map([
+  ['scenarios', '[]'],
+  ['mutants', '[]'],
+  ['equivalents', '{}'],
+  ['configs', '[]'],
+  ['run', 'undefined'],
+  ['soak', 'undefined'],
+]);
 
 /**
- * Empties these properties of the model if they refer to another module. The compiler then drops
- * the unused imports.
+ * Empties these fields in the model, which is the object literal with a mapping, scenarios or mutants.
+ * The compiler then drops the unused imports.
  */
-function withoutScenarios(text: string, compiler: Compiler): string {
+function withoutUnusedFields(text: string, compiler: Compiler): string {
   const source = compiler.createSourceFile('model.ts', text, compiler.ScriptTarget.ES2022, true);
-  const found: ts.Node[] = [];
+  const nameOf = ({ name }: ts.ObjectLiteralElementLike) => name?.getText(source) ?? '';
+  const found: ts.ObjectLiteralElementLike[] = [];
   const visit = (node: ts.Node): void => {
-    const isShort = compiler.isShorthandPropertyAssignment(node);
-    const isNamed = compiler.isPropertyAssignment(node) && compiler.isIdentifier(node.initializer);
-    if ((isShort || isNamed) && omitted.includes(node.name.getText(source))) found.push(node);
+    const fields = compiler.isObjectLiteralExpression(node) ? node.properties : undefined;
+    if (fields?.some((field) => ['mapping', 'scenarios', 'mutants'].includes(nameOf(field))))
+      found.push(...fields.filter((field) => unusedFields.has(nameOf(field))));
     else compiler.forEachChild(node, visit);
   };
   visit(source);
-  return found.reduceRight((rest, node) => {
-    const name = (node as ts.PropertyAssignment).name.getText(source);
-    const nothing = name === 'equivalents' ? '{}' : '[]';
-    return `${rest.slice(0, node.getStart(source))}${name}: ${nothing}${rest.slice(node.getEnd())}`;
+  return found.reduceRight((rest, field) => {
+    const emptied = `${nameOf(field)}: ${unusedFields.get(nameOf(field))}`;
+    return rest.slice(0, field.getStart(source)) + emptied + rest.slice(field.getEnd());
   }, text);
 }
 

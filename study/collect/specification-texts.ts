@@ -22,9 +22,9 @@ export function specificationTexts(
   const collect = (path: string): void => {
     const name = nameIn(path);
     if (texts.has(name)) return;
-    const text = textOf(path) ?? '';
+    const text = withoutBoxesAndFooter(textOf(path) ?? '');
     texts.set(name, text);
-    for (const word of text.match(/\w+/g) ?? []) {
+    for (const word of text.replace(/^\s*\\\*.*/gm, '').match(/\w+/g) ?? []) {
       const module = modules.get(word);
       if (module !== undefined) collect(module);
     }
@@ -38,6 +38,16 @@ export function specificationTexts(
     return [[config, nameIn(module)] as const];
   });
   return { texts: [...texts], roots };
+}
+
+/**
+ * The page shows only actions and the line comments above them. Box comments become empty lines, so
+ * that line numbers stay.
+ */
+function withoutBoxesAndFooter(module: string): string {
+  const end = [...module.matchAll(/^={4,}/gm)].at(-1)?.index;
+  const text = end === undefined ? module : `${module.slice(0, end)}====\n`;
+  return text.replace(/^\(\*(?:(?!\(\*|\*\)).)*\*\)$/gm, '');
 }
 
 /** Only the model checker reads configurations on the page, so their comments are dropped. */

@@ -1,21 +1,19 @@
 /**
  * The page of a protocol. It is readable without JavaScript, and shows the first step of the first
- * scenario.
+ * scenario. The browser adds the other events and the disabled actions.
  */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Bug, ProtocolData, ScenarioData } from '../player/data.ts';
 import type { Diagram } from '../player/diagram.ts';
-import type { Refusal } from '../player/enabled-actions.ts';
 import type { StepDetails } from '../player/step-details.ts';
 import { placeInBook } from './book.ts';
 import { diagramView, headsView, topOf } from './diagram-view.ts';
-import { optionsView, refusalsView, sentenceView, stepView } from './step-view.ts';
+import { sentenceView, stepView } from './step-view.ts';
 import { plural, proseMarkup } from './text.ts';
 
 export interface FirstView {
   readonly diagram: Diagram;
   readonly details: StepDetails;
-  readonly refusals: readonly Refusal[];
   readonly phases: readonly string[];
   /** How the protocol is verified in a terminal. */
   readonly command: string;
@@ -23,7 +21,11 @@ export interface FirstView {
   readonly replay: string;
 }
 
-export function protocolPage(data: ProtocolData, file: string, first: FirstView): string {
+export function protocolPage(
+  data: ProtocolData,
+  scripts: readonly string[],
+  first: FirstView,
+): string {
   const { title, promise, stories, bugs } = data;
   const [story] = stories;
   const caught = bugs.filter(({ code, spec }) => code !== undefined || spec !== undefined).length;
@@ -40,12 +42,12 @@ export function protocolPage(data: ProtocolData, file: string, first: FirstView)
 <div class="step"><div class="bar"><button type="button" id="back" aria-label="Previous step" disabled>←</button><button type="button" id="forth" aria-label="Next step">→</button><input type="range" id="range" min="1" max="${first.details.count}" value="1" aria-label="Step"><button type="button" id="share" class="word">Copy link</button><button type="button" id="replay" class="word" data-command="${first.replay}">Copy command</button></div>
 <div id="sentence" aria-live="polite">${sentenceView(first.details)}</div>
 <div id="moment">${stepView(first.details)}</div>
-<div class="further"><section id="options">${optionsView(first.details.options)}</section><section id="refusals" class="refusals">${refusalsView(first.details.node, first.refusals)}</section></div></div>
+<div class="further"><section id="options"></section><section id="refusals" class="refusals"></section></div></div>
 </main>
 ${propertiesView(data)}
 ${bugsView(bugs)}
 <footer class="wide"><p>In a terminal: <code>${first.command}</code> checks all of this. <a href="index.html">All protocols</a></p></footer>`;
-  return document(`${title} · Lockstep`, main, ['study.js', `${file}.js`]);
+  return document(`${title} · Lockstep`, main, ['study.js', ...scripts]);
 }
 
 /** The number of scenarios that fit in one row. */

@@ -2,7 +2,7 @@
  * The study site in a real browser, opened from disk: for each protocol every story plays to its end, every planted bug is
  * caught, a link opens the moment that it was copied at, and a phone has no need to scroll sideways. One browser for all.
  */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -188,7 +188,8 @@ describe.skipIf(chromium === undefined)(`the site${title}`, () => {
   test('weighs less than 1.5 MB for the first protocol, and 150 kB for each more', () => {
     const size = (file: string) => readFileSync(join(folder, file)).length;
     const [first = 0, ...rest] = protocols.map((name) => size(`${name}.html`) + size(`${name}.js`));
-    expect(size('study.js') + size('study.css') + first).toBeLessThan(1_500_000);
+    const shared = readdirSync(folder).filter((file) => /^(study|lib)\./.test(file));
+    expect(shared.reduce((sum, file) => sum + size(file), first)).toBeLessThan(1_500_000);
     for (const each of rest) expect(each).toBeLessThan(150_000);
   });
 });

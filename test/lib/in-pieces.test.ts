@@ -159,3 +159,26 @@ describe('the pieces of a record', () => {
     expect(isDeepStrictEqual(opened(pieces), [[text]])).toBe(true);
   });
 });
+
+test('every handler gets the time', () => {
+  const timed = (...given: readonly unknown[]) => ({ state: { now: given.at(-1) }, effects: [] });
+  const handlers = {
+    start: timed,
+    receive: timed,
+    timeout: timed,
+    call: timed,
+    input: timed,
+    synced: timed,
+  };
+  const node = inPieces<Protocol>({ ...protocol, program: () => handlers }).program('a');
+  const now = { monotonic: 1, wall: 2 };
+  const steps = [
+    node.start('a', [], new Map(), now),
+    node.receive({}, { type: 'Note', source: 'b', dest: 'a' }, now),
+    node.timeout?.({}, 'tick', now),
+    node.call?.({}, 'put', now),
+    node.input?.({}, 'stop', now),
+    node.synced?.({}, 'tag', 'ok', now),
+  ];
+  expect(steps.map((step) => step?.state)).toEqual(steps.map(() => ({ now })));
+});

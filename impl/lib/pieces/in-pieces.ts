@@ -34,30 +34,31 @@ const noTransfers: Transfers = { outgoing: new Map(), incoming: new Map() };
 function wrapped(program: Program<State>): Program<State> {
   const result: Program<State> = {
     ...program,
-    start: (self, records, files) =>
-      afterStep(program.start(self, joinRecords(records).whole, files), noTransfers),
-    receive(state, message) {
-      if (!isTransferMessage(message)) return step(state, (own) => program.receive(own, message));
+    start: (self, records, files, now) =>
+      afterStep(program.start(self, joinRecords(records).whole, files, now), noTransfers),
+    receive(state, message, now) {
+      if (!isTransferMessage(message))
+        return step(state, (own) => program.receive(own, message, now));
       const { own, transfers } = partsOf(state);
       const received = receiveTransfer(transfers, message);
-      const answer = received.whole && program.receive(own, received.whole);
+      const answer = received.whole && program.receive(own, received.whole, now);
       const after = afterStep(answer ?? { state: own, effects: [] }, received.transfers);
       return { state: after.state, effects: [...received.effects, ...after.effects] };
     },
-    timeout(state, timer) {
+    timeout(state, timer, now) {
       const dest = transferTimerOf(timer);
-      if (dest === undefined) return step(state, (own) => program.timeout?.(own, timer));
+      if (dest === undefined) return step(state, (own) => program.timeout?.(own, timer, now));
       const { own, transfers } = partsOf(state);
       return { state: stateOf(own, abandon(transfers, dest)), effects: [] };
     },
   };
   if (program.call)
-    result.call = (state, given) => step(state, (own) => program.call?.(own, given));
+    result.call = (state, given, now) => step(state, (own) => program.call?.(own, given, now));
   if (program.input)
-    result.input = (state, given) => step(state, (own) => program.input?.(own, given));
+    result.input = (state, given, now) => step(state, (own) => program.input?.(own, given, now));
   if (program.synced)
-    result.synced = (state, tag, outcome) =>
-      step(state, (own) => program.synced?.(own, tag, outcome));
+    result.synced = (state, tag, outcome, now) =>
+      step(state, (own) => program.synced?.(own, tag, outcome, now));
   if (program.compacted)
     result.compacted = (self, records) => {
       // The runtime may compact between two pieces of a record. The rest of it is still to come.

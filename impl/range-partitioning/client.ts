@@ -29,7 +29,7 @@ export function clientProgram({ first, service, lookAfter }: Setting): ClientPro
   const client = retryingClient<Client, Message, Answer>({
     initial: { map: first },
     retryTicks: ticks.retry,
-    otherTimers: { look: lookAfter },
+    otherTimers: new Map([['look', lookAfter]]),
     setsTimersFirst: true,
     cancelsTimersFirst: true,
     request: ask,

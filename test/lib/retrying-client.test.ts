@@ -239,13 +239,13 @@ test.prop([fc.array(event, { maxLength: 80, size: 'max' })])(
 
 test('other timers run from the call to its outcome, and timers may come first', () => {
   const client = driver({
-    otherTimers: { look: 30 },
+    otherTimers: new Map([['look', 30]]),
     setsTimersFirst: true,
     cancelsTimersFirst: true,
   });
   expect(client.call()?.slice(1)).toEqual([
-    setTimer('look', 30),
     setTimer('retry', 10),
+    setTimer('look', 30),
     send(request('s1')),
   ]);
   expect(client.timeout()).toEqual([setTimer('retry', 10), send(request('s2'))]);

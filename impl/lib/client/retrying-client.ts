@@ -14,6 +14,7 @@ import {
   cancelTimer,
   complete,
   optionalTimer,
+  type SetTimer,
   send,
 } from '../effects.ts';
 import { type Backoff, backoffTicks, jitteredTicks } from './backoff.ts';
@@ -47,7 +48,7 @@ export interface RetryPolicy extends Backoff {
   /** The size of a block of request numbers; see request-numbers.ts. */
   readonly numbersAtOnce?: number | undefined;
   /** The ticks of further timers, by name. They start with the call and stop with its outcome; the protocol handles them. */
-  readonly otherTimers?: Readonly<Record<string, number>>;
+  readonly otherTimers?: ReadonlyMap<string, number>;
   /**
    * Whether timers are set before the messages are sent, and cancelled before the outcome is returned. Neither changes the
    * behaviour, but `crashAfter` in a stored event list counts effects, so an existing protocol must keep its order.
@@ -89,16 +90,16 @@ export function beginRequest<State extends AnyClient, Message extends Envelope>(
 ): Step<State, ClientEffect<Message>> {
   const state = { ...client, ...idle, number: client.number + 1, open };
   const timers = callTimers(rules).flatMap(([timer, ticks]) => optionalTimer(timer, ticks));
-  const attempt = inOrder(sendRequest(state, rules).effects, timers, rules.setsTimersFirst);
+  const attempt = sendRequest(state, rules, timers).effects;
   return { state, effects: [...takeBlock(state.number, rules.numbersAtOnce), ...attempt] };
 }
 
 /** The timers that run from the call to its outcome. */
 function callTimers({
   deadlineTicks = Number.POSITIVE_INFINITY,
-  otherTimers = {},
+  otherTimers = new Map(),
 }: Partial<RetryPolicy>): readonly (readonly [timer: string, ticks: number])[] {
-  const others = Object.entries(otherTimers);
+  const others = [...otherTimers];
   return Number.isFinite(deadlineTicks) ? [['deadline', deadlineTicks], ...others] : others;
 }
 
@@ -114,13 +115,14 @@ function inOrder<Main, Timer>(
 export function sendRequest<State extends AnyClient, Message extends Envelope>(
   state: State,
   rules: RequestRules<State, Message>,
+  laterTimers: readonly SetTimer[] = [],
 ): Step<State, ClientEffect<Message>> {
   const { self, number, open, retries } = state;
   if (open === undefined) return { state, effects: [] };
   const messages = [rules.request(state, open as OpenOf<State>)].flat() as Message[];
   const ticks = jitteredTicks(rules, retries, `${self} ${number}`);
-  const timer = optionalTimer('retry', ticks);
-  return { state, effects: inOrder(messages.map(send), timer, rules.setsTimersFirst) };
+  const timers = [...optionalTimer('retry', ticks), ...laterTimers];
+  return { state, effects: inOrder(messages.map(send), timers, rules.setsTimersFirst) };
 }
 
 /** Handles the timer `retry`: sends the next attempt, or gives up after the last one. */

@@ -5,7 +5,7 @@
 
 import { send } from '../lib/effects.ts';
 import type { NodeId } from '../protocol.ts';
-import { endOf, endsOf, epochAt, joined, type Log, shortened } from './log.ts';
+import { endOf, endsOf, epochAt, joined, type Log, pieceOf, shortened } from './log.ts';
 import type { Message, MessageOf, ReplicaRecord, StepOf } from './message.ts';
 import { type Kept, replayRecords } from './records.ts';
 import { type Serving, serve } from './serving.ts';
@@ -59,10 +59,14 @@ export function replicate(
   const { log, setting } = replica;
   if (store === null && epochAt(log, position) !== after) return undefined;
   if (hasAll(log, message)) return undefined;
-  const record = { type: 'took', position, after, store, entries } as const;
+  const piece = { position, after, store, entries };
+  const next = shortened(joined(log, piece), setting.logMax);
+  // A former primary may hold more than `logMax` entries. Compaction has then moved some into the snapshot on disk, where the
+  // piece could not replace them, so the record holds the whole log.
+  const written = log.entries.length > setting.logMax ? pieceOf(next, 0) : piece;
   return {
-    state: { ...replica, log: shortened(joined(log, record), setting.logMax) },
-    effects: [{ kind: 'persist', record }],
+    state: { ...replica, log: next },
+    effects: [{ kind: 'persist', record: { type: 'took', ...written } }],
   };
 }
 

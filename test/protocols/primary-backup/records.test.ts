@@ -1,8 +1,9 @@
 /** What a replica recovers from its records, compacted or not. */
 import { expect, test } from 'vitest';
 import { firstLog, shortened, withLast } from '../../../impl/primary-backup/log.ts';
-import type { Entry } from '../../../impl/primary-backup/message.ts';
+import type { Entry, ReplicaRecord } from '../../../impl/primary-backup/message.ts';
 import { compact, type Kept, replayRecords } from '../../../impl/primary-backup/records.ts';
+import { replicate } from '../../../impl/primary-backup/replica.ts';
 import type { Setting } from '../../../impl/primary-backup/setting.ts';
 import { fromBytes, toBytes } from '../../../impl/runtime/cbor.ts';
 
@@ -36,4 +37,16 @@ test('a former primary recovers without the entries that its successor replaced'
   const took = { type: 'took', position: 1, after: 1, store: null, entries: [first] } as const;
   const all = [...records.slice(0, 6), { type: 'heard', epoch: 2 } as const, took];
   expect(replayRecords('n1', setting, all).log).toEqual(withLast(firstLog, first));
+});
+
+test('so it does if compaction had moved those entries into its snapshot', () => {
+  const log = entries.slice(0, 6).reduce(withLast, firstLog);
+  const piece = { position: 1, after: 1, store: null, entries: [{ epoch: 2, request: null }] };
+  const message = { type: 'Append', source: 'n2', dest: 'n1', epoch: 2, ...piece } as const;
+  const step = replicate({ self: 'n1', setting, epoch: 2, log, serving: null }, { message });
+  const written = step?.effects.flatMap((effect) =>
+    effect.kind === 'persist' ? [effect.record as ReplicaRecord] : [],
+  );
+  const all = [compact('n1', setting, records.slice(0, 6)), ...(written ?? [])];
+  expect(replayRecords('n1', setting, all).log).toEqual(step?.state.log);
 });

@@ -3,6 +3,8 @@
  * enabled. That is not an error, because an event list must still run after shrinking has removed some of its events.
  */
 import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
+import { trueTime } from './clock.ts';
+import { applyClockEvent, atStep } from './clock-events.ts';
 import { endSync, filesOf, flipBit } from './disk.ts';
 import type { Event } from './event.ts';
 import { begin, openOperation } from './history.ts';
@@ -21,7 +23,7 @@ export interface Applied<E extends Event = Event> {
   readonly event: E;
   readonly before: World;
   readonly after: World;
-  /** The node that takes the step. For a drop or a duplicate, the destination; for a partition or a heal, ''. */
+  /** The node that takes the step. For a drop or a duplicate, the destination; for an event of the whole system, ''. */
   readonly node: NodeId;
   /** The effects that were executed, in order. */
   readonly effects: readonly Effect[];
@@ -75,13 +77,15 @@ export function run(world: World, events: readonly Event[]): readonly Applied[] 
   return steps;
 }
 
-/** Like `apply`, but returns the details of the step. */
+/** Like `apply`, but returns the details of the step. An `elapse` that stopped early is returned with its actual ticks. */
 export function applyDetailed<E extends Event>(world: World, event: E): Applied<E> | undefined {
   const change = changeOf(world, event);
   if (change === undefined) return undefined;
   const { effects = [], skipped = [], lost = [], ignored = false } = change;
   const after = changed(change.world, { time: world.time + 1 });
-  return { event, before: world, after, node: change.node, effects, skipped, ignored, lost };
+  const isTimed = event.type === 'elapse' && world.clock !== undefined;
+  const taken = isTimed ? { ...event, ticks: trueTime(after) - trueTime(world) } : event;
+  return { event: taken, before: world, after, node: change.node, effects, skipped, ignored, lost };
 }
 
 /** Runs the event's handler and returns its result, without executing any effect. */
@@ -113,6 +117,13 @@ function changeOf(world: World, event: Event): Change | undefined {
       return only(partition(world, event.from, event.to), '');
     case 'heal':
       return only(heal(world), '');
+    case 'startClock':
+    case 'elapse':
+      return only(applyClockEvent(world, event), '');
+    case 'drift':
+    case 'jump':
+    case 'pause':
+      return only(applyClockEvent(world, event), event.node);
     default:
       return changeByStep(world, event);
   }
@@ -146,6 +157,13 @@ function changeByStep(world: World, event: StepEvent): Change | undefined {
 }
 
 function stepOf(world: World, event: Event): Taken | undefined {
+  if (world.clock === undefined && world.protocol.readsClock !== true) return handle(world, event);
+  const node = event.type === 'deliver' ? event.message.dest : 'node' in event ? event.node : '';
+  const ready = atStep(world, node, event);
+  return ready && handle(ready, event);
+}
+
+function handle(world: World, event: Event): Taken | undefined {
   switch (event.type) {
     case 'deliver':
       return deliver(world, event.message);
@@ -170,7 +188,7 @@ function deliver(world: World, named: Envelope): Taken | undefined {
   const node = message.dest;
   const before = nodeOf(world, node);
   const answer = memoized(world, before, message, () =>
-    ask(world, node, (program) => program.receive(before.state, message)),
+    ask(world, node, (program, now) => program.receive(before.state, message, now)),
   );
   return { world: takeCopy(world, message), node, answer };
 }
@@ -181,7 +199,7 @@ function fire(world: World, node: NodeId, timer: string): Taken | undefined {
   const [after, answer] = memoized(world, before, `timer ${timer}`, () => {
     const timers = new Map(before.timers);
     timers.delete(timer);
-    const asked = ask(world, node, (program) => program.timeout?.(before.state, timer));
+    const asked = ask(world, node, (program, now) => program.timeout?.(before.state, timer, now));
     return [{ ...before, timers }, asked] as const;
   });
   return { world: withNode(world, node, after), node, answer };
@@ -194,7 +212,9 @@ function sync(world: World, event: Extract<Event, { type: 'sync' }>): Taken | un
   const ended = memoized(world, before, `sync ${outcome} ${tag}`, () => {
     const disk = endSync(before.disk, tag, outcome === 'ok' ? 'ok' : 'failed');
     if (disk === undefined) return undefined;
-    const asked = ask(world, node, (program) => program.synced?.(before.state, tag, outcome));
+    const asked = ask(world, node, (program, now) =>
+      program.synced?.(before.state, tag, outcome, now),
+    );
     const after = outcome === 'ok' ? { ...before, disk } : faulty({ ...before, disk });
     return [after, asked] as const;
   });
@@ -230,7 +250,7 @@ function call(world: World, node: NodeId, operation: unknown): Taken | undefined
   if (openOperation(world, node) !== undefined) return undefined;
   if (world.options.strict === true) deepFreeze(operation);
   const answer = memoized(world, before, `call ${keyOf(operation)}`, () =>
-    ask(world, node, (program) => program.call?.(before.state, operation)),
+    ask(world, node, (program, now) => program.call?.(before.state, operation, now)),
   );
   if (answer === undefined) return undefined;
   const entry = { process: node, operation, invoke: world.time };
@@ -242,7 +262,7 @@ function decide(world: World, node: NodeId, input: unknown): Taken | undefined {
   if (before?.up !== true) return undefined;
   if (world.options.strict === true) deepFreeze(input);
   const answer = memoized(world, before, `input ${keyOf(input)}`, () =>
-    ask(world, node, (program) => program.input?.(before.state, input)),
+    ask(world, node, (program, now) => program.input?.(before.state, input, now)),
   );
   return answer === undefined ? undefined : { world, node, answer };
 }
@@ -252,11 +272,11 @@ function restart(world: World, node: NodeId): Taken | undefined {
   if (before === undefined || before.up) return undefined;
   const answer = memoized(world, before, 'start', () => {
     let compacted: readonly unknown[] | undefined;
-    const started = ask(world, node, (program) => {
+    const started = ask(world, node, (program, now) => {
       // A real disk compacts its records occasionally. The simulator does so at every second restart.
       const fewer = before.crashes % 2 === 1 ? program.compacted : undefined;
       compacted = fewer?.(node, before.records);
-      return program.start(node, compacted ?? before.records, filesOf(before.disk));
+      return program.start(node, compacted ?? before.records, filesOf(before.disk), now);
     });
     checkCompacted(world, node, compacted ?? []);
     return started;

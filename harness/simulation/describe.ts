@@ -15,17 +15,27 @@ export interface FormatOptions {
 }
 
 /**
- * Columns: position of the event in the run, node, what happened, label (if there is one), note. No
+ * Columns: position of the event in the run, time (on a clock), node, what happened, label (if there is one), note. No
  * final newline.
  */
 export function formatRun(steps: readonly Applied[], options: FormatOptions = {}): string {
   const { label, note = describeStep } = options;
   const rows = steps.map((step) => {
-    const cells = [String(step.before.time), step.node || '*', describeEvent(step.event)];
+    const cells = [
+      String(step.before.time),
+      ...timeCell(step),
+      step.node || '*',
+      describeEvent(step.event),
+    ];
     if (label !== undefined) cells.push(label(step));
     return [...cells, note(step)];
   });
   return alignColumns(rows);
+}
+
+/** The true time after the step, as a cell of a table. A run without a clock has no such column. */
+export function timeCell({ after }: Applied): readonly string[] {
+  return after.clock === undefined ? [] : [`t=${after.clock.now}`];
 }
 
 /**
@@ -76,6 +86,16 @@ function describeWhat(event: Event): string {
       return `input ${showValue(event.input)}`;
     case 'partition':
       return `partition ${event.from.join(',')} -/-> ${event.to.join(',')}`;
+    case 'startClock':
+      return 'start the clock';
+    case 'elapse':
+      return event.ticks === 1 ? '1 tick passes' : `${event.ticks} ticks pass`;
+    case 'drift':
+      return `clock drifts at rate ${event.rate}`;
+    case 'jump':
+      return `wall clock jumps to offset ${event.offset}`;
+    case 'pause':
+      return `pause for ${event.ticks}`;
     case 'loseDisk':
       return 'lose disk';
     default:

@@ -5,6 +5,7 @@
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import type { Applied } from './apply.ts';
 import { type Disk, emptyDisk, filesOf, type Kept, unsynced } from './disk.ts';
+import { clockFaultCounter } from './effective-clock-faults.ts';
 import { type Fault, faultKinds } from './fault.ts';
 import { openOperation } from './history.ts';
 import { keyOf } from './key.ts';
@@ -36,6 +37,9 @@ export type FaultTallies = Readonly<Record<Fault, FaultTally>>;
  * - torn write: the crash keeps some, but not all, of the unsynced data.
  * - failed sync: data that was to be synced will not become durable.
  * - bit rot, old backup: a restart from the changed disk differs from one from the original disk.
+ * - clock drift: a timer fires at another time, or a handler gives another result, than at the exact rate.
+ * - clock jump: a handler gives another result than with the wall clock before the jump.
+ * - pause: time passes while a due timer or a message waits for the paused node.
  *
  * A node reacts if it changes its state or has effects. Ignoring an input is not a reaction.
  */
@@ -76,6 +80,10 @@ class Tally {
   readonly #records = new Map<string, DeliveryRecord>();
   /** The links blocked by each active partition that has not been effective yet. */
   #waiting: ReadonlySet<string>[] = [];
+  readonly #addClockFaults = clockFaultCounter(
+    (fault) => this.#count(fault, false),
+    (fault) => this.#countEffective(fault),
+  );
 
   total(): FaultTallies {
     return countsOf((fault) => ({
@@ -87,6 +95,7 @@ class Tally {
   add(step: Applied): void {
     const { event } = step;
     this.#partition(step);
+    this.#addClockFaults(step);
     if (event.type === 'drop') this.#drop(step, event.message);
     if (event.type === 'duplicate') {
       this.#injected.set('duplication', (this.#injected.get('duplication') ?? 0) + 1);
@@ -199,7 +208,9 @@ function hasReacted({ before, after, node, effects, skipped, ignored }: Applied)
 function wasMissed({ before, after }: Applied, message: Envelope): boolean {
   const receiver = before.nodes.get(message.dest);
   if (receiver?.up !== true || indexOfMessage(after.network.inFlight, message) >= 0) return false;
-  const answer = ask(before, message.dest, (program) => program.receive(receiver.state, message));
+  const answer = ask(before, message.dest, (program, now) =>
+    program.receive(receiver.state, message, now),
+  );
   if (answer === undefined) return false;
   return answer.effects.length > 0 || keyOf(answer.state) !== keyOf(receiver.state);
 }
@@ -242,5 +253,12 @@ function diskOf(node: NodeWorld | undefined): Disk {
 /** The result of starting from this node's disk, or from an empty disk if `node` is undefined. */
 function restarted(world: World, self: NodeId, node: NodeWorld | undefined): Answer {
   const files = filesOf(diskOf(node));
-  return ask(world, self, (program) => program.start(self, node?.records ?? [], files));
+  return ask(world, self, (program, now) =>
+    program.start(
+      self,
+      node?.records ?? [],
+      files,
+      world.protocol.readsClock === true ? { ...now, monotonic: 0 } : now,
+    ),
+  );
 }

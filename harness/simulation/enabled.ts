@@ -4,6 +4,7 @@
  */
 import type { Effect, Envelope, NodeId } from '../../impl/protocol.ts';
 import { trial } from './apply.ts';
+import { dueTime, isPaused, timeLimit, timeOf } from './clock.ts';
 import { emptyDisk, type Kept, type Pending, pendingSyncs, unsynced } from './disk.ts';
 import type { Event } from './event.ts';
 import type { Fault, FaultScope } from './fault.ts';
@@ -19,18 +20,21 @@ const noFaults: FaultScope = { faults: [], crashesMax: 0 };
  * crashes (of the process alone, where files are not all durable), torn writes, disk losses,
  * crashes in the middle of a step, faults of disks, partitions; `heal` whenever a link is blocked.
  * `apply` accepts every one of them. Without the fault `reordering`, copies of one link are offered
- * oldest first; a `set` network knows no order and offers all.
+ * oldest first; a `set` network knows no order and offers all. On a clock, only due timers are offered, paused nodes
+ * take no steps, and an `elapse` leads to the next due timer. Faults of clocks come from the generator.
  */
 export function enabledEvents(world: World, scope: FaultScope = noFaults): Event[] {
   const allowed = new Set<Fault>(scope.faults);
   const copies = distinct(world.network.inFlight);
-  const steps = [
+  const inputs = [
     ...deliveries(world, copies, allowed.has('reordering')),
-    ...timers(world),
+    ...timers(world, scope),
     ...restarts(world),
     ...syncs(world),
   ];
-  const events: Event[] = [...steps];
+  const steps =
+    world.clock === undefined ? inputs : inputs.filter((event) => isAwake(world, event));
+  const events: Event[] = [...steps, ...waiting(world)];
   if (allowed.has('loss')) events.push(...drops(world, copies));
   if (allowed.has('duplication')) events.push(...duplicates(world, copies));
   const mayCrash = crashableNodes(world, scope);
@@ -126,11 +130,31 @@ function distinct(messages: readonly Envelope[]): readonly Envelope[] {
   return [...byKey.values()];
 }
 
-function timers(world: World): Event[] {
+/** Whether the node that would take this step is not paused. */
+export function isAwake(world: World, event: Event): boolean {
+  return !isPaused(world, nodeOfStep(event) ?? '');
+}
+
+function waiting(world: World): Event[] {
+  const ticks = world.clock === undefined ? 0 : timeLimit(world) - world.clock.now;
+  return ticks > 0 && Number.isFinite(ticks) ? [{ type: 'elapse', ticks }] : [];
+}
+
+function mayFire(world: World, node: NodeId, timer: string, { ticksMax }: FaultScope): boolean {
+  const clock = world.nodes.get(node)?.clock;
+  if (clock === undefined) return true;
+  if (world.clock !== undefined) return dueTime(clock, timer) <= world.clock.now;
+  const { monotonic, wall } = timeOf(world, node);
+  const wait = Math.max(0, (clock.due.get(timer) ?? 0) - monotonic);
+  return ticksMax === undefined || wall + wait <= ticksMax;
+}
+
+function timers(world: World, scope: FaultScope): Event[] {
   const events: Event[] = [];
   for (const [node, { timers: set }] of world.nodes) {
     if (set.size === 0) continue;
-    for (const timer of [...set.keys()].sort()) events.push({ type: 'timer', node, timer });
+    for (const timer of [...set.keys()].sort())
+      if (mayFire(world, node, timer, scope)) events.push({ type: 'timer', node, timer });
   }
   return events;
 }
@@ -210,7 +234,7 @@ function diskFaultCount(world: World): number {
 function diskFaults(world: World, allowed: ReadonlySet<Fault>): Event[] {
   const events: Event[] = [];
   for (const [node, { up, disk, records }] of world.nodes) {
-    if (allowed.has('failed sync') && up && disk.pending.length > 0) {
+    if (allowed.has('failed sync') && up && !isPaused(world, node) && disk.pending.length > 0) {
       for (const tag of new Set(pendingSyncs(disk))) {
         for (const outcome of ['io error', 'no space'] as const) {
           events.push({ type: 'sync', node, tag, outcome });

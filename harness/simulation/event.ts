@@ -3,7 +3,7 @@
  * without any random generator. Messages are identified by content, not by position, so a list stays meaningful when
  * shrinking removes events.
  */
-import type { Envelope, FileName, NodeId, SyncOutcome } from '../../impl/protocol.ts';
+import type { Envelope, FileName, NodeId, SyncOutcome, Time } from '../../impl/protocol.ts';
 import type { Kept } from './disk.ts';
 
 /**
@@ -13,7 +13,22 @@ import type { Kept } from './disk.ts';
 interface Cut {
   readonly crashAfter?: number;
   readonly kept?: Kept;
+  /** The node's time, as a real node recorded it. Only for runs without a clock. */
+  readonly now?: Time;
 }
+
+/** The events of time. See docs/time.md. */
+export type ClockEvent =
+  /** As the first event, puts the run on a clock. A message that takes more than `delay` ticks (default 0) is late. */
+  | { readonly type: 'startClock'; readonly delay?: number }
+  /** Time passes. On a clock it stops early at a due timer or at the end of a pause. */
+  | { readonly type: 'elapse'; readonly ticks: number }
+  /** From now on the node's monotonic clock gains `rate` ticks in each true tick, to three decimals. */
+  | { readonly type: 'drift'; readonly node: NodeId; readonly rate: number }
+  /** From now on the node's wall clock is `offset` ticks ahead of the true time. */
+  | { readonly type: 'jump'; readonly node: NodeId; readonly offset: number }
+  /** The node takes no step for `ticks`. Its clocks keep running. */
+  | { readonly type: 'pause'; readonly node: NodeId; readonly ticks: number };
 
 /**
  * One event of a simulated run: a delivery, a timer, a client call, an input or a fault. Events are plain JSON.
@@ -63,6 +78,7 @@ export type Event =
   /** Blocks all links from `from` to `to`. This is one-way; a two-way partition takes two events. */
   | { readonly type: 'partition'; readonly from: readonly NodeId[]; readonly to: readonly NodeId[] }
   /** Unblocks all links. */
-  | { readonly type: 'heal' };
+  | { readonly type: 'heal' }
+  | ClockEvent;
 
 export type EventType = Event['type'];

@@ -14,7 +14,11 @@ export type Fault =
   | 'torn write'
   | 'failed sync'
   | 'bit rot'
-  | 'old backup';
+  | 'old backup'
+  /** The faults of histories on a clock. `Scope.clock` bounds them. */
+  | 'clock drift'
+  | 'clock jump'
+  | 'pause';
 
 /** Every kind, in the order in which tables print them. */
 export const faultKinds = [
@@ -29,6 +33,9 @@ export const faultKinds = [
   'failed sync',
   'bit rot',
   'old backup',
+  'clock drift',
+  'clock jump',
+  'pause',
 ] as const satisfies readonly Fault[];
 
 /** Network faults and crashes at any moment, on machines with reliable disks. */
@@ -56,4 +63,9 @@ export interface FaultScope {
    * used.
    */
   readonly survivors?: 'some' | 'all';
+  /**
+   * For a protocol that reads the clock, in runs without one: no timer fires that would take its node's wall clock
+   * beyond this time. Time is part of such a protocol's state, so an exhaustive search needs this bound to end.
+   */
+  readonly ticksMax?: number;
 }

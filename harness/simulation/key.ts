@@ -127,7 +127,7 @@ export class WorldNumbering {
     let key = `${this.#ofSent(network.everSent)};${this.#ofText(flightKey(world))}`;
     key += `;${this.#ofText(blockedKey(network))};${this.#ofText(historyKey(history))}`;
     for (const node of nodes.values()) key += `;${this.#ofNode(node)}`;
-    return key;
+    return world.clock === undefined ? key : `${key};${keyOf(world.clock)}`;
   }
 
   /**
@@ -208,6 +208,7 @@ function worldParts(world: World): string[] {
   const parts = [sentKey(world.network), flightKey(world), blockedKey(world.network)];
   parts.push(historyKey(world.history));
   for (const node of world.nodes.values()) parts.push(nodeKey(node));
+  if (world.clock !== undefined) parts.push(keyOf(world.clock));
   return parts;
 }
 

@@ -8,12 +8,13 @@ const results = new WeakMap<NodeWorld, Map<unknown, unknown>>();
 
 /** Computes `compute` once for each node and key. The key is a string or a unique object. Exceptions are not cached. */
 export function memoized<T>(
-  { options }: World,
+  { options, clock }: World,
   node: NodeWorld,
   key: unknown,
   compute: () => T,
 ): T {
-  if (options.remembers !== true) return compute();
+  // On a clock, a step also depends on the true time.
+  if (options.remembers !== true || clock !== undefined) return compute();
   let known = results.get(node);
   if (known === undefined) {
     known = new Map();

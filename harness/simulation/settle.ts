@@ -4,12 +4,14 @@
  */
 import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import { type Applied, applyDetailed } from './apply.ts';
+import { dueTime, exactRate, isPaused, timeLimit, trueTime } from './clock.ts';
 import { pendingSyncs } from './disk.ts';
+import { enabledEvents } from './enabled.ts';
 import type { Event } from './event.ts';
 import { keyOf, numberedWorldKeys } from './key.ts';
 import { assumptionOf, linkOf } from './link.ts';
 import { staysDeliverable } from './network.ts';
-import type { World } from './world.ts';
+import type { NodeWorld, World } from './world.ts';
 
 export interface Settled {
   readonly world: World;
@@ -36,7 +38,8 @@ export interface SettleOptions {
 /**
  * Completes pending syncs successfully, then delivers the oldest copy of each link in turn. Time advances only when
  * nothing can be delivered, to the next timer that is due (ties are broken by name, then by node). In a `set` network
- * every message is delivered once more, and once for each time it is sent again.
+ * every message is delivered once more, and once for each time it is sent again. A world on a clock stays on it: drift
+ * ends, and `elapse` events, which do not count towards `eventsMax`, lead from timer to timer.
  */
 export function settle(world: World, options: SettleOptions = {}): Settled {
   const { eventsMax = 10_000, down = [], until } = options;
@@ -45,6 +48,7 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
   const seen = new Map<string, number>();
   const steps: Applied[] = [];
   let current = world;
+  let waits = 0;
   const end = (how: Settled['end']): Settled => ({
     world: current,
     events: steps.map(({ event }) => event),
@@ -52,13 +56,14 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
     end: how,
   });
   for (;;) {
-    const key = `${worldKey(current)}\n${schedule.key()}`;
+    const key = `${worldKey(timeless(current))}\n${schedule.key(current)}`;
     const before = seen.get(key);
     if (before !== undefined) return { ...end('livelock'), cycle: before };
     seen.set(key, steps.length);
     const event = schedule.next(current);
     if (event === undefined) return end('quiet');
-    if (steps.length >= eventsMax || until?.(current) === true) return end('unfinished');
+    if (event.type === 'elapse') waits += 1;
+    if (steps.length - waits >= eventsMax || until?.(current) === true) return end('unfinished');
     const step = applyDetailed(current, event);
     if (step === undefined) throw new Error(`unreachable: ${keyOf(event)} is not enabled`);
     schedule.record(step);
@@ -66,6 +71,30 @@ export function settle(world: World, options: SettleOptions = {}): Settled {
     current = step.after;
   }
 }
+
+/** A world on a clock without its absolute times, which a protocol that does not read the clock cannot observe. */
+function timeless(world: World): World {
+  if (world.clock === undefined || world.protocol.readsClock === true) return world;
+  const nodes = new Map<NodeId, NodeWorld>();
+  for (const [name, { clock: _, ...node }] of world.nodes) nodes.set(name, node);
+  return { ...world, nodes, clock: undefined };
+}
+
+/** The ticks until each timer is due and each pause ends. */
+function remainingTimes(world: World): string {
+  const now = trueTime(world);
+  const parts: string[] = [];
+  for (const [node, { clock }] of world.nodes) {
+    if (clock === undefined) continue;
+    parts.push(`${node} ${clock.rate} ${Math.max(0, (clock.pausedUntil ?? 0) - now)}`);
+    for (const timer of clock.due.keys())
+      parts.push(`${timerKey(node, timer)}@${dueTime(clock, timer) - now}`);
+  }
+  return parts.sort().join();
+}
+
+/** A quiet world on a clock ends with this much idle time, so that a deadline that nothing will meet is missed. */
+const idleTicks = 1_000_000;
 
 /** The state of the fair scheduler: the link served last, and the due times of timers. */
 class Schedule {
@@ -75,6 +104,7 @@ class Schedule {
   #pending: readonly Envelope[];
   #now = 0;
   #served = '';
+  #hasIdled = false;
   readonly #down: readonly NodeId[];
 
   constructor(world: World, down: readonly NodeId[]) {
@@ -86,7 +116,9 @@ class Schedule {
   }
 
   /** Together with the world's key: equal keys have equal futures. */
-  key(): string {
+  key(world: World): string {
+    if (world.clock !== undefined)
+      return `${this.#served}\n${remainingTimes(world)}\n${this.#hasIdled}`;
     const due = [...this.#due].map(([timer, at]) => `${timer}@${at - this.#now}`);
     return `${this.#served}\n${due.sort().join()}\n${this.#pending.map(keyOf).join()}`;
   }
@@ -99,12 +131,14 @@ class Schedule {
       (message) => !isUp(world, message.dest) && assumptionOf(world, message).lossy,
     );
     if (lost !== undefined) return { type: 'drop', message: lost };
-    for (const [node, { disk }] of world.nodes) {
+    for (const [node, { disk, clock }] of world.nodes) {
+      if (clock !== undefined && clock.rate !== exactRate) return { type: 'drift', node, rate: 1 };
       const [tag] = pendingSyncs(disk);
-      if (tag !== undefined) return { type: 'sync', node, tag };
+      if (tag !== undefined && !isPaused(world, node)) return { type: 'sync', node, tag };
     }
     const message = this.#nextMessage(world);
-    return message === undefined ? this.#nextTimer(world) : { type: 'deliver', message };
+    if (message !== undefined) return { type: 'deliver', message };
+    return world.clock === undefined ? this.#nextTimer(world) : this.#nextOnClock(world);
   }
 
   record({ event, node, effects, before }: Applied): void {
@@ -114,6 +148,7 @@ class Schedule {
         this.#pending = this.#pending.filter((message) => message !== event.message);
       }
     }
+    if (event.type === 'elapse') this.#hasIdled = !Number.isFinite(timeLimit(before));
     if (event.type === 'timer') {
       this.#now = Math.max(this.#now, this.#due.get(timerKey(node, event.timer)) ?? 0);
       this.#due.delete(timerKey(node, event.timer));
@@ -133,12 +168,21 @@ class Schedule {
   #nextMessage(world: World): Envelope | undefined {
     const oldest = new Map<string, Envelope>();
     for (const message of [...this.#pending, ...world.network.inFlight]) {
-      if (isUp(world, message.dest) && !oldest.has(linkOf(message)))
+      if (
+        isUp(world, message.dest) &&
+        !isPaused(world, message.dest) &&
+        !oldest.has(linkOf(message))
+      )
         oldest.set(linkOf(message), message);
     }
     const links = [...oldest.keys()].sort();
     const turn = links.find((link) => link > this.#served) ?? links[0];
     return turn === undefined ? undefined : oldest.get(turn);
+  }
+
+  #nextOnClock(world: World): Event | undefined {
+    const next = enabledEvents(world).find(({ type }) => type === 'timer' || type === 'elapse');
+    return next ?? (this.#hasIdled ? undefined : { type: 'elapse', ticks: idleTicks });
   }
 
   #nextTimer(world: World): Event | undefined {

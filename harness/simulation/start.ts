@@ -1,5 +1,6 @@
 /** The initial world of a run: every node starts from an empty disk, in the protocol's order. */
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
+import { newClock } from './clock.ts';
 import { emptyDisk } from './disk.ts';
 import { memoized } from './memoize.ts';
 import { ask, nodeOf, perform, withNode } from './step.ts';
@@ -23,7 +24,8 @@ const blank: NodeWorld = {
  * @throws TypeError if the protocol lists a node twice, or a client that is not a node.
  */
 export function createWorld(protocol: Protocol, options: WorldOptions = {}): World {
-  const nodes = new Map<NodeId, NodeWorld>(protocol.nodes.map((node) => [node, { ...blank }]));
+  const first = protocol.readsClock === true ? { ...blank, clock: newClock } : blank;
+  const nodes = new Map<NodeId, NodeWorld>(protocol.nodes.map((node) => [node, { ...first }]));
   if (nodes.size !== protocol.nodes.length) {
     throw new TypeError(`${protocol.name} names a node twice: ${protocol.nodes.join(', ')}`);
   }
@@ -40,7 +42,7 @@ export function createWorld(protocol: Protocol, options: WorldOptions = {}): Wor
     history: [],
   };
   for (const node of protocol.nodes) {
-    const answer = ask(world, node, (program) => program.start(node, [], new Map()));
+    const answer = ask(world, node, (program, now) => program.start(node, [], new Map(), now));
     world = perform(world, node, { answer }).world;
   }
   return world;

@@ -9,7 +9,9 @@ import type {
   Program,
   Step,
   StorageEffect,
+  Time,
 } from '../../impl/protocol.ts';
+import { handlerTime, resetClock, timeOf, trueTime, withDueTimes } from './clock.ts';
 import {
   beginSync,
   crashDisk,
@@ -40,6 +42,8 @@ import {
 /** The result of a handler; `undefined` if it ignores its input. */
 export type Answer = Step<unknown> | undefined;
 
+type Handler = (program: Program<unknown>, now: Time) => Answer;
+
 /** What a step did to a world. */
 export interface Performed {
   readonly world: World;
@@ -55,15 +59,12 @@ export interface Performed {
 }
 
 /** Runs one handler. Throws ProgramError if it throws or, with `strict`, if two calls give different results. */
-export function ask(
-  world: World,
-  self: NodeId,
-  handler: (program: Program<unknown>) => Answer,
-): Answer {
+export function ask(world: World, self: NodeId, handler: Handler): Answer {
   const program = world.protocol.program(self);
-  const answer = run(self, program, handler);
+  const now = handlerTime(world, self);
+  const answer = run(self, program, now, handler);
   if (world.options.strict !== true) return answer;
-  const again = run(self, program, handler);
+  const again = run(self, program, now, handler);
   if (!plain(self, () => sameData(answer, again))) {
     const message = 'the same input led to two different steps: not deterministic';
     throw new NondeterminismError(self, message);
@@ -79,13 +80,9 @@ export function ask(
   return plain(self, () => deepFreeze(answer));
 }
 
-function run(
-  self: NodeId,
-  program: Program<unknown>,
-  handler: (program: Program<unknown>) => Answer,
-): Answer {
+function run(self: NodeId, program: Program<unknown>, now: Time, handler: Handler): Answer {
   try {
-    return handler(program);
+    return handler(program, now);
   } catch (cause) {
     throw new ProgramError(self, `the program threw ${String(cause)}`, cause);
   }
@@ -203,7 +200,9 @@ function changeOwn(
   const draft: OwnDraft = { world, self, records, disk, timers, halted: false };
   for (const effect of effects) changeOwnBy(draft, effect);
   const next = { ...node, state, records: draft.records, disk: draft.disk, timers: draft.timers };
-  return { next, halted: draft.halted };
+  if (node.clock === undefined) return { next, halted: draft.halted };
+  const clock = withDueTimes(node.clock, timeOf(world, self).monotonic, effects);
+  return { next: { ...next, clock }, halted: draft.halted };
 }
 
 function changeOwnBy(draft: OwnDraft, effect: Effect): void {
@@ -308,6 +307,7 @@ export function crash(
       disk: what === 'nothing' ? emptyDisk : crashDisk(node.disk, what),
       timers: new Map(),
       crashes: node.crashes + 1,
+      ...(node.clock && { clock: resetClock(node.clock, trueTime(world)) }),
     }),
   );
   const history = interrupt(world.history, self);

@@ -1,10 +1,11 @@
 /**
- * A deterministic run on one exact clock, for measurements such as the share of requests answered in time. Elsewhere in
- * the simulator any timer may fire at any time. Here each timer fires when it is due, and each message takes `delay`
- * ticks.
+ * A deterministic run on one exact clock, for measurements such as the share of requests answered in time. The caller
+ * scripts the calls and faults. Each timer fires when it is due, and each message takes `delay` ticks. Programs that
+ * read the clock see this time.
  */
 import type { Effect, Envelope, NodeId, Outcome, Protocol } from '../../impl/protocol.ts';
-import { applyDetailed } from './apply.ts';
+import { apply, applyDetailed } from './apply.ts';
+import { pendingSyncs } from './disk.ts';
 import type { Event } from './event.ts';
 import { assumptionOf, linkOf } from './link.ts';
 import { createWorld } from './start.ts';
@@ -81,13 +82,16 @@ class Run {
   /** The index in `operations` of each client's open operation. */
   readonly #open = new Map<NodeId, number>();
   #now = 0;
+  #clocksAt = 0;
 
   constructor(world: World, options: TimedOptions) {
     this.world = world;
     this.#options = options;
     for (const { at, event } of options.events) this.#add(at, { from: 'outside', event });
-    for (const [node, { timers }] of world.nodes)
+    for (const [node, { timers, disk }] of world.nodes) {
       for (const [timer, ticks] of timers) this.#set(node, timer, ticks);
+      for (const tag of pendingSyncs(disk)) this.#sync(node, tag);
+    }
     for (const message of world.network.inFlight) this.#send(message);
   }
 
@@ -135,6 +139,7 @@ class Run {
       if (this.#timers.get(key) !== this.#now) return;
       this.#timers.delete(key);
     }
+    this.#passTime();
     const step = applyDetailed(this.world, event);
     if (step === undefined) {
       if (from === 'outside')
@@ -178,11 +183,19 @@ class Run {
     else if (!isUp) return;
     else if (effect.kind === 'setTimer') this.#set(node, effect.timer, effect.ticks);
     else if (effect.kind === 'cancelTimer') this.#timers.delete(`${effect.timer} ${node}`);
-    else if (effect.kind === 'sync') {
-      const { syncTicks = 1 } = this.#options;
-      const event = { type: 'sync', node, tag: effect.tag } as const;
-      this.#add(this.#now + syncTicks, { from: 'inside', event });
-    }
+    else if (effect.kind === 'sync') this.#sync(node, effect.tag);
+  }
+
+  #sync(node: NodeId, tag: string): void {
+    const { syncTicks = 1 } = this.#options;
+    this.#add(this.#now + syncTicks, { from: 'inside', event: { type: 'sync', node, tag } });
+  }
+
+  /** Advances the clocks of programs that read them to the current tick. */
+  #passTime(): void {
+    const ticks = this.#now - this.#clocksAt;
+    this.world = apply(this.world, { type: 'elapse', ticks }) ?? this.world;
+    this.#clocksAt = this.#now;
   }
 
   #end(node: NodeId, outcome: Outcome): void {

@@ -18,6 +18,31 @@ export interface NodeWorld {
   readonly crashes: number;
   /** The number of failed syncs, flipped bits and restored backups. Absent means 0. */
   readonly diskFaults?: number;
+  /** Present if the world runs on a clock, or the protocol reads it. Read it with `timeOf`. */
+  readonly clock?: NodeClock;
+}
+
+/** A node's clocks as functions of the true time (clock.ts), so that passing time changes no node. */
+export interface NodeClock {
+  /** At the true time `since` the monotonic clock showed `reading`, in thousandths of a tick. */
+  readonly since: number;
+  readonly reading: number;
+  /** The thousandths that the monotonic clock gains in one true tick. */
+  readonly rate: number;
+  /** The wall clock minus the true time. */
+  readonly offset: number;
+  /** The due time of each timer that is set, on the monotonic clock. */
+  readonly due: ReadonlyMap<string, number>;
+  /** The true time at which the node's last pause ends. */
+  readonly pausedUntil?: number;
+}
+
+/** The clock of a world, from the event `startClock` on. */
+export interface WorldClock {
+  /** The true time in ticks. */
+  readonly now: number;
+  /** A message that is in flight for more ticks than this is late. */
+  readonly delay: number;
 }
 
 /**
@@ -99,12 +124,14 @@ export interface World {
   /** The number of events applied so far. */
   readonly time: number;
   readonly history: readonly RecordedOperation[];
+  /** Undefined in a run without a clock, where any timer may fire at any time. */
+  readonly clock?: WorldClock | undefined;
 }
 
 /** `{ ...world, ...change }`. Every step makes several worlds, and a literal takes a fraction of the time. */
 export function changed(world: World, change: Partial<Omit<World, 'protocol' | 'options'>>): World {
   const { protocol, options } = world;
   const { nodes = world.nodes, network = world.network } = change;
-  const { time = world.time, history = world.history } = change;
-  return { protocol, options, nodes, network, time, history };
+  const { time = world.time, history = world.history, clock = world.clock } = change;
+  return { protocol, options, nodes, network, time, history, clock };
 }

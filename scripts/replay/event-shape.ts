@@ -20,7 +20,11 @@ const isKept: Check = (value) =>
   (value.tornWrite === undefined || isCount(value.tornWrite));
 const isFailedSync: Check = (value) => value === 'io error' || value === 'no space';
 
-const cut = { 'crashAfter?': isCount };
+const isTicks: Check = (value) => isCount(value) && (value as number) <= 2 ** 40;
+const isTime: Check = (value) => isObject(value) && isTicks(value.monotonic) && isCount(value.wall);
+const isRate: Check = (value) => typeof value === 'number' && value >= 0.001 && value <= 1000;
+
+const cut = { 'crashAfter?': isCount, 'kept?': isKept, 'now?': isTime };
 
 /** The fields of each type of event; a name with a question mark may be absent. */
 const shapes: Readonly<Record<EventType, Readonly<Record<string, Check>>>> = {
@@ -38,6 +42,11 @@ const shapes: Readonly<Record<EventType, Readonly<Record<string, Check>>>> = {
   restart: { node: isText, ...cut },
   partition: { from: isNodes, to: isNodes },
   heal: {},
+  startClock: { 'delay?': isTicks },
+  elapse: { ticks: isTicks },
+  drift: { node: isText, rate: isRate },
+  jump: { node: isText, offset: Number.isSafeInteger },
+  pause: { node: isText, ticks: isTicks },
 };
 
 /** Describes what is wrong with an event; undefined if it is valid. */

@@ -90,7 +90,9 @@ function stepsOf(node: NodeId, [, ...entries]: readonly Entry[]): readonly Taken
 }
 
 /** The events for one step. Empty if the simulator cannot take the step in this state. */
-function eventsOf(world: World, { input, copies, isWhole, next }: Taken): readonly Event[] {
+function eventsOf(world: World, taken: Taken): readonly Event[] {
+  const { now, copies, isWhole, next } = taken;
+  const input = now === undefined ? taken.input : { ...taken.input, now };
   const whole = applyDetailed(world, input);
   if (whole === undefined) return [];
   const { effects } = whole;

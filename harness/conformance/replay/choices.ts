@@ -3,19 +3,20 @@
  * weight (event-weights.ts) times novelty: a step unlike any taken so far is hundreds of times as likely as a common
  * one. Zero selects the simplest event, the delivery of the oldest message.
  */
-import type { Effect } from '../../../impl/protocol.ts';
+import type { Effect, Envelope } from '../../../impl/protocol.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
 import { crashCount, crashPointsOf, nodeOfStep } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model.ts';
+import { ClockSchedule } from '../timed/clock-schedule.ts';
 import { Coverage } from './coverage.ts';
-import { weightedEvents } from './event-weights.ts';
+import { type WeightedEvent, weightedEvents } from './event-weights.ts';
 import { type Feature, mix } from './features.ts';
 import { Lookahead, type Preview } from './lookahead.ts';
 import { MessageDelays } from './message-delays.ts';
-import { choiceLimit, type Plan } from './plan.ts';
+import { choiceLimit, type Plan, type Weights } from './plan.ts';
 
 /** The weight of the most common step, relative to a new one. Every event stays possible. */
 const commonWeight = 0.005;
@@ -48,7 +49,10 @@ export function* chosenEvents(
   coverage: Coverage = new Coverage(),
 ): Generator<Event> {
   const chooser = new Chooser(scope, plan, coverage);
+  for (const event of chooser.opening(run.world)) if (run.found === undefined) yield event;
   for (let index = 0; index < plan.choices.length && run.found === undefined; index++) {
+    if (run.world.clock !== undefined) yield* chooser.waits(run, index);
+    if (run.found !== undefined) return;
     const { world } = run;
     const chosen = chooser.choose(world, index);
     if (chosen === undefined) return;
@@ -88,6 +92,7 @@ class Chooser {
   readonly #plan: Plan;
   readonly #coverage: Coverage;
   readonly #delays: MessageDelays;
+  readonly #schedule: ClockSchedule;
   readonly #lookahead = new Lookahead();
   /** How often each feature has occurred in this history, and the number of events since the last new one. */
   readonly #featureCounts = new Map<Feature, number>();
@@ -98,6 +103,25 @@ class Chooser {
     this.#plan = plan;
     this.#coverage = coverage;
     this.#delays = new MessageDelays(plan.late);
+    this.#schedule = new ClockSchedule(this.#scope, plan);
+  }
+
+  /** The events that put a new run on a clock, if the plan has one. */
+  opening(world: World): readonly Event[] {
+    return this.#plan.pace === undefined || world.time > 0 ? [] : this.#schedule.opening(world);
+  }
+
+  /** Lets time pass until there is something to choose. This uses up no choice. */
+  *waits(
+    run: { readonly world: World; readonly found?: unknown },
+    index: number,
+  ): Generator<Event> {
+    this.#schedule.prepare(run.world, this.#plan.choices[index] as number);
+    for (let world: World | undefined; world !== run.world && run.found === undefined; ) {
+      world = run.world;
+      const wait = this.#schedule.wait(world, (event) => this.#isIdle(run.world, event));
+      if (wait !== undefined) yield wait;
+    }
   }
 
   /** Returns undefined when the history is over. */
@@ -117,6 +141,7 @@ class Chooser {
   note({ event, preview, features, context }: Candidate, before: World, after: World): void {
     this.#coverage.add(features);
     this.#coverage.add(context);
+    if (after.clock !== undefined) this.#schedule.note(event, after);
     if (after === before) return;
     this.#delays.note(event, before, after);
     const known = this.#featureCounts.size;
@@ -132,20 +157,19 @@ class Chooser {
     const isDue =
       (index + 1) / choices.length >= (crashCount(world) + 1) / (this.#scope.crashesMax + 1);
     const pace = isDue ? 1 : earlyCrashWeight;
-    const weighted = weightedEvents(this.#scope, world, {
-      weights: { ...weights, crash: weights.crash * pace },
-      isLate: (message) => this.#delays.isLate(message),
-      isIdle: (event) => this.#lookahead.previewOf(world, event).outcome === 'idle',
-    });
+    const weighted = this.#weighted(world, { ...weights, crash: weights.crash * pace });
     const open = Math.min(3, openOperations(world).length);
     const candidates: Candidate[] = [];
     for (const { event, weight } of weighted) {
       const preview = this.#lookahead.previewOf(world, event);
       const { shape, features, effects, outcome } = preview;
-      const decay = decaying.has(event.type)
-        ? Math.sqrt(1 + (this.#featureCounts.get(shape) ?? 0))
-        : 1;
-      const base = (weight * (outcome === 'idle' ? idleWeight : 1)) / decay;
+      // On a clock, the schedule decides how often timers and inputs occur.
+      const decay =
+        decaying.has(event.type) && (world.clock === undefined || outcome === 'fault')
+          ? Math.sqrt(1 + (this.#featureCounts.get(shape) ?? 0))
+          : 1;
+      const base =
+        (weight * (outcome === 'idle' && world.clock === undefined ? idleWeight : 1)) / decay;
       const context = this.#contextFeatures(world, event, { shape, open });
       const rarity = this.#coverage.rarity(features) + this.#coverage.rarity(context);
       candidates.push({ event, preview, features, context, weight: base * novelty(rarity) });
@@ -161,6 +185,25 @@ class Chooser {
       }
     }
     return candidates;
+  }
+
+  #weighted(world: World, weights: Weights): readonly WeightedEvent[] {
+    const isIdle = (event: Event): boolean => this.#isIdle(world, event);
+    if (world.clock === undefined) {
+      const isLate = (message: Envelope): boolean => this.#delays.isLate(message);
+      return weightedEvents(this.#scope, world, { weights, isLate, isIdle });
+    }
+    // Everything that is due happens in this tick, so the weights only order it and set the rate of faults.
+    const even = { ...weights, workload: 1, timer: 1, earlyTimer: 1, heal: 1 };
+    const all = weightedEvents(this.#scope, world, { weights: even, isLate: () => false, isIdle });
+    const isUseless = (event: Event): boolean =>
+      (event.type === 'call' || event.type === 'input') && isIdle(event);
+    const due = all.filter(({ event }) => this.#schedule.isDue(world, event) && !isUseless(event));
+    return [...due, ...this.#schedule.faults(world)];
+  }
+
+  #isIdle(world: World, event: Event): boolean {
+    return this.#lookahead.previewOf(world, event).outcome === 'idle';
   }
 
   /** Context features: the number of open operations, whether the node has crashed before, and the message's past. */

@@ -4,7 +4,7 @@
  * outrun their replies and the protocol would make little progress. Bugs are exposed by the few delayed messages.
  */
 import type { Envelope } from '../../../impl/protocol.ts';
-import { enabledEvents } from '../../simulation/enabled.ts';
+import { enabledEvents, isAwake } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperation } from '../../simulation/history.ts';
 import { linkOf } from '../../simulation/link.ts';
@@ -39,7 +39,7 @@ export function weightedEvents(
   const faults = scope.faults.filter((fault) => fault !== 'crash in the middle of a step');
   const groups = new Map<Group, Event[]>();
   for (const event of enabledEvents(world, { ...scope, faults })) {
-    const group = groupOf(scope, event);
+    const group = groupOf(scope, world, event);
     const events = groups.get(group);
     if (events === undefined) groups.set(group, [event]);
     else events.push(event);
@@ -57,8 +57,7 @@ export function weightedEvents(
   }
   const isBusy =
     groups.has('sync') || deliveries.some((event) => !isLate(event.message) && !isIdle(event));
-  const workload = scope.outside(world).filter((event) => isOpenTo(world, event));
-  distribute(workload, weights.workload);
+  distribute(workloadOf(scope, world), weights.workload);
   distribute(of('timer'), weights.timer * (isBusy ? weights.earlyTimer : 1));
   distribute(of('rare timer'), rareWeight);
   distribute(of('restart'), 1);
@@ -81,8 +80,10 @@ export function weightedEvents(
 type Group = Event['type'] | 'rare timer' | 'failed sync';
 type Delivery = Extract<Event, { readonly type: 'deliver' }>;
 
-function groupOf(scope: Scope, event: Event): Group {
-  if (event.type === 'timer' && scope.isRare?.(event.timer) === true) return 'rare timer';
+function groupOf(scope: Scope, { clock }: World, event: Event): Group {
+  // On a clock, a long timer is rare by itself.
+  if (event.type === 'timer' && clock === undefined && scope.isRare?.(event.timer) === true)
+    return 'rare timer';
   return event.type === 'sync' && event.outcome !== undefined ? 'failed sync' : event.type;
 }
 
@@ -107,7 +108,11 @@ function overtaking(deliveries: readonly Delivery[]): ReadonlySet<Delivery> {
   return overtakers;
 }
 
-/** Excludes events for a node that is down, and calls of a busy client. The program may still refuse others. */
+/** The workload without events for a node that is down or paused, and calls of a busy client. A program may refuse more. */
+export function workloadOf(scope: Scope, world: World): readonly Event[] {
+  return scope.outside(world).filter((event) => isOpenTo(world, event) && isAwake(world, event));
+}
+
 function isOpenTo(world: World, event: Event): boolean {
   if (event.type !== 'call' && event.type !== 'input') return true;
   if (world.nodes.get(event.node)?.up !== true) return false;

@@ -1,6 +1,6 @@
 /**
  * Previews the effect of each enabled event as features (features.ts). Handlers are pure, so they can run before the
- * event is chosen. Results are cached until the node changes. Nothing is checked here.
+ * event is chosen. Results are cached until the node or the time that it reads changes. Nothing is checked here.
  */
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import { trial } from '../../simulation/apply.ts';
@@ -33,6 +33,8 @@ export interface Preview {
 
 interface Known {
   readonly node: NodeWorld;
+  /** The true time, if the protocol reads the clock. */
+  readonly now: number | undefined;
   numbers?: readonly NumberField[];
   readonly previews: Map<unknown, Preview>;
 }
@@ -46,8 +48,9 @@ export class Lookahead {
     const node = name === undefined ? undefined : world.nodes.get(name);
     if (name === undefined || node === undefined) return bare(event, 'fault');
     let known = this.#known.get(name);
-    if (known?.node !== node) {
-      known = { node, previews: new Map() };
+    const now = world.protocol.readsClock === true ? world.clock?.now : undefined;
+    if (known?.node !== node || known.now !== now) {
+      known = { node, now, previews: new Map() };
       this.#known.set(name, known);
     }
     const key = inputKey(event);

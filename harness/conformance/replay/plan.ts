@@ -6,6 +6,7 @@
 import fc from 'fast-check';
 import type { Fault } from '../../simulation/fault.ts';
 import type { Scope } from '../model.ts';
+import { clockProblem } from '../timed/clock-scope.ts';
 
 /** The relative weight of each group of events. One deliverable message has weight 1. */
 export interface Weights {
@@ -24,6 +25,16 @@ export interface Weights {
   readonly earlyTimer: number;
 }
 
+/** The timing of a history on a clock. See clock-schedule.ts. */
+export interface Pace {
+  /** The mean number of workload events per timeout. Above 1, load can keep pushing a timer back. */
+  readonly load: number;
+  /** Selects that timeout among the protocol's, from 0 for the shortest to below 1 for the longest. */
+  readonly timeout: number;
+  /** The share of the scope's `delay` that messages may take. */
+  readonly latency: number;
+}
+
 export interface Plan {
   /** The faults that this history may have. */
   readonly faults: readonly Fault[];
@@ -37,11 +48,13 @@ export interface Plan {
   readonly repeatsMax: number;
   /** One for each event, below `choiceLimit`. */
   readonly choices: readonly number[];
+  /** Present if the history runs on a clock. */
+  readonly pace?: Pace;
 }
 
 export const choiceLimit = 1 << 24;
 
-/** Plans for histories of up to `eventsMax` chosen events, settling not counted. */
+/** Plans for histories of up to `eventsMax` chosen events, not counting settling and the passing of time. Throws TypeError if the scope's clock is invalid. */
 export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
   const rate = fc.constantFrom(0.01, 0.03, 0.075);
   const weights = fc.record({
@@ -57,7 +70,7 @@ export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
     earlyTimer: fc.constantFrom(0.1, 0.3, 0.6),
   });
   const choice = fc.integer({ min: 0, max: choiceLimit - 1 });
-  return fc.noBias(
+  const untimed = fc.noBias(
     fc.record({
       faults: fc.subarray([...scope.faults]),
       weights,
@@ -66,4 +79,19 @@ export function plans(scope: Scope, eventsMax: number): fc.Arbitrary<Plan> {
       choices: fc.array(choice, { minLength: 1, maxLength: eventsMax, size: 'max' }),
     }),
   );
+  if (scope.clock === undefined) return untimed;
+  const problem = clockProblem(scope);
+  if (problem !== undefined) throw new TypeError(`${scope.protocol.name}: ${problem}`);
+  const { share } = scope.clock;
+  const pace = fc.record({
+    load: fc.constantFrom(3, 0.4, 1.5, 6, 15),
+    timeout: fc.constantFrom(0, 0, 0.5, 0.99),
+    latency: fc.constantFrom(1, 1, 0.3, 0),
+  });
+  // Repetition is the point of a history on a clock, so it does not end early.
+  return fc
+    .noBias(fc.tuple(untimed, fc.integer({ min: 1, max: 1000 }), pace))
+    .map(([plan, roll, pace]) =>
+      roll > 1000 * (1 - share) ? { ...plan, repeatsMax: eventsMax, pace } : plan,
+    );
 }

@@ -39,6 +39,11 @@ const faults: readonly ((event: Event) => readonly Event[])[] = [
   (event) => (event.type === 'duplicate' ? [] : [event]),
   (event) => (event.type === 'drop' ? [] : [event]),
   uncrashed,
+  (event) => (event.type === 'drift' ? [] : [event]),
+  (event) => (event.type === 'jump' ? [] : [event]),
+  (event) => (event.type === 'pause' ? [] : [event]),
+  // A failure that does not depend on durations is easier to read without a clock.
+  (event) => (['startClock', 'elapse'].includes(event.type) ? [] : [event]),
 ];
 
 /** Removes every kind of crash, with restarts and disk faults. */

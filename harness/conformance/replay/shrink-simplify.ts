@@ -1,6 +1,6 @@
 /**
  * Shrinking by simplification: an uninterrupted step, a crash that keeps the disk, an earlier crash point, an earlier
- * call of the workload, or the first of several equivalent nodes. A failure is easier to read with simple events.
+ * call of the workload, fewer and shorter waits, or the first of several equivalent nodes. A failure is easier to read with simple events.
  */
 import { applyAll } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
@@ -21,6 +21,7 @@ export function shrinkersOf(session: Session, already: readonly Event[] = []) {
 /** `already` has the events that precede the list being shrunk. */
 export function simplerEvents(session: Session, already: readonly Event[] = []): Simpler {
   return function* (events) {
+    yield* joinedWaits(events);
     for (const [index, event] of events.entries()) {
       const before = [...already, ...events.slice(0, index)];
       for (const other of [...simplerVariants(event), ...offeredBefore(session, event, before)]) {
@@ -31,7 +32,31 @@ export function simplerEvents(session: Session, already: readonly Event[] = []):
   };
 }
 
+/** Moves the ticks of an `elapse` to the next one, which keeps the times of all later steps. */
+function* joinedWaits(events: readonly Event[]): Iterable<readonly Event[]> {
+  let last: { readonly index: number; readonly ticks: number } | undefined;
+  for (const [index, event] of events.entries()) {
+    if (event.type !== 'elapse') continue;
+    if (last !== undefined) {
+      const joined = { ...event, ticks: last.ticks + event.ticks };
+      yield events.with(index, joined).toSpliced(last.index, 1);
+      yield events.with(last.index, joined).toSpliced(index, 1);
+    }
+    last = { index, ticks: event.ticks };
+  }
+}
+
+/** Shorter durations, as in a binary search for the shortest one that fails. */
+function shorter(ticks: number): readonly number[] {
+  const durations = ticks > 1 ? [1] : [];
+  for (let cut = Math.floor(ticks / 2); cut > 0; cut = Math.floor(cut / 2))
+    if (ticks - cut > 1) durations.push(ticks - cut);
+  return durations;
+}
+
 function simplerVariants(event: Event): readonly Event[] {
+  if (event.type === 'elapse' || event.type === 'pause')
+    return shorter(event.ticks).map((ticks) => ({ ...event, ticks }));
   if (event.type === 'loseDisk') return [{ type: 'crash', node: event.node }];
   if ('kept' in event) {
     const { kept: _, ...nothingKept } = event;

@@ -2,7 +2,7 @@
  * Draws a run as a Mermaid sequence diagram, for READMEs and issue trackers. Mermaid has one line for each message, so
  * a message is drawn where it arrives or is lost. Local events become notes.
  */
-import type { Arrow, Scene } from './scene.ts';
+import { type Arrow, type Scene, timedEvent } from './scene.ts';
 
 /**
  * Formats a run as a Mermaid sequence diagram.
@@ -20,7 +20,9 @@ export function mermaid(scene: Scene): string {
   }
   const lines = ['sequenceDiagram'];
   for (const node of scene.nodes) lines.push(`  participant ${idOf(node)} as ${clean(node)}`);
-  for (const [index, { node, type, event, action, forbidden }] of scene.steps.entries()) {
+  for (const [index, step] of scene.steps.entries()) {
+    const { node, type, action, forbidden } = step;
+    const event = timedEvent(step);
     const known = scene.nodes.includes(node);
     const what = [action, forbidden === true ? 'NOT ALLOWED' : undefined].filter(Boolean).join(' ');
     for (const { source, dest, label, fate } of ends.get(index) ?? []) {

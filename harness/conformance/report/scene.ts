@@ -17,6 +17,8 @@ export interface SceneStep {
   /** The node that takes the step; '' for an event of the whole network. */
   readonly node: NodeId;
   readonly type: EventType;
+  /** The true time after the step, in a run on a clock. */
+  readonly at?: number;
   readonly event: string;
   /** The content of the event, and its effects. */
   readonly effect: string;
@@ -27,6 +29,11 @@ export interface SceneStep {
   readonly tla?: Place;
   /** The function. Also set for a step that a crash interrupted before the specification saw any of it. */
   readonly code?: Place & { readonly name: string };
+}
+
+/** The event with its time, if it has one: `t=12 timer retry`. */
+export function timedEvent({ at, event }: SceneStep): string {
+  return at === undefined ? event : `t=${at} ${event}`;
 }
 
 /** One copy of a message. Steps are named by their index in `Scene.steps`. */

@@ -4,7 +4,7 @@
  * hatching shows a node that is down, and a forbidden step is highlighted. Tooltips show the content.
  */
 import { type Markup, markup } from './markup.ts';
-import type { Arrow, Scene, SceneStep } from './scene.ts';
+import { type Arrow, type Scene, type SceneStep, timedEvent } from './scene.ts';
 
 const row = 26;
 const lane = 118;
@@ -37,8 +37,9 @@ const y = ({ settles = Infinity }: Scene, index: number): number =>
 const x = (scene: Scene, node: string): number =>
   gutter + lane * (Math.max(0, scene.nodes.indexOf(node)) + 0.5);
 
-function wordsOf({ event, action, code, forbidden }: SceneStep): string {
-  return `${event}  ${action ?? ''}  ${code?.name ?? ''}${forbidden === true ? '  NOT ALLOWED' : ''}`;
+function wordsOf(step: SceneStep): string {
+  const { action, code, forbidden } = step;
+  return `${timedEvent(step)}  ${action ?? ''}  ${code?.name ?? ''}${forbidden === true ? '  NOT ALLOWED' : ''}`;
 }
 
 function cuts(scene: Scene): Markup[] {
@@ -154,7 +155,8 @@ function arrowOf(
 const round = (value: number) => Math.round(value * 10) / 10;
 
 function stepOf(scene: Scene, step: SceneStep, index: number, words: number): Markup {
-  const { node, event, action, code, forbidden, effect, type } = step;
+  const { node, action, code, forbidden, effect, type } = step;
+  const event = timedEvent(step);
   const band =
     forbidden === true
       ? markup`<rect class="forbidden" x="0" y="${y(scene, index) - row / 2}" width="100%" height="${row}"/>`
@@ -177,7 +179,7 @@ function stepOf(scene: Scene, step: SceneStep, index: number, words: number): Ma
 const inNetwork = new Set(['drop', 'duplicate']);
 
 /** Faults injected into a node. */
-const faulty = new Set(['crash', 'loseDisk', 'rot', 'rollBack']);
+const faulty = new Set(['crash', 'loseDisk', 'rot', 'rollBack', 'drift', 'jump', 'pause']);
 
 const style = `
 .space-time { --ink: #1d2430; --soft: #6b7482; --line: #c3c8d0; --message: #2f6fb2; --bad: #c8372d; --fault: #b8680a;

@@ -2,7 +2,7 @@
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 
-/** One step of one node, with its time. A crash and a restart are steps too. */
+/** One step of one node, with its time. A crash, a restart, a drift, a jump and a pause are steps too. */
 export interface NodeStep<State = unknown> {
   /** The true time in ticks since the start of the run. */
   readonly at: number;
@@ -20,11 +20,34 @@ export interface TimedObserver {
   step(step: NodeStep): string | undefined;
   /** Time has advanced to `now`, and every earlier step has been reported. */
   advance(now: number): string | undefined;
+  /**
+   * Up to `at`, a message was lost or late, a link was blocked, or a node was down or paused. It is called before the
+   * `step` or `advance` of the same moment.
+   */
+  disturbed?(at: number): void;
+  counts?(): TimedCounts;
+}
+
+/** How many obligations a property opened, and how many of them were met or violated instead of cancelled or left open. */
+export interface TimedCounts {
+  readonly triggered: number;
+  readonly decided: number;
+}
+
+/** What an observer must know about the driver of its run. */
+export interface ObservedDriver {
+  /** The driver calls `disturbed`. Otherwise properties that need the network are not checked. */
+  readonly reportsDisturbances?: boolean;
+  /** A bound on drift that the driver does not report as steps. */
+  readonly drift?: number;
 }
 
 /** A property of durations, given in the model's `timed`. */
 export interface TimedProperty {
   readonly name: string;
   /** Starts to observe a run, given the first state of each node. */
-  readonly observe: (initial: ReadonlyMap<NodeId, unknown>) => TimedObserver;
+  readonly observe: (
+    initial: ReadonlyMap<NodeId, unknown>,
+    driver?: ObservedDriver,
+  ) => TimedObserver;
 }

@@ -1,0 +1,54 @@
+/** Counts how often each timed property was put to the test. One that never was proves nothing. */
+import type { Applied } from '../../simulation/apply.ts';
+import type { Model } from '../model.ts';
+import { ObservedRun } from './monitor.ts';
+import type { TimedCounts } from './timed-property.ts';
+
+/** The figures of the histories on a clock. */
+export interface TimedFigures {
+  readonly histories: number;
+  /** By name. A property whose observer keeps no counts is absent. */
+  readonly properties: Readonly<Record<string, TimedCounts>>;
+}
+
+export const noTimedFigures: TimedFigures = { histories: 0, properties: {} };
+
+/** Adds the steps of one run to the figures. */
+export function addTimedRun(
+  figures: TimedFigures,
+  { timed = [] }: Pick<Model, 'timed'>,
+  steps: readonly Applied[],
+): TimedFigures {
+  if (steps.at(-1)?.after.clock === undefined) return figures;
+  const run = new ObservedRun(timed);
+  for (const step of steps) run.take(step);
+  const properties = new Map(Object.entries(figures.properties));
+  for (const [index, { name }] of timed.entries()) {
+    const counts = run.observers[index]?.counts?.();
+    if (counts === undefined) continue;
+    const { triggered = 0, decided = 0 } = properties.get(name) ?? {};
+    properties.set(name, {
+      triggered: triggered + counts.triggered,
+      decided: decided + counts.decided,
+    });
+  }
+  return { histories: figures.histories + 1, properties: Object.fromEntries(properties) };
+}
+
+/** The reasons why the timed properties are `vacuous` in these histories. Without a clock they are left to the soak. */
+export function timedShortfalls(
+  { timed = [], replay, soak }: Pick<Model, 'timed' | 'replay' | 'soak'>,
+  { histories, properties }: TimedFigures,
+): readonly string[] {
+  if (timed.length === 0) return [];
+  if (histories === 0) {
+    if (replay.clock !== undefined) return ['no history ran on a clock'];
+    return soak === undefined ? ['the model has timed properties, but no clock and no soak'] : [];
+  }
+  return Object.entries(properties)
+    .filter(([, { decided }]) => decided === 0)
+    .map(
+      ([name, { triggered }]) =>
+        `timed property "${name}" was triggered ${triggered} times and never decided`,
+    );
+}

@@ -25,6 +25,8 @@ const rarityMin = 0.02;
 /** Weight factors for a step that does nothing, and for a crash that comes earlier than its share of the history. */
 const idleWeight = 0.1;
 const earlyCrashWeight = 0.02;
+/** A history on a clock ends after this many choices at which only faults could happen. */
+const standstillsMax = 8;
 /**
  * These events become less likely each time they occur in a history. Calls, and the events that complete them, do not.
  */
@@ -97,6 +99,7 @@ class Chooser {
   /** How often each feature has occurred in this history, and the number of events since the last new one. */
   readonly #featureCounts = new Map<Feature, number>();
   #repeats = 0;
+  #standstills = 0;
 
   constructor(scope: Scope, plan: Plan, coverage: Coverage) {
     this.#scope = { ...scope, faults: plan.faults };
@@ -130,6 +133,12 @@ class Chooser {
     const choice = this.#plan.choices[index] as number;
     this.#delays.prepare(world, choice);
     const candidates = this.#candidates(world, index);
+    const isStandstill =
+      world.clock !== undefined &&
+      candidates.every(
+        ({ event, preview }) => preview.outcome === 'fault' && event.type !== 'heal',
+      );
+    if (isStandstill && ++this.#standstills > standstillsMax) return undefined;
     let rest = (choice / choiceLimit) * candidates.reduce((sum, { weight }) => sum + weight, 0);
     for (const candidate of candidates) {
       if (rest < candidate.weight) return candidate;

@@ -93,7 +93,15 @@ abstract class BoundObserver<State, Rule extends BoundRule<State>> implements Ti
 
   /** The node on whose clock a duration runs, or undefined if it may be any node. */
   protected clockOf(node: NodeId): NodeId | undefined {
-    return this.rule.acrossNodes === true || this.rule.needsNetwork === true ? undefined : node;
+    return this.rule.acrossNodes === true || this.rule.needsNetwork ? undefined : node;
+  }
+
+  /** Whether the bound depends on this node or link. */
+  protected needs(nodes: readonly NodeId[]): boolean {
+    const { needsNetwork = false } = this.rule;
+    return typeof needsNetwork === 'boolean'
+      ? needsNetwork
+      : nodes.every((node) => needsNetwork.includes(node));
   }
 
   protected cancel(node: NodeId): void {
@@ -102,7 +110,7 @@ abstract class BoundObserver<State, Rule extends BoundRule<State>> implements Ti
 
   #selects(state: State, node: NodeId): boolean {
     // Without reports of disturbances, a lost message would look like a violation.
-    if (this.rule.needsNetwork === true && this.#driver.reportsDisturbances !== true) return false;
+    if (this.rule.needsNetwork && this.#driver.reportsDisturbances !== true) return false;
     return this.rule.appliesTo?.(state, node) ?? true;
   }
 
@@ -158,11 +166,11 @@ export class DeadlineObserver<State> extends BoundObserver<State, WithinRule<Sta
     return undefined;
   }
 
-  disturbed(at: number): void {
-    if (this.rule.needsNetwork !== true) return;
+  disturbed(at: number, nodes: readonly NodeId[]): void {
+    if (!this.needs(nodes)) return;
     for (const obligation of this.open.values()) {
       obligation.from = at;
-      obligation.paused = 0;
+      obligation.paused = this.tolerance.pauseLeft(at, undefined);
     }
   }
 
@@ -193,8 +201,8 @@ export class DeadlineObserver<State> extends BoundObserver<State, WithinRule<Sta
 export class WaitObserver<State> extends BoundObserver<State, NotBeforeRule<State>> {
   advance(): undefined {}
 
-  disturbed(): void {
-    if (this.rule.needsNetwork === true) this.open.clear();
+  disturbed(_at: number, nodes: readonly NodeId[]): void {
+    if (this.needs(nodes)) this.open.clear();
   }
 
   protected judge(step: NodeStep<State>): string | undefined {

@@ -21,9 +21,9 @@ export interface BoundRule<State> {
   readonly acrossNodes?: boolean;
   /**
    * The bound holds only while all nodes run and all messages arrive on time. A disturbance restarts the duration of
-   * `within`, and cancels the wait of `notBefore`.
+   * `within`, and cancels the wait of `notBefore`. With a list, only these nodes and the links among them count.
    */
-  readonly needsNetwork?: boolean;
+  readonly needsNetwork?: boolean | readonly NodeId[];
   /** The protocol measures this duration on the wall clock, so its jumps are tolerated. Default: `monotonic`. */
   readonly clock?: 'monotonic' | 'wall';
 }

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { isPaused } from '../../simulation/clock.ts';
 import type { EventType } from '../../simulation/event.ts';
+import { linkBetween } from '../../simulation/link.ts';
 import type { World } from '../../simulation/world.ts';
 import { type Finding, violatedProperty } from '../explain/finding.ts';
 import type { StartMonitor } from '../replay/monitor.ts';
@@ -39,11 +40,11 @@ export class ObservedRun {
     if (before.clock === undefined) this.#start(after);
     if (before.clock === undefined || before.network.inFlight !== after.network.inFlight)
       this.#sent = copyTimes(this.#sent, after.network.inFlight, () => now);
-    const isDisturbed = this.#isDisturbed(step, now - after.clock.delay);
+    const disturbances = this.#disturbances(step, now - after.clock.delay);
     const isStep = step.node !== '' && !unnoticed.has(event.type);
     let found: Finding | undefined;
     for (const [index, observer] of this.observers.entries()) {
-      if (isDisturbed) observer.disturbed?.(now);
+      for (const nodes of disturbances) observer.disturbed?.(now, nodes);
       let problem: string | undefined;
       if (event.type === 'elapse') problem = observer.advance(now);
       else if (isStep) problem = observer.step(nodeStep(step, now));
@@ -62,12 +63,23 @@ export class ObservedRun {
     );
   }
 
-  /** A message that was sent before `lateBefore` is late. */
-  #isDisturbed({ event, before, after, lost }: Applied, lateBefore: number): boolean {
-    if (event.type === 'drop' || lost.length > 0 || before.network.blocked.size > 0) return true;
-    for (const [node, { up }] of after.nodes) if (!up || isPaused(before, node)) return true;
-    for (const [sent = lateBefore] of this.#sent.values()) if (sent < lateBefore) return true;
-    return false;
+  /** The nodes of each disturbance during the step. A message that was sent before `lateBefore` is late. */
+  #disturbances(
+    { event, before, after, lost }: Applied,
+    lateBefore: number,
+  ): readonly (readonly NodeId[])[] {
+    const missed = event.type === 'drop' ? [event.message] : [...lost];
+    for (const [message, [sent = lateBefore]] of this.#sent)
+      if (sent < lateBefore) missed.push(message);
+    const all = missed.map(({ source, dest }) => [source, dest]);
+    const { blocked } = before.network;
+    for (const [node, { up }] of after.nodes) {
+      if (!up || isPaused(before, node)) all.push([node]);
+      if (blocked.size === 0) continue;
+      for (const dest of after.nodes.keys())
+        if (blocked.has(linkBetween(node, dest))) all.push([node, dest]);
+    }
+    return all;
   }
 }
 

@@ -22,9 +22,9 @@ export interface TimedObserver {
   advance(now: number): string | undefined;
   /**
    * Up to `at`, a message was lost or late, a link was blocked, or a node was down or paused. It is called before the
-   * `step` or `advance` of the same moment.
+   * `step` or `advance` of the same moment. `nodes` has that node, or the two ends of the link.
    */
-  disturbed?(at: number): void;
+  disturbed?(at: number, nodes: readonly NodeId[]): void;
   counts?(): TimedCounts;
 }
 

@@ -23,6 +23,7 @@ export function within<State>(name: string, rule: WithinRule<State>): TimedPrope
   checkRule(name, rule, rule.closes, 'closes');
   return {
     name,
+    needsNetwork: Boolean(rule.needsNetwork),
     observe: (initial, run = {}) =>
       new DeadlineObserver(rule, run).start(initial as ReadonlyMap<NodeId, State>),
   };
@@ -45,6 +46,7 @@ export function notBefore<State>(name: string, rule: NotBeforeRule<State>): Time
   checkRule(name, rule, rule.forbids, 'forbids');
   return {
     name,
+    needsNetwork: Boolean(rule.needsNetwork),
     observe: (initial, run = {}) =>
       new WaitObserver(rule, run).start(initial as ReadonlyMap<NodeId, State>),
   };

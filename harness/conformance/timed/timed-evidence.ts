@@ -43,7 +43,10 @@ export function timedShortfalls(
   if (timed.length === 0) return [];
   if (histories === 0) {
     if (replay.clock !== undefined) return ['no history ran on a clock'];
-    return soak === undefined ? ['the model has timed properties, but no clock and no soak'] : [];
+    if (soak === undefined) return ['the model has timed properties, but no clock and no soak'];
+    return timed
+      .filter(({ needsNetwork }) => needsNetwork === true)
+      .map(({ name }) => `timed property "${name}" needs the network, and so histories on a clock`);
   }
   return Object.entries(properties)
     .filter(([, { decided }]) => decided === 0)

@@ -45,6 +45,8 @@ export interface ObservedDriver {
 /** A property of durations, given in the model's `timed`. */
 export interface TimedProperty {
   readonly name: string;
+  /** It is checked only by a driver that reports disturbances, which the soak does not. */
+  readonly needsNetwork?: boolean;
   /** Starts to observe a run, given the first state of each node. */
   readonly observe: (
     initial: ReadonlyMap<NodeId, unknown>,

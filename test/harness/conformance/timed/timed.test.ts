@@ -146,6 +146,10 @@ describe('a retransmitter', () => {
     expect(timedShortfalls({ ...timed, replay: untimed }, noTimedFigures)).toEqual([
       'the model has timed properties, but no clock and no soak',
     ]);
+    const soaked = { timed: [idle, acknowledged(14, true)], replay: untimed, soak: {} as never };
+    expect(timedShortfalls(soaked, noTimedFigures)).toEqual([
+      'timed property "acknowledged" needs the network, and so histories on a clock',
+    ]);
   });
 
   test('is refused if a fault of clocks has no bound', () => {

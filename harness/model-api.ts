@@ -14,6 +14,7 @@ export type {
   Outcome,
   Program,
   Protocol,
+  Time,
   Step,
   StorageEffect,
 } from '../impl/protocol.ts';
@@ -188,3 +189,10 @@ export {
   explainVisibility,
   type Sight,
 } from './consistency/replicated/visibility.ts';
+
+// Time.
+export type { BoundRule, Keys, NotBeforeRule, WithinRule } from './conformance/timed/bound-rule.ts';
+export { notBefore, within } from './conformance/timed/bounds.ts';
+export type { ClockScope } from './conformance/timed/clock-scope.ts';
+export type { TimedProperty } from './conformance/timed/timed-property.ts';
+export { timeOf } from './simulation/clock.ts';

@@ -10,6 +10,7 @@ import type { Expectation } from './model.ts';
 import type { Depth } from './replay/depth.ts';
 import type { Place, Scene } from './report/scene.ts';
 import type { Variation } from './settings.ts';
+import type { TimedFigures } from './timed/timed-evidence.ts';
 import type { TraceFailure } from './trace/trace-failure.ts';
 
 /**
@@ -180,6 +181,8 @@ export interface ReplayResult {
     Record<string, { readonly taken: number; readonly refused: number; readonly ok: number }>
   >;
   readonly faults: Readonly<Partial<Record<Fault, FaultCount>>>;
+  /** The histories on a clock, and how often each timed property was decided in them. Absent without a clock. */
+  readonly timed?: TimedFigures;
   /** The number of client operations checked; 0 if the model has neither an object nor a condition. */
   readonly operations: number;
   /** How many of them ended `ok`, `fail` and `info`. */

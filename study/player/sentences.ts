@@ -54,6 +54,8 @@ function mainClause(event: Event, node: string, effects: readonly Effect[]): Wor
       ];
     case 'heal':
       return ['The partition heals'];
+    default:
+      return [node === '' ? describeEvent(event) : `${node}: ${describeEvent(event)}`];
   }
 }
 

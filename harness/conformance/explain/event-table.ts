@@ -3,7 +3,7 @@
  * `isWhole`, their full text is appended to the line.
  */
 import type { Applied } from '../../simulation/apply.ts';
-import { alignColumns, describeEvent, describeStep } from '../../simulation/describe.ts';
+import { alignColumns, describeEvent, describeStep, timeCell } from '../../simulation/describe.ts';
 import type { NamedAction } from '../mapping/dictionary.ts';
 import type { Explained, Session } from '../mapping/session.ts';
 import type { Run } from '../replay/run.ts';
@@ -54,13 +54,15 @@ export function stepLines(
     const long = [event, action].filter((text) => text.length > cellMax);
     return [
       String(step.before.time),
+      ...timeCell(step),
       step.node || '*',
       cut(event, cellMax),
       ...cells,
       isWhole ? [effect, ...long].join('  ') : cut(effect, 2 * cellMax),
     ];
   });
-  return alignColumns([['#', 'node', 'event', ...head, ''], ...rows]).split('\n');
+  const time = steps[0]?.after.clock === undefined ? [] : ['time'];
+  return alignColumns([['#', ...time, 'node', 'event', ...head, ''], ...rows]).split('\n');
 }
 
 /** `cut` holds the actions of the complete step, if a crash interrupted it. */

@@ -43,6 +43,7 @@ function sceneStep(
   const common = {
     node: step.node,
     type: step.event.type,
+    ...(step.after.clock && { at: step.after.clock.now }),
     event: describeEvent(step.event),
     effect: describeStep(step),
   };

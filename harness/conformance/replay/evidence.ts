@@ -16,6 +16,7 @@ import { edgesTaken } from '../drive/code-steps.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { FaultCount, ReplayResult } from '../result.ts';
+import { addTimedRun, noTimedFigures, timedShortfalls } from '../timed/timed-evidence.ts';
 import { outcomeCounts, toHistory } from './operations.ts';
 import type { Run } from './run.ts';
 
@@ -30,6 +31,7 @@ export type Measures = Pick<
   | 'outcomes'
   | 'actions'
   | 'edges'
+  | 'timed'
 >;
 
 export interface Meter {
@@ -46,6 +48,7 @@ export interface Meter {
 export function createMeter(model: Model, session: Session): Meter {
   let histories = 0;
   let events = 0;
+  let timed = noTimedFigures;
   const eventsByType: Record<string, number> = {};
   const actions: Record<string, number> = {};
   const offers: Offers = {};
@@ -64,6 +67,7 @@ export function createMeter(model: Model, session: Session): Meter {
       if (!specs.has(played.spec)) specs.set(played.spec, specCount++);
       countOffers(offers, run, refused);
       histories += 1;
+      timed = addTimedRun(timed, model, run.steps);
       events += run.steps.length;
       for (const { event } of run.steps)
         eventsByType[event.type] = (eventsByType[event.type] ?? 0) + 1;
@@ -102,6 +106,7 @@ export function createMeter(model: Model, session: Session): Meter {
         outcomes,
         actions,
         edges: edges.size,
+        ...(model.replay.clock && { timed }),
       };
     },
     sample: () => sample?.run,
@@ -203,6 +208,7 @@ function addFaultCounts(
 export function shortfallsOf(model: Model, measures: Measures): readonly string[] {
   const { operations, bitten } = model.evidence;
   const missed = [...neverAccepted(measures.offers), ...untakenActions(model, measures.actions)];
+  missed.push(...timedShortfalls(model, measures.timed ?? noTimedFigures));
   if (measures.events === 0) missed.push('no events occurred');
   // An operation with an unknown outcome is consistent with every history, so it does not count.
   const answered = measures.outcomes.ok + measures.outcomes.fail;

@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { apply } from '../../simulation/apply.ts';
+import { isPaused } from '../../simulation/clock.ts';
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperation } from '../../simulation/history.ts';
@@ -47,6 +48,8 @@ export function leftOut(
 }
 
 function whyNotOffered({ type }: Event): string {
+  if (['drift', 'jump', 'pause'].includes(type))
+    return "it exceeds the bounds of the model's clock";
   return type === 'call' || type === 'input'
     ? "the model's workload does not offer it here"
     : 'the model allows no further crash';
@@ -56,6 +59,8 @@ function whyImpossible(world: World, event: Event): string {
   const nodes = nodesOf(event);
   const unknown = nodes.find((node) => !world.nodes.has(node));
   if (unknown !== undefined) return `there is no node ${unknown}`;
+  const paused = nodes.find((node) => isPaused(world, node));
+  if (paused !== undefined) return `${paused} is paused`;
   if ('message' in event) return whyNoMessage(world, event);
   const [node = ''] = nodes;
   const isUp = world.nodes.get(node)?.up === true;
@@ -64,6 +69,16 @@ function whyImpossible(world: World, event: Event): string {
       return 'these links are already blocked';
     case 'heal':
       return 'no link is blocked';
+    case 'startClock':
+      return 'the clock can start only as the first event, in a network of copies';
+    case 'elapse':
+    case 'drift':
+    case 'jump':
+    case 'pause':
+      if (world.clock === undefined) return 'the run has no clock';
+      return event.type === 'elapse'
+        ? 'a timer or a sync is due'
+        : `it has no effect on ${node} now`;
     case 'restart':
     case 'rollBack':
       return isUp ? `${node} is up` : `${node} has no such backup`;
@@ -91,7 +106,9 @@ function whyNoMessage(world: World, event: Extract<Event, { message: unknown }>)
 function whyNoStep(world: World, node: NodeId, event: Event): string {
   switch (event.type) {
     case 'timer':
-      return `${node} has not set this timer`;
+      return world.nodes.get(node)?.timers.has(event.timer) === true
+        ? 'the timer is not due'
+        : `${node} has not set this timer`;
     case 'sync':
       return `${node} has no such pending sync`;
     case 'call':

@@ -18,6 +18,7 @@ import { isInterrupted } from '../mapping/dictionary.ts';
 import { furtherSessions } from '../mapping/further-mappings.ts';
 import type { Explained, Session } from '../mapping/session.ts';
 import type { Model, Scope } from '../model.ts';
+import { isWithinClockBounds } from '../timed/clock-scope.ts';
 import { timedMonitors } from '../timed/monitor.ts';
 import { checkAtRest } from './at-rest.ts';
 import { type StartMonitor, startMonitors } from './monitor.ts';
@@ -267,7 +268,8 @@ function opened(
 export function mayHappen(scope: Scope, world: World, event: Event): boolean {
   const crashes = event.type === 'crash' || event.type === 'loseDisk' || isInterrupted(event);
   if (crashes && crashCount(world) >= scope.crashesMax) return false;
-  if (event.type !== 'call' && event.type !== 'input') return true;
+  if (event.type !== 'call' && event.type !== 'input')
+    return isWithinClockBounds(scope.clock, event);
   const { crashAfter: _, ...uncut } = event;
   const key = keyOf(uncut);
   return scope.outside(world).some((offered) => offered === event || keyOf(offered) === key);

@@ -23,7 +23,7 @@ import type { Phase } from './meter.ts';
 import { limitOf, type Plan, type PlannedFault, resolved } from './plan.ts';
 import { type RunOptions, RunStopped, Session } from './session.ts';
 import type { SoakPhase } from './soak-scope.ts';
-import { TransientFaultInjector } from './transient-faults.ts';
+import { lateTicksMax, TransientFaultInjector } from './transient-faults.ts';
 
 /** A finished run. */
 export interface Run {
@@ -150,6 +150,7 @@ function withTransientFaults(run: Run): void {
     struck.push(kind);
   });
   injector.begin();
+  session.stepChecks.disturbedUntil = session.now + plan.ticks + lateTicksMax;
   session.advance(plan.ticks);
   if (metLoad(session, calls)) for (const kind of struck) count(run, kind);
   begin(session, 'recovery');
@@ -168,10 +169,12 @@ function withLastingFault(run: Run, fault: PlannedFault): void {
   const busy = (node: NodeId): number => driver.machine(node).steps - (before.get(node) ?? 0);
   const phase = begin(session, 'lasting fault');
   const calls = driver.history.length;
-  // The timers of a hung node fire late, which timed properties do not allow for.
-  if (fault.kind === 'hung node') session.observers = [];
+  const limit = fault.failoverTicks ?? limitOf(plan, 'failoverTicks');
+  const ticks = Math.max(fault.ticks ?? plan.ticks, fault.isSurvived ? 2 * (limit ?? 0) : 0);
+  session.stepChecks.disturbedUntil = session.now + ticks + (fault.delayTicks ?? lateTicksMax);
   const { targets, end } = beginLastingFault(driver, { ...plan, lasting: fault }, { view, busy });
   session.faulty = targets;
+  if (fault.kind === 'hung node') for (const node of targets) session.stepChecks.pause(node, ticks);
   phase.served = plan.protocol.clients.filter(
     (client) => fault.serves?.(client, view()) ?? !targets.includes(client),
   );
@@ -179,9 +182,9 @@ function withLastingFault(run: Run, fault: PlannedFault): void {
   phase.notes.push(`tick ${Math.floor(phase.from)}: ${named}, until the next recovery`);
   if (fault.isSurvived && phase.served.length === 0 && plan.model.soak.isProgress === undefined)
     run.shortfalls.push(`run ${plan.run} had no client to serve during "${named}"`);
-  if (fault.isSurvived) survive(session, fault, `during "${named}"`);
+  if (fault.isSurvived) survive(session, { ticks, limit, when: `during "${named}"` });
   else {
-    session.advance(fault.ticks ?? plan.ticks);
+    session.advance(ticks);
     measureRate(session, 'messagesPerTickInOutage', `during "${named}"`);
   }
   const wasLoaded = metLoad(session, calls);
@@ -192,11 +195,16 @@ function withLastingFault(run: Run, fault: PlannedFault): void {
   if (fault.isSurvived) measureCost(session, [phase, recovery], named);
 }
 
-function survive(session: Session, fault: PlannedFault, when: string): void {
-  const { plan, meter } = session;
-  const { phase } = meter;
-  const limit = fault.failoverTicks ?? limitOf(plan, 'failoverTicks');
-  const half = Math.ceil(Math.max((fault.ticks ?? plan.ticks) / 2, limit ?? 0));
+function survive(
+  session: Session,
+  {
+    ticks,
+    limit,
+    when,
+  }: { readonly ticks: number; readonly limit: number | undefined; readonly when: string },
+): void {
+  const { phase } = session.meter;
+  const half = ticks / 2;
   session.advance(half);
   const { errors, ended } = phase;
   session.advance(half);
@@ -226,6 +234,7 @@ function afterLoad(run: Run): void {
   if (soak.finalReads !== undefined) readBack(run, 2 * recoveryTicks);
   stopIfExhausted(session);
   session.checkAt('end');
+  for (const node of plan.protocol.nodes) session.stepChecks.checkCompaction(node);
   run.history.push(...checkHistory(plan, driver.world()));
   for (const { name, verdict, text } of run.history) {
     if (verdict !== 'violation') continue;

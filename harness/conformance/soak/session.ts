@@ -4,8 +4,7 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
-import { violatedNodeInvariant } from '../node-invariant.ts';
-import type { NodeStep, TimedObserver } from '../timed/timed-property.ts';
+import type { NodeStep } from '../timed/timed-property.ts';
 import { Driver } from './driver.ts';
 import { lastSteps, rounded, timeline } from './explain.ts';
 import { Load } from './load.ts';
@@ -14,6 +13,7 @@ import { type BoundName, limitOf, type Plan, resolved } from './plan.ts';
 import { createRandom, seedOf } from './random.ts';
 import { bytesOf } from './sizes.ts';
 import type { SoakCheck, SoakView } from './soak-scope.ts';
+import { StepChecks } from './step-checks.ts';
 
 export interface Violation {
   readonly name: string;
@@ -48,19 +48,18 @@ export class Session {
   readonly driver: Driver;
   readonly meter: Meter;
   readonly load: Load;
+  readonly stepChecks: StepChecks;
   readonly violations = new Map<string, Violation>();
   readonly figures: (Figure & { readonly name: BoundName })[] = [];
-  /** The names of the properties that were checked beside the bounds. */
+  /** The names of the model's `checks` that were made. */
   readonly checked = new Set<string>();
   faulty: readonly NodeId[] = [];
   isExhausted = false;
-  observers: { readonly name: string; readonly observer: TimedObserver }[] = [];
   #recent: NodeStep[] = [];
   /** Since when each check with `withinTicks` has been false. */
   readonly #falseSince = new Map<SoakCheck, number>();
   readonly #options: RunOptions;
-  readonly #fixedView: Omit<SoakView, 'now' | 'phase' | 'isLoaded' | 'faulty' | 'world'>;
-  readonly #invariants: NonNullable<Plan['model']['invariants']>;
+  readonly #view: SoakView;
 
   constructor(plan: Plan, options: RunOptions) {
     const { model, setting, protocol, seed, run } = plan;
@@ -69,7 +68,6 @@ export class Session {
     const random = createRandom(seedOf(seed, run, 'network'));
     this.plan = plan;
     this.#options = options;
-    this.#invariants = resolved(soak.invariants, setting) ?? model.invariants ?? [];
     const worldOptions = { ...model.replay.options, ...resolved(soak.options, setting) };
     this.driver = new Driver(protocol, worldOptions, {
       delayTicks: (message) =>
@@ -84,44 +82,21 @@ export class Session {
     const { driver } = this;
     this.meter = new Meter(driver.agenda, protocol.clients, soak.isProgress !== undefined);
     this.load = new Load(plan, { driver, meter: this.meter, view: this.view });
-    this.#fixedView = {
-      setting,
-      protocol,
-      memory: soak.memory?.(setting),
-      random: createRandom(seedOf(seed, run, 'model')),
-      state: (node) => driver.machine(node).state as never,
-      stateBytes: (node) => bytesOf(driver.machine(node).state),
-      sent: (type) =>
-        this.meter.phases.reduce((sum, { traffic }) => sum + (traffic.get(type)?.messages ?? 0), 0),
-    };
+    this.stepChecks = new StepChecks(plan, driver, (name, problem, node) =>
+      this.#violateNow(name, problem, node),
+    );
+    this.#view = viewOf(this);
   }
 
   get now(): number {
     return this.driver.agenda.now;
   }
 
-  readonly view = (): SoakView => {
-    const { driver } = this;
-    return {
-      ...this.#fixedView,
-      now: Math.floor(this.now),
-      phase: this.meter.phase.kind,
-      isLoaded: this.load.isActive,
-      faulty: this.faulty,
-      get world() {
-        return driver.world();
-      },
-    };
-  };
+  readonly view = (): SoakView => this.#view;
 
   start(): void {
-    const { model, setting } = this.plan;
     this.driver.start();
-    const initial = new Map([...this.driver.machines].map(([node, { state }]) => [node, state]));
-    const timed = resolved(model.soak.timed, setting) ?? model.timed ?? [];
-    this.observers = timed.map(({ name, observe }) => ({ name, observer: observe(initial) }));
-    for (const { name } of [...this.#invariants, ...timed]) this.checked.add(name);
-    for (const [node, state] of initial) this.#checkInvariants(node, state);
+    this.stepChecks.start();
     this.#tick();
     this.load.begin();
   }
@@ -133,7 +108,7 @@ export class Session {
     const budget = eventsMax * Math.max(1, this.plan.scale);
     while (!this.isExhausted && driver.agenda.runNext(end))
       this.isExhausted = driver.events > budget;
-    this.#advanceObservers();
+    this.stepChecks.advance();
   }
 
   /** Lets time pass tick by tick, until the condition holds or `ticksMax` have passed. */
@@ -185,9 +160,11 @@ export class Session {
   }
 
   #violateNow(name: string, problem: string, node?: NodeId): void {
+    if (this.violations.has(name)) return;
+    const [first, ...more] = problem.split('\n');
     this.violate(name, () => ({
-      text: `${problem} (${node === undefined ? '' : `${node}, `}tick ${rounded(this.now)})`,
-      details: this.lastSteps(node),
+      text: `${first} (${node === undefined ? '' : `${node}, `}tick ${rounded(this.now)})`,
+      details: [...(more.length === 0 ? [] : ['', ...more]), ...this.lastSteps(node)],
     }));
   }
 
@@ -222,25 +199,38 @@ export class Session {
   #onStep(step: NodeStep): void {
     if (this.#recent.push(step) > 2 * recentStepsMax)
       this.#recent = this.#recent.slice(recentStepsMax);
-    if (step.after !== step.before) this.#checkInvariants(step.node, step.after);
     if (this.plan.model.soak.isProgress?.(step) === true) this.meter.progressed(step.node);
-    this.#advanceObservers();
-    for (const { name, observer } of this.observers) {
-      const problem = observer.step(step);
-      if (problem !== undefined) this.#violateNow(name, problem, step.node);
-    }
+    this.stepChecks.step(step);
   }
+}
 
-  #advanceObservers(): void {
-    for (const { name, observer } of this.observers) {
-      const problem = observer.advance(this.now);
-      if (problem !== undefined) this.#violateNow(name, problem);
-    }
-  }
-
-  #checkInvariants(node: NodeId, state: unknown): void {
-    if (state === undefined) return;
-    const violated = violatedNodeInvariant(this.#invariants, state, node);
-    if (violated !== undefined) this.#violateNow(violated.name, violated.problem, node);
-  }
+/** One object serves the whole run, because the load asks for a view at every call. */
+function viewOf(session: Session): SoakView {
+  const { plan, driver, meter, load } = session;
+  const { model, setting, protocol, seed, run } = plan;
+  return {
+    setting,
+    protocol,
+    memory: model.soak.memory?.(setting),
+    random: createRandom(seedOf(seed, run, 'model')),
+    state: (node) => driver.machine(node).state as never,
+    stateBytes: (node) => bytesOf(driver.machine(node).state),
+    sent: (type) =>
+      meter.phases.reduce((sum, { traffic }) => sum + (traffic.get(type)?.messages ?? 0), 0),
+    get now() {
+      return Math.floor(session.now);
+    },
+    get phase() {
+      return meter.phase.kind;
+    },
+    get isLoaded() {
+      return load.isActive;
+    },
+    get faulty() {
+      return session.faulty;
+    },
+    get world() {
+      return driver.world();
+    },
+  };
 }

@@ -1,21 +1,41 @@
 /** Checks a mutant of the code with the soak. A kill counts only if the unmutated code passes the same run. */
-import type { MutantCheck } from '../mutants/check-mutant.ts';
 import { soakModel } from './soak.ts';
 
 type Soaked = Parameters<typeof soakModel>[0];
 
-/** `histories`: the number of random histories that the mutant has already survived. */
-export function checkBySoak(
-  mutated: Soaked,
-  unmutated: Soaked,
-  { seed, histories }: { readonly seed?: number | undefined; readonly histories: number },
-): MutantCheck {
-  if (mutated.soak === undefined) return { killed: false, histories };
+interface Outcome {
+  readonly killed: boolean;
+  readonly killedBy?: string;
+  readonly histories: number;
+  readonly events?: number;
+  readonly error?: string;
+}
+
+interface Trial {
+  readonly mutated: Soaked;
+  readonly unmutated: Soaked;
+  readonly shownBy?: string | number | undefined;
+  readonly seed?: number | undefined;
+}
+
+/** Adds the soak to the other checks of a mutant: before them if it is `shownBy` the soak, and otherwise after them. */
+export function withSoak(trial: Trial, otherChecks: () => Outcome): Outcome {
+  const hinted = trial.shownBy === 'soak' ? checkBySoak(trial) : undefined;
+  if (hinted?.killed === true) return hinted;
+  const other = otherChecks();
+  if (other.killed || other.error !== undefined) return other;
+  return { ...(hinted ?? checkBySoak(trial)), histories: other.histories };
+}
+
+function checkBySoak({ mutated, unmutated, seed }: Trial): Outcome {
+  const survived = { killed: false, histories: 0 };
+  if (mutated.soak === undefined) return survived;
   const [failure] = soakModel(mutated, { seed, failFast: true }).failures;
-  if (failure === undefined) return { killed: false, histories };
+  if (failure === undefined) return survived;
   const { name, run, events } = failure;
   const [baseline] = soakModel(unmutated, { seed, run, failFast: true }).failures;
-  if (baseline === undefined) return { killed: true, killedBy: `soak: ${name}`, histories, events };
+  if (baseline === undefined)
+    return { killed: true, killedBy: `soak: ${name}`, histories: 0, events };
   const error = `the unmutated code fails in the same run of the soak: ${baseline.summary}`;
-  return { killed: false, histories, error };
+  return { ...survived, error };
 }

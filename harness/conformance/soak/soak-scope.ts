@@ -8,6 +8,7 @@ import type { Fault } from '../../simulation/fault.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
 import type { Condition } from '../condition.ts';
 import type { NodeInvariant } from '../node-invariant.ts';
+import type { StepProperty } from '../step-property.ts';
 import type { NodeStep, TimedProperty } from '../timed/timed-property.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each model has types of its own for settings, states and operations.
@@ -118,7 +119,7 @@ export interface LastingFault<Setting = Any, Memory = Any> {
 
 /** The transient faults of a run. */
 export interface TransientFaults<Setting = Any> {
-  /** Default: those of `replay`, except `disk loss`, `bit rot` and `old backup`. */
+  /** Default: those of `replay`, except `disk loss`, `bit rot`, `old backup` and the faults of clocks. */
   readonly kinds?: readonly Fault[];
   /** Default: as in `replay`. */
   readonly crashable?: PerSetting<Setting, readonly NodeId[]>;
@@ -235,6 +236,8 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   readonly condition?: PerSetting<Setting, true | Condition | Waiver>;
   /** Default: the model's `invariants`. */
   readonly invariants?: PerSetting<Setting, readonly NodeInvariant[]>;
+  /** Default: the model's `stepProperties`. */
+  readonly stepProperties?: PerSetting<Setting, readonly StepProperty[]>;
   /** Default: the model's `timed`. */
   readonly timed?: PerSetting<Setting, readonly TimedProperty[]>;
 

@@ -35,6 +35,7 @@ export class Summary {
   readonly #limits = new Map<BoundName, number>();
   readonly #waivers = new Map<BoundName, string>();
   readonly #checked = new Set<string>();
+  readonly #unapplied = new Set<string>();
   readonly #skipped = new Set<string>();
   /** For each property of histories, the reasons of the runs in which it could not be decided. */
   readonly #undecided = new Map<string, string[]>();
@@ -46,7 +47,7 @@ export class Summary {
   }
 
   add(run: Run): void {
-    const { plan, driver, meter, figures, checked, isExhausted, now } = run.session;
+    const { plan, driver, meter, figures, checked, stepChecks, isExhausted, now } = run.session;
     const successes = meter.phases.reduce((sum, phase) => sum + phase.successes, 0);
     const counts = this.#counts;
     counts.runs += 1;
@@ -65,6 +66,8 @@ export class Summary {
       if (known === undefined || isWorse(figure, known)) this.#worst.set(name, figure);
     }
     for (const name of checked) this.#checked.add(name);
+    for (const [name, hasApplied] of stepChecks.coverage())
+      (hasApplied ? this.#checked : this.#unapplied).add(name);
     this.#addHistory(run);
     const { successesMin = 20 } = this.#model.soak;
     if (isExhausted)
@@ -88,6 +91,7 @@ export class Summary {
 
   totals(): Totals {
     const injected = transientFaultsOf(this.#model);
+    const unapplied = [...this.#unapplied].filter((name) => !this.#checked.has(name));
     const omitted = this.#model.replay.faults.filter((kind) => !injected.includes(kind));
     return {
       ...this.#counts,
@@ -96,8 +100,9 @@ export class Summary {
       checked: [...this.#checked],
       notChecked: [
         ...this.#skipped,
+        ...unapplied.map((name) => `${name}: it never applied`),
         ...this.#undecidedIn(1),
-        ...omitted.map((kind) => `${kind}: a fault of replay that is not in \`faults.kinds\``),
+        ...omitted.map((kind) => `${kind}: a fault of replay that the soak does not inject`),
       ],
     };
   }

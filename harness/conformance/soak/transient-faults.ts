@@ -8,6 +8,8 @@ import { type Plan, resolved } from './plan.ts';
 import { createRandom, type Random, seedOf } from './random.ts';
 
 const messageFaults: readonly Fault[] = ['loss', 'duplication', 'reordering'];
+/** The longest extra delay of a reordered message. */
+export const lateTicksMax = 10;
 const messageFaultRate = 0.04;
 /** The least number of partitions, crashes and disk faults that are tried in the phase. */
 const strikesMin = 8;
@@ -44,7 +46,8 @@ export class TransientFaultInjector {
     network.faults = {
       loses: () => this.#strikesMessage('loss'),
       duplicates: () => this.#strikesMessage('duplication'),
-      extraTicks: () => (this.#strikesMessage('reordering') ? this.#random.ticks([1, 10]) : 0),
+      extraTicks: () =>
+        this.#strikesMessage('reordering') ? this.#random.ticks([1, lateTicksMax]) : 0,
     };
     this.#driver.faults = {
       interrupts: (machine, effects) => this.#interrupts(machine, effects),

@@ -1,7 +1,6 @@
 /** Checks the shape of a model's `soak`. Node does not check types, and a misspelled field would check nothing. */
-import { faultKinds } from '../../simulation/fault.ts';
 import { lastingFaultKinds } from './lasting-fault.ts';
-import { boundNames, lastingFaultsOf } from './plan.ts';
+import { boundNames, lastingFaultsOf, transientFaultKinds } from './plan.ts';
 import { SoakError } from './soak-error.ts';
 import type { SoakScope } from './soak-scope.ts';
 
@@ -30,6 +29,7 @@ const fields = [
   'object',
   'condition',
   'invariants',
+  'stepProperties',
   'timed',
   'ticks',
   'settleTicks',
@@ -44,7 +44,7 @@ export function validateScope(soak: SoakScope): void {
   if (typeof soak.bounds !== 'object' || soak.bounds === null)
     throw new SoakError('soak.bounds must be an object');
   requireKnown('soak.bounds', Object.keys(soak.bounds), boundNames);
-  requireKnown('soak.faults.kinds', soak.faults?.kinds ?? [], faultKinds);
+  requireKnown('soak.faults.kinds', soak.faults?.kinds ?? [], transientFaultKinds);
   for (const { name, kind, begin, blocks } of lastingFaultsOf(soak)) {
     if (kind !== undefined) requireKnown('soak', [kind], lastingFaultKinds);
     else if (begin === undefined && blocks === undefined)

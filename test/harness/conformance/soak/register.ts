@@ -8,6 +8,7 @@ export type Bug =
   | 'ignores bob'
   | 'leaks'
   | 'never compacts'
+  | 'compacts wrongly'
   | 'forgets writes'
   | 'waits for all mirrors'
   | 'retries late'
@@ -48,7 +49,11 @@ function server(bug?: Bug): Program<Server, Message, { type: 'Value'; value: str
       state: { value: records.at(-1)?.value ?? null, seen: [], pending: new Map() },
       effects: chatter,
     }),
-    ...(bug === 'never compacts' ? {} : { compacted: (_, records) => records.slice(-1) }),
+    ...(bug === 'never compacts'
+      ? {}
+      : {
+          compacted: (_, records) => records.slice(bug === 'compacts wrongly' ? 0 : -1).slice(0, 1),
+        }),
     timeout: (state) => ({
       state,
       effects: [send({ type: 'Gossip', source: 's', dest: 'm1', id: '' }), ...chatter],

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { nodeInvariant } from '../../../../harness/conformance/node-invariant.ts';
 import { soakModel } from '../../../../harness/conformance/soak/soak.ts';
-import { checkBySoak } from '../../../../harness/conformance/soak/soak-mutant.ts';
+import { withSoak } from '../../../../harness/conformance/soak/soak-mutant.ts';
 import { defineSoak, type SoakScope } from '../../../../harness/conformance/soak/soak-scope.ts';
+import { stepProperty } from '../../../../harness/conformance/step-property.ts';
+import { within } from '../../../../harness/conformance/timed/bounds.ts';
 import { reproduceSoak, soakLines } from '../../../../scripts/soak/soak-report.ts';
 import { type Bug, bounds, register, registerModel, type Server } from './register.ts';
 
@@ -16,11 +18,11 @@ test('correct code meets every bound', () => {
   expect(result.bounds.map(({ name, status }) => [name, status])).toEqual(
     Object.keys(bounds).map((name) => [name, 'met']),
   );
-  expect(result.checked).toEqual(['finalReads', 'linearizability']);
+  expect(result.checked).toEqual(['finalReads', 'compaction', 'linearizability']);
 });
 
 describe('a violation', () => {
-  test.each<[Bug, keyof typeof bounds | 'linearizability' | 'exception' | 'finalReads', RegExp]>([
+  test.each<[Bug, string, RegExp]>([
     ['retries late', 'recoveryTicks', /Timers:[\s\S]*wait in \S+ of 150/],
     [
       'waits for all mirrors',
@@ -40,6 +42,7 @@ describe('a violation', () => {
     ['leaks', 'stateGrowth', /What grew:\n +s seen /],
     ['never compacts', 'diskGrowth', /What grew:\n +s Value /],
     ['forgets writes', 'linearizability', /get/],
+    ['compacts wrongly', 'compaction', /node s starts differently[\s\S]*state.value/],
     ['throws', 'exception', /s: the program threw Error: out of range/],
     ['ignores bob', 'finalReads', /1 reads remain/],
   ])('by a server or client that %s is reported as %s', (bug, name, explanation) => {
@@ -59,13 +62,14 @@ describe('a violation', () => {
   });
 
   test('kills a mutant only if the unmutated code passes', () => {
-    const [mutant, options] = [registerModel('leaks'), { histories: 0 }];
-    expect(checkBySoak(mutant, registerModel(), options).killedBy).toBe('soak: stateGrowth');
-    expect(checkBySoak(mutant, mutant, options)).toMatchObject({
-      killed: false,
-      error: /unmutated/,
-    });
-    expect(checkBySoak(registerModel(), registerModel(), options).killed).toBe(false);
+    const [mutated, unmutated] = [registerModel('leaks'), registerModel()];
+    const survives = () => ({ killed: false, histories: 9 });
+    const kills = () => ({ killed: true, killedBy: 'step', histories: 1 });
+    expect(withSoak({ mutated, unmutated }, survives).killedBy).toBe('soak: stateGrowth');
+    expect(withSoak({ mutated, unmutated }, kills).killedBy).toBe('step');
+    expect(withSoak({ mutated, unmutated, shownBy: 'soak' }, kills).killedBy).toMatch('soak');
+    expect(withSoak({ mutated, unmutated: mutated }, survives).error).toMatch('unmutated');
+    expect(withSoak({ mutated: unmutated, unmutated }, survives)).toEqual(survives());
   });
 });
 
@@ -89,7 +93,10 @@ test('each run draws a setting, which bounds may follow', () => {
     runs: 8,
   });
   const [failure] = soakModel({ ...registerModel(), soak }).failures;
-  expect(failure).toMatchObject({ setting: { isLeaky: true }, summary: /bound of 1.25/ });
+  expect(failure).toMatchObject({
+    setting: { isLeaky: true },
+    summary: expect.stringContaining('bound of 1.25'),
+  });
 });
 
 test('invariants, timed properties, checks and the condition are checked', () => {
@@ -98,6 +105,13 @@ test('invariants, timed properties, checks and the condition are checked', () =>
     bounds: {},
     runs: 1,
     invariants: [nodeInvariant<Server>('invariant', (_, node) => node === 's', isSmall)],
+    stepProperties: [
+      stepProperty<Server>(
+        'step',
+        ({ node }) => node === 's',
+        ({ after }) => isSmall(after),
+      ),
+    ],
     timed: [
       {
         name: 'timed',
@@ -136,9 +150,43 @@ test('invariants, timed properties, checks and the condition are checked', () =>
     'end of load',
     'invariant',
     'rest',
+    'step',
     'timed',
     'within',
   ]);
+});
+
+test('a deadline allows for a hung node, and for faults if it needs the network', () => {
+  const answered = (needsNetwork: boolean) =>
+    within('answered', {
+      ticks: 16,
+      needsNetwork,
+      opens: ({ event }) => event.type === 'call',
+      closes: ({ effects }) => effects.some(({ kind }) => kind === 'complete'),
+    });
+  const base = { bounds: {}, survives: [], runs: 2 };
+  const hung = { recoversFrom: [{ kind: 'hung node', among: ['alice'] } as const] };
+  expect(violated(undefined, { ...base, ...hung, timed: [answered(false)] })).toEqual([]);
+  const slow = {
+    faults: { kinds: [] },
+    recoversFrom: [{ kind: 'slow node', delayTicks: 20, among: ['s'] } as const],
+  };
+  expect(violated('retries late', { ...base, ...slow, timed: [answered(false)] })).toEqual([
+    'answered',
+  ]);
+  const result = soaked('retries late', { ...base, ...slow, timed: [answered(true)] });
+  expect(result).toMatchObject({ verdict: 'ok', checked: expect.arrayContaining(['answered']) });
+});
+
+test('a property that never applies is listed as not checked', () => {
+  const invariants = [
+    nodeInvariant(
+      'idle',
+      () => false,
+      () => false,
+    ),
+  ];
+  expect(soaked(undefined, { invariants, runs: 1 }).notChecked).toEqual(['idle: it never applied']);
 });
 
 test('an open-loop arrival that finds no free client is an error', () => {

@@ -1,0 +1,143 @@
+/** The properties that a soak checks after every step: invariants, step properties, timed properties and compaction. */
+import type { NodeId } from '../../../impl/protocol.ts';
+import { filesOf } from '../../simulation/disk.ts';
+import { compactionProblem } from '../compaction.ts';
+import { type NodeInvariant, violatedNodeInvariant } from '../node-invariant.ts';
+import type { StepProperty } from '../step-property.ts';
+import type { NodeStep, TimedObserver, TimedProperty } from '../timed/timed-property.ts';
+import type { Driver } from './driver.ts';
+import { type Plan, resolved } from './plan.ts';
+
+type OnViolation = (name: string, problem: string, node?: NodeId) => void;
+
+const handled: readonly string[] = ['deliver', 'timer', 'sync', 'call', 'input'];
+
+export class StepChecks {
+  /** Faults may delay or lose messages up to this time. */
+  disturbedUntil = Number.NEGATIVE_INFINITY;
+  readonly #applied = new Set<string>();
+  readonly #invariants: readonly NodeInvariant[];
+  readonly #stepProperties: readonly StepProperty[];
+  readonly #timed: readonly TimedProperty[];
+  #observers: readonly { readonly name: string; readonly observer: TimedObserver }[] = [];
+  #disturbances = 0;
+  readonly #plan: Plan;
+  readonly #driver: Driver;
+  readonly #onViolation: OnViolation;
+
+  constructor(plan: Plan, driver: Driver, onViolation: OnViolation) {
+    const { model, setting } = plan;
+    const { soak } = model;
+    this.#plan = plan;
+    this.#driver = driver;
+    this.#onViolation = onViolation;
+    this.#invariants = resolved(soak.invariants, setting) ?? model.invariants ?? [];
+    this.#stepProperties = resolved(soak.stepProperties, setting) ?? model.stepProperties ?? [];
+    this.#timed = resolved(soak.timed, setting) ?? model.timed ?? [];
+  }
+
+  /** The names of all properties, and whether each has applied to a state or a step. */
+  coverage(): readonly (readonly [name: string, hasApplied: boolean])[] {
+    for (const { name, observer } of this.#observers)
+      if (observer.counts?.().triggered !== 0) this.#applied.add(name);
+    const stated = [...this.#invariants, ...this.#stepProperties, ...this.#timed];
+    const names = new Set([...stated.map(({ name }) => name), ...this.#applied]);
+    return [...names].map((name) => [name, this.#applied.has(name)]);
+  }
+
+  /** Call it after the nodes have started. */
+  start(): void {
+    const initial = new Map([...this.#driver.machines].map(([node, { state }]) => [node, state]));
+    this.#observers = this.#timed.map(({ name, observe }) => ({
+      name,
+      observer: observe(initial, { reportsDisturbances: true }),
+    }));
+    for (const [node, state] of initial) this.#checkState(node, state);
+  }
+
+  step(step: NodeStep): void {
+    const { node, before, after } = step;
+    if (after === undefined) this.checkCompaction(node);
+    else if (after !== before) this.#checkState(node, after);
+    if (this.#stepProperties.length > 0 && after !== undefined) this.#checkStep(step);
+    this.#observe(step);
+  }
+
+  /** Tells the timed properties that a node takes no step for this long. */
+  pause(node: NodeId, ticks: number): void {
+    const { state } = this.#driver.machine(node);
+    const event = { type: 'pause', node, ticks } as const;
+    const at = this.#driver.agenda.now;
+    this.#observe({ at, node, event, effects: [], before: state, after: state });
+  }
+
+  /** Tells the timed properties that time has passed. */
+  advance(): void {
+    if (this.#observers.length === 0) return;
+    const { now } = this.#driver.agenda;
+    const disturbed = this.#isDisturbed() ? this.#plan.protocol.nodes : [];
+    for (const { name, observer } of this.#observers) {
+      for (const node of disturbed) observer.disturbed?.(now, [node]);
+      const problem = observer.advance(now);
+      if (problem !== undefined) this.#onViolation(name, problem);
+    }
+  }
+
+  checkCompaction(node: NodeId): void {
+    const { program, records, disk } = this.#driver.machine(node);
+    if (program.compacted === undefined || records.length === 0) return;
+    this.#applied.add('compaction');
+    const now = { monotonic: 0, wall: Math.floor(this.#driver.agenda.now) };
+    const stored = { records, files: filesOf(disk), now };
+    const lines = compactionProblem(program, node, stored, this.#plan.model.compaction);
+    if (lines !== undefined) this.#onViolation('compaction', lines.join('\n'), node);
+  }
+
+  /** Any fault counts as a disturbance of all nodes. That can only extend a deadline. */
+  #isDisturbed(): boolean {
+    const { network, agenda, protocol } = this.#driver;
+    const hasMissed = network.disturbed > this.#disturbances;
+    this.#disturbances = network.disturbed;
+    if (hasMissed || network.blocked.size > 0 || agenda.now <= this.disturbedUntil) return true;
+    return !protocol.nodes.every((node) => this.#driver.isRunning(node));
+  }
+
+  #observe(step: NodeStep): void {
+    // The node was down up to this moment.
+    if (step.event.type === 'restart') this.disturbedUntil = Math.max(this.disturbedUntil, step.at);
+    this.advance();
+    for (const { name, observer } of this.#observers) {
+      const problem = observer.step(step);
+      if (problem !== undefined) this.#onViolation(name, problem, step.node);
+    }
+  }
+
+  #checkState(node: NodeId, state: unknown): void {
+    if (state === undefined) return;
+    for (const { name, appliesTo } of this.#invariants)
+      if (!this.#applied.has(name) && appliesTo?.(state, node) !== false) this.#applied.add(name);
+    const violated = violatedNodeInvariant(this.#invariants, state, node);
+    if (violated !== undefined) this.#onViolation(violated.name, violated.problem, node);
+  }
+
+  #checkStep({ node, event, effects, before, after }: NodeStep): void {
+    if (!handled.includes(event.type)) return;
+    const driver = this.#driver;
+    const step = {
+      node,
+      event,
+      effects,
+      before,
+      after,
+      get world() {
+        return driver.world();
+      },
+    };
+    for (const { name, appliesTo, holds } of this.#stepProperties) {
+      if (!appliesTo(step)) continue;
+      this.#applied.add(name);
+      const result = holds(step);
+      if (result !== true) this.#onViolation(name, result || 'it does not hold', node);
+    }
+  }
+}

@@ -1,15 +1,12 @@
 /**
  * Checks that no fair action of the specification is enabled once the code is at rest. A run that rests for ever with
- * such an action enabled is not a behaviour of the specification. Fairness often also covers the environment or assumes
- * a reliable network, so the check leaves out everything that it cannot attribute to the code:
+ * such an action enabled is not a behaviour of the specification. Fairness often also covers the environment, and only
+ * the model can tell which actions those are, so the check runs only if the model has `fairness`. It leaves out:
  *
  * - worlds with a node down, mappings with hidden variables, and states or successors outside the CONSTRAINTs;
- * - an action that an event of the workload would take, or a message that is delivered once more;
- * - unless the model has `fairness`: runs with a crash, and every action that the run has not taken before, or has
- *   taken through anything but a delivery, a timer or a sync.
+ * - an action that an event of the workload would take, or a message that is delivered once more.
  */
-import { type Applied, applyDetailed } from '../../simulation/apply.ts';
-import { crashCount } from '../../simulation/enabled.ts';
+import { applyDetailed } from '../../simulation/apply.ts';
 import type { Event } from '../../simulation/event.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Settled } from '../../simulation/settle.ts';
@@ -19,14 +16,8 @@ import { fairSuccessors, hasFairness } from '../../tla/fair-steps.ts';
 import type { Spec, Successor } from '../../tla/spec.ts';
 import type { Finding } from '../explain/finding.ts';
 import { MappingError, ModelError, showAction } from '../mapping/dictionary.ts';
-import type { Explained, Session } from '../mapping/session.ts';
+import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
-
-interface RestingRun {
-  readonly steps: readonly Applied[];
-  readonly explained: readonly Explained[];
-  readonly rest: Settled;
-}
 
 /** Throws ModelError if the model waives an action that the specification does not have. */
 export function checkWaivers({ fairness }: Model, spec: Spec): void {
@@ -46,20 +37,16 @@ export function checkWaivers({ fairness }: Model, spec: Spec): void {
 export function checkAtRest(
   session: Session,
   { fairness }: Model,
-  run: RestingRun,
+  rest: Settled,
 ): Finding | 'unchecked' | undefined {
-  const { world } = run.rest;
-  if (session.infers || !hasFairness(session.spec) || !isAtRest(session, run.rest))
-    return 'unchecked';
-  if (fairness === undefined && crashCount(world) > 0) return 'unchecked';
-  const own = fairness === undefined ? internalActions(run) : undefined;
-  if (own?.size === 0) return 'unchecked';
+  const { world } = rest;
+  if (fairness === undefined || session.infers || !isAtRest(session, rest)) return 'unchecked';
   const enabled = enabledFairSteps(session, world)?.filter(
-    ({ action }) => own?.has(action) ?? !Object.hasOwn(fairness?.waived ?? {}, action),
+    ({ action }) => !Object.hasOwn(fairness.waived ?? {}, action),
   );
   if (enabled === undefined) return 'unchecked';
   if (enabled.length === 0) return undefined;
-  const external = externalActions(session, world, fairness?.retransmits === true);
+  const external = externalActions(session, world, fairness.retransmits === true);
   const step = enabled.find(({ action }) => !external.has(action));
   if (step === undefined) return undefined;
   const { action: name, args } = step;
@@ -86,17 +73,6 @@ function enabledFairSteps(session: Session, world: World): readonly Successor[] 
     if (error instanceof EvaluationError || error instanceof DiagnosticError) return undefined;
     throw error;
   }
-}
-
-/** The actions that this run took, and only on the code's own initiative. */
-function internalActions({ steps, explained }: RestingRun): ReadonlySet<string> {
-  const [internal, external] = [new Set<string>(), new Set<string>()];
-  for (const [index, answer] of explained.entries()) {
-    if (answer.kind !== 'actions') continue;
-    const isInternal = ['deliver', 'timer', 'sync'].includes(steps[index]?.event.type ?? '');
-    for (const { name } of answer.actions) (isInternal ? internal : external).add(name);
-  }
-  return new Set([...internal].filter((name) => !external.has(name)));
 }
 
 /** The actions that the code would take for an event of the workload, or for another copy of an earlier message. */

@@ -71,7 +71,7 @@ export class DepthMeter {
       ...(this.#varied > 0 ? { varied: this.#varied } : {}),
       ...(replay.settings === undefined ? {} : { settings: settingsOf(this.#settings) }),
       ...(survives ? { survived: this.#survived } : {}),
-      ...(fairness !== undefined || this.#atRest > 0 ? { atRest: this.#atRest } : {}),
+      ...(fairness !== undefined ? { atRest: this.#atRest } : {}),
     };
   }
 }

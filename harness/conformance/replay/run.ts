@@ -167,7 +167,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     found = error ?? found;
   };
   const byFairness = (settled: Settled): Finding | undefined => {
-    const result = checkAtRest(session, model, { steps, explained: main.explained, rest: settled });
+    const result = checkAtRest(session, model, settled);
     wasAtRest = result !== 'unchecked';
     return result === 'unchecked' ? undefined : result;
   };

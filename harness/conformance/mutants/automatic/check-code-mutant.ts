@@ -153,8 +153,10 @@ export function createCodeMutantChecker(
   const check = (protocols: MutantProtocols): MutantOutcome => {
     const infection = infectionOf(calls, baseline, protocols);
     // Only calls of the fixed scope are recorded, so a mutant that agrees on them may still differ in a variation.
+    // Only timed properties observe the duration of a timer.
     const inVariations = (): MutantOutcome | undefined => {
-      if (!varies(model)) return undefined;
+      const isTimed = infection.kind === 'durations' && (model.timed ?? []).length > 0;
+      if (!varies(model) && !isTimed) return undefined;
       baseline.install(protocols);
       return byHistories(model);
     };

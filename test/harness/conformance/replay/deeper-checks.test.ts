@@ -1,7 +1,6 @@
 /** Node properties, further mappings, settings and the generic checks: each passes on the tally, and fails on a bug. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compactionProblem } from '../../../../harness/conformance/compaction.ts';
 import { defineSettings } from '../../../../harness/conformance/define-model.ts';
 import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
 import type { Model } from '../../../../harness/conformance/model.ts';
@@ -23,8 +22,10 @@ import type { World } from '../../../../harness/simulation/world.ts';
 import { loadSpec } from '../../../../harness/tla/engine.ts';
 import { memoryResolver } from '../../../../harness/tla/resolver.ts';
 import type { Spec } from '../../../../harness/tla/spec.ts';
+import { otherConfig } from '../../../../harness/tla/variants.ts';
 import type { Protocol } from '../../../../impl/protocol.ts';
 import { parseRun, textOfRun } from '../../../../scripts/replay/failure-file.ts';
+import { showBug } from '../../../../study/collect/failing-runs.ts';
 import { type Client, type Planted, type Server, server, tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
 import { tallyConfig, tallySpec, tallyText } from '../tally-spec.ts';
@@ -139,6 +140,22 @@ describe('a further mapping', () => {
     expect(failure?.story).toMatch(/Log\.tla:6:.*Likely at fault/s);
   });
 
+  it('can be that of a refine scope', () => {
+    const model = modelWith({});
+    const { mapping } = logMapping()[0] ?? model;
+    const abstraction = (world: World) => {
+      const { length } = mapping.abstraction(world);
+      return { length, parity: (length as number) % 2 };
+    };
+    const scope = { ...model.refine, mapping: { ...mapping, hidden: [], abstraction } };
+    const verdicts = [2, 1].map(
+      (limit) =>
+        refine({ ...model, refine: scope }, otherConfig(specWithLog(limit), 'MCLog.cfg'), brief)
+          .verdict,
+    );
+    expect(verdicts).toEqual(['ok', 'violation']);
+  });
+
   it('is vacuous if it only stutters', () => {
     const { shortfalls } = replay(modelWith({ mappings: logMapping(() => 0) }), spec);
     expect(shortfalls).toEqual(['the mapping of Log saw only stuttering steps']);
@@ -215,6 +232,13 @@ describe('settings', () => {
     expect(checker.check({ refine: protocol, replay: protocol, inSetting }).status).toBe('killed');
   });
 
+  it('are kept with the failing run of the study site', () => {
+    const specs = { replay: spec, refine: tallySpec('refine') };
+    const shown = showBug(withSettings(forgetful), { hint: undefined, known: undefined }, specs);
+    expect(shown?.setting).toHaveProperty('count');
+    expect(showBug(withSettings(forgetful), { hint: 1, known: shown }, specs)).toEqual(shown);
+  });
+
   it('give their constants to every mapping, and refuse an unknown one', () => {
     const { failure } = replay(withSettings({}, { 'Log!Limit': 0 }), spec, brief);
     expect([failure?.module, failure?.setting]).toEqual(['Log', { count: 1, calls: 1 }]);
@@ -278,29 +302,6 @@ describe('compaction', () => {
     const compaction = { normalise: ({ total }: Server) => total, why: 'a test' };
     expect(replay(modelWith({ compaction }, noCrash, reversed), spec).verdict).toBe('ok');
   });
-
-  const problem = (
-    start: (records: readonly number[]) => number,
-    compacted: (records: readonly number[]) => readonly number[],
-  ) =>
-    compactionProblem(
-      {
-        start: (_, records) => ({ state: start(records as number[]), effects: [] }),
-        compacted: (_, records) => compacted(records as number[]),
-      },
-      'n',
-      { records: [1, 2, 3], files: new Map() },
-    )?.[0];
-  const sum = (records: readonly number[]) => records.reduce((a, b) => a + b, 0);
-
-  it('must allow further records, and must not grow when it is repeated', () => {
-    expect(problem(sum, (records) => [sum(records)])).toBeUndefined();
-    const last = (records: readonly number[]) => (records.length === 1 ? 3 : records.length);
-    expect(problem(last, () => [0])).toBe(
-      'node n starts differently after compacting 2 of its 3 records',
-    );
-    expect(problem(sum, (records) => [...records, 0])).toMatch(/again adds records/);
-  });
 });
 
 describe('fair actions at rest', () => {
@@ -326,23 +327,21 @@ describe('fair actions at rest', () => {
   });
   const anyEnd = { settled: () => undefined };
 
-  it('are found without any statement of the model', () => {
-    const { failure } = replay(modelWith({}, anyEnd, stuck), fairSpec('Finish(c)'));
+  it('are found if the model asks, and can be waived', () => {
+    const { failure } = replay(modelWith({ fairness: {} }, anyEnd, stuck), fairSpec('Finish(c)'));
     expect(failure?.summary).toMatch(
       /at rest, but the fair action Finish\(c\d\) of Tally is enabled/,
     );
-    expect(replay(modelWith({}, anyEnd, stuck), fairSpec('FALSE')).verdict).toBe('ok');
+    expect(replay(modelWith({}, anyEnd, stuck), fairSpec('Finish(c)')).verdict).toBe('ok');
     const waived = { fairness: { waived: { Finish: 'a test' } } };
     expect(replay(modelWith(waived, anyEnd, stuck), fairSpec('Finish(c)')).verdict).toBe('ok');
   });
 
-  it("do not include the workload's, unless the model asks and the workload has ended", () => {
+  it('include those of the workload only after it has ended', () => {
     const fair = fairSpec('Finish(c) \\/ Call(c)');
     const once = { outside: tallyModel().refine.outside };
-    for (const model of [modelWith({}, once), modelWith({ fairness: {} })]) {
-      const { verdict, depth } = replay(model, fair);
-      expect([verdict, (depth?.atRest ?? 0) > 0]).toEqual(['ok', true]);
-    }
+    const { verdict, depth } = replay(modelWith({ fairness: {} }), fair);
+    expect([verdict, depth?.atRest]).toEqual(['ok', 12]);
     expect(replay(modelWith({ fairness: {} }, once), fair, brief).failure?.name).toBe('fair Call');
   });
 

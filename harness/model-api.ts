@@ -65,6 +65,16 @@ export {
 } from './conformance/settings.ts';
 export { type NodeStep, type StepProperty, stepProperty } from './conformance/step-property.ts';
 
+// Soaks.
+export {
+  defineSoak,
+  type LastingFault,
+  type SoakCheck,
+  type SoakClientView,
+  type SoakScope,
+  type SoakView,
+} from './conformance/soak/soak-scope.ts';
+
 // Worlds.
 export { type Applied, apply } from './simulation/apply.ts';
 export { crashDisk, type Disk, filesOf, flipBit, unsynced } from './simulation/disk.ts';

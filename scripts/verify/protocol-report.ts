@@ -7,6 +7,7 @@ import {
   isAsExpected,
   verdictOfChecks,
 } from '../../harness/conformance/expectation.ts';
+import { depthLines } from '../../harness/conformance/replay/depth.ts';
 import type {
   CheckResult,
   DriveResult,
@@ -18,6 +19,7 @@ import type {
   ReplayResult,
   UntakenEdge,
 } from '../../harness/conformance/result.ts';
+import { timedLines } from '../../harness/conformance/timed/timed-evidence.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
 import type { Part } from '../../harness/verify.ts';
@@ -146,6 +148,8 @@ function replayLines(result: ReplayResult): readonly string[] {
   return [
     ...inLines(counts, margin),
     ...inLines(faults, margin),
+    ...depthLines(result.depth, true).map(plain),
+    ...timedLines(result.timed).map(plain),
     ...coverageLines(result),
     ...result.shortfalls.map((shortfall) => colors.magenta(plain(shortfall))),
     ...failureLines(result.failure),

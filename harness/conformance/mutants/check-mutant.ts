@@ -1,7 +1,7 @@
 /**
- * Checks one named mutant of the code: first with its `shownBy` hint, then the scenarios, then random histories, and
- * last refine. A kill counts only if the unmutated code passes the same check. Otherwise a check that always fails
- * would kill every mutant.
+ * Checks one named mutant of the code: first with its `shownBy` hint, then the scenarios, then random histories,
+ * refine, and last the soak. A kill counts only if the unmutated code passes the same check. Otherwise a check that
+ * always fails would kill every mutant.
  */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
@@ -12,6 +12,7 @@ import { refine, refineEvents } from '../refine/refine.ts';
 import { replay, replayEvents } from '../replay/replay.ts';
 import { inVariation, varies } from '../replay/variation.ts';
 import type { Failure } from '../result.ts';
+import { withSoak } from '../soak/soak-mutant.ts';
 import type { Mutant } from './mutant.ts';
 
 export interface MutantCheck {
@@ -112,7 +113,7 @@ export function createMutantChecker(
     check(mutated, shownBy) {
       bind(replaySpec, unmutated.mapping, unmutated.replay);
       try {
-        return check(mutated, shownBy);
+        return withSoak({ ...options, mutated, unmutated, shownBy }, () => check(mutated, shownBy));
       } catch (error) {
         // Some mutants fail at startup, or produce a state that the mapping cannot read.
         if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;

@@ -21,7 +21,7 @@ export interface Mutant {
   readonly code?: readonly CodePatch[];
   /**
    * A hint that speeds up the search: the name of a scenario that exposes the bug, the number of a history of the default
-   * seed, or `refine`. Prefer one in which the specification or the history checker detects it. An outdated hint is ignored.
+   * seed, `refine` or `soak`. Prefer one in which the specification or the history checker detects it. An outdated hint is ignored.
    */
   readonly shownBy?: string | number;
   /** A configuration in specs/<protocol>/ in which the engine, and TLC, must find the violation `killedBy`. */

@@ -10,6 +10,7 @@ import type {
   RefineResult,
   ReplayResult,
 } from '../result.ts';
+import type { SoakResult } from '../soak/soak-result.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
 
@@ -19,6 +20,23 @@ function part(
   ...inside: readonly (Markup | undefined)[]
 ): Markup {
   return markup`<details class="part"${isOpen ? markup` open` : ''}><summary><h3>${name} <small>${words}</small></h3></summary>${inside}</details>`;
+}
+
+export function soakPart(result: SoakResult, isOpen: boolean): Markup {
+  const { runs, successes, bounds, failures, shortfalls, notChecked } = result;
+  const words = `${count(successes)} successes in ${count(runs)} long runs under load and faults`;
+  const rows = bounds.map(
+    ({ name, status, measured, limit, reason }) =>
+      markup`<tr class="${status === 'violated' ? 'bad' : ''}"><td><code>${name}</code><td class="number">${measured}<td class="number">${limit}<td>${status}${reason === undefined ? '' : `: ${reason}`}</tr>`,
+  );
+  return part(
+    { name: 'soak', words, isOpen },
+    markup`<div class="scroll"><table><thead><tr><th>bound<th class="number">measured<th class="number">limit<th>status</tr></thead>
+<tbody>${rows}</tbody></table></div>`,
+    ...notChecked.map((text) => markup`<p>Not checked: ${text}</p>`),
+    ...shortfalls.map((text) => markup`<p><strong>${text}</strong></p>`),
+    ...failures.map(({ report }) => foldedText(report)),
+  );
 }
 
 export function checkPart(results: readonly CheckResult[], isOpen: boolean): Markup {

@@ -10,7 +10,14 @@ import { byTopic } from './by-topic.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
 import { badge, filtered, filterScript, overview } from './overview.ts';
-import { checkPart, drivePart, mutantsPart, refinePart, replayPart } from './page-parts.ts';
+import {
+  checkPart,
+  drivePart,
+  mutantsPart,
+  refinePart,
+  replayPart,
+  soakPart,
+} from './page-parts.ts';
 import { pageStyle } from './page-style.ts';
 import { spaceTime } from './space-time.ts';
 
@@ -50,11 +57,12 @@ ${filterScript}</body></html>
 }
 
 function seconds(protocols: readonly ProtocolResult[]): string {
-  const parts = protocols.flatMap(({ check, replay, refine, drive, mutants }) => [
+  const parts = protocols.flatMap(({ check, replay, refine, drive, soak, mutants }) => [
     ...check,
     replay,
     refine,
     ...(drive === undefined ? [] : [drive]),
+    ...(soak === undefined ? [] : [soak]),
     mutants,
   ]);
   return `${parts.reduce((sum, part) => sum + part.seconds, 0).toFixed(1)} s`;
@@ -66,7 +74,7 @@ function section(
   about: PageAbout,
   { diagram, isAlone }: { readonly diagram: string; readonly isAlone: boolean },
 ): Markup {
-  const { name, topic, verdict, check, replay, refine, drive, mutants } = protocol;
+  const { name, topic, verdict, check, replay, refine, drive, soak, mutants } = protocol;
   const failures = [replay.failure, refine.failure, drive?.failure].filter(
     (failure) => failure !== undefined,
   );
@@ -78,7 +86,7 @@ ${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${aga
 ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}
 ${failures.map((failure, i) => failurePart(failure, `${diagram}-${i}`))}
 ${checkPart(check, isAlone || check.length === 0 || !check.every(isAsExpected))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
-${refinePart(refine, isOpen(refine))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${mutantsPart(mutants, isOpen(mutants))}</section>`;
+${refinePart(refine, isOpen(refine))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${mutantsPart(mutants, isOpen(mutants))}</section>`;
 }
 
 function failurePart(failure: Failure, id: string): Markup {

@@ -55,3 +55,15 @@ export function timedShortfalls(
         `timed property "${name}" was triggered ${triggered} times and never decided`,
     );
 }
+
+/** The lines of a terminal report. */
+export function timedLines({
+  histories,
+  properties,
+}: TimedFigures = noTimedFigures): readonly string[] {
+  if (histories === 0) return [];
+  const counts = Object.entries(properties).map(
+    ([name, { triggered, decided }]) => `  ${name}: triggered ${triggered}, decided ${decided}`,
+  );
+  return [`histories on a clock: ${histories}`, ...counts];
+}

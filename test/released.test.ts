@@ -22,15 +22,29 @@ const linesOf = (text: string) =>
     .split('\n')
     .map((line) => JSON.parse(line));
 
+const withoutActions = (line: object) => ({
+  ...line,
+  hidden: undefined,
+  action: undefined,
+  actions: undefined,
+  args: undefined,
+});
+
 test.each(protocols)(
   '%s: an old trace is explained, and its events do the same again',
   async (name) => {
     const text = readFileSync(join(folder, `${name}.ndjson`), 'utf8');
     const model = await locateModel(name);
     const spec = await loadFor(model.home, model.replay.config);
-    expect(validate(spec, readTrace(text, spec)).failure?.story).toBeUndefined();
+    const trace = readTrace(text, spec);
+    const { verdict, failure } = validate(spec, trace);
+    expect({ verdict, story: failure?.story }).toEqual({ verdict: 'ok' });
     const lines = linesOf(text);
     const events = lines.slice(1).map(({ event }) => event as Event);
-    expect(linesOf(await recordTrace(model, { events, hidden: [] }))).toEqual(lines);
+    const hidden = trace.added ?? [];
+    const again = linesOf(await recordTrace(model, { events, hidden }));
+    if (hidden.length === 0) expect(again).toEqual(lines);
+    // `validate` has checked the old actions. A new variable may come with further ones.
+    else expect(again.map(withoutActions)).toEqual(lines.map(withoutActions));
   },
 );

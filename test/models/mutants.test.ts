@@ -25,5 +25,5 @@ test.each(models)('$name: there are bugs to plant, and they fit the code', async
 test.each(models)('$name: the scenarios that hints name are there', ({ mutants, scenarios }) => {
   const names = scenarios?.map(({ name }) => name) ?? [];
   const hints = mutants.map(({ shownBy }) => shownBy).filter((hint) => typeof hint === 'string');
-  for (const hint of hints) expect(['refine', ...names]).toContain(hint);
+  for (const hint of hints) expect(['refine', 'soak', ...names]).toContain(hint);
 });

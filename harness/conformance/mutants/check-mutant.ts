@@ -32,35 +32,84 @@ export interface MutantChecker {
 export const historiesMax = 300;
 const noReport = { buildsReport: false } as const;
 
+interface Specs {
+  readonly replaySpec: Spec;
+  readonly refineSpec: Spec;
+}
+
+interface Options {
+  readonly histories?: number;
+  readonly seed?: number;
+}
+
 export function createMutantChecker(
   unmutated: Model,
-  specs: { readonly replaySpec: Spec; readonly refineSpec: Spec },
-  options: { readonly histories?: number; readonly seed?: number },
+  specs: Specs,
+  options: Options,
 ): MutantChecker {
-  const { replaySpec, refineSpec } = specs;
-  // Mutants and the unmutated code mostly check the same steps, so they share the caches.
-  const cache = createSessionCache();
-  let baselineRefined: Failure | 'none' | undefined;
-  const refineBaseline = (): Failure | undefined => {
-    baselineRefined ??= refine(unmutated, refineSpec, noReport).failure ?? 'none';
-    return baselineRefined === 'none' ? undefined : baselineRefined;
+  const byReplay = replayCheck(unmutated, specs.replaySpec, options);
+  const byRefine = refineCheck(unmutated, specs.refineSpec);
+  const byHint = (mutated: Model, shownBy: Mutant['shownBy']): MutantCheck | undefined => {
+    if (shownBy === undefined) return undefined;
+    if (shownBy === 'refine') return byRefine(mutated, 0);
+    if (typeof shownBy === 'string') {
+      const scenarios = mutated.scenarios?.filter(({ name }) => name === shownBy) ?? [];
+      return byReplay({ ...mutated, scenarios }, 0);
+    }
+    // The number of a history is valid only for the default seed.
+    return options.seed === undefined
+      ? byReplay({ ...mutated, scenarios: [] }, shownBy)
+      : undefined;
   };
+  const check = (mutated: Model, shownBy: Mutant['shownBy']): MutantCheck => {
+    const hinted = byHint(mutated, shownBy);
+    if (hinted?.killed === true) return hinted;
+    // Scenarios are fast, and their names describe the failure.
+    const scripted = byReplay(mutated, 0);
+    if (scripted.killed) return scripted;
+    const replayed = byReplay(mutated);
+    if (replayed.killed || replayed.error !== undefined) return replayed;
+    return byRefine(mutated, replayed.histories);
+  };
+  let areSettingsChecked = !varies(unmutated);
+  /** Throws if the unmutated code cannot run in a drawn setting either. */
+  const checkSettings = (): void => {
+    if (!areSettingsChecked) byReplay(unmutated);
+    areSettingsChecked = true;
+  };
+  return {
+    check(mutated, shownBy) {
+      bind(specs.replaySpec, unmutated.mapping, unmutated.replay);
+      try {
+        return withSoak({ ...options, mutated, unmutated, shownBy }, () => check(mutated, shownBy));
+      } catch (error) {
+        // Some mutants fail at startup, or produce a state that the mapping cannot read.
+        if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
+        checkSettings();
+        return { killed: true, killedBy: `exception ${error.name}`, histories: 0 };
+      }
+    },
+  };
+}
+
+/** Returns the check of a mutant by the scenarios and all histories, or only the history with the number `only`. */
+function replayCheck(unmutated: Model, spec: Spec, options: Options) {
+  // Mutants and the unmutated code mostly check the same steps, so they share the caches.
+  const shared = { ...noReport, cache: createSessionCache() };
   /** Runs the failing events or scenario on the unmutated code, and returns its failure if it has one. */
   const baselineFailure = (failure: Failure): Failure | undefined => {
     const { kind, name, events } = failure;
     // A forbidden step or a violated invariant shows within the events, so this run need not settle.
     const settles = kind !== 'step' && kind !== 'invariant';
-    const alike = inVariation(unmutated, failure);
     if (kind !== 'scenario')
-      return replayEvents(alike, replaySpec, events, { ...noReport, cache, settles });
+      return replayEvents(inVariation(unmutated, failure), spec, events, { ...shared, settles });
     const scenarios = unmutated.scenarios?.filter((scenario) => scenario.name === name) ?? [];
-    return replay({ ...unmutated, scenarios }, replaySpec, { ...noReport, cache, only: 0 }).failure;
+    return replay({ ...unmutated, scenarios }, spec, { ...shared, only: 0 }).failure;
   };
-  const checkByReplay = (mutated: Model, only?: number): MutantCheck => {
+  return (mutated: Model, only?: number): MutantCheck => {
     const { seed, histories = Math.min(historiesMax, mutated.replay.histories) } = options;
-    const replayed = replay(mutated, replaySpec, {
-      ...noReport,
-      cache,
+    const replayed = replay(mutated, spec, {
+      ...shared,
       histories,
       // Any failing run kills the mutant, so it is not shrunk.
       shrinkTriesMax: 0,
@@ -72,55 +121,23 @@ export function createMutantChecker(
     if (failure === undefined) return { killed: false, histories: count };
     return kill(killerOf(failure), failure, count, baselineFailure(failure));
   };
-  const checkByRefine = (mutated: Model, histories: number): MutantCheck => {
-    const { failure } = refine(mutated, refineSpec, { ...noReport, failFast: true });
+}
+
+/** Returns the check of a mutant by refine. `histories` is the number that the mutant has survived. */
+function refineCheck(unmutated: Model, spec: Spec) {
+  let baselineRefined: Failure | 'none' | undefined;
+  const refineBaseline = (): Failure | undefined => {
+    baselineRefined ??= refine(unmutated, spec, noReport).failure ?? 'none';
+    return baselineRefined === 'none' ? undefined : baselineRefined;
+  };
+  return (mutated: Model, histories: number): MutantCheck => {
+    const { failure } = refine(mutated, spec, { ...noReport, failFast: true });
     if (failure === undefined) return { killed: false, histories };
     const baseline =
       failure.kind === 'unrealised'
         ? refineBaseline()
-        : refineEvents(unmutated, refineSpec, failure.events, noReport);
+        : refineEvents(unmutated, spec, failure.events, noReport);
     return kill(`refine: ${killerOf(failure)}`, failure, histories, baseline);
-  };
-  const byHint = (mutated: Model, shownBy: Mutant['shownBy']): MutantCheck | undefined => {
-    if (shownBy === undefined) return undefined;
-    if (shownBy === 'refine') return checkByRefine(mutated, 0);
-    if (typeof shownBy === 'string') {
-      const scenarios = mutated.scenarios?.filter(({ name }) => name === shownBy) ?? [];
-      return checkByReplay({ ...mutated, scenarios }, 0);
-    }
-    // The number of a history is valid only for the default seed.
-    return options.seed === undefined
-      ? checkByReplay({ ...mutated, scenarios: [] }, shownBy)
-      : undefined;
-  };
-  const check = (mutated: Model, shownBy: Mutant['shownBy']): MutantCheck => {
-    const hinted = byHint(mutated, shownBy);
-    if (hinted?.killed === true) return hinted;
-    // Scenarios are fast, and their names describe the failure.
-    const scripted = checkByReplay(mutated, 0);
-    if (scripted.killed) return scripted;
-    const replayed = checkByReplay(mutated);
-    if (replayed.killed || replayed.error !== undefined) return replayed;
-    return checkByRefine(mutated, replayed.histories);
-  };
-  let areSettingsChecked = !varies(unmutated);
-  /** Throws if the unmutated code cannot run in a drawn setting either. */
-  const checkSettings = (): void => {
-    if (!areSettingsChecked) checkByReplay(unmutated);
-    areSettingsChecked = true;
-  };
-  return {
-    check(mutated, shownBy) {
-      bind(replaySpec, unmutated.mapping, unmutated.replay);
-      try {
-        return withSoak({ ...options, mutated, unmutated, shownBy }, () => check(mutated, shownBy));
-      } catch (error) {
-        // Some mutants fail at startup, or produce a state that the mapping cannot read.
-        if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
-        checkSettings();
-        return { killed: true, killedBy: `exception ${error.name}`, histories: 0 };
-      }
-    },
   };
 }
 

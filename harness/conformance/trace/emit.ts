@@ -20,7 +20,7 @@ import type { Logged } from './logged.ts';
 import { onlyText } from './restricted-next.ts';
 import { unloggedMaxDefault } from './search.ts';
 import { type ValueTexts, valueTexts } from './tla-text.ts';
-import type { LoggedAction, Trace, TraceEvent } from './trace.ts';
+import { type LoggedAction, type Trace, type TraceEvent, withOpenStutters } from './trace.ts';
 import { traceModule } from './trace-module.ts';
 
 export interface Emitted {
@@ -31,7 +31,8 @@ export interface Emitted {
 }
 
 /** `config` is the text of the configuration with which `specification` was loaded. Throws TraceError. */
-export function emitTrace(specification: Specification, trace: Trace, config: string): Emitted {
+export function emitTrace(specification: Specification, read: Trace, config: string): Emitted {
+  const trace = withOpenStutters(read);
   const module = `Trace${trace.header.module ?? specification.module}`;
   const values = valueTexts(specification);
   const actions = new ActionTexts(specification, values);

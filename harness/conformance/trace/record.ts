@@ -55,6 +55,7 @@ export function recordEvents(
   return traceText(session, run.finish(false), headerOf(model, options));
 }
 
+/** added-variables.ts recognises a recorded trace by the order of the fields here and in its lines. */
 function headerOf(model: Model, { hidden = [] }: Pick<RecordOptions, 'hidden'>): TraceHeader {
   return {
     trace: 'lockstep',

@@ -11,6 +11,7 @@
 import type { Spec } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
+import { addedVariables, isRecordedLine } from './added-variables.ts';
 import { linesOf, parseLine, readHeader, TraceError, type TraceHeader } from './header.ts';
 import { fromTraceJson } from './json.ts';
 import { type Logged, parseLogged } from './logged.ts';
@@ -38,6 +39,8 @@ export interface Trace {
   readonly initial: readonly Logged[];
   /** By position of the variable: whether it is never logged. */
   readonly hidden: readonly boolean[];
+  /** The variables that the specification has gained since Lockstep recorded the trace, if any. They are hidden. */
+  readonly added?: readonly string[];
 }
 
 /** The number of errors reported at once. */
@@ -71,16 +74,20 @@ export function readTrace(text: string, spec: Spec, file = 'the trace'): Trace {
   attempt(at, () => checkHeader(spec, header));
   const initial = attempt(at, () => parseLogged(spec, header.initial)) ?? [];
   const events: TraceEvent[] = [];
+  let isRecorded = true;
   for (const { number, text: line } of rest) {
     if (errors.length >= errorsMax) break;
-    const event = attempt(number, () =>
-      readEvent(spec, parseLine(line, `${file}:${number}`), number),
-    );
+    const event = attempt(number, () => {
+      const json = parseLine(line, `${file}:${number}`);
+      isRecorded &&= isRecordedLine(json);
+      return readEvent(spec, json, number);
+    });
     if (event !== undefined) events.push(event);
   }
   if (errors.length > 0) throw new TraceError(errors.join('\n'));
-  const hidden = spec.variables.map((name) => header.hidden?.includes(name) === true);
-  return { file, header, events, initial, hidden };
+  const added = isRecorded ? addedVariables(spec, { header, initial, events }) : [];
+  const hidden = spec.variables.map((name) => [...(header.hidden ?? []), ...added].includes(name));
+  return { file, header, events, initial, hidden, ...(added.length === 0 ? {} : { added }) };
 }
 
 function checkHeader(spec: Spec, { module, hidden = [], unlogged = [] }: TraceHeader): void {
@@ -169,4 +176,13 @@ function checkAction(spec: Spec, name: string, given: number | undefined): numbe
 export function showLogged({ name, args }: LoggedAction): string {
   if (args.length === 0) return name;
   return `${name}(${args.map((value) => (value === undefined ? '?' : show(value))).join(', ')})`;
+}
+
+/** A step that stuttered when it was recorded may now be an action that changes only added variables. */
+export function withOpenStutters(trace: Trace): Trace {
+  if (trace.added === undefined) return trace;
+  const events = trace.events.map((event) =>
+    event.actions?.length === 0 ? { ...event, actions: undefined } : event,
+  );
+  return { ...trace, events };
 }

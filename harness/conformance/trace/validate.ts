@@ -10,7 +10,7 @@ import { createStateTable } from '../mapping/state-table.ts';
 import type { OnProgress, ValidateResult, Verdict } from '../result.ts';
 import { reportInvariant, reportRejection } from './rejection.ts';
 import { type Candidate, type Searched, searchTrace } from './search.ts';
-import type { Trace } from './trace.ts';
+import { type Trace, withOpenStutters } from './trace.ts';
 import type { TraceFailure } from './trace-failure.ts';
 
 export interface ValidateOptions {
@@ -51,7 +51,11 @@ export function validate(spec: Spec, trace: Trace, options: ValidateOptions = {}
     invariants: spec.invariants,
   });
   try {
-    return finish(checkTrace(spec, trace, options));
+    const strict = checkTrace(spec, trace, options);
+    // Open stutters enumerate every successor, so they are tried only if the trace needs them.
+    const isRejected = strict.verdict === 'violation' && strict.explained < trace.events.length;
+    const retries = isRejected && trace.added !== undefined;
+    return finish(retries ? checkTrace(spec, withOpenStutters(trace), options) : strict);
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return finish({ ...nothing, verdict: 'violation', failure: evaluationFailure(error) });

@@ -6,7 +6,7 @@
 import type { Event } from '../simulation/event.ts';
 import type { Fault } from '../simulation/fault.ts';
 import type { BlameSummary } from './explain/blame.ts';
-import type { Expectation } from './model.ts';
+import type { Expectation, Scope } from './model.ts';
 import type { Depth } from './replay/depth.ts';
 import type { Place, Scene } from './report/scene.ts';
 import type { Variation } from './settings.ts';
@@ -220,6 +220,8 @@ export interface RefineResult {
   readonly seconds: number;
   /** The configuration of the first scope. */
   readonly config: string;
+  /** The size of the scope. Absent if the model has several. */
+  readonly scope?: Pick<Scope, 'faults' | 'crashesMax'> & { readonly nodes: readonly string[] };
   /** The result of each scope, if the model has several. The other counts are then their sums. */
   readonly scopes?: readonly RefineResult[];
   /** The number of worlds visited, and of distinct spec states that they map to. */

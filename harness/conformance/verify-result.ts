@@ -8,6 +8,7 @@ import type {
   Verdict,
 } from './result.ts';
 import type { SoakResult } from './soak/soak-result.ts';
+import type { UncheckedResult } from './unchecked/unchecked-result.ts';
 
 /** The result of `verify` for one protocol: the result of each part, and the worst of their verdicts. */
 export interface ProtocolResult {
@@ -23,6 +24,8 @@ export interface ProtocolResult {
   /** Present only if the model has a soak. */
   readonly soak?: SoakResult;
   readonly mutants: MutantsResult;
+  /** What no check looks at. Present only with `--details`. */
+  readonly unchecked?: UncheckedResult;
   /** The parts whose results came from the cache, each with the time of its original run in ISO 8601. */
   readonly kept?: Readonly<Record<string, string>>;
 }

@@ -24,7 +24,7 @@ export function addVerify(program: Command): void {
     .option('--jobs <n>', 'number of worker processes (default: one per core)', positive)
     .option('--shard <i/n>', 'verify only the i-th of n equal shares of the protocols', parseShard)
     .option('--fresh', 'ignore cached results')
-    .option('--details', 'print the result of every part, not only failures')
+    .option('--details', 'print the result of every part, and what is not checked')
     .option('--slowest <n>', 'list the n slowest parts', positive)
     .action(async (protocols, options) => {
       const { verify } = await import('../verify.ts');

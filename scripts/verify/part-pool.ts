@@ -25,7 +25,7 @@ import { root } from '../repository.ts';
 import { inheritedFlags } from './inherited-flags.ts';
 
 /** The parts that are also commands. */
-export type AlonePart = Exclude<Part, 'check'> | 'automatic';
+export type AlonePart = Exclude<Part, 'check' | 'unchecked'> | 'automatic';
 
 /** The options of all those commands, as plain data. */
 export type AloneOptions = Omit<
@@ -39,7 +39,10 @@ export interface PartJob {
   /** The command-line argument: a name or a path. */
   readonly protocol: string;
   readonly part: Part | 'automatic';
-  readonly options: Pick<VerifyOptions, 'thorough' | 'twice' | 'sample' | 'seed' | 'coverage'>;
+  readonly options: Pick<
+    VerifyOptions,
+    'thorough' | 'twice' | 'sample' | 'seed' | 'coverage' | 'details'
+  >;
   /** Replaces `options` if the part runs as its own command. */
   readonly alone?: AloneOptions;
 }

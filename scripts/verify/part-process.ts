@@ -97,6 +97,7 @@ function watched(home: Home): { readonly home: Home; readonly asked: () => boole
 /** The parts that run as their own commands. */
 const runAlone = {
   check: () => Promise.reject(new Error('check runs as its own command')),
+  unchecked: () => Promise.reject(new Error('unchecked is only a part of verify')),
   replay: runReplay,
   refine: runRefine,
   drive: runDrive,

@@ -7,6 +7,7 @@ import {
   isAsExpected,
   verdictOfChecks,
 } from '../../harness/conformance/expectation.ts';
+import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
 import { depthLines } from '../../harness/conformance/replay/depth.ts';
 import type {
   CheckResult,
@@ -37,8 +38,17 @@ import {
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
 import { edgesOf, secondsOf } from './protocol-table.ts';
+import { uncheckedLines } from './unchecked-report.ts';
 
-const parts: readonly Part[] = ['check', 'replay', 'refine', 'drive', 'soak', 'mutants'];
+const parts: readonly Part[] = [
+  'check',
+  'replay',
+  'refine',
+  'drive',
+  'soak',
+  'mutants',
+  'unchecked',
+];
 
 /**
  * The summary line, followed by the parts that failed or have remarks. `showsAll` includes every
@@ -66,6 +76,7 @@ function cachedNote({ kept = {} }: ProtocolResult): string {
 
 function isNotable(part: Part, result: ProtocolResult): boolean {
   if (part === 'check') return verdictOfChecks(result.check) !== 'ok';
+  if (part === 'unchecked') return false;
   if (part === 'refine' && result.refine.remarks !== undefined) return true;
   return (result[part]?.verdict ?? 'ok') !== 'ok';
 }
@@ -76,7 +87,8 @@ export function partLines<P extends Part>(
   result: NonNullable<ProtocolResult[P]>,
 ): readonly string[] {
   const lines = linesOf(part, result as never);
-  return lines.map((line, index) => `  ${(index === 0 ? part : '').padEnd(8)} ${line}`);
+  const label = part === 'unchecked' ? 'gaps' : part;
+  return lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(8)} ${line}`);
 }
 
 /** The indentation of a part's lines. */
@@ -96,6 +108,8 @@ function linesOf(part: Part, result: never): readonly string[] {
       return soakLines(result, margin);
     case 'mutants':
       return mutantLines(result);
+    case 'unchecked':
+      return uncheckedLines(result, margin);
   }
 }
 
@@ -180,16 +194,23 @@ function refineLines(result: RefineResult): readonly string[] {
   ];
   return [
     ...inLines(counts, margin),
-    ...(result.scopes ?? []).map(
-      (scope) =>
-        `  ${plain(scope.config.replace(/\.cfg$/, ''))}  ${plural(scope.worlds, 'system state')}  ` +
+    ...scopeLines(result, ''),
+    ...(result.scopes ?? []).flatMap((scope) => [
+      `  ${plain(scope.config.replace(/\.cfg$/, ''))}  ${plural(scope.worlds, 'system state')}  ` +
         `${fraction(scope.explained, scope.steps)}  ${edgesOf(scope)}`,
-    ),
+      ...scopeLines(scope, '    '),
+    ]),
     ...(result.verdict === 'unknown' ? stateLimitAdvice : []),
     ...(result.remarks ?? []).map((remark) => colors.yellow(plain(remark))),
     ...result.missing.flatMap(missingLines),
     ...failureLines(result.failure),
   ];
+}
+
+function scopeLines(result: RefineResult, indent: string): readonly string[] {
+  return inLines(scopeWords(result).map(plain), margin + indent.length).map(
+    (line) => indent + line,
+  );
 }
 
 /** Advice for an unbounded state space, where raising the limit only delays the same answer. */

@@ -74,10 +74,15 @@ export function resultCacher(sources = ownSources): (job: PartJob) => (result: P
     return (result) => {
       hashes = new Map();
       if (key === undefined || keyOf(job, sources, hashes) !== key) return;
-      const verdict = 'verdict' in result ? result.verdict : verdictOfChecks(result);
-      if (verdict === 'ok') store(job, { key, at: new Date().toISOString(), result }, sources);
+      if (isOk(result)) store(job, { key, at: new Date().toISOString(), result }, sources);
     };
   };
+}
+
+/** The list of what is not checked has no verdict. */
+function isOk(result: PartResult): boolean {
+  if ('roles' in result) return true;
+  return ('verdict' in result ? result.verdict : verdictOfChecks(result)) === 'ok';
 }
 
 function store(job: PartJob, cached: CachedResult, sources: ProgramSources): void {

@@ -12,6 +12,7 @@ import { allHistories } from '../replay/replay.ts';
 import { checksOf, runOnce } from '../replay/run.ts';
 import { strict } from '../replay/stage.ts';
 import type { BranchCoverage } from '../result.ts';
+import { soakModel } from '../soak/soak.ts';
 import { isNoBehaviour } from './automatic/code-operators.ts';
 import { stepName } from './automatic/step-limit.ts';
 import { createModuleGraph, type ModuleHost } from './module-graph.ts';
@@ -26,6 +27,8 @@ export interface BranchOptions {
   readonly replaySpec: Spec;
   readonly histories: number;
   readonly seed?: number | undefined;
+  /** Also count the branches that the model's soak takes. */
+  readonly soaks?: boolean;
 }
 
 interface Branch {
@@ -62,6 +65,8 @@ export async function branchesTaken(options: BranchOptions): Promise<BranchCover
   isCounted = true;
   // Replay also runs the scenarios.
   for (const _ of scenarioRuns(session, checksOf(marked), marked));
+  if (options.soaks === true && marked.soak !== undefined)
+    soakModel(marked, { seed: options.seed, failFast: true });
   return summary(branches, taken, played);
 }
 

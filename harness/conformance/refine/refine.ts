@@ -56,7 +56,7 @@ export function refine(model: Model, spec: Spec, options: RefineOptions = {}): R
       options.onProgress?.({ done: worlds, unit: 'worlds', detail: `${queued} on the queue` }),
   });
   const backward = forward.coverage.compare(session.spec, forward.expanded, symmetry?.twins);
-  const waivers = model.refine.unrealised ?? {};
+  const { unrealised: waivers = {}, protocol, faults, crashesMax } = model.refine;
   // After an incomplete or pruned search, an uncovered edge may still be possible, so none is reported.
   const sawAll = forward.walk.complete && forward.wrong === undefined;
   const missing = sawAll ? backward.missing : [];
@@ -69,6 +69,7 @@ export function refine(model: Model, spec: Spec, options: RefineOptions = {}): R
     verdict: verdictOf(forward, failure),
     seconds: (clock() - begun) / 1000,
     config: model.refine.config,
+    scope: { nodes: protocol.nodes, faults, crashesMax },
     worlds: forward.walk.worlds,
     specStates: forward.reached.size,
     steps: forward.walk.steps,

@@ -1,6 +1,7 @@
 /** Renders the parts of a protocol's section on the report page, as tables or bars, from the plain result. */
 import { isAsExpected } from '../expectation.ts';
 import { scoreOf } from '../mutants/automatic/score.ts';
+import { scopeWords } from '../refine/scope-words.ts';
 import type {
   AutomaticResult,
   CheckResult,
@@ -169,6 +170,7 @@ export function refinePart(result: RefineResult, isOpen: boolean): Markup {
       }) => markup`<tr><th>${name}<td><span class="bar" style="width:${whole === 0 ? '0' : ((100 * part) / whole).toFixed(2)}%"></span>
 <td class="number">${count(part)} of ${count(whole)}</tr>`,
     )}</table>
+${(result.scopes ?? [result]).map((scope) => markup`<p>${scope.config}: ${scopeWords(scope).join('; ')}</p>`)}
 ${excused === 0 ? '' : markup`<p>${count(excused)} of the edges are waived by the model.</p>`}
 ${remarks.map((remark) => markup`<p class="short">${remark}</p>`)}
 ${missing.map(({ action, args, state, instead }) => markup`<p class="short">no step of the code covers ${action}${args} (${instead ?? ''})</p>${foldedText(state)}`)}`,

@@ -204,5 +204,5 @@ export {
 export type { BoundRule, Keys, NotBeforeRule, WithinRule } from './conformance/timed/bound-rule.ts';
 export { notBefore, within } from './conformance/timed/bounds.ts';
 export type { ClockScope } from './conformance/timed/clock-scope.ts';
-export type { TimedProperty } from './conformance/timed/timed-property.ts';
+export type { TimedProperty, TimedStep } from './conformance/timed/timed-property.ts';
 export { timeOf } from './simulation/clock.ts';

@@ -1,7 +1,7 @@
 /**
- * How much the suite does: everything where CI is set (`CI=1 npm test`), and else what two minutes have room for. Of each
- * protocol that is its smaller models, with every property that they have, and a few histories and worlds of its code; the
- * rest of it is what `npm run verify` is for.
+ * How much the suite does: everything if CI is set (`CI=1 npm test`), and otherwise what fits into five minutes. For each
+ * protocol that is its smaller configurations, with every property, and the quick check of its code (quick-check.ts).
+ * `npm run verify` does the rest.
  */
 import { isCi } from '../scripts/verify/is-ci.ts';
 

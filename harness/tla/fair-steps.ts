@@ -1,5 +1,6 @@
 /** The steps of Next that a WF or SF conjunct of the configuration's SPECIFICATION requires. */
 import type { Program } from './compile/program.ts';
+import { EvaluationError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
 import { sourceText } from './source-text.ts';
 import type { Spec, State, Successor } from './spec.ts';
@@ -14,20 +15,45 @@ export function hasFairness(spec: Spec): boolean {
 }
 
 /**
- * The successors that are `<<A>>_v` steps of some `WF_v(A)` or `SF_v(A)`. Throws EvaluationError, and DiagnosticError
- * for fairness that the engine cannot expand.
+ * The successors that are `<<A>>_v` steps of some `WF_v(A)` or `SF_v(A)`, among the steps of the selected actions.
+ * Throws EvaluationError, and DiagnosticError for fairness that the engine cannot expand.
  */
-export function fairSuccessors(spec: Spec, state: State): readonly Successor[] {
-  const successors = spec.successors(state);
+export function fairSuccessors(
+  spec: Spec,
+  state: State,
+  isSelected: (action: string) => boolean,
+): readonly Successor[] {
   const program = programs.get(spec) ?? compileFairSteps(spec as LoadedSpec);
   programs.set(spec, program);
-  return successors.filter((successor) => {
-    program.load(Int32Array.from(state, codeOf), 0);
-    program.loadNext(Int32Array.from(successor.state, codeOf), 0);
-    return program.entries.some((isTaken) => (isTaken as () => boolean)());
+  useVocabulary((spec as LoadedSpec).specification.vocabulary);
+  const entries = program.entries as readonly (() => boolean)[];
+  const codes = Int32Array.from(state, codeOf);
+  // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on each successor.
+  const enabled = entries.filter((_, index) => {
+    if (index % 2 === 0) return false;
+    program.load(codes, 0);
+    return mayHold(entries[index - 1] as () => boolean);
+  });
+  if (enabled.length === 0) return [];
+  return spec.successors(state).filter(({ action, state: next }) => {
+    if (!isSelected(action) || next.every((value, i) => value === state[i])) return false;
+    program.load(codes, 0);
+    program.loadNext(Int32Array.from(next, codeOf), 0);
+    return enabled.some((isTaken) => isTaken());
   });
 }
 
+/** ENABLED may have no value for an action that leaves variables open, although its steps can be tested. */
+function mayHold(isEnabled: () => boolean): boolean {
+  try {
+    return isEnabled();
+  } catch (error) {
+    if (error instanceof EvaluationError) return true;
+    throw error;
+  }
+}
+
+/** The entries are pairs: whether a condition is enabled, and whether it is taken. */
 function compileFairSteps({ specification }: LoadedSpec): Program {
   const { variables, vocabulary, texts } = specification;
   useVocabulary(vocabulary);
@@ -42,6 +68,8 @@ function compileFairSteps({ specification }: LoadedSpec): Program {
   const { fairness } = reader.readAssumptions(specification.fairness);
   return compileAtoms({
     variables,
-    atoms: fairness.map(({ taken }) => table.atoms[taken] as Atom),
+    atoms: fairness.flatMap(({ enabled, taken }) =>
+      [enabled, taken].map((atom) => table.atoms[atom] as Atom),
+    ),
   });
 }

@@ -5,6 +5,7 @@
 import type { GivenConstants } from './config/given-constants.ts';
 import { type LoadedSpec, loadSpec } from './engine.ts';
 import type { Spec } from './spec.ts';
+import { brokenAssumption } from './stateless-formulas.ts';
 import { useVocabulary } from './values/intern.ts';
 
 /** The specification that a variant was derived from, and the variants of each such specification. */
@@ -33,12 +34,18 @@ export function isConfigurable(spec: Spec, name: string): boolean {
   return kind === 'constant' || kind === 'definitionEntity';
 }
 
-/** The specification with these constants in place of its configuration's. `key` identifies the values. */
+/** The specification with these constants in place of its configuration's. `key` identifies the values. Throws TypeError if they are not TLA+ values, or violate an ASSUME. */
 export function withGivenConstants(spec: Spec, constants: GivenConstants, key: string): Spec {
   const root = rootOf(spec);
   if (Object.keys(constants).length === 0) return root;
   return cached(root, `constants ${key}`, () => {
     const variant = loadSpec({ ...root.files, constants });
+    const broken = brokenAssumption(variant.specification);
+    // An assumption that has no value says nothing against the constants.
+    if (broken !== undefined && broken.error === undefined)
+      throw new TypeError(
+        `${broken.name} of ${broken.span?.file ?? spec.module} is false for ${key}`,
+      );
     roots.set(variant, root);
     return variant;
   });

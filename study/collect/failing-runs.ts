@@ -49,6 +49,8 @@ export function showBug(model: Model, { hint, known }: Hints, specs: Specs): Sho
     return byHistory(model, hint, specs);
   };
   try {
+    // A run of the soak has thousands of events, and no page can show it.
+    if (hint === 'soak') return byScenario(model, undefined, specs);
     // A hint may be outdated.
     return (
       byHint() ??

@@ -82,7 +82,9 @@ function propertiesView({ properties }: ProtocolData): Markup | undefined {
 function bugsView(bugs: readonly Bug[]): Markup | undefined {
   if (bugs.length === 0) return undefined;
   return markup`<section class="wide bugs" id="bugs"><h2>Ways to get it wrong</h2><p class="intro">These are known and plausible bugs. Plant one, and see which check catches it.</p><ul>${bugs.map(
-    ({ slug, title, source }) =>
-      markup`<li><a href="#bug=${slug}"><b>${title}</b><small>${source}</small></a></li>`,
+    ({ slug, title, source, code, spec }) =>
+      code === undefined && spec === undefined
+        ? markup`<li><div><b>${title}</b><small>${source}</small><small>No short run shows it; see <code>lockstep mutants</code>.</small></div></li>`
+        : markup`<li><a href="#bug=${slug}"><b>${title}</b><small>${source}</small></a></li>`,
   )}</ul></section>`;
 }

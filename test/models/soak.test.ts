@@ -1,10 +1,14 @@
 import { test } from 'vitest';
 import { soakModel } from '../../harness/conformance/soak/soak.ts';
 import { reproduceSoak } from '../../scripts/soak/soak-report.ts';
+import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
 
 for (const model of models)
-  test.runIf(model.soak !== undefined)(`${model.name}: the soak meets its bounds`, () => {
-    const result = soakModel(model);
-    expectNothingToReproduce('soak', result, reproduceSoak(model.name, result));
-  });
+  test.runIf(isWhole && model.soak !== undefined)(
+    `${model.name}: the soak meets its bounds`,
+    () => {
+      const result = soakModel(model);
+      expectNothingToReproduce('soak', result, reproduceSoak(model.name, result));
+    },
+  );

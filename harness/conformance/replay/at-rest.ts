@@ -41,9 +41,7 @@ export function checkAtRest(
 ): Finding | 'unchecked' | undefined {
   const { world } = rest;
   if (fairness === undefined || session.infers || !isAtRest(session, rest)) return 'unchecked';
-  const enabled = enabledFairSteps(session, world)?.filter(
-    ({ action }) => !Object.hasOwn(fairness.waived ?? {}, action),
-  );
+  const enabled = enabledFairSteps(session, world, fairness.waived ?? {});
   if (enabled === undefined) return 'unchecked';
   if (enabled.length === 0) return undefined;
   const external = externalActions(session, world, fairness.retransmits === true);
@@ -63,12 +61,18 @@ function isAtRest(session: Session, { end, cycle, steps, world }: Settled): bool
 }
 
 /** Undefined outside the constraints, or if the engine cannot enumerate the successors or expand the fairness. */
-function enabledFairSteps(session: Session, world: World): readonly Successor[] | undefined {
+function enabledFairSteps(
+  session: Session,
+  world: World,
+  waived: object,
+): readonly Successor[] | undefined {
   const { spec } = session;
   const state = session.stateOf(world);
   try {
     if (!spec.withinConstraints(state)) return undefined;
-    return fairSuccessors(spec, state).filter((step) => spec.withinConstraints(step.state));
+    return fairSuccessors(spec, state, (action) => !Object.hasOwn(waived, action)).filter((step) =>
+      spec.withinConstraints(step.state),
+    );
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof DiagnosticError) return undefined;
     throw error;

@@ -35,9 +35,11 @@ export type Measures = Pick<
 >;
 
 export interface Meter {
-  /** `refused` has the workload events that the programs refused. `played` is the run's session, if it is another. */
-  add(run: Run, refused?: readonly Event[], played?: Session): void;
+  /** `refused` has the workload events that the programs refused. A run in a variation has its own session and model. */
+  add(run: Run, refused?: readonly Event[], played?: Session, varied?: Model): void;
   total(): Measures;
+  /** The names of the timed properties of the model and of its variations. */
+  timedNames(): readonly string[];
   /** The most informative run that is short enough for a diagram, if there is one. */
   sample(): Run | undefined;
 }
@@ -49,6 +51,8 @@ export function createMeter(model: Model, session: Session): Meter {
   let histories = 0;
   let events = 0;
   let timed = noTimedFigures;
+  const timedNames = new Set(model.timed?.map(({ name }) => name));
+  const allowed = new Set(model.replay.faults);
   const eventsByType: Record<string, number> = {};
   const actions: Record<string, number> = {};
   const offers: Offers = {};
@@ -62,12 +66,14 @@ export function createMeter(model: Model, session: Session): Meter {
   const outcomes = { ok: 0, fail: 0, info: 0 };
   let sample: { readonly run: Run; readonly score: number } | undefined;
   return {
-    add(run, refused = [], played = session) {
+    add(run, refused = [], played = session, varied = model) {
+      for (const { name } of varied.timed ?? []) timedNames.add(name);
+      for (const fault of varied.replay.faults) allowed.add(fault);
       activate(played.spec);
       if (!specs.has(played.spec)) specs.set(played.spec, specCount++);
       countOffers(offers, run, refused);
       histories += 1;
-      timed = addTimedRun(timed, model, run.steps);
+      timed = addTimedRun(timed, varied, run.steps);
       events += run.steps.length;
       for (const { event } of run.steps)
         eventsByType[event.type] = (eventsByType[event.type] ?? 0) + 1;
@@ -82,20 +88,14 @@ export function createMeter(model: Model, session: Session): Meter {
       addFaultCounts(faults, injected, bitten);
       const score = sampleScore(run, faults);
       if (played === session && score > (sample?.score ?? 0)) sample = { run, score };
-      const isJudged = model.object !== undefined || model.condition !== undefined;
+      const isJudged = varied.object !== undefined || varied.condition !== undefined;
       if (!isJudged || run.unjudged !== undefined) return;
       const counts = outcomeCounts(toHistory(run.world.history));
       for (const outcome of ['ok', 'fail', 'info'] as const) outcomes[outcome] += counts[outcome];
     },
     total() {
       const operations = outcomes.ok + outcomes.fail + outcomes.info;
-      const kinds = faultKinds.filter((fault) => model.replay.faults.includes(fault));
-      const faults = Object.fromEntries(
-        kinds.map((fault): [Fault, FaultCount] => [
-          fault,
-          { injected: injected.get(fault) ?? 0, bitten: bitten.get(fault) ?? 0 },
-        ]),
-      );
+      const faults = faultsOf(allowed, injected, bitten);
       return {
         histories,
         events,
@@ -106,11 +106,27 @@ export function createMeter(model: Model, session: Session): Meter {
         outcomes,
         actions,
         edges: edges.size,
-        ...(model.replay.clock && { timed }),
+        ...(model.replay.clock === undefined && timed.histories === 0 ? {} : { timed }),
       };
     },
+    timedNames: () => [...timedNames],
     sample: () => sample?.run,
   };
+}
+
+type ByFault = ReadonlyMap<Fault, number>;
+
+function faultsOf(
+  allowed: ReadonlySet<Fault>,
+  injected: ByFault,
+  bitten: ByFault,
+): Measures['faults'] {
+  const countOf = (fault: Fault): FaultCount => ({
+    injected: injected.get(fault) ?? 0,
+    bitten: bitten.get(fault) ?? 0,
+  });
+  const kinds = faultKinds.filter((fault) => allowed.has(fault));
+  return Object.fromEntries(kinds.map((fault) => [fault, countOf(fault)]));
 }
 
 type Offers = Record<string, { taken: number; refused: number; ok: number }>;
@@ -205,10 +221,14 @@ function addFaultCounts(
 }
 
 /** Describes each minimum of the model that was missed. Empty if the replay is sufficient evidence. */
-export function shortfallsOf(model: Model, measures: Measures): readonly string[] {
+export function shortfallsOf(
+  model: Model,
+  measures: Measures,
+  timedNames?: readonly string[],
+): readonly string[] {
   const { operations, bitten } = model.evidence;
   const missed = [...neverAccepted(measures.offers), ...untakenActions(model, measures.actions)];
-  missed.push(...timedShortfalls(model, measures.timed ?? noTimedFigures));
+  missed.push(...timedShortfalls(model, measures.timed ?? noTimedFigures, timedNames));
   if (measures.events === 0) missed.push('no events occurred');
   // An operation with an unknown outcome is consistent with every history, so it does not count.
   const answered = measures.outcomes.ok + measures.outcomes.fail;

@@ -59,7 +59,7 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
   const meter = createMeter(model, session);
   const depthMeter = new DepthMeter(model);
   const onRun: OnRun = (stage, run) => {
-    meter.add(run, run.refused, stage.session);
+    meter.add(run, run.refused, stage.session, stage.checks.model);
     depthMeter.add(run, stage.checks.model);
   };
   const first = searchFailure(fixed, onRun, options, seed);
@@ -82,7 +82,9 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
     : scripted && reportRun(session, checks, scripted, options);
   const unjudged = first.unjudged + second.unjudged;
   const [measures, depth] = [meter.total(), depthMeter.total()];
-  const shortfalls = failure ? [] : [...shortfallsOf(model, measures), ...depthShortfalls(depth)];
+  const shortfalls = failure
+    ? []
+    : [...shortfallsOf(model, measures, meter.timedNames()), ...depthShortfalls(depth)];
   const sample = failure === undefined ? meter.sample() : undefined;
   activate(session.spec);
   return {

@@ -18,7 +18,7 @@ import { clientCrashed } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { RecordedOperation, World, WorldOptions } from '../../simulation/world.ts';
-import type { NodeStep } from '../timed/timed-property.ts';
+import type { TimedStep } from '../timed/timed-property.ts';
 import { Agenda } from './agenda.ts';
 import { Machine } from './machine.ts';
 import { SoakError } from './soak-error.ts';
@@ -29,7 +29,7 @@ export interface DriverHooks {
   delayTicks(message: Envelope): number;
   syncTicks(): number;
   onEvent(event: Event): void;
-  onStep(step: NodeStep): void;
+  onStep(step: TimedStep): void;
   onSend(message: Envelope): void;
   onCall(client: NodeId): void;
   /** A call has ended, also by a crash of its client. */
@@ -274,7 +274,7 @@ export class Driver {
     });
   }
 
-  #report(machine: Machine, step: Pick<NodeStep, 'event' | 'effects' | 'before'>): void {
+  #report(machine: Machine, step: Pick<TimedStep, 'event' | 'effects' | 'before'>): void {
     const { event, effects, before } = step;
     this.record(event);
     const { name: node, state: after } = machine;

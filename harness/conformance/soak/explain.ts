@@ -6,7 +6,7 @@ import {
   describeEvent,
   showValue,
 } from '../../simulation/describe.ts';
-import type { NodeStep } from '../timed/timed-property.ts';
+import type { TimedStep } from '../timed/timed-property.ts';
 import type { Driver } from './driver.ts';
 import type { Phase, Traffic } from './meter.ts';
 import type { Sizes } from './sizes.ts';
@@ -96,7 +96,7 @@ export function stuckNodes(driver: Driver, clients: readonly NodeId[]): readonly
 }
 
 /** The last of these steps. With `node`, its own steps, if it has any among them. */
-export function lastSteps(steps: readonly NodeStep[], node?: NodeId): readonly string[] {
+export function lastSteps(steps: readonly TimedStep[], node?: NodeId): readonly string[] {
   const own = steps.filter((step) => step.node === node);
   const rows = (own.length > 0 ? own : steps)
     .slice(-rowsMax)

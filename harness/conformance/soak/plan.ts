@@ -33,7 +33,7 @@ export type SoakedModel = Pick<
   'object' | 'condition' | 'invariants' | 'stepProperties' | 'timed' | 'compaction'
 > & {
   readonly soak: SoakScope;
-  readonly replay: Pick<Model['replay'], 'protocol' | 'options' | 'faults' | 'crashable'>;
+  readonly replay: Pick<Model['replay'], 'protocol' | 'options' | 'faults' | 'crashable' | 'clock'>;
 };
 
 export interface PlannedFault extends LastingFault {

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
-import type { NodeStep } from '../timed/timed-property.ts';
+import type { TimedStep } from '../timed/timed-property.ts';
 import { Driver } from './driver.ts';
 import { lastSteps, rounded, timeline } from './explain.ts';
 import { Load } from './load.ts';
@@ -55,7 +55,7 @@ export class Session {
   readonly checked = new Set<string>();
   faulty: readonly NodeId[] = [];
   isExhausted = false;
-  #recent: NodeStep[] = [];
+  #recent: TimedStep[] = [];
   /** Since when each check with `withinTicks` has been false. */
   readonly #falseSince = new Map<SoakCheck, number>();
   readonly #options: RunOptions;
@@ -196,7 +196,7 @@ export class Session {
     }
   }
 
-  #onStep(step: NodeStep): void {
+  #onStep(step: TimedStep): void {
     if (this.#recent.push(step) > 2 * recentStepsMax)
       this.#recent = this.#recent.slice(recentStepsMax);
     if (this.plan.model.soak.isProgress?.(step) === true) this.meter.progressed(step.node);

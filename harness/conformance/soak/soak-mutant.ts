@@ -1,5 +1,6 @@
 /** Checks a mutant of the code with the soak. A kill counts only if the unmutated code passes the same run. */
 import { soakModel } from './soak.ts';
+import type { SoakFailure } from './soak-result.ts';
 
 type Soaked = Parameters<typeof soakModel>[0];
 
@@ -27,10 +28,18 @@ export function withSoak(trial: Trial, otherChecks: () => Outcome): Outcome {
   return { ...(hinted ?? checkBySoak(trial)), histories: other.histories };
 }
 
-function checkBySoak({ mutated, unmutated, seed }: Trial): Outcome {
+export function checkBySoak({ mutated, unmutated, seed }: Trial): Outcome {
   const survived = { killed: false, histories: 0 };
   if (mutated.soak === undefined) return survived;
-  const [failure] = soakModel(mutated, { seed, failFast: true }).failures;
+  let failure: SoakFailure | undefined;
+  try {
+    [failure] = soakModel(mutated, { seed, failFast: true }).failures;
+  } catch (error) {
+    // The mutant cannot be built in a setting, or a function of the model fails on its state. This throws if the
+    // unmutated code does the same.
+    if (soakModel(unmutated, { seed, failFast: true }).failures.length > 0) throw error;
+    return { killed: true, killedBy: 'soak: exception', histories: 0 };
+  }
   if (failure === undefined) return survived;
   const { name, run, events } = failure;
   const [baseline] = soakModel(unmutated, { seed, run, failFast: true }).failures;

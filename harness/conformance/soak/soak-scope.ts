@@ -9,7 +9,7 @@ import type { RecordedOperation, World, WorldOptions } from '../../simulation/wo
 import type { Condition } from '../condition.ts';
 import type { NodeInvariant } from '../node-invariant.ts';
 import type { StepProperty } from '../step-property.ts';
-import type { NodeStep, TimedProperty } from '../timed/timed-property.ts';
+import type { TimedProperty, TimedStep } from '../timed/timed-property.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each model has types of its own for settings, states and operations.
 type Any = any;
@@ -214,7 +214,7 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   /** Which outcomes count as service. Default: `ok`. */
   readonly isSuccess?: (outcome: Outcome<Any>, operation: Any) => boolean;
   /** For a protocol without calls: the steps that count as successes. */
-  readonly isProgress?: (step: NodeStep<Any>) => boolean;
+  readonly isProgress?: (step: TimedStep<Any>) => boolean;
   /** Inputs, calls, crashes and restarts by an operator or the environment. It is asked in every phase. */
   readonly operator?: (view: SoakView<Setting, Memory>) => readonly Event[];
   /** The interval of `operator` and of the periodic checks. Default: 5. */

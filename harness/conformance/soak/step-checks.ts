@@ -4,7 +4,7 @@ import { filesOf } from '../../simulation/disk.ts';
 import { compactionProblem } from '../compaction.ts';
 import { type NodeInvariant, violatedNodeInvariant } from '../node-invariant.ts';
 import type { StepProperty } from '../step-property.ts';
-import type { NodeStep, TimedObserver, TimedProperty } from '../timed/timed-property.ts';
+import type { TimedObserver, TimedProperty, TimedStep } from '../timed/timed-property.ts';
 import type { Driver } from './driver.ts';
 import { type Plan, resolved } from './plan.ts';
 
@@ -36,10 +36,10 @@ export class StepChecks {
     this.#timed = resolved(soak.timed, setting) ?? model.timed ?? [];
   }
 
-  /** The names of all properties, and whether each has applied to a state or a step. */
+  /** The names of all properties, and whether each has applied to a state or a step. A timed one must be decided. */
   coverage(): readonly (readonly [name: string, hasApplied: boolean])[] {
     for (const { name, observer } of this.#observers)
-      if (observer.counts?.().triggered !== 0) this.#applied.add(name);
+      if (observer.counts?.().decided !== 0) this.#applied.add(name);
     const stated = [...this.#invariants, ...this.#stepProperties, ...this.#timed];
     const names = new Set([...stated.map(({ name }) => name), ...this.#applied]);
     return [...names].map((name) => [name, this.#applied.has(name)]);
@@ -55,7 +55,7 @@ export class StepChecks {
     for (const [node, state] of initial) this.#checkState(node, state);
   }
 
-  step(step: NodeStep): void {
+  step(step: TimedStep): void {
     const { node, before, after } = step;
     if (after === undefined) this.checkCompaction(node);
     else if (after !== before) this.#checkState(node, after);
@@ -102,7 +102,7 @@ export class StepChecks {
     return !protocol.nodes.every((node) => this.#driver.isRunning(node));
   }
 
-  #observe(step: NodeStep): void {
+  #observe(step: TimedStep): void {
     // The node was down up to this moment.
     if (step.event.type === 'restart') this.disturbedUntil = Math.max(this.disturbedUntil, step.at);
     this.advance();
@@ -120,7 +120,7 @@ export class StepChecks {
     if (violated !== undefined) this.#onViolation(violated.name, violated.problem, node);
   }
 
-  #checkStep({ node, event, effects, before, after }: NodeStep): void {
+  #checkStep({ node, event, effects, before, after }: TimedStep): void {
     if (!handled.includes(event.type)) return;
     const driver = this.#driver;
     const step = {

@@ -91,7 +91,6 @@ export class Summary {
 
   totals(): Totals {
     const injected = transientFaultsOf(this.#model);
-    const unapplied = [...this.#unapplied].filter((name) => !this.#checked.has(name));
     const omitted = this.#model.replay.faults.filter((kind) => !injected.includes(kind));
     return {
       ...this.#counts,
@@ -100,7 +99,7 @@ export class Summary {
       checked: [...this.#checked],
       notChecked: [
         ...this.#skipped,
-        ...unapplied.map((name) => `${name}: it never applied`),
+        ...this.#neverApplied().map((name) => `${name}: it never applied`),
         ...this.#undecidedIn(1),
         ...omitted.map((kind) => `${kind}: a fault of replay that the soak does not inject`),
       ],
@@ -124,7 +123,23 @@ export class Summary {
       ...this.#shortfalls,
       ...idle.map((name) => `the fault "${name}" never took effect under load`),
       ...unmeasured.map((name) => `the bound ${name} is stated, but no run measured it`),
+      ...this.#uncheckedAnywhere().map(
+        (name) => `only the soak checks "${name}", and it never applied or was never decided`,
+      ),
     ];
+  }
+
+  #neverApplied(): readonly string[] {
+    return [...this.#unapplied].filter((name) => !this.#checked.has(name));
+  }
+
+  /** Replay answers for the model's own properties, but for the timed ones only if it has a clock. */
+  #uncheckedAnywhere(): readonly string[] {
+    const { invariants = [], stepProperties = [], timed = [], replay } = this.#model;
+    const [clocked, leftToSoak] = replay.clock === undefined ? [[], timed] : [timed, []];
+    const replayed = [...invariants, ...stepProperties, ...clocked].map(({ name }) => name);
+    const names = new Set([...this.#neverApplied(), ...leftToSoak.map(({ name }) => name)]);
+    return [...names].filter((name) => !this.#checked.has(name) && !replayed.includes(name));
   }
 
   #undecidedIn(runsMin: number): readonly string[] {

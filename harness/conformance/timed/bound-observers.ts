@@ -1,7 +1,7 @@
 /** The observers of `within` and `notBefore`. They share the bookkeeping of obligations, and differ in the verdict. */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { BoundRule, Keys, NotBeforeRule, WithinRule } from './bound-rule.ts';
-import type { NodeStep, ObservedDriver, TimedCounts, TimedObserver } from './timed-property.ts';
+import type { ObservedDriver, TimedCounts, TimedObserver, TimedStep } from './timed-property.ts';
 import { Tolerance } from './tolerance.ts';
 
 interface Obligation {
@@ -46,8 +46,8 @@ abstract class BoundObserver<State, Rule extends BoundRule<State>> implements Ti
     return this;
   }
 
-  step(given: NodeStep): string | undefined {
-    const step = given as NodeStep<State>;
+  step(given: TimedStep): string | undefined {
+    const step = given as TimedStep<State>;
     const { node, event, at, before, after } = step;
     if (event.type === 'pause') this.#pause(node, event.ticks);
     if (this.tolerance.note(step)) return undefined;
@@ -80,9 +80,9 @@ abstract class BoundObserver<State, Rule extends BoundRule<State>> implements Ti
 
   abstract advance(now: number): string | undefined;
   /** Applies `closes` or `forbids`. */
-  protected abstract judge(step: NodeStep<State>): string | undefined;
+  protected abstract judge(step: TimedStep<State>): string | undefined;
   /** The obligation's key has left the pending keys. */
-  protected abstract ended(obligation: Obligation, step: NodeStep<State>): string | undefined;
+  protected abstract ended(obligation: Obligation, step: TimedStep<State>): string | undefined;
   protected abstract crashed(node: NodeId): void;
   /** Whether a new obligation is to be kept, given the open one with its key, if any. */
   protected abstract admits(next: Obligation, open: Obligation | undefined): boolean;
@@ -119,7 +119,7 @@ abstract class BoundObserver<State, Rule extends BoundRule<State>> implements Ti
       if ((this.clockOf(obligation.node) ?? node) === node) obligation.paused += ticks;
   }
 
-  #follow(step: NodeStep<State>, state: State, keys: ReadonlySet<string>): string | undefined {
+  #follow(step: TimedStep<State>, state: State, keys: ReadonlySet<string>): string | undefined {
     const { node, at } = step;
     let problem: string | undefined;
     for (const [id, obligation] of this.open) {
@@ -135,7 +135,7 @@ abstract class BoundObserver<State, Rule extends BoundRule<State>> implements Ti
   }
 
   /** Whether a pending key without an obligation gets one at this step. */
-  protected abstract reopens(step: NodeStep<State>, key: string): boolean;
+  protected abstract reopens(step: TimedStep<State>, key: string): boolean;
 
   #begin(node: NodeId, key: string, at: number, state: State): void {
     const { ticks: duration } = this.rule;
@@ -174,7 +174,7 @@ export class DeadlineObserver<State> extends BoundObserver<State, WithinRule<Sta
     }
   }
 
-  protected judge(step: NodeStep<State>): undefined {
+  protected judge(step: TimedStep<State>): undefined {
     for (const key of listOf(this.rule.closes?.(step)))
       if (this.open.delete(this.idOf(step.node, key))) this.decided += 1;
   }
@@ -205,7 +205,7 @@ export class WaitObserver<State> extends BoundObserver<State, NotBeforeRule<Stat
     if (this.needs(nodes)) this.open.clear();
   }
 
-  protected judge(step: NodeStep<State>): string | undefined {
+  protected judge(step: TimedStep<State>): string | undefined {
     let problem: string | undefined;
     for (const key of listOf(this.rule.forbids?.(step))) {
       const id = this.idOf(step.node, key);
@@ -218,7 +218,7 @@ export class WaitObserver<State> extends BoundObserver<State, NotBeforeRule<Stat
     return problem;
   }
 
-  protected ended(obligation: Obligation, step: NodeStep<State>): string | undefined {
+  protected ended(obligation: Obligation, step: TimedStep<State>): string | undefined {
     return this.rule.forbids === undefined ? this.#verdict(obligation, step) : undefined;
   }
 
@@ -231,11 +231,11 @@ export class WaitObserver<State> extends BoundObserver<State, NotBeforeRule<Stat
   }
 
   /** A wait opens only when its key becomes pending. One that was cancelled must not start again later. */
-  protected reopens({ before, node }: NodeStep<State>, key: string): boolean {
+  protected reopens({ before, node }: TimedStep<State>, key: string): boolean {
     return before === undefined || !listOf(this.rule.pending?.(before, node)).includes(key);
   }
 
-  #verdict(obligation: Obligation, { at, node, event }: NodeStep<State>): string | undefined {
+  #verdict(obligation: Obligation, { at, node, event }: TimedStep<State>): string | undefined {
     const { from, ticks } = obligation;
     this.decided += 1;
     const end = from + this.tolerance.shortest(ticks, this.clockOf(obligation.node));

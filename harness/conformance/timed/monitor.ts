@@ -8,7 +8,7 @@ import type { World } from '../../simulation/world.ts';
 import { type Finding, violatedProperty } from '../explain/finding.ts';
 import type { StartMonitor } from '../replay/monitor.ts';
 import { type CopyTimes, copyTimes } from './copy-times.ts';
-import type { NodeStep, TimedObserver, TimedProperty } from './timed-property.ts';
+import type { TimedObserver, TimedProperty, TimedStep } from './timed-property.ts';
 
 export function timedMonitors(properties: readonly TimedProperty[]): readonly StartMonitor[] {
   if (properties.length === 0) return [];
@@ -83,7 +83,7 @@ export class ObservedRun {
   }
 }
 
-function nodeStep({ node, event, effects, before, after }: Applied, at: number): NodeStep {
+function nodeStep({ node, event, effects, before, after }: Applied, at: number): TimedStep {
   const [was, is] = [before.nodes.get(node)?.state, after.nodes.get(node)?.state];
   return { at, node, event, effects, before: was, after: is };
 }

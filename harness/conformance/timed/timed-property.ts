@@ -2,8 +2,13 @@
 import type { Effect, NodeId } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 
-/** One step of one node, with its time. A crash, a restart, a drift, a jump and a pause are steps too. */
-export interface NodeStep<State = unknown> {
+/**
+ * One step of one node, with its time. A crash, a restart, a drift, a jump and a pause are steps too.
+ *
+ * @example
+ * const isTimeout = ({ event }: TimedStep): boolean => event.type === 'timer';
+ */
+export interface TimedStep<State = unknown> {
   /** The true time in ticks since the start of the run. */
   readonly at: number;
   readonly node: NodeId;
@@ -17,7 +22,7 @@ export interface NodeStep<State = unknown> {
 
 /** Follows one run. Both methods return a description of the violation, or undefined. */
 export interface TimedObserver {
-  step(step: NodeStep): string | undefined;
+  step(step: TimedStep): string | undefined;
   /** Time has advanced to `now`, and every earlier step has been reported. */
   advance(now: number): string | undefined;
   /**
@@ -45,7 +50,7 @@ export interface ObservedDriver {
 /** A property of durations, given in the model's `timed`. */
 export interface TimedProperty {
   readonly name: string;
-  /** It is checked only by a driver that reports disturbances, which the soak does not. */
+  /** It is checked only by a driver that reports disturbances. Replay and the soak do. */
   readonly needsNetwork?: boolean;
   /** Starts to observe a run, given the first state of each node. */
   readonly observe: (

@@ -3,7 +3,7 @@
  * far, so it is zero in a run without them, and never more than the scope's bounds imply.
  */
 import type { NodeId } from '../../../impl/protocol.ts';
-import type { NodeStep } from './timed-property.ts';
+import type { TimedStep } from './timed-property.ts';
 
 interface Faults {
   slowest: number;
@@ -29,7 +29,7 @@ export class Tolerance {
   }
 
   /** Notes a drift, a jump or a pause. Returns false for any other step. */
-  note({ node, event, at }: NodeStep): boolean {
+  note({ node, event, at }: TimedStep): boolean {
     const faults = this.#faults.get(node);
     if (faults === undefined) return false;
     if (event.type === 'drift') {

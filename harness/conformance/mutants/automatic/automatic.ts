@@ -7,6 +7,7 @@ import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import type { Model } from '../../model.ts';
 import type { AutomaticMutant, AutomaticResult, OnProgress, Verdict } from '../../result.ts';
+import { checkBySoak } from '../../soak/soak-mutant.ts';
 import { withImports } from '../imported-file.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from '../module-graph.ts';
 import { type Compiler, loadCompiler, PatchError } from '../patch.ts';
@@ -224,9 +225,24 @@ async function statusOf(
     const outcome = checker().check(protocols);
     if (meter.exceeded()) return { status: 'timed out' };
     result = statusFrom(outcome, listed);
-    if (outcome.status === 'killed') break;
+    if (outcome.status === 'killed') return result;
   }
-  return result;
+  // The quick check trusts the list of equivalent mutants, which saves a soak for each.
+  if (listed !== undefined && context.options.effort === 'sample') return result;
+  meter.allowLongSteps();
+  const soaked = statusInSoak(protocols, context);
+  return meter.exceeded() ? { status: 'timed out' } : (soaked ?? result);
+}
+
+/** Undefined if the mutant survives the soak, or the model has none. */
+function statusInSoak(
+  { inSoak: cluster }: MutantProtocols,
+  { model, options }: Context,
+): Status | undefined {
+  if (model.soak === undefined || cluster === undefined) return undefined;
+  const mutated = { ...model, soak: { ...model.soak, cluster } };
+  const { killedBy } = checkBySoak({ mutated, unmutated: model, seed: options.seed });
+  return killedBy === undefined ? undefined : { status: 'killed', killedBy };
 }
 
 async function statusOfSpec(edit: Sided, { model, options }: Context): Promise<Status> {
@@ -265,13 +281,20 @@ async function loadMutant(
   const { step } = meter;
   try {
     const exports = await graph.load(modelFile, new Map([[edit.file, text]]), { step });
-    const { refine, replay } = exports.model as Model;
+    const { refine, replay, soak } = exports.model as Model;
     const protocol = (of: Protocol) => metered(of, meter);
+    const inSoak = soak && ((setting: unknown) => protocol(soak.cluster(setting)));
     const inSetting = (setting: unknown) => {
+      meter.reset();
       const own = replay.settings?.scope(setting).protocol;
       return own && protocol(own);
     };
-    return { refine: protocol(refine.protocol), replay: protocol(replay.protocol), inSetting };
+    return {
+      refine: protocol(refine.protocol),
+      replay: protocol(replay.protocol),
+      inSetting,
+      inSoak,
+    };
   } catch (error) {
     if (error instanceof SyntaxError) return { status: 'stillborn', reason: error.message };
     if (error instanceof PatchError)

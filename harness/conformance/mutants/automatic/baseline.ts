@@ -29,6 +29,8 @@ export interface Protocols {
   readonly replay: Protocol;
   /** The protocol of a setting; undefined if the setting keeps that of the replay scope. */
   readonly inSetting?: (setting: unknown) => Protocol | undefined;
+  /** The cluster of the soak, if the model has one. */
+  readonly inSoak?: ((setting: unknown) => Protocol) | undefined;
 }
 
 export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline {

@@ -17,15 +17,19 @@ export interface StepMeter {
   /** Called on every iteration of every loop. */
   readonly step: () => void;
   readonly reset: () => void;
+  /** Raises the limit for a soak, where a node may start from thousands of records. */
+  readonly allowLongSteps: () => void;
   /** Whether the limit was ever reached. */
   readonly exceeded: () => boolean;
 }
 
 /** The limit for one handler call. Unmutated code needs a few dozen iterations. */
-const stepsMax = 10_000;
+const usualStepsMax = 10_000;
+const longStepsMax = 20_000_000;
 
 export function createStepMeter(): StepMeter {
   let steps = 0;
+  let stepsMax = usualStepsMax;
   let exceeded = false;
   return {
     step() {
@@ -39,6 +43,9 @@ export function createStepMeter(): StepMeter {
     },
     reset() {
       steps = 0;
+    },
+    allowLongSteps() {
+      stepsMax = longStepsMax;
     },
     exceeded: () => exceeded,
   };
@@ -59,6 +66,7 @@ export function metered(protocol: Protocol, meter: StepMeter): Protocol {
       },
     });
   return {
+    ...protocol,
     name: protocol.name,
     nodes: protocol.nodes,
     clients: protocol.clients,

@@ -33,6 +33,7 @@ import { tallyConfig, tallySpec, tallyText } from '../tally-spec.ts';
 const logText = `---- MODULE Log ----
 EXTENDS Naturals
 CONSTANT Limit
+ASSUME IsSmall == Limit < 100
 VARIABLES length, parity
 Init == length = 0 /\\ parity = 0
 Append == length < Limit /\\ length' = length + 1 /\\ parity' = 1 - parity
@@ -137,7 +138,7 @@ describe('a further mapping', () => {
     const { failure } = replay(modelWith({ mappings: logMapping() }), specWithLog(1));
     expect(failure).toMatchObject({ kind: 'step', module: 'Log', name: 'Append' });
     expect(failure?.summary).toMatch(/^in Log, .* length < Limit is false/);
-    expect(failure?.story).toMatch(/Log\.tla:6:.*Likely at fault/s);
+    expect(failure?.story).toMatch(/Log\.tla:7:.*Likely at fault/s);
   });
 
   it('can be that of a refine scope', () => {
@@ -244,6 +245,12 @@ describe('settings', () => {
     expect([failure?.module, failure?.setting]).toEqual(['Log', { count: 1, calls: 1 }]);
     expect(() => replay(withSettings({}, { Clinet: 1 }), spec)).toThrow(
       '`constants` has Clinet, which is not a constant of Tally or Log',
+    );
+  });
+
+  it('must satisfy the assumptions of the specification', () => {
+    expect(() => replay(withSettings({}, { Limit: 100 }), spec)).toThrow(
+      /`constants` has an invalid value for Log: IsSmall of Log.tla is false for .*100/,
     );
   });
 

@@ -8,11 +8,13 @@ import { reportPage } from '../../../../harness/conformance/report/page.ts';
 import { sarif } from '../../../../harness/conformance/report/sarif.ts';
 import type { Scene } from '../../../../harness/conformance/report/scene.ts';
 import { spaceTime } from '../../../../harness/conformance/report/space-time.ts';
+import { soakModel } from '../../../../harness/conformance/soak/soak.ts';
 import type {
   ProtocolResult,
   VerifyResult,
 } from '../../../../harness/conformance/verify-result.ts';
 import { lamp } from '../../../cli/results.ts';
+import { registerModel } from '../soak/register.ts';
 import { tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
 import { tallySpec, tallyText } from '../tally-spec.ts';
@@ -236,6 +238,29 @@ describe('results for other tools', () => {
     expect(text).toContain('<testsuites name="lockstep verify" tests="18" failures="3"');
     expect(text).toMatch(
       /<testcase name="replay" classname="tally"[^>]*><failure type="step" message="[^"]*Handle/,
+    );
+  });
+
+  it('JUnit, SARIF and the page have the report of a failed soak', () => {
+    const soak = soakModel(registerModel('leaks'), { failFast: true });
+    const soaked: VerifyResult = {
+      verdict: 'violation',
+      protocols: [{ ...lamp, verdict: 'violation', soak }],
+    };
+    expect(junit(soaked)).toMatch(
+      /name="soak"[^>]*><failure type="stateGrowth" message="stateGrowth: [^<]*What grew/,
+    );
+    expect((JSON.parse(sarif(soaked, '1')) as Log).runs[0]?.results).toMatchObject([
+      {
+        ruleId: 'soak',
+        level: 'error',
+        locations: [{}],
+        properties: { story: expect.stringContaining('What grew') },
+      },
+    ]);
+    expect(reportPage(soaked, about)).toContain('What grew');
+    expect([junit(soaked), reportPage(soaked, about)].map(unbalanced)).toEqual(
+      [junit(result), reportPage(result, about)].map(unbalanced),
     );
   });
 

@@ -63,9 +63,15 @@ describe('a violation', () => {
 
   test('kills a mutant only if the unmutated code passes', () => {
     const [mutated, unmutated] = [registerModel('leaks'), registerModel()];
+    const cluster = () => JSON.parse('{');
     const survives = () => ({ killed: false, histories: 9 });
     const kills = () => ({ killed: true, killedBy: 'step', histories: 1 });
     expect(withSoak({ mutated, unmutated }, survives).killedBy).toBe('soak: stateGrowth');
+    const unbuildable = registerModel(undefined, { cluster });
+    expect(withSoak({ mutated: unbuildable, unmutated }, survives).killedBy).toBe(
+      'soak: exception',
+    );
+    expect(() => withSoak({ mutated: unbuildable, unmutated: unbuildable }, survives)).toThrow();
     expect(withSoak({ mutated, unmutated }, kills).killedBy).toBe('step');
     expect(withSoak({ mutated, unmutated, shownBy: 'soak' }, kills).killedBy).toMatch('soak');
     expect(withSoak({ mutated, unmutated: mutated }, survives).error).toMatch('unmutated');
@@ -187,6 +193,25 @@ test('a property that never applies is listed as not checked', () => {
     ),
   ];
   expect(soaked(undefined, { invariants, runs: 1 }).notChecked).toEqual(['idle: it never applied']);
+});
+
+test('a property that only the soak checks must be decided', () => {
+  const open = within('open', { pending: () => true, ticks: 1e6 });
+  const invariants = [nodeInvariant('open', () => false, Boolean)];
+  const shortfalls = (fields: object, changes: Partial<SoakScope> = {}) => {
+    const calm = { survives: [], recoversFrom: [], faults: { kinds: [] }, bounds: {}, runs: 1 };
+    return soakModel({ ...registerModel(undefined, { ...calm, ...changes }), ...fields })
+      .shortfalls;
+  };
+  const vacuous = ['only the soak checks "open", and it never applied or was never decided'];
+  expect(shortfalls({}, { timed: [open] })).toEqual(vacuous);
+  expect(shortfalls({}, { invariants })).toEqual(vacuous);
+  expect(shortfalls({ timed: [open] })).toEqual(vacuous);
+  expect(shortfalls({ timed: [open] }, { timed: [] })).toEqual(vacuous);
+  // Replay is vacuous for these.
+  const replay = { ...registerModel().replay, clock: { share: 1 } };
+  expect(shortfalls({ timed: [open], replay })).toEqual([]);
+  expect(shortfalls({ invariants })).toEqual([]);
 });
 
 test('an open-loop arrival that finds no free client is an error', () => {

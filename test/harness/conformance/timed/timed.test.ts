@@ -1,10 +1,13 @@
 /** Generated histories on a clock, and the timed properties that are checked in them. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { defineSettings } from '../../../../harness/conformance/define-model.ts';
+import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
 import type { Model } from '../../../../harness/conformance/model.ts';
 import { chosenSteps } from '../../../../harness/conformance/replay/choices.ts';
 import { plans } from '../../../../harness/conformance/replay/plan.ts';
 import { replay, replayEvents } from '../../../../harness/conformance/replay/replay.ts';
+import { inVariation } from '../../../../harness/conformance/replay/variation.ts';
 import { notBefore, within } from '../../../../harness/conformance/timed/bounds.ts';
 import { isWithinClockBounds } from '../../../../harness/conformance/timed/clock-scope.ts';
 import {
@@ -13,8 +16,8 @@ import {
   timedShortfalls,
 } from '../../../../harness/conformance/timed/timed-evidence.ts';
 import type {
-  NodeStep,
   TimedProperty,
+  TimedStep,
 } from '../../../../harness/conformance/timed/timed-property.ts';
 import { type Applied, run } from '../../../../harness/simulation/apply.ts';
 import { usualFaults } from '../../../../harness/simulation/fault.ts';
@@ -49,7 +52,7 @@ const figuresOf = (model: Model) =>
   histories(model).reduce((sum, steps) => addTimedRun(sum, model, steps), noTimedFigures);
 
 describe('a retransmitter', () => {
-  const isTimer = ({ event }: NodeStep): boolean => event.type === 'timer';
+  const isTimer = ({ event }: TimedStep): boolean => event.type === 'timer';
   const resent = within<Sender>('resent', {
     pending: ({ unacknowledged }) => unacknowledged,
     closes: (step) => isTimer(step) && step.before?.unacknowledged,
@@ -147,9 +150,78 @@ describe('a retransmitter', () => {
       'the model has timed properties, but no clock and no soak',
     ]);
     const soaked = { timed: [idle, acknowledged(14, true)], replay: untimed, soak: {} as never };
-    expect(timedShortfalls(soaked, noTimedFigures)).toEqual([
-      'timed property "acknowledged" needs the network, and so histories on a clock',
-    ]);
+    expect(timedShortfalls(soaked, noTimedFigures)).toEqual([]);
+  });
+
+  describe('with settings and a node that stays down', () => {
+    const varied = (
+      timedOf: (ticks: number) => readonly TimedProperty[],
+      lateAt?: number,
+    ): Model => {
+      const settings = defineSettings({
+        draw: (fc) => fc.constantFrom(6, 10, 20),
+        scope: (ticks) => ({
+          protocol: retransmitter({ ticks: ticks === lateAt ? 2 * ticks : ticks }),
+          timed: timedOf(ticks),
+        }),
+        histories: 24,
+      });
+      return model(retransmitter(), [resent], {
+        ...allFaults,
+        histories: 6,
+        eventsMax: 30,
+        settings,
+        survives: [['b']],
+      });
+    };
+    const resentIn = (ticks: number) =>
+      within<Sender>('resent in time', {
+        pending: ({ unacknowledged }) => unacknowledged,
+        closes: (step) => isTimer(step) && step.before?.unacknowledged,
+        ticks,
+      });
+
+    test('passes, and counts the properties of the settings', () => {
+      const result = check(varied((ticks) => [resentIn(ticks), acknowledged(ticks + 4, true)]));
+      expect([result.verdict, result.failure?.story]).toEqual(['ok', undefined]);
+      expect(result.depth?.survived).toBeGreaterThan(0);
+      expect(result.timed?.properties['resent in time']?.decided).toBeGreaterThan(0);
+    });
+
+    test('fails in the setting that is late, and the stored run fails again', () => {
+      const late = varied((ticks) => [resentIn(ticks)], 20);
+      const { failure } = check(late);
+      expect(failure).toMatchObject({ name: 'resent in time', setting: 20 });
+      expect(replayEvents(inVariation(late, failure), anySpec, failure?.events ?? [])?.name).toBe(
+        'resent in time',
+      );
+    });
+
+    test('is vacuous if a property of the settings is never decided', () => {
+      const idle = within<Sender>('idle', { pending: () => false, ticks: 1 });
+      expect(check(varied(() => [idle])).shortfalls).toEqual([
+        'timed property "idle" was triggered 0 times and never decided',
+      ]);
+    });
+  });
+
+  test('is blamed for a forbidden step if the run then misses a deadline', () => {
+    const mapping = defineMapping({
+      module: 'Any',
+      abstraction: ({ nodes, clock }) => ({
+        x: clock && (nodes.get('a')?.state as Sender | undefined)?.next !== 1 ? 1 : 0,
+      }),
+      actions: { input: 'stutter' },
+    });
+    const blamed = (ticks: number) => {
+      const scope = { faults: ['loss'], crashesMax: 0, clock: { share: 1 }, eventsMax: 8 } as const;
+      return check({ ...model(retransmitter({ ticks }), [resent], scope), mapping }).failure
+        ?.guilty;
+    };
+    expect(blamed(30)?.reason).toMatch(
+      /^if the run continues, timed property "resent" is violated/,
+    );
+    expect(blamed(10)?.party).toBe('undecided');
   });
 
   test('is refused if a fault of clocks has no bound', () => {
@@ -161,7 +233,7 @@ describe('a retransmitter', () => {
 
 describe('a lease', () => {
   const workload = [input('holder', 'acquire'), input('holder', 'use')];
-  const isUse = ({ before, after }: NodeStep<LeaseNode>): boolean =>
+  const isUse = ({ before, after }: TimedStep<LeaseNode>): boolean =>
     after !== undefined && after.uses > (before?.uses ?? 0);
   const exclusive: TimedProperty = {
     name: 'exclusive',
@@ -170,7 +242,7 @@ describe('a lease', () => {
       return {
         advance: () => undefined,
         step(given) {
-          const step = given as NodeStep<LeaseNode>;
+          const step = given as TimedStep<LeaseNode>;
           if (step.node === 'grantor') isGranted = step.after?.isGranted === true;
           return isUse(step) && !isGranted ? 'the holder uses an expired lease' : undefined;
         },

@@ -7,10 +7,16 @@ import {
   type AutomaticOptions,
   mutateAutomatically,
 } from '../../../../../harness/conformance/mutants/automatic/automatic.ts';
+import {
+  createStepMeter,
+  metered,
+} from '../../../../../harness/conformance/mutants/automatic/step-limit.ts';
 import type { ModuleHost } from '../../../../../harness/conformance/mutants/module-graph.ts';
 import { cases, isWhole } from '../../../../effort.ts';
 import { model } from '../../tally-mutants.ts';
+import { model as soaked } from '../../tally-soaked.ts';
 import { tallySpec } from '../../tally-spec.ts';
+import { lease } from '../../timed/fixtures.ts';
 
 const file = 'test/harness/conformance/tally.ts';
 const onDisk = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
@@ -50,6 +56,22 @@ describe('automatic mutants', () => {
       ['tally.ts handle: log, answer => answer, log', 'killed', 'refine: step Finish'],
     ]);
     expect(swapped).toMatchObject({ verdict: 'ok', misjudged: [] });
+  });
+
+  it('meet the soak before they count as survivors', async () => {
+    const asked = { ...options, only: 'request: 5 =>', effort: 'sample' } as const;
+    const killers = async (of: Model, modelFile: string) =>
+      (await mutateAutomatically(of, { ...asked, modelFile })).mutants.flatMap(
+        ({ killedBy }) => killedBy ?? [],
+      );
+    expect(await killers(model, options.modelFile)).toEqual([]);
+    expect(await killers(soaked, 'test/harness/conformance/tally-soaked.ts')).toEqual([
+      'soak: a request is answered or repeated within 5 ticks',
+    ]);
+  });
+
+  it('may read the clock if their protocol does', () => {
+    expect(metered(lease(20), createStepMeter()).readsClock).toBe(true);
   });
 
   it.runIf(isWhole)('are the same in every run, and a budget takes the first of them', async () => {

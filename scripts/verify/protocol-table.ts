@@ -138,11 +138,12 @@ interface Work {
   readonly budget: number;
 }
 
-function workOf({ check, replay, refine }: ProtocolResult): Readonly<Record<string, Work>> {
+function workOf({ check, replay, refine, soak }: ProtocolResult): Readonly<Record<string, Work>> {
   const generated = check.reduce((sum, result) => sum + result.generated, 0);
   return {
-    check: { done: generated, unit: 'states', budget: 80_000 },
-    replay: { done: replay.events, unit: 'events', budget: 4_300 },
-    refine: { done: refine.worlds, unit: 'states', budget: 2_500 },
+    check: { done: generated, unit: 'states', budget: 120_000 },
+    replay: { done: replay.events, unit: 'events', budget: 9_000 },
+    refine: { done: refine.worlds, unit: 'states', budget: 4_000 },
+    ...(soak && { soak: { done: soak.events, unit: 'events', budget: 90_000 } }),
   };
 }

@@ -25,9 +25,32 @@ test('what is written passes, and says how to go on', async () => {
     'lease-keeper.ts',
     'model.ts',
   ]);
-  for (const verb of isWhole ? ['check', 'replay', 'refine', 'mutants'] : ['mutants']) {
+  for (const verb of isWhole ? ['check', 'replay', 'refine', 'soak', 'mutants'] : ['mutants']) {
     expect(await own.run(verb, 'lease-keeper')).toMatchObject({ status: 0, stderr: '' });
   }
+});
+
+test.runIf(isWhole).each([
+  ['replay', 'ticks: retryTicks', 'ticks: retryTicks + 1', 'within retryTicks" is violated'],
+  ['replay', 'ticks: retryTicks', 'ticks: 3', 'Setting: {"max":1,"ticks":1}'],
+  ['soak', 'id }, reply(id)]', 'id }, reply(id), reply(id)]', 'messagesPerOperation: 3'],
+])('%s notices %s written as %s', async (command, right, wrong, report) => {
+  await own.create('tally', ['tally.ts', right, wrong]);
+  const { status, stdout } = await own.run(command, 'tally');
+  expect([status, stdout]).toEqual([12, expect.stringContaining(report)]);
+});
+
+test.runIf(isWhole)('verify --details lists what the new model leaves unchecked', async () => {
+  await own.create('tally');
+  const { status, stdout } = await own.run('verify', 'tally', '--details', '--json', '--jobs', '1');
+  const [{ unchecked, refine }] = JSON.parse(stdout).protocols;
+  expect([status, refine.scope.nodes]).toEqual([0, ['server', 'client']]);
+  expect(unchecked.roles).toContainEqual({
+    nodes: ['server'],
+    fields: { names: ['total'], of: 1 },
+    fixed: {},
+  });
+  expect(unchecked).toMatchObject({ fixedNodes: 2, soakBounds: [], branches: { missed: [{}] } });
 });
 
 test.runIf(isWhole)('linter and compiler have nothing to say to it', async () => {

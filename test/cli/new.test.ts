@@ -33,7 +33,7 @@ test('what is written passes, and says how to go on', async () => {
 test.runIf(isWhole).each([
   ['replay', 'ticks: retryTicks', 'ticks: retryTicks + 1', 'within retryTicks" is violated'],
   ['replay', 'ticks: retryTicks', 'ticks: 3', 'Setting: {"max":1,"ticks":1}'],
-  ['soak', 'id }, reply(id)]', 'id }, reply(id), reply(id)]', 'messagesPerOperation: 3'],
+  ['soak', 'id }, reply(id)]', 'id }, reply(id), reply(id)]', 'violates the bound of 2.1'],
 ])('%s notices %s written as %s', async (command, right, wrong, report) => {
   await own.create('tally', ['tally.ts', right, wrong]);
   const { status, stdout } = await own.run(command, 'tally');
@@ -50,7 +50,11 @@ test.runIf(isWhole)('verify --details lists what the new model leaves unchecked'
     fields: { names: ['total'], of: 1 },
     fixed: {},
   });
-  expect(unchecked).toMatchObject({ fixedNodes: 2, soakBounds: [], branches: { missed: [{}] } });
+  expect(unchecked).toMatchObject({
+    fixedNodes: 2,
+    soakBounds: [],
+    branches: { missed: [{}, {}] },
+  });
 });
 
 test.runIf(isWhole)('linter and compiler have nothing to say to it', async () => {

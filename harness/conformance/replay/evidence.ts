@@ -73,7 +73,8 @@ export function createMeter(model: Model, session: Session): Meter {
       if (!specs.has(played.spec)) specs.set(played.spec, specCount++);
       countOffers(offers, run, refused);
       histories += 1;
-      timed = addTimedRun(timed, varied, run.steps);
+      // The exception may be that of a timed property, which would throw again.
+      if (run.found?.kind !== 'exception') timed = addTimedRun(timed, varied, run.steps);
       events += run.steps.length;
       for (const { event } of run.steps)
         eventsByType[event.type] = (eventsByType[event.type] ?? 0) + 1;

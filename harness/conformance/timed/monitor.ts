@@ -6,6 +6,7 @@ import type { EventType } from '../../simulation/event.ts';
 import { linkBetween } from '../../simulation/link.ts';
 import type { World } from '../../simulation/world.ts';
 import { type Finding, violatedProperty } from '../explain/finding.ts';
+import { callModel } from '../mapping/dictionary.ts';
 import type { StartMonitor } from '../replay/monitor.ts';
 import { type CopyTimes, copyTimes } from './copy-times.ts';
 import type { TimedObserver, TimedProperty, TimedStep } from './timed-property.ts';
@@ -14,7 +15,7 @@ export function timedMonitors(properties: readonly TimedProperty[]): readonly St
   if (properties.length === 0) return [];
   const start: StartMonitor = () => {
     const run = new ObservedRun(properties);
-    return (step) => run.take(step);
+    return (step) => callModel('a timed property', () => run.take(step));
   };
   return [start];
 }

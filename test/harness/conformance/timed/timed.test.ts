@@ -205,6 +205,13 @@ describe('a retransmitter', () => {
     });
   });
 
+  test('reports a timed property that throws as an error of the model', () => {
+    const broken = within<Sender>('broken', { pending: ({ next }) => next > 1, ticks: () => -1 });
+    const { failure } = check(model(retransmitter(), [broken]));
+    expect(failure?.summary).toMatch(/a timed property threw RangeError/);
+    expect(failure?.guilty?.party).toBe('model');
+  });
+
   test('is blamed for a forbidden step if the run then misses a deadline', () => {
     const mapping = defineMapping({
       module: 'Any',

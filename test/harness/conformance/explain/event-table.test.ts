@@ -10,6 +10,7 @@ const step = {
   ignored: false,
   lost: [],
   event: { type: 'call', node: 'c1', operation: long },
+  after: {},
   effects: [{ kind: 'persist', record: long }],
 } as unknown as Applied;
 

@@ -43,6 +43,11 @@ describe('a correct implementation', () => {
     expect(result).toEqual({
       verdict: 'ok',
       config: 'MCTallyRefine.cfg',
+      scope: {
+        nodes: ['s', 'c1', 'c2'],
+        faults: ['crash', 'crash in the middle of a step'],
+        crashesMax: 1,
+      },
       worlds: 80,
       specStates: 32,
       steps: 344,

@@ -1,8 +1,10 @@
 /** A segment arrives, in the order of RFC 9293, section 3.10.7: its number, a reset, the acknowledgement, its bytes. */
+
 import type { Connection, Place, State, Turn } from './connection.ts';
 import { receiveAnswer, receiveSyn } from './handshake.ts';
 import { isAcceptable, receive } from './receiver.ts';
 import { receiveReset, refuse } from './reset.ts';
+import { afterHandshake } from './retransmission-time.ts';
 import { distance, lengthOf, type Segment } from './segment.ts';
 import { learn } from './sender.ts';
 
@@ -56,7 +58,8 @@ const afterAck: { readonly [S in State]?: State } = {
  */
 export function receiveAck(connection: Connection, arrived: Segment, place: Place): Turn {
   const turn = learn(connection, arrived, place);
-  const { state, isEnding } = turn.connection;
+  const { state, isEnding, time: learned } = turn.connection;
   if (isEnding) return turn;
-  return { ...turn, connection: { ...turn.connection, state: afterAck[state] ?? state } };
+  const time = state === 'SYN-RECEIVED' ? afterHandshake(learned, place.setting.timeout) : learned;
+  return { ...turn, connection: { ...turn.connection, state: afterAck[state] ?? state, time } };
 }

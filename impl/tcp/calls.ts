@@ -10,15 +10,12 @@ import { plus } from './segment.ts';
 import { close, write } from './sender.ts';
 import { interrupted, type Operation, type Told } from './user.ts';
 
-/** Every host passes the end of the numbers in its first connection, so a mistake there shows on the first day. */
-const firstOfAll = -2;
-
 /** The next first number, and what must be durable before it is used. */
 export function takeFirst(state: Host) {
-  const { firstNumberStep, firstNumbersAtOnce } = state.place.setting;
+  const { firstNumber = -2, firstNumberStep, firstNumbersAtOnce } = state.place.setting;
   const count = state.count + 1;
   return {
-    first: plus(firstOfAll, state.count * firstNumberStep),
+    first: plus(firstNumber, state.count * firstNumberStep),
     state: { ...state, count },
     effects: takeBlock(count, firstNumbersAtOnce),
   };

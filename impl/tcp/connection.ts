@@ -40,6 +40,8 @@ export interface Connection extends Name {
   /** A FIN stands behind the queue. */
   readonly isEnding: boolean;
   readonly time: RetransmissionTime;
+  /** SND.NXT at the last timeout, until that is acknowledged. Any segment before it may have been lost too. */
+  readonly recover?: number | undefined;
 
   /** RCV.NXT: the number that is due. */
   readonly expected: number;
@@ -61,6 +63,8 @@ export interface Setting {
   /** So much may be written and not acknowledged. */
   readonly queueBytes: number;
   readonly connectionsMax: number;
+  /** The initial sequence number of a host's first connection. Default: -2, so that it passes zero. */
+  readonly firstNumber?: number;
   /** From one connection of a host to its next, first numbers grow by so much. */
   readonly firstNumberStep: number;
   /** One durable record is written for so many of them. */

@@ -2,6 +2,7 @@
  * How a connection begins: each end says its first number, and hears it again before it believes its peer. So an old SYN
  * begins nothing. RFC 9293, sections 3.5 and 3.10.
  */
+
 import {
   type Connection,
   newConnection,
@@ -12,6 +13,7 @@ import {
   withFirst,
 } from './connection.ts';
 import { receiveReset, refuse } from './reset.ts';
+import { afterHandshake } from './retransmission-time.ts';
 import { after, type Name, plus, type Segment } from './segment.ts';
 import { learn } from './sender.ts';
 
@@ -52,7 +54,14 @@ export function receiveSyn(connection: Connection, syn: Segment, place: Place): 
 /** @spec TcpConnection!ReceiveSynAck */
 export function receiveSynAck(connection: Connection, answer: Segment, place: Place): Turn {
   const expected = after(answer.seq);
-  const heard: Connection = { ...connection, state: 'ESTABLISHED', expected, unread: expected };
+  const time = afterHandshake(connection.time, place.setting.timeout);
+  const heard: Connection = {
+    ...connection,
+    state: 'ESTABLISHED',
+    expected,
+    unread: expected,
+    time,
+  };
   return { ...learn(heard, answer, place), owes: true };
 }
 

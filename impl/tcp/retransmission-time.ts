@@ -45,3 +45,11 @@ export function afterTimeout(
 ): RetransmissionTime {
   return { timeout: Math.min(most, 2 * timeout), ...(smoothed && { smoothed }) };
 }
+
+/** Section 5.7: if the timer expired during the handshake, data starts with three times the initial RTO. */
+export function afterHandshake(
+  time: RetransmissionTime,
+  { least, most }: Limits,
+): RetransmissionTime {
+  return time.timeout > least ? { ...time, timeout: Math.min(most, 3 * least) } : time;
+}

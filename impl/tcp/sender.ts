@@ -1,6 +1,7 @@
 /**
  * The sending half of a connection. What the window admits is sent at once. As long as anything is not acknowledged, a timer
- * runs, and the oldest segment is sent again when it fires.
+ * runs, and the oldest segment is sent again when it fires. After that, each partial acknowledgement retransmits the next
+ * segment, as in RFC 6582. Otherwise every lost segment would cost a timeout of its own, each twice as long as the last.
  */
 import type { Bytes } from '../protocol.ts';
 import type { Connection, Place, State, Turn } from './connection.ts';
@@ -85,7 +86,7 @@ export function probe(connection: Connection): Connection {
 export function resend(connection: Connection, place: Place): Turn {
   const asked = connection.acked === connection.next ? probe(connection) : connection;
   const time = afterTimeout(connection.time, place.setting.timeout);
-  return { connection: { ...asked, time }, sends: [oldest(asked, place)] };
+  return { connection: { ...asked, time, recover: asked.next }, sends: [oldest(asked, place)] };
 }
 
 const isClosed = ({ acked, edge }: Connection) => distance(acked, edge) <= 0;
@@ -96,18 +97,24 @@ const isClosed = ({ acked, edge }: Connection) => distance(acked, edge) <= 0;
  * @spec TcpStream!Learn
  */
 export function learn(connection: Connection, { ack, window }: Segment, place: Place): Turn {
-  const { acked, queue, isEnding } = connection;
+  const { acked, queue, isEnding, recover } = connection;
   const count = Math.max(0, distance(acked, ack));
+  const isRecovering = recover !== undefined && distance(plus(acked, count), recover) > 0;
   const learned = {
     ...timed(connection, ack, place),
     acked: plus(acked, count),
     edge: laterOf(connection.edge, plus(ack, window)),
     queue: queue.slice(count),
     isEnding: isEnding && count <= queue.length,
+    recover: isRecovering ? recover : undefined,
   };
   // The peer had no room for the probe, and now it has.
   const isOpening = isClosed(connection) && !isClosed(learned) && learned.acked !== learned.next;
-  return { connection: learned, sends: isOpening ? [oldest(learned, place)] : [] };
+  const isPartial = isRecovering && count > 0;
+  if (!isOpening && !isPartial) return { connection: learned, sends: [] };
+  // Karn's rule. Later segments are acknowledged only after this one, so they give no sample either.
+  const { measured: _, ...time } = learned.time;
+  return { connection: { ...learned, time }, sends: [oldest(learned, place)] };
 }
 
 function timed(connection: Connection, ack: number, { now, setting }: Place): Connection {

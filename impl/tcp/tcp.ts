@@ -3,7 +3,7 @@
  * send something. The host remembers how many first numbers it has used, so no later connection begins with one of these.
  */
 
-import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';
+import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { GiveUp, Program, Protocol } from '../protocol.ts';
@@ -23,7 +23,18 @@ export interface Clock {
   readonly now: number;
 }
 
-export type HostProgram = Program<Host, Segment, BlockTaken, Operation, Clock | GiveUp, TcpEffect>;
+/** The compacted form of so many records of blocks. */
+interface Blocks {
+  readonly type: 'blocks';
+  readonly count: number;
+}
+
+type HostRecord = BlockTaken | Blocks;
+
+const blocksIn = (records: readonly HostRecord[]): number =>
+  records.reduce((sum, record) => sum + (typeof record === 'string' ? 1 : record.count), 0);
+
+export type HostProgram = Program<Host, Segment, HostRecord, Operation, Clock | GiveUp, TcpEffect>;
 
 export function tcp(setting: Setting): Protocol<HostProgram> {
   const program: HostProgram = {
@@ -31,11 +42,12 @@ export function tcp(setting: Setting): Protocol<HostProgram> {
       state: {
         place: { self, setting, now: undefined },
         connections: new Map(),
-        count: lastNumber(records, setting.firstNumbersAtOnce),
+        count: blocksIn(records) * setting.firstNumbersAtOnce,
         asked: undefined,
       },
       effects: [],
     }),
+    compacted: (_self, records) => [{ type: 'blocks', count: blocksIn(records) }],
     call,
     input(state, given) {
       if (given.type !== 'clock') return giveUp(state);

@@ -2,7 +2,7 @@
  * What users of connections rely on. Whatever one of them reads until he opens the port again is the beginning of what his peer
  * wrote in one connection. If he is told the end, it is all of it, and the peer has closed.
  */
-import type { Condition, RecordedOperation } from 'lockstep/model';
+import { type Condition, clientCrashed, type RecordedOperation } from 'lockstep/model';
 import type { Received } from '../../impl/tcp/connection.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 
@@ -16,6 +16,8 @@ interface Session {
   /** The last thing that he wrote: if a crash came, it may not have been sent. */
   perhaps: string;
   hasClosed: boolean;
+  /** A crash has ended the connection. Later calls were refused, even if another crash prevented the answer. */
+  hasCrashed?: boolean;
   read: string;
   hasEnded: boolean;
   /** When he was last told something. */
@@ -61,7 +63,8 @@ function sessionsIn(history: readonly RecordedOperation[]): readonly Session[] {
     const session = all.findLast(
       (one) => one.user === user && one.peer === peer && one.port === port,
     );
-    if (session === undefined || outcome?.type === 'fail') continue;
+    if (session === undefined || session.hasCrashed || outcome?.type === 'fail') continue;
+    session.hasCrashed = outcome?.type === 'info' && outcome.reason === clientCrashed;
     // A node that goes on has not crashed.
     session.written += session.perhaps;
     session.perhaps = type === 'write' ? asked.bytes : '';

@@ -18,6 +18,5 @@ export const equivalents: Readonly<Record<string, string>> = {
   'host.ts follow: ...(turn.sends ?? []), ...(owes ? [acknowledge(connection, place)] : []) => ...(owes ? [acknowledge(connection, place)] : []), ...(turn.sends ?? [])':
     'a network keeps no order',
   'connection.ts noNumber: 0 => 1': 'no number counts before both hosts have said theirs',
-  'calls.ts firstOfAll: 2 => 1': 'the first connection may begin with any number',
   'reset.ts refuse: 0 => 1': 'nobody looks at the window of a reset',
 };

@@ -165,9 +165,16 @@ function callsOn({ history }: World, name: string | undefined) {
     );
 }
 
-/** A closed connection takes no more, also where a crash came before the next write was refused. */
+/**
+ * A crash can prevent the answer to a call that the host refused. Such a call wrote nothing, although its outcome is unknown.
+ * So calls before the connection was opened or after it was closed do not count, nor does a text that is not bytes.
+ */
 function writtenIn(world: World): readonly number[] {
-  const calls = callsOn(world, sender);
+  const all = callsOn(world, sender);
+  const opened = all.findIndex(
+    ({ operation: { type } }) => type === 'connect' || type === 'listen',
+  );
+  const calls = opened < 0 ? [] : all.slice(opened);
   const refused = calls.findIndex(
     ({ outcome }) => outcome?.type === 'fail' && outcome.reason === closedReason,
   );
@@ -175,7 +182,8 @@ function writtenIn(world: World): readonly number[] {
     .slice(0, refused < 0 ? undefined : refused)
     .filter(({ outcome }) => outcome?.type !== 'fail');
   const items = taken.flatMap(({ operation }) => {
-    if (operation.type === 'write') return placesIn(operation.bytes);
+    if (operation.type === 'write')
+      return /[^\0-\xff]/.test(operation.bytes) ? [] : placesIn(operation.bytes);
     return operation.type === 'close' ? [end] : [];
   });
   return items.includes(end) ? items.slice(0, items.indexOf(end) + 1) : items;

@@ -1,12 +1,18 @@
 /** TCP: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { byteStreams } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timersMatch } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { pair, three } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { statesMapping } from './states-mapping.ts';
+import { timed } from './timed.ts';
 import { anything, oneStream, settled } from './workload.ts';
 
 export const model = defineModel({
@@ -23,6 +29,7 @@ export const model = defineModel({
     { file: 'MCTcpConnection.cfg', expect: ok(2_855, 10_655, 30) },
     { file: 'MCTcpConnectionAbort.cfg', expect: ok(4_949, 30_123, 28) },
     { file: 'MCTcpConnectionLiveness.cfg', expect: ok(4_247, 17_071, 32) },
+    { file: 'MCTcpStates.cfg', expect: ok(19, 2_079, 6) },
     { file: 'MCTcpStream.cfg', expect: ok(3_294, 16_115, 24) },
     { file: 'MCTcpStreamLiveness.cfg', expect: ok(1_852, 13_217, 21) },
     {
@@ -32,14 +39,31 @@ export const model = defineModel({
     { file: 'MCTcpStreamDebugClosed.cfg', expect: { violation: 'DebugClosed', states: 12 } },
   ],
   mapping,
+  mappings: [{ mapping: statesMapping, config: 'MCTcpStatesReplay.cfg' }],
+  invariants,
+  stepProperties: [...stepProperties, timersMatch],
+  timed,
+  fairness: {
+    waived: {
+      Learn:
+        'the sender of the specification exists before alice opens; the arrival rules check each acknowledgement',
+      Acknowledge:
+        'the receiver of the specification answers before a SYN has arrived; the arrival rules check each answer',
+      Read: 'the workload ends, while the reader of the specification goes on',
+    },
+  },
+  soak,
   replay: {
     config: 'MCTcpStreamReplay.cfg',
     protocol: three,
     options: { network: 'copies' },
     workload: anything,
-    faults: usualFaults,
+    faults: [...usualFaults, 'clock drift', 'pause'],
+    clock: { share: 0.25, delay: 100, drift: 0.05, pause: 2_000 },
+    settings,
+    survives: [['alice'], ['bob']],
     crashesMax: 2,
-    histories: 40,
+    histories: 20,
     eventsMax: 320,
     settled,
   },

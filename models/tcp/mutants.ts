@@ -112,4 +112,39 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'waits follow the round trips, and a segment that was sent twice measures none',
   },
+  {
+    name: 'after a timeout, each lost segment waits for a timeout of its own',
+    source:
+      'RFC 6582, section 3.2: partial acknowledgements. An outage of 0.1 s then stalls a full window for 37 minutes',
+    code: [patch(sender, 'learn', 'isRecovering && count > 0', 'false')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'the RTO is not reinitialized after a lost SYN',
+    source: 'RFC 6298, section 5.7',
+    code: [
+      patch('impl/tcp/retransmission-time.ts', 'afterHandshake', 'time.timeout > least', 'false'),
+    ],
+    shownBy: 3,
+  },
+  {
+    name: 'any data from the peer restarts the retransmission timer',
+    source:
+      'RFC 6298, section 5.3: only an acknowledgement of new data does. A peer that keeps sending would postpone it for ever',
+    code: [
+      patch(
+        'impl/tcp/host.ts',
+        'timers',
+        'before.acked !== after.acked',
+        'before.acked !== after.acked || before.expected !== after.expected',
+      ),
+    ],
+    shownBy: 25,
+  },
+  {
+    name: 'sequence numbers are compared without wrapping around',
+    source: 'RFC 9293, section 3.4: all arithmetic is modulo 2^32',
+    code: [patch('impl/tcp/segment.ts', 'laterOf', 'distance(one, other) > 0', 'other > one')],
+    shownBy: 23,
+  },
 ];

@@ -2,7 +2,7 @@
 import type { Setting } from '../../impl/tcp/connection.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 
-const setting: Setting = {
+export const setting: Setting = {
   hosts: ['alice', 'bob', 'carol'],
   bufferBytes: 4,
   segmentBytes: 3,

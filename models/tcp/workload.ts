@@ -46,26 +46,86 @@ export function hostOf({ nodes }: World, name: string): Host | undefined {
   return nodes.get(name)?.state as Host | undefined;
 }
 
+/** One end of a connection. */
+export interface Endpoint extends Name {
+  readonly host: string;
+}
+
+export const idOf = ({ host, peer, port }: Endpoint): string => `${host} ${port} ${peer}`;
+
+/** Both ends of the watched connection, and of these connections of alice. */
+export function endpointsOf(reused: readonly Name[]): readonly Endpoint[] {
+  return [{ peer: 'bob', port: watched }, ...reused].flatMap(({ peer, port }) => [
+    { host: 'alice', peer, port },
+    { host: peer, peer: 'alice', port },
+  ]);
+}
+
+/** The connections that alice opens again and again. A drawn setting has its own. */
+export const reusedIn = (third: string | undefined, port = 2): readonly Name[] =>
+  third === undefined
+    ? [{ peer: 'bob', port }]
+    : [
+        { peer: 'bob', port },
+        { peer: third, port },
+      ];
+
+/** The third host of a drawn setting makes calls. Carol, of the fixed scope, does so only in scenarios. */
+function reusedOf(world: World): readonly Name[] {
+  const third = world.protocol.nodes[2];
+  return reusedIn(third === 'carol' ? undefined : third);
+}
+
+export const endpointsIn = (world: World): readonly Endpoint[] => endpointsOf(reusedOf(world));
+
 const callsMax = 14;
-const patience = 40;
+const giveUpEvents = 40;
 const hosts = ['alice', 'bob'] as const;
 
-/** Alice and Bob have a connection that is opened once, and one that is opened again and again. */
+/** Alice and Bob have a connection that is opened once. The others are opened again and again. */
 export function anything(world: World): readonly Event[] {
   const free = freeClients(world, callsMax);
-  const calls = hosts
-    .filter((name) => free.includes(name))
-    .flatMap((name) => {
-      const peer = name === 'alice' ? 'bob' : 'alice';
+  const calls = endpointsIn(world)
+    .filter(({ host }) => free.includes(host))
+    .flatMap(({ host: name, peer, port }) => {
+      if (port !== watched) return again(world, { name, peer }, port);
       const watchedCalls = once(world, { name, peer });
-      return [...watchedCalls, ...watchedCalls, ...again(world, { name, peer })];
+      return [...watchedCalls, ...watchedCalls];
     });
   const host = hosts[world.time % 2] as string;
   const isTold = world.time % 5 === 0 && world.nodes.get(host)?.up === true;
   return [
     ...calls,
-    ...(isTold ? [clock(host, 100 * world.time)] : []),
-    ...giveUpAfter(world, patience),
+    ...(isTold ? [clock(host, world.clock?.now ?? 100 * world.time)] : []),
+    ...giveUpAfter(world, giveUpEvents),
+  ];
+}
+
+/** Users who mostly do what their peer waits for, so that connections get as far as TIME-WAIT. They also make invalid calls. */
+export function cooperating(world: World): readonly Event[] {
+  const free = freeClients(world, 2 * callsMax);
+  const calls = endpointsIn(world)
+    .filter(({ host }) => free.includes(host))
+    .flatMap(({ host: name, peer, port }) => {
+      const here = connectionAt(world, name, { peer, port });
+      const there = connectionAt(world, peer, { peer: name, port });
+      if (world.time % 11 === 0)
+        return [write(name, peer, '✓', port), connect(name, name, 2), connect(name, 'nobody', 2)];
+      if (port === watched) return once(world, { name, peer });
+      if (here === undefined || here.state === 'CLOSED')
+        return [there === undefined ? listen(name, peer, port) : connect(name, peer, port)];
+      if (world.time % 3 === 0) return again(world, { name, peer }, port);
+      if (here.buffer !== '') return [read(name, peer, port)];
+      return here.state === 'ESTABLISHED' || here.state === 'CLOSE-WAIT'
+        ? [close(name, peer, port)]
+        : [];
+    });
+  const host = hosts[world.time % 2] as string;
+  const isTold = world.time % 7 === 0 && hostOf(world, host) !== undefined;
+  return [
+    ...calls,
+    ...(isTold ? [clock(host, world.clock?.now ?? 100 * world.time)] : []),
+    ...giveUpAfter(world, giveUpEvents / 2),
   ];
 }
 
@@ -76,13 +136,17 @@ interface Pair {
 
 /** Bob opens first, and only Alice's bytes have to be letters in their order. */
 function once(world: World, { name, peer }: Pair): readonly Call[] {
-  const hasOpened = (who: string) => callsOn(world, who, watched).length > 0;
+  const hasOpened = (who: string) =>
+    callsOn(world, who, watched).some(({ operation }) =>
+      ['connect', 'listen'].includes((operation as Operation).type),
+    );
   if (!hasOpened(name)) {
     if (name === 'bob') return [listen(name, peer), connect(name, peer)];
     return hasOpened(peer) ? [connect(name, peer), connect(name, peer)] : [];
   }
   if (hostOf(world, name)?.connections.get(keyOf({ peer, port: watched })) === undefined) return [];
   const written = callsOn(world, name, watched)
+    .filter(({ outcome }) => outcome?.type !== 'fail')
     .map(({ operation }) => operation as Operation)
     .reduce((length, one) => length + (one.type === 'write' ? one.bytes.length : 0), 0);
   const next = (length: number) =>
@@ -96,8 +160,7 @@ function once(world: World, { name, peer }: Pair): readonly Call[] {
 }
 
 /** On a port that is used again and again. Each write has a text of its own. */
-function again(world: World, { name, peer }: Pair): readonly Call[] {
-  const port = 2;
+function again(world: World, { name, peer }: Pair, port: number): readonly Call[] {
   const known = hostOf(world, name)?.connections.get(keyOf({ peer, port }));
   if (known === undefined || known.state === 'CLOSED')
     return [connect(name, peer, port), listen(name, peer, port), read(name, peer, port)];
@@ -120,6 +183,8 @@ function callsOn({ history }: World, name: string, on: number): readonly Recorde
 export function settled(world: World, run: FinishedRun): string | undefined {
   for (const { process, operation } of openOperations(world)) {
     const { type, peer, port } = operation as Operation;
+    // A host never gives up by itself, so a call may wait for ever for a peer that stays down.
+    if (hostOf(world, peer) === undefined) continue;
     const here = connectionAt(world, process, { peer, port });
     const there = connectionAt(world, peer, { peer: process, port });
     const waits = `${process} waits for ${type}`;

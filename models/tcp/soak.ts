@@ -1,0 +1,119 @@
+/** The soak of tcp. Alice connects to Bob again and again: she sends a request and closes, and he responds and closes. */
+import { defineSoak, type Event, giveUp, type SoakClientView, type SoakView } from 'lockstep/model';
+import type { Received } from '../../impl/tcp/connection.ts';
+import type { Host } from '../../impl/tcp/host.ts';
+import { tcp } from '../../impl/tcp/tcp.ts';
+import type { Operation } from '../../impl/tcp/user.ts';
+import { stepProperties } from './properties.ts';
+import { setting as small } from './scopes.ts';
+import { firstNumbers } from './settings.ts';
+import { find } from './steps.ts';
+import { clock } from './workload.ts';
+
+interface Drawn {
+  readonly segments: number;
+  readonly segmentBytes: number;
+  readonly firstNumber: number;
+  readonly firstNumbersAtOnce: number;
+}
+
+const hosts = ['alice', 'bob'];
+const port = 1;
+const timeout = { least: 5, most: 40 };
+/** Twice the life of a segment, which may be 10 ticks late. */
+const timeWait = 22;
+const roundTrip = 2;
+/** A round trip, and the pause of a user. */
+const turn = roundTrip + 1;
+/** The handshake, two transfers of up to two windows and a read each, two closes, and TIME-WAIT. */
+const sessionTicks = (2 + 2 * 3 + 2) * turn + timeWait;
+
+const peerOf = (host: string): string => (host === 'alice' ? 'bob' : 'alice');
+const connectionAt = ({ state }: SoakView, host: string) =>
+  find(state<Host>(host), { peer: peerOf(host), port });
+
+function load(view: SoakClientView<Drawn>): Operation | undefined {
+  const { client, last, setting, random, sequence } = view;
+  const name = { peer: peerOf(client), port };
+  const own = connectionAt(view, client);
+  if (own === undefined) {
+    if (client === 'bob') return { type: 'listen', ...name };
+    return connectionAt(view, 'bob') && { type: 'connect', ...name };
+  }
+  if (last?.outcome?.type !== 'ok') return { type: 'abort', ...name };
+  const { type } = last.operation as Operation;
+  const hasEnded = (last.outcome.output as Received | null)?.hasEnded === true;
+  if (type === 'write') return { type: 'close', ...name };
+  if (client === 'alice' && hasEnded) return undefined;
+  if (type !== 'connect' && !hasEnded) return { type: 'read', ...name };
+  const window = setting.segments * setting.segmentBytes;
+  const length = window + random.below(window);
+  return { type: 'write', ...name, bytes: `${sequence}.`.repeat(length).slice(0, length) };
+}
+
+/** Hosts are told the time. A reader gives up on a peer that has lost the connection, since there are no keep-alives. */
+function operator(view: SoakView): readonly Event[] {
+  return hosts.flatMap((host) => {
+    const isReading = view.state<Host>(host)?.asked?.type === 'read';
+    const there = connectionAt(view, peerOf(host))?.state ?? 'LISTEN';
+    const isAbandoned = there === 'LISTEN' || there === 'CLOSED';
+    return [clock(host, view.now), ...(isReading && isAbandoned ? [giveUp(host)] : [])];
+  });
+}
+
+/** An RTO ends the old connection or begins its recovery, and one more repeats a SYN. A lost segment costs a round trip. */
+const recoveryTicks = ({ segments }: Drawn): number =>
+  2 * timeout.most + segments * roundTrip + 2 * sessionTicks;
+
+export const soak = defineSoak<Drawn>({
+  draw: (fc) =>
+    fc.record({
+      segments: fc.constantFrom(12, 16),
+      segmentBytes: fc.constantFrom(1, 3),
+      firstNumber: fc.constantFrom(...firstNumbers),
+      firstNumbersAtOnce: fc.constantFrom(1, 2),
+    }),
+  cluster: ({ segments, ...drawn }) =>
+    tcp({
+      ...small,
+      ...drawn,
+      hosts,
+      bufferBytes: segments * drawn.segmentBytes,
+      firstNumberStep: 1_000,
+      timeout,
+      timeWait,
+    }),
+  load,
+  thinkTicks: [0, 1],
+  operator,
+  operatorTicks: 4,
+  isSuccess: ({ type }, operation: Operation) => type === 'ok' && operation.type === 'write',
+  // A session has about 100 segments, and a loss costs at most the longest RTO.
+  survives: [
+    { kind: 'packet loss', lossRate: 0.02, failoverTicks: sessionTicks + 8 * timeout.most },
+  ],
+  recoversFrom: [
+    { name: 'data is dropped', blocks: ({ type }) => type === 'Data', ticks: 2 * sessionTicks },
+    'network outage',
+    'node down',
+  ],
+  runs: 5,
+  successesMin: 10,
+  stepProperties,
+  condition: true,
+  bounds: {
+    recoveryTicks,
+    failoverTicks: sessionTicks + 8 * timeout.most,
+    starvationTicks: 2 * sessionTicks,
+    // Up to two windows, each segment with an acknowledgement and a window update; and the handshake and the close.
+    messagesPerOperation: ({ segments }) => 3 * 2 * segments + 8,
+    // Each host repeats one segment for each RTO, after one window and its acknowledgements.
+    messagesPerTickInOutage: ({ segments }) => 2 / timeout.least + (4 * segments) / sessionTicks,
+    // A zero-window probe and its answer for each RTO, if the reader has stopped.
+    messagesPerTickAtRest: 3 / timeout.most,
+    openCallsAtRest: { waived: 'read, write and listen block when the user of the peer stops' },
+    errorRate: { waived: 'only writes count as successes, so that the bounds are about data' },
+    stateGrowth: 1.5,
+    diskGrowth: { factor: 1.5, slackBytes: 50 },
+  },
+});

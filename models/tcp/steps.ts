@@ -1,0 +1,81 @@
+/** What the checks of tcp read from a step. The sequence arithmetic is their own, so that a bug in the code's does not hide. */
+import type { Effect, Event } from 'lockstep/model';
+import type { Connection, Setting } from '../../impl/tcp/connection.ts';
+import type { Host } from '../../impl/tcp/host.ts';
+import type { Name, Segment } from '../../impl/tcp/segment.ts';
+import type { Operation } from '../../impl/tcp/user.ts';
+
+/** `to - from`, modulo 2^32. */
+export const gap = (from: number, to: number): number => (to - from) | 0;
+
+export const sizeOf = ({ type, bytes }: Segment): number =>
+  bytes.length + (['Syn', 'SynAck', 'Fin'].includes(type) ? 1 : 0);
+
+export const isOpening = ({ state }: Connection): boolean =>
+  state === 'LISTEN' || state === 'SYN-SENT' || state === 'SYN-RECEIVED';
+
+/** Something is unsent or unacknowledged. */
+export const isPending = ({ acked, next, queue, isEnding }: Connection): boolean =>
+  acked !== next || queue !== '' || isEnding;
+
+export function find(host: Host | undefined, { peer, port }: Name): Connection | undefined {
+  for (const one of host?.connections.values() ?? [])
+    if (one.peer === peer && one.port === port) return one;
+  return undefined;
+}
+
+export function sentIn(effects: readonly Effect[]): readonly Segment[] {
+  return effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Segment] : []));
+}
+
+export const arrivedIn = (event: Event): Segment | undefined =>
+  event.type === 'deliver' ? (event.message as Segment) : undefined;
+
+/** The connection that an event concerns. */
+export function nameIn(event: Event, { asked }: Host): Name | undefined {
+  if (event.type === 'call') return event.operation as Operation;
+  if (event.type === 'deliver')
+    return { peer: event.message.source, port: (event.message as Segment).port };
+  if (event.type === 'input')
+    return (event.input as { readonly type: string }).type === 'clock' ? undefined : asked;
+  if (event.type !== 'timer') return undefined;
+  const [, port, ...peer] = event.timer.split(' ');
+  return { peer: peer.join(' '), port: Number(port) };
+}
+
+/** `Segment` of TcpStates.tla: what the numbers of a segment mean to its receiver. */
+export function classify(segment: Segment, at: Connection, { bufferBytes }: Setting) {
+  const offset = gap(at.expected, segment.seq);
+  const room = bufferBytes - gap(at.unread, at.expected);
+  const isInWindow = offset + sizeOf(segment) >= 0 && offset <= room;
+  const unacknowledged = gap(segment.ack, at.next);
+  const isAll = unacknowledged === 0 && (isOpening(at) || gap(at.acked, at.next) >= unsent(at));
+  return {
+    type: segment.type,
+    seq: offset === 0 ? 'next' : isInWindow ? 'in window' : 'outside',
+    ack: isAll ? 'all' : unacknowledged < 0 ? 'unsent' : 'some',
+    completes: !at.hasEnded && reassembled(segment, at, room).hasEnded,
+  } as const;
+}
+
+const unsent = ({ queue, isEnding }: Connection): number => queue.length + (isEnding ? 1 : 0);
+
+/** The bytes that are in order once the segment is accepted. */
+export function reassembled(segment: Segment, { expected, ahead }: Connection, room: number) {
+  const items = segment.type === 'Fin' ? [''] : segment.bytes;
+  const offset = gap(expected, segment.seq);
+  let bytes = '';
+  for (let at = 0; at < room; at++) {
+    const item = items[at - offset] ?? ahead.get((expected + at) | 0);
+    if (item === undefined) break;
+    if (item === '') return { bytes, hasEnded: true };
+    bytes += item;
+  }
+  return { bytes, hasEnded: false };
+}
+
+/** The description of the first claim that is false, or true. */
+export function allOf(claims: Readonly<Record<string, boolean>>): true | string {
+  for (const claim in claims) if (!claims[claim]) return `it is false that ${claim}`;
+  return true;
+}

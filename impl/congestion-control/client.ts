@@ -13,6 +13,7 @@ import { hear, rto } from './reaction.ts';
 import {
   type Flow,
   type FlowSetting,
+  idleRestart,
   newFlow,
   type Place,
   send,
@@ -86,10 +87,16 @@ function follow(before: Client, { flow: changed, sends }: Turn, home: Home): Cli
 }
 
 /** For an acknowledgement, from now on. */
-function wait({ state, effects }: ClientStep, { tickMillis }: Home): ClientStep {
-  const ticks = Math.ceil(state.flow.time.timeout / tickMillis);
-  return { state, effects: [...effects, setTimer('retry', ticks)] };
+function wait({ state, effects }: ClientStep, home: Home): ClientStep {
+  return { state, effects: [...effects, setTimer('retry', rtoTicks(state, home))] };
 }
+
+const rtoTicks = ({ flow }: Client, { tickMillis }: Home): number =>
+  Math.ceil(flow.time.timeout / tickMillis);
+
+/** Between two transfers, the timer `idle` runs if the window has grown. */
+const hasGrown = ({ flow }: Client, { firstWindow }: Home): boolean =>
+  flow.window.cwnd > firstWindow;
 
 const nextBeat = ({ beat }: Home): Effects => setTimer('beat', beat);
 
@@ -100,7 +107,8 @@ function begin(before: Client, transfer: Transfer, home: Home): ClientStep {
   const sending = follow({ ...before, connection, open: transfer }, { flow, sends: [] }, home);
   const { state, effects } = wait(sending, home);
   const taken = isNew ? takeBlock(connection) : [];
-  return { state, effects: [...taken, ...effects, nextBeat(home)] };
+  const busy = hasGrown(before, home) ? [cancelTimer('idle')] : [];
+  return { state, effects: [...taken, ...effects, nextBeat(home), ...busy] };
 }
 
 function receive(state: Client, message: Message, home: Home): ClientStep | undefined {
@@ -110,12 +118,13 @@ function receive(state: Client, message: Message, home: Home): ClientStep | unde
   // Duplicates do not put off the timer: the packet that they miss may be lost again.
   if (message.acked <= flow.acked) return step;
   if (message.acked < flow.written) return wait(step, home);
-  return end(step.state, { type: 'ok', output: { checksum: message.checksum } });
+  return end(step.state, { type: 'ok', output: { checksum: message.checksum } }, home);
 }
 
-function end(state: Client, outcome: Outcome<Transferred>): ClientStep | undefined {
+function end(state: Client, outcome: Outcome<Transferred>, home: Home): ClientStep | undefined {
   const ended = completeOperation(state, outcome);
-  return ended && { ...ended, effects: [...ended.effects, cancelTimer('beat')] };
+  const idle = hasGrown(state, home) ? [setTimer('idle', rtoTicks(state, home))] : [];
+  return ended && { ...ended, effects: [...ended.effects, cancelTimer('beat'), ...idle] };
 }
 
 export function clientProgram(controller: Controller, setting: ClientSetting): ClientProgram {
@@ -131,10 +140,12 @@ export function clientProgram(controller: Controller, setting: ClientSetting): C
     timeout(state, timer) {
       if (timer === 'retry')
         return wait(follow(state, rto(state.flow, placeOf(state, home)), home), home);
+      if (timer === 'idle')
+        return { state: { ...state, flow: idleRestart(state.flow, home) }, effects: [] };
       const now = state.now + home.beat * home.tickMillis;
       return { state: { ...state, now }, effects: [nextBeat(home)] };
     },
     // Some of it may have arrived. The next transfer has a connection of its own.
-    input: (state) => end({ ...state, flow }, { type: 'info', reason: 'gave up' }),
+    input: (state) => end({ ...state, flow }, { type: 'info', reason: 'gave up' }, home),
   };
 }

@@ -47,8 +47,11 @@ export interface Acked {
 export interface Controller {
   /** Packets were acknowledged, and the window was used up. */
   grow(window: Window, acked: Acked): Window;
-  /** There is a first sign of congestion, a loss or a mark, while so many packets were under way. */
-  reduce(window: Window, flight: number): Window;
+  /**
+   * There is a first sign of congestion, a loss or a mark, while so many packets were under way. A loss leaves a window of at
+   * least two packets, which is the default of `cwndMin`, and a mark one.
+   */
+  reduce(window: Window, flight: number, cwndMin?: number): Window;
   /** The timer has fired: nothing is known of the network any more. */
   restart(window: Window): Window;
 }

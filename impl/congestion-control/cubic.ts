@@ -42,11 +42,12 @@ function grow(window: Window, { count, now, trip }: Acked): Window {
   };
 }
 
-function reduce({ cwnd, curve, ...window }: Window, flight: number): Window {
+function reduce({ cwnd, curve, ...window }: Window, flight: number, cwndMin = 2): Window {
   const ssthresh = Math.max(flight * share, 2);
   // Fast convergence: a window that did not come back to its peak leaves room for those that are smaller.
   const peak = cwnd < (curve?.peak ?? 0) ? (cwnd * (1 + share)) / 2 : cwnd;
-  return { ...window, cwnd: Math.min(cwnd, ssthresh), ssthresh, curve: { peak, prior: cwnd } };
+  const reduced = Math.min(cwnd, Math.max(flight * share, cwndMin));
+  return { ...window, cwnd: reduced, ssthresh, curve: { peak, prior: cwnd } };
 }
 
 export const cubic: Controller = {

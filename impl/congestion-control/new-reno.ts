@@ -10,9 +10,9 @@ function grow(window: Window, { count }: Acked): Window {
 }
 
 /** @spec CongestionControl!Reduce */
-function reduce({ cwnd }: Window, flight: number): Window {
-  const half = Math.max(Math.floor(flight / 2), 2);
-  return { cwnd: Math.min(cwnd, half), ssthresh: half, credit: 0 };
+function reduce({ cwnd }: Window, flight: number, cwndMin = 2): Window {
+  const half = Math.floor(flight / 2);
+  return { cwnd: Math.min(cwnd, Math.max(half, cwndMin)), ssthresh: Math.max(half, 2), credit: 0 };
 }
 
 export const newReno: Controller = {

@@ -60,18 +60,18 @@ function grown(flow: Flow, { acked }: Heard, { controller, windowMax, now }: Pla
 }
 
 /** What duplicates have admitted beyond the window does not count: RFC 5681, section 3.2. */
-function reduced({ window, sent, acked }: Flow, { controller }: Place) {
-  return controller.reduce(window, Math.min(window.cwnd, sent - acked));
+function reduced({ window, sent, acked }: Flow, { controller }: Place, cwndMin?: number) {
+  return controller.reduce(window, Math.min(window.cwnd, sent - acked), cwndMin);
 }
 
 /**
- * The queue is long, and nothing is lost yet.
+ * The queue is long, and nothing is lost yet. Marks shrink a window down to one packet: RFC 9438, section 4.6.
  *
  * @spec CongestionControl!EcnMark
  */
 export function ecnMark(flow: Flow, heard: Heard, place: Place): Turn {
   const after = learned(flow, heard, place);
-  const window = reduced(flow, place);
+  const window = reduced(flow, place, 1);
   return { flow: { ...after, window, phase: 'reduced', recover: after.sent }, sends: [] };
 }
 

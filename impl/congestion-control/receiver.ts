@@ -19,6 +19,8 @@ export interface Inbox {
 }
 
 export interface ServerSetting {
+  /** Packets of other senders are dropped, since each sender takes memory. Default: any sender is accepted. */
+  readonly clients?: { has(name: NodeId): boolean };
   /** There is room for so many packets behind the last one in order. */
   readonly windowMax: number;
   readonly packetBytes: number;
@@ -34,7 +36,12 @@ export interface Server {
 export type ServerProgram = Program<Server, Message, never, never, never, Effects>;
 
 /** A sender that keeps to the window sends nothing else. The rest is dropped, or else it could fill the memory. */
-function fits({ acked }: Inbox, { number, bytes }: Packet, setting: ServerSetting): boolean {
+function fits(
+  { acked }: Inbox,
+  { sender, number, bytes }: Packet,
+  setting: ServerSetting,
+): boolean {
+  if (setting.clients?.has(sender) === false) return false;
   const isInWindow = Number.isInteger(number) && number <= acked + setting.windowMax;
   return isInWindow && bytes.length <= setting.packetBytes;
 }

@@ -74,9 +74,21 @@ export function send(flow: Flow, { windowMax, now }: Place): Turn {
   const last = Math.min(written, acked + windowMax, acked + dups + Math.floor(window.cwnd));
   if (last <= flow.sent) return { flow, sends: [] };
   const sends = Array.from({ length: last - flow.sent }, (_, index) => flow.sent + index + 1);
-  const { measured = { end: last, since: now } } = flow.time;
-  return {
-    flow: { ...flow, sent: last, time: { ...flow.time, measured } },
-    sends,
-  };
+  // Karn's rule: after a timeout, the packets up to `recover` are retransmissions, which give no RTT sample.
+  const isTimed = flow.time.measured === undefined && last > flow.recover;
+  const time = isTimed ? { ...flow.time, measured: { end: last, since: now } } : flow.time;
+  return { flow: { ...flow, sent: last, time }, sends };
+}
+
+/**
+ * RFC 5681, section 4.1: after an idle RTO the window says nothing about the network, and would be sent as one burst.
+ *
+ * @spec CongestionControl!IdleRestart
+ */
+export function idleRestart(flow: Flow, { firstWindow }: FlowSetting): Flow {
+  const { ssthresh, curve } = flow.window;
+  // CUBIC begins a new stage, or it would jump back to the old window.
+  const kept = curve && { curve: { peak: curve.peak, prior: curve.prior } };
+  const phase = flow.phase === 'timeout' ? 'timeout' : 'open';
+  return { ...flow, phase, window: { cwnd: firstWindow, ssthresh, credit: 0, ...kept } };
 }

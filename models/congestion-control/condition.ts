@@ -16,6 +16,12 @@ export const carefulTransfers: Condition = {
   },
 };
 
+/** The part of `carefulTransfers` that needs no steps. */
+export const rightChecksums: Condition = {
+  name: 'right checksums',
+  judge: ({ world }) => carefulTransfers.judge({ world, steps: [] }),
+};
+
 /** The server counts on from transfer to transfer, and begins anew with each connection. */
 function wrongChecksum(history: readonly RecordedOperation[]): string | undefined {
   const last = new Map<string, number>();
@@ -50,7 +56,7 @@ function wrongWindow(steps: readonly Applied[]): string | undefined {
 const isReacting = ({ phase }: Flow) => phase === 'reduced' || phase === 'recovery';
 
 /** By the names that the specification has for them. */
-function promiseBroken(from: Flow, to: Flow): string | undefined {
+export function promiseBroken(from: Flow, to: Flow): string | undefined {
   const [before, after] = [from.window, to.window];
   const isSending = to.sent > Math.max(from.sent, to.acked);
   if (after.cwnd < 1) return 'CwndAtLeastOneInv';

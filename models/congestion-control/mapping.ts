@@ -31,6 +31,7 @@ const spec = defineSignature({
     DupAck: [],
     ThreeDup: [],
     Rto: [],
+    IdleRestart: [],
     BeginAnew: [],
     Enqueue: [],
     Mark: [],
@@ -75,8 +76,9 @@ export const mapping = spec.mapping({
       const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
       return [['Write', to.written - from.written], ...sendsFrom(from.sent, to)];
     },
-    timer: ({ before, after, node }) => {
+    timer: ({ before, after, node, event }) => {
       if (node === 'server') return ['Discard'];
+      if (event.timer === 'idle') return ['IdleRestart'];
       const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
       return [['Rto'], ...sendsFrom(from.acked + 1, to)];
     },

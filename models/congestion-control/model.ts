@@ -1,11 +1,14 @@
 /** Congestion control: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+
 import { defineModel, ok, type WorldOptions } from 'lockstep/model';
 import { carefulTransfers } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariantsOf, onlyKnownSenders, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { dropping, marking, replayed, running } from './scopes.ts';
+import { dropping, marking, replayed, running, setting } from './scopes.ts';
+import { soak } from './soak.ts';
 import { anything, few, load, settled, status } from './workload.ts';
 
 const cable = { order: 'fifo', lossy: false, duplicating: false } as const;
@@ -30,9 +33,9 @@ export const model = defineModel({
   ],
   configs: [
     { file: 'MCCongestionControl.cfg', expect: ok(2_178, 4_148, 37) },
-    { file: 'MCCongestionControlMark.cfg', expect: ok(2_039, 3_630, 28) },
-    { file: 'MCCongestionControlFaults.cfg', expect: ok(3_766, 28_619, 23) },
-    { file: 'MCCongestionControlFaultsLarge.cfg', expect: ok(142_275, 1_162_966, 38) },
+    { file: 'MCCongestionControlMark.cfg', expect: ok(1_733, 3_086, 28) },
+    { file: 'MCCongestionControlFaults.cfg', expect: ok(3_807, 29_115, 23) },
+    { file: 'MCCongestionControlFaultsLarge.cfg', expect: ok(143_530, 1_177_653, 38) },
     {
       file: 'MCCongestionControlDebugTwoLosses.cfg',
       expect: { violation: 'DebugTwoLosses', states: 12 },
@@ -41,6 +44,10 @@ export const model = defineModel({
     { file: 'MCFairShareBrokenSubtract.cfg', expect: { violation: 'FairInTheLimitProp' } },
   ],
   mapping,
+  invariants: invariantsOf(setting),
+  stepProperties: [...stepProperties, onlyKnownSenders],
+  fairness: {},
+  soak,
   replay: {
     config: 'MCCongestionControlReplay.cfg',
     protocol: replayed,

@@ -34,7 +34,12 @@ export const mutants: readonly Mutant[] = [
     name: 'the window shrinks to nothing',
     source: 'RFC 5681, equation 4: the threshold is at least two packets',
     code: [
-      patch(newReno, 'reduce', 'Math.max(Math.floor(flight / 2), 2)', 'Math.floor(flight / 2)'),
+      patch(
+        newReno,
+        'reduce',
+        'Math.max(half, cwndMin)), ssthresh: Math.max(half, 2)',
+        'half), ssthresh: half',
+      ),
     ],
     shownBy: 'refine',
     spec: brokenSpec('MCCongestionControlBrokenNoFloor.cfg', 'AvoidsCollapseProp'),
@@ -116,5 +121,28 @@ export const mutants: readonly Mutant[] = [
       patch(cubic, 'reduce', 'curve: { peak, prior: cwnd }', 'curve: { peak: 0, prior: cwnd }'),
     ],
     shownBy: 'CUBIC: the window comes back to where the loss was, and then goes beyond it',
+  },
+  {
+    name: 'packets that are sent again after a timeout give RTT samples',
+    source:
+      'RFC 6298, section 3 (Karn). The acknowledgement of the first copy makes the RTO far too short',
+    code: [patch(sender, 'send', ' && last > flow.recover', '')],
+  },
+  {
+    name: 'a sender keeps its window while it is idle, and then bursts',
+    source: 'RFC 5681, section 4.1',
+    code: [patch(client, 'end', 'hasGrown(state, home)', 'false')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'marks never shrink a window below two packets',
+    source: 'RFC 9438, section 4.6',
+    code: [patch(reaction, 'ecnMark', 'reduced(flow, place, 1)', 'reduced(flow, place)')],
+  },
+  {
+    name: 'the server keeps state for any name in a packet',
+    source: 'RFC 4987: state for unverified senders exhausts memory',
+    code: [patch(receiver, 'fits', 'setting.clients?.has(sender) === false', 'false')],
+    shownBy: 1,
   },
 ];

@@ -7,7 +7,7 @@ import { initialWindow } from '../../impl/congestion-control/controller.ts';
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
 
-const setting: Setting = {
+export const setting: Setting = {
   clients: new Map([
     ['alice', newReno],
     ['bob', cubic],

@@ -74,6 +74,11 @@ Half == Max(Min(cwnd, sent - acked) \div 2, 2)
 
 Reduce == ssthresh' = Half /\ cwnd' = Min(cwnd, Half) /\ credit' = 0
 
+\* Marks shrink a window down to a single packet: RFC 3168, section 6.1.2.
+ReduceOnMark ==
+    /\ cwnd' = Max(Min(cwnd, sent - acked) \div 2, 1)
+    /\ ssthresh' = Half /\ credit' = 0
+
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* The sender.                                                             *)
@@ -134,7 +139,7 @@ EcnMark ==
     /\ sent' = Max(sent, Heard.acked)
     /\ dups' = 0
     /\ phase' = "reduced" /\ recover' = sent'
-    /\ Reduce
+    /\ ReduceOnMark
     /\ UNCHANGED <<written, data, queue, received>>
 
 \* After a timeout packets are sent again that had arrived.  The duplicates
@@ -172,6 +177,14 @@ Rto ==
     /\ sent' = acked + 1
     /\ Post(acked + 1)
     /\ UNCHANGED <<written, acked, queue, acks, received>>
+
+\* Nothing was sent for an RTO, so the window would be sent as one burst.
+\* RFC 5681, section 4.1.
+IdleRestart ==
+    /\ acked = written /\ cwnd > FirstWindow
+    /\ cwnd' = FirstWindow /\ credit' = 0
+    /\ phase' = IF IsReacting THEN "open" ELSE phase
+    /\ UNCHANGED <<numbers, recover, ssthresh, network, received>>
 
 \* The user gives up, or the sender crashes.  What follows is another
 \* connection, to which old packets mean nothing.
@@ -244,7 +257,8 @@ DisturbAcks(road) ==
 ----------------------------------------------------------------------------
 Next ==
     \/ \E count \in Packet : Write(count)
-    \/ Send \/ Ack \/ EcnMark \/ DupAck \/ ThreeDup \/ Rto \/ BeginAnew
+    \/ Send \/ Ack \/ EcnMark \/ DupAck \/ ThreeDup \/ Rto
+    \/ IdleRestart \/ BeginAnew
     \/ Enqueue \/ Mark \/ DropTail \/ Receive \/ Discard
     \/ \E road \in Disturbed(data) : DisturbData(road)
     \/ \E road \in Disturbed(acks) : DisturbAcks(road)

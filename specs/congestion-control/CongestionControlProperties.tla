@@ -49,7 +49,7 @@ SsthreshRuleProp ==
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* Packets are lost only where the queue is full, the timer waits long     *)
-(* enough, and nobody gives up.                                            *)
+(* enough, and nobody gives up or is idle for long.                        *)
 (***************************************************************************)
 Listen == Ack \/ EcnMark \/ DupAck \/ ThreeDup
 

@@ -1,0 +1,84 @@
+/** The soak of congestion control: senders with both controllers overload one queue, and sometimes pause. */
+import { defineSoak } from 'lockstep/model';
+import {
+  congestionControl,
+  type Setting,
+} from '../../impl/congestion-control/congestion-control.ts';
+import { cubic } from '../../impl/congestion-control/cubic.ts';
+import { newReno } from '../../impl/congestion-control/new-reno.ts';
+import { rightChecksums } from './condition.ts';
+import { invariantsOf, stepProperties, timedOf } from './properties.ts';
+import { setting as small } from './scopes.ts';
+
+interface Drawn {
+  readonly senders: number;
+  readonly queueMax: number;
+  readonly marks: boolean;
+  readonly firstWindow: number;
+}
+
+const packetsMax = 16;
+/** The least and the longest RTO, in ticks. */
+const [least, most] = [15, 60];
+
+function settingOf({ senders, queueMax, marks, firstWindow }: Drawn): Setting {
+  const clients = [
+    ['alice', newReno],
+    ['bob', cubic],
+    ['carol', newReno],
+  ] as const;
+  return {
+    ...small,
+    clients: new Map(clients.slice(0, senders)),
+    firstWindow,
+    queueMax,
+    markFrom: marks ? queueMax / 2 : queueMax,
+    timeout: { least: least * small.tickMillis, most: most * small.tickMillis },
+    beat: 3,
+    ticksEach: 1,
+    patience: 2 * most,
+  };
+}
+
+/** A transfer at half of a fair share of the link, and two timeouts. */
+const transferTicks = ({ senders }: Drawn): number => 2 * senders * packetsMax + 2 * most;
+
+export const soak = defineSoak<Drawn>({
+  draw: (fc) =>
+    fc.record({
+      senders: fc.constantFrom(2, 3),
+      queueMax: fc.constantFrom(4, 8),
+      marks: fc.boolean(),
+      firstWindow: fc.constantFrom(1, 2, 4),
+    }),
+  cluster: (drawn) => congestionControl(settingOf(drawn)),
+  load({ random, sequence }) {
+    const length = random.below(packetsMax * small.packetBytes + 1);
+    return { type: 'transfer', bytes: `${sequence}.`.repeat(length).slice(0, length) };
+  },
+  thinkTicks: ({ random }) => (random.chance(0.15) ? [least, 2 * least] : [0, 2]),
+  // A server that restarts has forgotten its connections, so their users have to give up.
+  giveUpTicks: (drawn) => 2 * transferTicks(drawn),
+  faults: { crashable: ['alice', 'bob', 'gateway', 'server'] },
+  survives: ['packet loss'],
+  recoversFrom: ['network outage', 'node down'],
+  runs: 4,
+  invariants: (drawn) => invariantsOf(settingOf(drawn)),
+  stepProperties,
+  timed: (drawn) => timedOf(settingOf(drawn)),
+  condition: rightChecksums,
+  bounds: {
+    recoveryTicks: (drawn) => 3 * transferTicks(drawn),
+    failoverTicks: (drawn) => 2 * transferTicks(drawn),
+    starvationTicks: transferTicks,
+    errorRate: 0,
+    // Three messages for a packet, half of `packetsMax` in a transfer, and at most one copy of each.
+    messagesPerOperation: 3 * packetsMax,
+    // One packet for each RTO of a sender, after one window.
+    messagesPerTickInOutage: ({ senders }) => senders * (2 / least + (3 * packetsMax) / 200),
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+});

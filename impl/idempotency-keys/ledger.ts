@@ -51,6 +51,24 @@ export function keyCountOf({ rows }: Database, account: string): number {
   return count;
 }
 
+/** The compacted form of all transactions before it. Expired keys are gone. */
+export type Snapshot = Omit<Database, 'leased'> & { readonly type: 'snapshot' };
+
+export type DatabaseRecord = Transaction | Snapshot;
+
+export function restored(records: readonly DatabaseRecord[]): Database {
+  return records.reduce<Database>((state, record) => {
+    if (!('type' in record)) return record.reduce(change, state);
+    const { type: _, ...stored } = record;
+    return { ...first, ...stored };
+  }, first);
+}
+
+export function compacted(records: readonly DatabaseRecord[]): readonly Snapshot[] {
+  const { today, charges, balances, rows } = restored(records);
+  return [{ type: 'snapshot', today, charges, balances, rows }];
+}
+
 export function commit(state: Database, record: Transaction): Step<Database, KeyEffect> {
   return { state: record.reduce(change, state), effects: [persist(record)] };
 }

@@ -71,11 +71,22 @@ function withRecord(state: Broker, record: BrokerRecord): Broker {
   return { ...state, kept };
 }
 
+/** The events that the records leave. It takes linear time, however long the backlog was. */
+function keptAfter(records: readonly BrokerRecord[]): readonly OrderEvent[] {
+  const kept = new Map<number, OrderEvent>();
+  for (const record of records) {
+    if (record.type === 'kept') kept.set(record.event.number, record.event);
+    else kept.delete(record.number);
+  }
+  return [...kept.values()];
+}
+
 export type BrokerProgram = Program<Broker, Message, BrokerRecord, never, never, OutboxEffect>;
 
 export function brokerProgram(setting: Setting): BrokerProgram {
   return {
-    start: (_self, records) => redeliver(records.reduce(withRecord, { setting, kept: [] })),
+    start: (_self, records) => redeliver({ setting, kept: keptAfter(records) }),
+    compacted: (_self, records) => keptAfter(records).map((event) => ({ type: 'kept', event })),
     receive(state, message) {
       switch (message.type) {
         case 'Publish':

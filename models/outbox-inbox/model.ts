@@ -1,4 +1,5 @@
 /** Outbox and inbox: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
 import { exactlyOnce, settled } from './exactly-once.ts';
@@ -6,6 +7,8 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedInbox, refinedOutbox, replayed } from './scopes.ts';
+import { soak } from './soak.ts';
+import { timed } from './timed.ts';
 import { anything, itself } from './workload.ts';
 
 const refine = {
@@ -35,6 +38,8 @@ export const model = defineModel({
     { file: 'MCOutboxInboxDebugReturn.cfg', expect: { violation: 'DebugReturn', states: 9 } },
   ],
   mapping,
+  timed,
+  soak,
   replay: {
     config: 'MCOutboxInboxReplay.cfg',
     protocol: replayed,

@@ -135,4 +135,17 @@ export const mutants: readonly Mutant[] = [
     source: 'Helland, Life beyond Distributed Transactions, CIDR 2007: messages that are retried',
     code: [patch(shop, 'serve', "if (status === 'new')", 'if (true)')],
   },
+  {
+    name: 'the warehouse never compacts its records',
+    source: 'unbounded logs: the disk and the restart time grow with every change',
+    code: [
+      patch(
+        warehouse,
+        'warehouseProgram',
+        '[record.event.order, record]',
+        '[record.event.number, record]',
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

@@ -25,7 +25,8 @@ function alone(transactionsMax: number, eventsMax: number): Protocol {
 
 type LimitedBroker = Broker & { readonly taken: number };
 
-function limited(broker: BrokerProgram, eventsMax: number) {
+/** It counts the records, so it does not compact them. */
+function limited({ compacted: _, ...broker }: BrokerProgram, eventsMax: number) {
   const count = (records: readonly unknown[]) =>
     records.filter((record) => (record as BrokerRecord).type === 'kept').length;
   return {

@@ -270,7 +270,8 @@ function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): bool
   return issuer.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
 
-const dayOf = (date: string) => Math.floor(Date.parse(date) / 86_400_000);
+/** Days with their fraction: a certificate ends at its second, and not at midnight. */
+const dayOf = (date: string) => Date.parse(date) / 86_400_000;
 
 /** A chain is valid only while all of its certificates are. */
 function certified(path: readonly X509Certificate[], name: string): Certified | undefined {

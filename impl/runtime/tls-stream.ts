@@ -33,7 +33,8 @@ const timeoutMillis = 10_000;
 const toBytes = (data: Uint8Array): Bytes => Buffer.from(data).toString('latin1');
 const fromBytes = (bytes: Bytes): Buffer => Buffer.from(bytes, 'latin1');
 const secret = (size: number) => toBytes(randomBytes(size));
-const today = () => Math.floor(Date.now() / 86_400_000);
+/** Certificates count whole seconds, and include their last one. */
+const today = () => Math.floor(Date.now() / 1_000) / 86_400;
 
 /** Connections of one node share their tickets. Throws RangeError for certificates that do not fit into a record. */
 export function tlsNode({ cert, key, ca = [] }: TlsOptions): TlsNode {

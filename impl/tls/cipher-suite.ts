@@ -11,7 +11,7 @@ export interface Certified {
   readonly key: Bytes;
   /** It is made out to the name that was asked for. */
   readonly isForName: boolean;
-  /** Days, the last one included. */
+  /** The validity period in days, which may have a fraction. Both ends are included. */
   readonly from: number;
   readonly until: number;
 }

@@ -28,7 +28,7 @@ export interface Host {
   readonly self: NodeId;
   /** How many handshakes it has begun or answered. */
   readonly count: number;
-  /** The day, as it was last told. */
+  /** The time in days, as it was last told. It needs its fraction where certificates end during a day. */
   readonly today: number;
   /** A server has some. */
   readonly credentials: readonly Credential[];

@@ -1,10 +1,13 @@
 /** The operations and inputs that tls accepts. */
 
-import { fields, integer, list, name, text, variants } from '../lib/validation/shape.ts';
+import { fields, list, name, numberIn, text, variants } from '../lib/validation/shape.ts';
 import type { Shapes } from '../lib/validation/validated.ts';
 import type { Credential } from './connection.ts';
 
-const credential = fields<Credential>({ name, chain: list(text()), key: text(), from: integer() });
+/** A day may have a fraction. */
+const day = numberIn(Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+
+const credential = fields<Credential>({ name, chain: list(text()), key: text(), from: day });
 
 export const tlsShapes = {
   operations: variants({
@@ -14,7 +17,7 @@ export const tlsShapes = {
     close: { connection: name },
   }),
   inputs: variants({
-    today: { day: integer() },
+    today: { day },
     install: { credential },
     'give up': {},
   }),

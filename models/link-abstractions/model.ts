@@ -1,11 +1,14 @@
 /** Links: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { perfectLinks, settled } from './deliveries.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedAttacked, refinedCrash, replayed, running } from './scopes.ts';
+import { soak } from './soak.ts';
 
 export const model = defineModel({
   name: 'link-abstractions',
@@ -33,6 +36,10 @@ export const model = defineModel({
     { file: 'MCAuthenticatedLink.cfg', expect: ok(117, 253, 9) },
   ],
   mapping,
+  invariants,
+  stepProperties,
+  timed,
+  soak,
   replay: {
     ...replayed,
     faults: usualFaults,

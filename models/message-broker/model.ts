@@ -1,4 +1,5 @@
 /** A message broker: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { atLeastOnce, settled } from './at-least-once.ts';
 import { equivalents } from './equivalents.ts';
@@ -6,6 +7,8 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedCrash, refinedGroups, refinedRedrive, replayed } from './scopes.ts';
+import { soak } from './soak.ts';
+import { timed } from './timed.ts';
 import { anything, once } from './workload.ts';
 
 const refine = {
@@ -42,6 +45,8 @@ export const model = defineModel({
     { file: 'MCFairBrokerDebugOneRound.cfg', expect: { violation: 'DebugOneRound', states: 12 } },
   ],
   mapping,
+  timed,
+  soak,
   replay: {
     config: 'MCMessageBrokerReplay.cfg',
     protocol: replayed,

@@ -103,4 +103,17 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'a noisy neighbour fills the queue, and the quiet one is third',
     spec: brokenSpec('MCFairBrokerBrokenOneQueue.cfg', 'QuotaTenantLatencyInv'),
   },
+  {
+    name: 'an extension hides the message only for the usual time of the work',
+    source: `${sqs}: ChangeMessageVisibility. A slow consumer loses its message, and the work is done twice`,
+    code: [
+      patch(
+        broker,
+        'extend',
+        'hide(message)',
+        `{ kind: 'setTimer', timer: timerOf(message), ticks: ticks.work }`,
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

@@ -1,10 +1,13 @@
 /** TLS: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedMiddle, refinedResumed, replayed, running } from './scopes.ts';
+import { soak } from './soak.ts';
 import { secureStreams } from './streams.ts';
 import { settled } from './workload.ts';
 
@@ -35,6 +38,9 @@ export const model = defineModel({
     { file: 'MCTlsRotationDebugOne.cfg', expect: { violation: 'DebugOne', states: 9 } },
   ],
   mapping,
+  invariants,
+  timed,
+  soak,
   replay: {
     ...replayed,
     faults: usualFaults,

@@ -13,7 +13,7 @@ const past = [1, 9] as const;
 export const credential = (key: string, made: string, days: readonly [number, number] = present) =>
   [{ name: 'shop', chain: [certificate(made, key, days)], key, from: days[0] }] as const;
 
-const credentials = new Map([
+export const credentials = new Map([
   ['shop', credential('<key of shop>', 'shop')],
   ['shop2', credential('<key of shop>', 'shop')],
   ['thief', credential('<old key of shop>', 'shop', past)],
@@ -21,7 +21,7 @@ const credentials = new Map([
   ['copy', [{ ...credential('<key of shop>', 'shop')[0], key: '<key of copy>' }]],
 ]);
 
-const setting: Setting = {
+export const setting: Setting = {
   clients: ['alice', 'bob'],
   servers: ['shop', 'shop2', 'thief', 'fake', 'copy'],
   groups: ['Strong', 'Weak'],

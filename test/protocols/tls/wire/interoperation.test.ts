@@ -70,6 +70,18 @@ describe('our client and a server of node:tls', () => {
     expect(await text(stream)).toBe(long);
   });
 
+  test.each([
+    ['two hours after it has expired', '2119-12-31T02:00:00Z'],
+    ['a second after it has expired', '2119-12-31T00:00:01Z'],
+  ])('our client refuses a certificate %s', async (_, time) => {
+    const { port } = await serve({});
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.parse(time));
+    const stream = dial(port);
+    now.mockRestore();
+    stream.end('a');
+    await expect(text(stream)).rejects.toThrow('certificate_expired');
+  });
+
   test('know each other by a ticket the second time', async () => {
     const { port } = await serve({}, (socket) => {
       socket.once('data', () => socket.end(`${socket.isSessionReused()}`));

@@ -8,6 +8,7 @@ import { mutants } from './mutants.ts';
 import { invariantsOf, onlyKnownSenders, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { dropping, marking, replayed, running, setting } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, few, load, settled, status } from './workload.ts';
 
@@ -63,7 +64,8 @@ export const model = defineModel({
     ],
     crashesMax: 2,
     crashable: ['alice', 'bob'],
-    histories: 40,
+    histories: 24,
+    settings,
     eventsMax: 150,
     settled,
   },

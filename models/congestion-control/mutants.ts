@@ -105,7 +105,7 @@ export const mutants: readonly Mutant[] = [
     name: 'the sender does not ask whether the receiver has room',
     source: 'RFC 5681, section 3.1: the smaller of both windows',
     code: [patch(sender, 'send', 'acked + windowMax, ', '')],
-    shownBy: 8,
+    shownBy: 33,
     spec: brokenSpec('MCCongestionControlBrokenNoRoom.cfg', 'BoundedMemoryInv'),
   },
   {
@@ -138,6 +138,7 @@ export const mutants: readonly Mutant[] = [
     name: 'marks never shrink a window below two packets',
     source: 'RFC 9438, section 4.6',
     code: [patch(reaction, 'ecnMark', 'reduced(flow, place, 1)', 'reduced(flow, place)')],
+    shownBy: 3,
   },
   {
     name: 'the server keeps state for any name in a packet',

@@ -97,7 +97,14 @@ export const scenarios: readonly Scenario[] = [
     )
     .check(sending('alice', ...upTo(14), 7, 7, ...upTo(24).slice(6)))
     .check(
-      waiting('alice', ...Array(7).fill(100), 200, 400, ...Array(9).fill(800), ...Array(4).fill(100))),
+      waiting(
+        'alice',
+        ...Array(7).fill(100),
+        200,
+        400,
+        ...Array(9).fill(800),
+        ...Array(4).fill(100),
+      ),
     ),
   scenario('the queue is long: a mark halves the window before anything is lost')
     .from('RFC 3168')

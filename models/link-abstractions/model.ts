@@ -7,7 +7,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedAttacked, refinedCrash, replayed, running } from './scopes.ts';
+import { refined, refinedAttacked, refinedCrash, replayed, running, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 
 export const model = defineModel({
@@ -47,6 +47,7 @@ export const model = defineModel({
     histories: 45,
     eventsMax: 95,
     settled,
+    settings,
   },
   refine: refined,
   refineAlso: [refinedCrash, refinedAttacked],

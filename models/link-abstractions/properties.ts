@@ -12,8 +12,8 @@ import {
 import type { Data } from '../../impl/link-abstractions/message.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
 
-/** The attacker is a node too. */
-const isLink = (state: object): boolean => 'lines' in state;
+/** The attacker is a node too, and has no state. */
+const isLink = (state: Link | null): boolean => state !== null;
 
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Link>(

@@ -1,5 +1,5 @@
 /** The nodes that are looked at: three in random histories, with an attacker, and two for every step. */
-import type { World } from 'lockstep/model';
+import { defineSettings, type World } from 'lockstep/model';
 import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions.ts';
 import { attacked, symbolicKeys } from './attacker.ts';
 import { attacks, firstAttack, sayOnce, talk } from './workload.ts';
@@ -17,6 +17,17 @@ export const replayed = {
   workload: (world: World) => [...talk(world, 6), ...attacks(world)],
   crashable: three,
 } as const;
+
+/** The window is in the code alone, so no constant follows it. */
+export const settings = defineSettings({
+  histories: 30,
+  draw: (fc) => fc.record({ window: fc.constantFrom(1, 2, 6), longest: fc.constantFrom(10, 25) }),
+  scope: ({ window, longest }) => ({
+    protocol: attacked(
+      linkAbstractions({ nodes: three, window, pauseTicks: [10, longest] }, symbolicKeys),
+    ),
+  }),
+});
 
 /** A cluster on one machine, to be looked at. Real ones have `hmacKeys`, and keys of their own. */
 export const running = {

@@ -6,7 +6,7 @@ import { exactlyOnce, settled } from './exactly-once.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedInbox, refinedOutbox, replayed } from './scopes.ts';
+import { refined, refinedInbox, refinedOutbox, replayed, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 import { timed } from './timed.ts';
 import { anything, itself } from './workload.ts';
@@ -50,6 +50,7 @@ export const model = defineModel({
     histories: 40,
     eventsMax: 200,
     settled,
+    settings,
   },
   run: { workload: anything(300) },
   refine: {

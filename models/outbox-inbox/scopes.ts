@@ -1,5 +1,5 @@
 /** The worlds in which shop and warehouse are looked at, and the orders that each of them has. */
-import type { NodeId, Protocol, World } from 'lockstep/model';
+import { defineSettings, type NodeId, nodeNames, type Protocol, type World } from 'lockstep/model';
 import type { Broker, BrokerProgram } from '../../impl/outbox-inbox/broker.ts';
 import type { BrokerRecord, Message } from '../../impl/outbox-inbox/message.ts';
 import { outboxInbox } from '../../impl/outbox-inbox/outbox-inbox.ts';
@@ -11,6 +11,20 @@ export const replayed = outboxInbox({
   ...nodes,
   relays: ['relay1', 'relay2'],
   clients: ['alice', 'bob', 'carol'],
+});
+
+export const settings = defineSettings({
+  histories: 16,
+  draw: (fc) => fc.record({ batch: fc.constantFrom(1, 3, 16), relays: fc.constantFrom(1, 3) }),
+  scope: ({ batch, relays }) => ({
+    protocol: outboxInbox({
+      ...nodes,
+      batch,
+      relays: nodeNames('relay', relays),
+      clients: replayed.clients,
+    }),
+    survives: relays > 1 ? [['relay1', 'relay2']] : [],
+  }),
 });
 
 /** Without clients: the shop changes orders by itself. The broker takes so many events; those that come again count. */
@@ -63,6 +77,6 @@ export const refinedOutbox: Protocol = {
 };
 
 export function ordersOf({ protocol }: World): readonly string[] {
-  if (protocol === replayed) return ['o1', 'o2', 'o3'];
+  if (protocol.clients.length > 0) return ['o1', 'o2', 'o3'];
   return protocol === refinedOutbox ? ['o1', 'o2'] : ['o1'];
 }

@@ -10,8 +10,8 @@ import {
 import type { Host } from '../../impl/tls/host.ts';
 import type { Message } from '../../impl/tls/message.ts';
 
-/** The attacker is a node too. */
-const isHost = (state: object): boolean => 'connections' in state;
+/** The attacker is a node too, and has no state. */
+const isHost = (state: Host | null): boolean => state !== null;
 
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Host>('connections and tickets are within the capacity', isHost, (host) =>

@@ -75,9 +75,9 @@ Half == Max(Min(cwnd, sent - acked) \div 2, 2)
 Reduce == ssthresh' = Half /\ cwnd' = Min(cwnd, Half) /\ credit' = 0
 
 \* Marks shrink a window down to a single packet: RFC 3168, section 6.1.2.
-ReduceOnMark ==
-    /\ cwnd' = Max(Min(cwnd, sent - acked) \div 2, 1)
-    /\ ssthresh' = Half /\ credit' = 0
+HalfOnMark == Max(Min(cwnd, sent - acked) \div 2, 1)
+
+ReduceOnMark == ssthresh' = Half /\ cwnd' = HalfOnMark /\ credit' = 0
 
 ----------------------------------------------------------------------------
 (***************************************************************************)

@@ -1,5 +1,6 @@
 /** Checks of every sender, also those with CUBIC, and of the mechanisms below the specification: RTT samples and timers. */
 import {
+  type Envelope,
   type Event,
   type NodeInvariant,
   type NodeStep,
@@ -58,7 +59,7 @@ export const onlyKnownSenders = stepProperty<Server>(
   'the server keeps no state for an unknown sender',
   ({ node, event }) => node === 'server' && event.type === 'deliver',
   ({ before, event, world }) => {
-    const packet = { ...(event as { readonly message: Packet }).message, sender: 'nobody' };
+    const packet = { ...(event as { readonly message: Envelope }).message, sender: 'nobody' };
     return world.protocol.program('server').receive(before, packet) === undefined;
   },
 );

@@ -32,6 +32,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['network outage'],
   runs: 5,
+  condition: { waived: 'it reads all records, which the soak compacts' },
   checks: [
     {
       name: 'every message since the last start of its sender is delivered and acknowledged',

@@ -85,6 +85,7 @@ export const soak = defineSoak<Drawn, Troubles>({
   recoversFrom: [{ kind: 'node down', name: 'broker down', among: ['broker'] }, 'network outage'],
   runs: 5,
   settleTicks: (drawn) => (drawn.quota + 1) * roomTicks(drawn),
+  condition: { waived: 'it reads all records, which the soak compacts' },
   checks: [
     { name: 'the queues are empty', at: 'rest', holds: (view) => storedIn(view).length === 0 },
     {

@@ -56,6 +56,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: [{ kind: 'node down', name: 'shop down', among: ['shop'] }, 'all down'],
   runs: 6,
+  condition: { waived: 'it reads all records, which the soak compacts' },
   checks: [
     {
       name: 'the warehouse catches up to within a change of each client',

@@ -6,7 +6,7 @@
 
 import type { CausalContext } from '../crdts/causal-context.ts';
 import { valueAt } from '../lib/collections/large-map.ts';
-import { send } from '../lib/effects.ts';
+import { persist, send } from '../lib/effects.ts';
 import { sha256 } from '../lib/hash/sha256.ts';
 import { andThen, forEachItem } from '../lib/steps.ts';
 import { isWithin, joinVectors } from '../lib/version-vector.ts';
@@ -117,17 +117,23 @@ export function hearing<M extends { readonly floor: CausalContext }>(
   return andThen(raiseFloor(before, message.floor), (state) => next(state, message));
 }
 
-/** The floor rises, the tombstones below it go, and the other replicas have to hear of the new floor. */
-function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
+/**
+ * Raises the floor and collects the tombstones below it. The floor is durable before any record that relies on it, since it
+ * alone rejects late copies of collected values. The other replicas learn it in the next comparison.
+ * @spec Tombstones!RaiseFloor
+ */
+export function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
   if (isWithin(heard, state.floor)) return { state, effects: [] };
   const floor = joinVectors(state.floor, heard);
-  return changed(collect({ ...state, floor }));
+  const next = changed(collect({ ...state, floor }));
+  return { state: next.state, effects: [persist({ type: 'floor', floor }), ...next.effects] };
 }
 
 /**
  * A deleted key goes if all have seen the deletion. A tombstone with a newer sibling goes too. One that is itself the newest
  * sibling stays: without it an older value would come first, as if it had come back.
  * @spec MerkleSync!Collect
+ * @spec Tombstones!Collect
  */
 export function collect(state: Replica): Replica {
   const { tree, tombstoned, floor } = state;

@@ -90,6 +90,16 @@ export interface EntryRecord {
   readonly made?: { readonly client: NodeId; readonly number: number };
 }
 
+export type ReplicaRecord =
+  | EntryRecord
+  /** The floor has risen, and the tombstones that it covers are collected. */
+  | { readonly type: 'floor'; readonly floor: CausalContext }
+  /** Written by compaction: what the dropped records said, apart from entries and floor. */
+  | { readonly type: 'counters'; readonly clock: number; readonly requests: Requests };
+
+/** A deduplication table as plain data. */
+type Requests = readonly (readonly [client: NodeId, number: number])[];
+
 /** What a spare node keeps for a replica, until it has handed it off. */
 export type HintRecord =
   | {
@@ -100,9 +110,16 @@ export type HintRecord =
       readonly key: string;
       readonly known: Known;
     }
-  | { readonly type: 'handed off'; readonly replica: NodeId; readonly key: string };
+  | { readonly type: 'handed off'; readonly replica: NodeId; readonly key: string }
+  /** Written by compaction: all that is kept for a replica. */
+  | {
+      readonly type: 'kept';
+      readonly replica: NodeId;
+      readonly hints: readonly (readonly [key: string, known: Known])[];
+      readonly requests: Requests;
+    };
 
-export type StoreEffect = Effect<Message, EntryRecord | HintRecord | BlockTaken, Found | null>;
+export type StoreEffect = Effect<Message, ReplicaRecord | HintRecord | BlockTaken, Found | null>;
 
 /** In ticks. Whatever they are, no promise breaks: too short costs messages, and too long costs time. */
 export const ticks = { retry: 10, handOff: 30, compare: 50 } as const;

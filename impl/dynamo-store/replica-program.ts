@@ -4,34 +4,18 @@ import { send } from '../lib/effects.ts';
 import type { Program } from '../protocol.ts';
 import { compare, hearing, learn, receiveLeaf, start } from './anti-entropy.ts';
 import { seenIn } from './entry.ts';
-import { emptyTree } from './merkle.ts';
-import type { EntryRecord, Message, Setting, StoreEffect } from './message.ts';
-import {
-  answer,
-  changed,
-  create,
-  knownAt,
-  type Replica,
-  store,
-  tell,
-  withRecord,
-} from './replica.ts';
+import type { Message, ReplicaRecord, Setting, StoreEffect } from './message.ts';
+import { recover, snapshot } from './recovery.ts';
+import { answer, changed, create, knownAt, type Replica, store, tell } from './replica.ts';
 
-export type ReplicaProgram = Program<Replica, Message, EntryRecord, never, never, StoreEffect>;
+export type ReplicaProgram = Program<Replica, Message, ReplicaRecord, never, never, StoreEffect>;
 
 export function replicaProgram(setting: Setting): ReplicaProgram {
   return {
-    /** The floor is in memory only. Tombstones that it covered come back from the records, and are collected once more. */
+    compacted: (self, records) =>
+      records.length > 0 ? snapshot(recover(setting, self, records)) : [],
     start(self, records) {
-      const first = {
-        setting,
-        self,
-        tree: emptyTree,
-        tombstoned: new Set<string>(),
-        clock: 0,
-        made: new Map(),
-      };
-      const state = records.reduce(withRecord, { ...first, floor: {}, behind: [] });
+      const state = recover(setting, self, records);
       return records.length > 0 ? changed(state) : { state, effects: [] };
     },
     receive(state, message) {

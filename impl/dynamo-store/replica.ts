@@ -9,8 +9,9 @@ import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/re
 import { valueAt } from '../lib/collections/large-map.ts';
 import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import { send } from '../lib/effects.ts';
+import { isWithin } from '../lib/version-vector.ts';
 import type { NodeId, Step } from '../protocol.ts';
-import { type Entry, hasAll, isDeleted, join, type Known, nothing, withVersion } from './entry.ts';
+import { type Entry, isDeleted, join, type Known, nothing, withVersion } from './entry.ts';
 import { type MerkleTree, withLeafEntry } from './merkle.ts';
 import {
   type EntryRecord,
@@ -53,7 +54,8 @@ export function answer(
 
 /** The version gets a later time than all that its writer or this replica has seen.
  *  @spec DynamoQuorum!Create
- *  @spec MerkleSync!Create */
+ *  @spec MerkleSync!Create
+ *  @spec Tombstones!Create */
 export function create(
   state: Replica,
   { source: client, key, number, value, context }: MessageOf<'Write'>,
@@ -73,10 +75,13 @@ export function tell(state: Replica, { source: dest, key, number }: MessageOf<'W
 }
 
 /** @spec DynamoQuorum!Store
- *  @spec MerkleSync!Store */
+ *  @spec MerkleSync!Store
+ *  @spec Tombstones!Store */
 export function store(state: Replica, key: string, known: Known): ReplicaStep | undefined {
   const own = knownAt(state, key);
-  if (hasAll(own, known)) return undefined;
+  // Merkle trees hash contexts. So an entry also takes writes that the floor covers, or two roots would differ for ever.
+  const covered = valueAt(state.tree.entries, key)?.context ?? state.floor;
+  if (isWithin(known.context, covered)) return undefined;
   const { versions, context } = join(own, known);
   return keep(state, { type: 'entry', key, entry: { versions, context } });
 }

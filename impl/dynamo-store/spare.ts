@@ -4,7 +4,7 @@
  */
 
 import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/request-table.ts';
-import { withEntry, without } from '../lib/collections/sorted-map.ts';
+import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
 import { isWithin } from '../lib/version-vector.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -44,7 +44,9 @@ export function keepHint(
   const old = hints.get(key);
   const all = old === undefined ? known : join(old, known);
   const record: HintRecord = { type: 'hint', client, number, replica, key, known: all };
-  return { state: withRecord(state, record), effects: [{ kind: 'persist', record }, later] };
+  // Restarting a running timer would postpone the handoff for as long as hints arrive.
+  const timer = keepsAny(state) ? [] : [later];
+  return { state: withRecord(state, record), effects: [{ kind: 'persist', record }, ...timer] };
 }
 
 const later: StoreEffect = { kind: 'setTimer', timer: 'hand off', ticks: ticks.handOff };
@@ -79,23 +81,40 @@ export function keepsAny({ kept }: Spare): boolean {
 
 /** Applies a record: at once, and again after a crash. */
 function withRecord(state: Spare, record: HintRecord): Spare {
-  const { replica, key } = record;
-  const { hints, taken } = state.kept.get(replica) ?? nothingKept;
-  const kept: Kept =
-    record.type === 'hint'
-      ? {
-          hints: withEntry(hints, key, record.known),
-          taken: recordRequest(taken, record.client, record.number),
-        }
-      : { hints: without(hints, key), taken };
-  return { ...state, kept: withEntry(state.kept, replica, kept) };
+  const kept = keptAfter(state.kept.get(record.replica) ?? nothingKept, record);
+  return { ...state, kept: withEntry(state.kept, record.replica, kept) };
+}
+
+function keptAfter({ hints, taken }: Kept, record: HintRecord): Kept {
+  switch (record.type) {
+    case 'hint':
+      return {
+        hints: withEntry(hints, record.key, record.known),
+        taken: recordRequest(taken, record.client, record.number),
+      };
+    case 'handed off':
+      return { hints: without(hints, record.key), taken };
+    case 'kept':
+      return { hints: sortedMap(record.hints), taken: sortedMap(record.requests) };
+  }
+}
+
+function recover(self: NodeId, records: readonly HintRecord[]): Spare {
+  return records.reduce(withRecord, { self, kept: new Map() });
 }
 
 export type SpareProgram = Program<Spare, Message, HintRecord, never, never, StoreEffect>;
 
 export const spareProgram: SpareProgram = {
+  compacted: (self, records) =>
+    [...recover(self, records).kept].map(([replica, { hints, taken }]) => ({
+      type: 'kept',
+      replica,
+      hints: [...hints],
+      requests: [...taken],
+    })),
   start(self, records) {
-    const state = records.reduce(withRecord, { self, kept: new Map() });
+    const state = recover(self, records);
     return { state, effects: keepsAny(state) ? [later] : [] };
   },
   receive(state, message) {

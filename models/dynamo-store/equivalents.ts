@@ -8,7 +8,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'anti-entropy.ts raiseFloor: state.floor, heard => heard, state.floor': joined,
   'entry.ts withVersion: entry.context, context => context, entry.context': joined,
   'entry.ts withVersion: version, ...others => ...others, version': 'they are put in order',
-  'replica.ts store: own, known => known, own #2': joined,
+  'replica.ts store: own, known => known, own': joined,
   'spare.ts keepHint: old, known => known, old': joined,
   'spare.ts handOff: 0 => 1': 'no spare node looks at the number that comes back',
   'entry.ts join: a.floor, b.floor => b.floor, a.floor': joined,
@@ -16,7 +16,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'entry.ts isNewer: a.actor > b.actor => (a.actor >= b.actor)':
     'no two versions have the same dot',
   'replica.ts create: 1 => 2': leavesOut,
-  'replica-program.ts replicaProgram.start: 0 => 1': leavesOut,
+  'recovery.ts recover: 0 => 1': leavesOut,
   'anti-entropy.ts receiveLeaf: ...effects, ...answer => ...answer, ...effects':
     'what is not yet on disk here came from the replica that is answered, and that has it',
   'merkle.ts entryText: key, textOf(context) => textOf(context), key':

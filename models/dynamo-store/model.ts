@@ -4,6 +4,7 @@ import { strongAndRegular } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import {
   kindMax,
@@ -14,6 +15,9 @@ import {
   strongRead,
   withReplicas,
 } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { tombstones } from './tombstones.ts';
 import { anything, each, get, mortal, put, settled } from './workload.ts';
 
 const refined = {
@@ -46,6 +50,8 @@ export const model = defineModel({
     { file: 'MCDynamoQuorumWeak.cfg', expect: ok(958, 13_958, 16) },
     { file: 'MCDynamoQuorumLiveness.cfg', expect: ok(24, 182, 8) },
     { file: 'MCMerkleSync.cfg', expect: ok(852, 7670, 21) },
+    { file: 'MCTombstones.cfg', expect: ok(93, 3488, 11) },
+    { file: 'MCTombstonesLiveness.cfg', expect: ok(165, 6161, 11) },
     { file: 'MCMerkleSyncLarge.cfg', expect: ok(63_252, 652_715, 30) },
     { file: 'MCMerkleSyncLiveness.cfg', expect: ok(1664, 14_981, 21) },
     {
@@ -62,6 +68,10 @@ export const model = defineModel({
     },
   ],
   mapping,
+  mappings: [{ mapping: tombstones, config: 'MCTombstonesReplay.cfg' }],
+  stepProperties,
+  timed,
+  soak,
   replay: {
     config: 'MCDynamoQuorumCodeReplay.cfg',
     protocol: replayed,
@@ -73,6 +83,7 @@ export const model = defineModel({
     histories: 35,
     eventsMax: 220,
     settled,
+    settings,
   },
   run,
   refine: {

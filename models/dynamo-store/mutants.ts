@@ -146,4 +146,48 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'a copy of a write comes late, and makes no second version',
   },
+  {
+    name: 'the floor is kept in memory only',
+    source:
+      'cleanup that relies on volatile state: after a restart, a late hint brings a deleted value back',
+    code: [patch(antiEntropy, 'raiseFloor', "persist({ type: 'floor', floor }), ", '')],
+    shownBy: 3,
+    spec: brokenSpec('MCTombstonesBrokenVolatileFloor.cfg', 'NoResurrectionProp'),
+  },
+  {
+    name: 'contexts that differ only below the floor are not merged',
+    source:
+      'the hash and the merge disagree on equality: anti-entropy never ends, and tombstones stay',
+    code: [
+      patch(
+        replica,
+        'store',
+        'isWithin(known.context, covered)',
+        'Object.entries(known.context).every(([actor, n]) => n <= (covered[actor] ?? 0) || n <= (state.floor[actor] ?? 0))',
+      ),
+    ],
+    shownBy: 'soak',
+    spec: brokenSpec('MCTombstonesBrokenContexts.cfg', 'ContextsConvergeProp'),
+  },
+  {
+    name: 'a replica keeps all of its records',
+    source: 'a log without compaction: the disk grows with every write',
+    code: [
+      patch(
+        'impl/dynamo-store/replica-program.ts',
+        'compacted',
+        'snapshot(recover(setting, self, records))',
+        'records',
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'each hint restarts the handoff timer',
+    source: 'a timer that load postpones: no hint is handed off while others arrive',
+    code: [
+      patch('impl/dynamo-store/spare.ts', 'keepHint', 'keepsAny(state) ? [] : [later]', '[later]'),
+    ],
+    shownBy: 'soak',
+  },
 ];

@@ -1,6 +1,11 @@
 /** Which operations a world has seen on the key of the specification, by the names that its configurations give them. */
 import type { NodeId, RecordedOperation, World } from 'lockstep/model';
-import type { Message, MessageOf, Operation } from '../../impl/dynamo-store/message.ts';
+import type {
+  EntryRecord,
+  Message,
+  MessageOf,
+  Operation,
+} from '../../impl/dynamo-store/message.ts';
 
 /** The key that the specification looks at. */
 export const watched = 'x';
@@ -17,6 +22,12 @@ export interface Named {
 
 export function replicasOf({ protocol: { nodes } }: World): readonly NodeId[] {
   return nodes.filter((node) => node.startsWith('n'));
+}
+
+/** The records of a replica that change an entry. */
+export function entryRecords({ nodes }: World, replica: NodeId): readonly EntryRecord[] {
+  const records = (nodes.get(replica)?.records ?? []) as readonly EntryRecord[];
+  return records.filter(({ type }) => type === 'entry');
 }
 
 /** All messages that were ever sent, by type. Many worlds share the list. */

@@ -3,10 +3,17 @@ import type { NodeId, NodeWorld, World } from 'lockstep/model';
 import type { CausalContext } from '../../impl/crdts/causal-context.ts';
 import { type Dot, partsOf } from '../../impl/crdts/dot.ts';
 import { join, type Known, nothing, seenIn, type Version } from '../../impl/dynamo-store/entry.ts';
-import type { EntryRecord, Message, MessageOf } from '../../impl/dynamo-store/message.ts';
+import type { Message, MessageOf } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
 import type { Spare } from '../../impl/dynamo-store/spare.ts';
-import { type Named, operationsOf, replicasOf, sentIn, watched } from './operations.ts';
+import {
+  entryRecords,
+  type Named,
+  operationsOf,
+  replicasOf,
+  sentIn,
+  watched,
+} from './operations.ts';
 
 /** What is known of the key, in the words of the specification. */
 interface Knowledge {
@@ -29,7 +36,7 @@ export class Lens {
     this.#world = world;
     this.operations = operationsOf(world);
     this.#made = replicasOf(world).flatMap((replica) =>
-      (this.#node(replica).records as readonly EntryRecord[]).flatMap(({ key, entry, made }) => {
+      entryRecords(world, replica).flatMap(({ key, entry, made }) => {
         if (made === undefined || key !== watched) return [];
         // A version that was just made is the newest, and so the first.
         const [{ dot }] = entry.versions as readonly [Version];
@@ -49,6 +56,11 @@ export class Lens {
   messages<Type extends Message['type']>(type: Type): readonly MessageOf<Type>[] {
     const messages = (sentIn(this.#world).get(type) ?? []) as readonly MessageOf<Type>[];
     return messages.filter((message) => !('key' in message) || message.key === watched);
+  }
+
+  /** Whether a replica has made the version of this write. */
+  isMade(write: string): boolean {
+    return this.#made.some(({ name }) => name === write);
   }
 
   writes(context: CausalContext): readonly string[] {
@@ -90,8 +102,12 @@ export class Lens {
     ];
   }
 
+  knownAt(replica: NodeId): Known {
+    return knownAt(this.#state<Replica>(replica), watched);
+  }
+
   stored(replica: NodeId): Knowledge {
-    return this.knowledge(knownAt(this.#state<Replica>(replica), watched));
+    return this.knowledge(this.knownAt(replica));
   }
 
   hint(replica: NodeId): Knowledge {

@@ -17,7 +17,7 @@ const everything = kinds.flatMap((kind) =>
   Array.from({ length: kindMax }, (_, index) => `${kind}${index + 1}`),
 );
 
-const usual = { spares: ['spare'], clients: ['alice', 'bob', 'carol'] };
+export const usual = { spares: ['spare'], clients: ['alice', 'bob', 'carol'] };
 export const replayed = dynamoStore({
   ...usual,
   replicas: nodeNames('n', 3),

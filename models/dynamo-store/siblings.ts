@@ -5,10 +5,10 @@
 import type { NodeWorld, World } from 'lockstep/model';
 import { contains } from '../../impl/crdts/causal-context.ts';
 import { type Entry, isDeleted } from '../../impl/dynamo-store/entry.ts';
-import type { EntryRecord, Operation } from '../../impl/dynamo-store/message.ts';
+import type { Operation } from '../../impl/dynamo-store/message.ts';
 import type { Replica } from '../../impl/dynamo-store/replica.ts';
 import { keepsAny, type Spare } from '../../impl/dynamo-store/spare.ts';
-import { replicasOf } from './operations.ts';
+import { entryRecords, replicasOf } from './operations.ts';
 
 type Entries = ReadonlyMap<string, Entry>;
 
@@ -65,11 +65,9 @@ function lostWrite(world: World, entries: Entries): string | undefined {
 
 function versionsMade(world: World) {
   return replicasOf(world).flatMap((name) =>
-    ((world.nodes.get(name)?.records ?? []) as readonly EntryRecord[]).flatMap(
-      ({ key, made, entry: { versions } }) => {
-        const [newest] = versions;
-        return made === undefined || newest === undefined ? [] : [{ key, ...newest }];
-      },
-    ),
+    entryRecords(world, name).flatMap(({ key, made, entry: { versions } }) => {
+      const [newest] = versions;
+      return made === undefined || newest === undefined ? [] : [{ key, ...newest }];
+    }),
   );
 }

@@ -1,0 +1,95 @@
+/** Maps the entries and floors of the replicas to specs/dynamo-store/Tombstones.tla, for the key that DynamoQuorum describes. */
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  type NodeId,
+  stutter,
+} from 'lockstep/model';
+import { isDeleted, type Known } from '../../impl/dynamo-store/entry.ts';
+import type { Message } from '../../impl/dynamo-store/message.ts';
+import { isWithin } from '../../impl/lib/version-vector.ts';
+import { replicasOf, watched } from './operations.ts';
+import { type Lens, lensOf } from './projection.ts';
+import { namesIn } from './scopes.ts';
+
+const spec = defineSignature({
+  module: 'Tombstones',
+  variables: ['replaces', 'context', 'values', 'floor'],
+  actions: {
+    Create: ['n', 'w', 'old', 'collected'],
+    Store: ['n', 'copy', 'stable'],
+    RaiseFloor: ['n', 'stable'],
+    Collect: ['n'],
+    Crash: ['n'],
+  },
+});
+type Action = ActionOf<typeof spec>;
+
+export const tombstones = spec.mapping({
+  abstraction(world) {
+    const lens = lensOf(world);
+    const ofEach = (value: (replica: NodeId) => unknown) =>
+      new Map(replicasOf(world).map((replica) => [replica, value(replica)]));
+    const replaced = replacedIn(lens);
+    const writes = namesIn(world).filter((name) => !name.includes('Get'));
+    return {
+      replaces: new Map(writes.map((name) => [name, replaced.get(name) ?? none])),
+      context: ofEach((replica) => new Set(lens.writes(lens.knownAt(replica).context))),
+      values: ofEach((replica) => lens.stored(replica).siblings),
+      floor: ofEach((replica) => new Set(lens.writes(lens.knownAt(replica).floor))),
+    };
+  },
+  actions: {
+    deliver: (context) => (isReplica(context) ? received(context) : stutter),
+    crash: (context) => (isReplica(context) ? ['Crash', context.node] : stutter),
+    call: stutter,
+    timer: stutter,
+    input: stutter,
+    restart: stutter,
+  },
+});
+
+const none: ReadonlySet<string> = new Set();
+
+function isReplica({ before, node }: Pick<MappingContext, 'before' | 'node'>): boolean {
+  return replicasOf(before).includes(node);
+}
+
+/** For each write that has made a version, the writes in its client's context. */
+function replacedIn(lens: Lens): ReadonlyMap<string, ReadonlySet<string>> {
+  return new Map(
+    lens.messages('Write').flatMap(({ source, number, context }) => {
+      const { name } = lens.operation(source, number);
+      return lens.isMade(name) ? [[name, new Set(lens.writes(context))] as const] : [];
+    }),
+  );
+}
+
+function received({ node, event, before, after }: MappingContext): readonly Action[] {
+  const message = (event as { readonly message: unknown }).message as Message;
+  const [earlier, lens] = [lensOf(before), lensOf(after)];
+  const [old, now] = [earlier.knownAt(node), lens.knownAt(node)];
+  const writes = (vector: Known['context']) => new Set(lens.writes(vector));
+  const store = ({ context, floor }: Known): Action => [
+    'Store',
+    node,
+    writes(context),
+    writes(floor),
+  ];
+  if ('key' in message && message.key !== watched) return [];
+  if (message.type === 'Store') return [store(message.known)];
+  if (message.type === 'Write') {
+    const { name } = lens.operation(message.source, message.number);
+    if (earlier.isMade(name) || !lens.isMade(name)) return [];
+    const stable = writes(old.floor);
+    const collected = lens.writes(now.context).filter((write) => stable.has(write));
+    return [['Create', node, name, writes(message.context), new Set(collected)]];
+  }
+  const actions: Action[] = [];
+  if (!isWithin(now.floor, old.floor)) {
+    actions.push(['RaiseFloor', node, writes(now.floor)]);
+    if (isDeleted(old) && isWithin(old.context, now.floor)) actions.push(['Collect', node]);
+  }
+  return message.type === 'Leaf' ? [...actions, ...lens.inLeaf(message).map(store)] : actions;
+}

@@ -57,7 +57,8 @@ export function stableOf(state: Member): VectorClock {
   );
 }
 
-/** Nobody ever has less than was once said of it. What this node has, nobody tells it. */
+/** Takes in what a message says of other nodes. A node never loses a message, so counts only rise.
+ *  @spec MemberRemoval!Learn */
 export function learn(state: Member, source: NodeId, { have, stable }: News): Member {
   const known = state.known.map((clock, index) => {
     const node = state.setting.nodes[index];

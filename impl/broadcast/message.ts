@@ -35,7 +35,7 @@ export interface Post {
 export interface News {
   /** What the sender has. */
   readonly have: VectorClock;
-  /** What all nodes have. So a node also learns of those that it cannot hear itself. */
+  /** What all remaining nodes have, and with the uniform kind a majority of all nodes. So a node also learns of those that it cannot hear itself. */
   readonly stable: VectorClock;
 }
 

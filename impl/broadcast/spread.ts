@@ -5,7 +5,8 @@
  */
 
 import { send } from '../lib/effects.ts';
-import { countAt, covers } from '../lib/vector-clock.ts';
+import { quorumIndex } from '../lib/quorum.ts';
+import { countAt, covers, type VectorClock } from '../lib/vector-clock.ts';
 import type { NodeId } from '../protocol.ts';
 import {
   countOf,
@@ -22,8 +23,8 @@ import {
 } from './member.ts';
 import type { BroadcastEffect, News, Post } from './message.ts';
 
-/** Nothing is wrong if it is too short; it only costs messages. */
-const gossipTicks = 10;
+/** The period of anti-entropy. A shorter one only costs messages. */
+export const gossipTicks = 10;
 
 /** Only the next message of its origin is taken. An older one is here already, and a later one will be sent again.
  *  @spec CausalBroadcast!Receive */
@@ -80,8 +81,21 @@ export function tell(
   return send({ type, source: state.self, dest, ...newsOf(state) });
 }
 
+/**
+ * A receiver credits the stable messages to all nodes, including removed ones, and counts those for its quorum. So with the
+ * uniform kind a message is announced as stable only if a majority has it, however few members remain.
+ * @spec MemberRemoval!Announce
+ */
+export function announce(state: Member): VectorClock {
+  const stable = stableOf(state);
+  if (state.setting.kind !== 'uniform') return stable;
+  return stable.map((count, index) =>
+    Math.min(count, quorumIndex(state.known.map((clock) => countAt(clock, index)))),
+  );
+}
+
 function newsOf(state: Member): News {
-  return { have: haveOf(state), stable: stableOf(state) };
+  return { have: haveOf(state), stable: announce(state) };
 }
 
 /** With every node that may lack something of what this node has; and once more after a while. */

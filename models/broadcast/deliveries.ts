@@ -12,6 +12,7 @@ import {
 } from 'lockstep/model';
 import type { Broadcast } from '../../impl/broadcast/member-program.ts';
 import type { DiskRecord } from '../../impl/broadcast/message.ts';
+import { isMajority } from '../../impl/lib/quorum.ts';
 import { isGone } from './mapping.ts';
 
 /** What happened to one application, in order: it said something, or was given something. */
@@ -140,10 +141,14 @@ const totalOrder: Promise = ofEachNode((given, account) => {
   return undefined;
 });
 
+function isPresent(world: World, node: NodeId): boolean {
+  return world.nodes.get(node)?.up === true && !isGone(world, node);
+}
+
 /** In the end: what one of these nodes was given, all remaining nodes were given. */
 function agreement(isGiver: (world: World, node: NodeId) => boolean): Promise {
   return (account, world) => {
-    const there = [...account.keys()].filter((node) => !isGone(world, node));
+    const there = [...account.keys()].filter((node) => isPresent(world, node));
     for (const giver of account.keys()) {
       if (!isGiver(world, giver)) continue;
       for (const one of givenTo(account, giver)) {
@@ -200,8 +205,11 @@ export const causalBroadcast: Condition = {
   },
 };
 
-/** When the faults have stopped: everybody who is still there has everything, and nobody waits. */
+/** When the faults have stopped and a majority is left, each of its nodes has delivered everything, and every call is answered. */
 export function settled(world: World, run: FinishedRun): string | undefined {
+  const { nodes } = world.protocol;
+  if (!isMajority(nodes.filter((node) => isPresent(world, node)).length, nodes.length))
+    return undefined;
   const found = brokenOf(world, ['uniform agreement']);
   if (found !== undefined) return `${found[1]}: UniformAgreementProp`;
   const [open] = openOperations(world);

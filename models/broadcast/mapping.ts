@@ -1,17 +1,20 @@
 /**
  * Where the world of impl/broadcast and specs/broadcast/CausalBroadcast.tla meet. What a node has on its disk is its state in
- * the specification, and each record is one action. The specification does not say what nodes have heard of each other.
+ * the specification, and each record is one action. What nodes have heard of each other is in the second mapping, `removal`.
  */
 import {
   type ActionOf,
   defineSignature,
   type Effect,
   type MappedOf,
+  type MappingContext,
   type NodeId,
+  type NodeWorld,
   stutter,
   type World,
 } from 'lockstep/model';
-import type { DiskRecord, Post } from '../../impl/broadcast/message.ts';
+import { emptyMember, isRemoved, type Member, withRecord } from '../../impl/broadcast/member.ts';
+import type { DiskRecord, Message, Post } from '../../impl/broadcast/message.ts';
 
 const spec = defineSignature({
   module: 'CausalBroadcast',
@@ -108,4 +111,71 @@ export function postsOf(world: World, node: NodeId): readonly Post[] {
 
 export function isGone(world: World, node: NodeId): boolean {
   return recordsOf(world, node, 'removed').some((record) => record.node === node);
+}
+
+const removalSpec = defineSignature({
+  module: 'MemberRemoval',
+  variables: ['known', 'removed', 'announced', 'delivered'],
+  actions: {
+    Hold: ['p'],
+    Announce: ['p', 'n'],
+    Learn: ['p', 'q', 'have', 'stable'],
+    Deliver: ['p'],
+    Remove: ['p', 'q'],
+    Crash: ['p'],
+  },
+});
+type RemovalAction = ActionOf<typeof removalSpec>;
+
+/** What nodes know of each other, as in MemberRemoval.tla, for the messages of the first node. */
+export const removal = removalSpec.mapping({
+  abstraction(world) {
+    const { nodes } = world.protocol;
+    const members = nodes.map((node) => memberIn(world, node));
+    const ofEach = (value: (member: Member) => unknown) =>
+      new Map(members.map((member) => [member.self, value(member)]));
+    const sent = world.network.everSent as readonly Message[];
+    return {
+      known: ofEach(({ known }) => new Map(nodes.map((node, i) => [node, known[i]?.[0]]))),
+      removed: ofEach((member) => new Set(nodes.filter((node) => isRemoved(member, node)))),
+      announced: sent.reduce((most, { stable }) => Math.max(most, stable[0] ?? 0), 0),
+      delivered: ofEach(({ delivered }) => delivered[0]),
+    };
+  },
+  actions: {
+    deliver(context) {
+      const { node, event, before } = context;
+      if (isRemoved(memberIn(before, node))) return [];
+      const { source, have, stable } = event.message as Message;
+      return [['Learn', node, source, have[0], stable[0]], ...removalActions(context)];
+    },
+    call: removalActions,
+    input: removalActions,
+    timer: removalActions,
+    restart: removalActions,
+    crash: ({ node }) => ['Crash', node],
+  },
+});
+
+/** A node that is down knows what its records say. */
+function memberIn({ nodes, protocol }: World, node: NodeId): Member {
+  const { state, records } = nodes.get(node) as NodeWorld;
+  if (state !== undefined) return state as Member;
+  const setting = { nodes: protocol.nodes, kind: 'uniform', order: 'causal', window: 0 } as const;
+  return (records as readonly DiskRecord[]).reduce(withRecord, emptyMember(setting, node));
+}
+
+function removalActions(
+  step: Pick<MappingContext, 'node' | 'effects' | 'before'>,
+): readonly RemovalAction[] {
+  const { node, effects, before } = step;
+  const [origin] = before.protocol.nodes;
+  return effects.flatMap((effect: Effect): readonly RemovalAction[] => {
+    if (effect.kind === 'send') return [['Announce', node, (effect.message as Message).stable[0]]];
+    if (effect.kind !== 'persist') return [];
+    const record = effect.record as DiskRecord;
+    if (record.type === 'removed') return [['Remove', node, record.node]];
+    if (record.type === 'held' && record.post.origin === origin) return [['Hold', node]];
+    return record.type === 'delivered' && record.origin === origin ? [['Deliver', node]] : [];
+  });
 }

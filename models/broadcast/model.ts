@@ -2,8 +2,9 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { causalBroadcast, settled } from './deliveries.ts';
 import { equivalents } from './equivalents.ts';
-import { mapping } from './mapping.ts';
+import { mapping, removal } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import {
   refined,
@@ -13,6 +14,8 @@ import {
   replayed,
   running,
 } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 
 export const model = defineModel({
   name: 'broadcast',
@@ -37,6 +40,7 @@ export const model = defineModel({
       file: 'MCReliableBroadcastBrokenMajorityGone.cfg',
       expect: { violation: 'UniformAgreementProp' },
     },
+    { file: 'MCMemberRemoval.cfg', expect: ok(1_604, 27_933, 17) },
     { file: 'MCGossip.cfg', expect: ok(1_723, 7_136, 20) },
     { file: 'MCGossipLiveness.cfg', expect: ok(360, 1_131, 11) },
     { file: 'MCGossipBrokenAlwaysApart.cfg', expect: { violation: 'GossipReachesAllProp' } },
@@ -59,6 +63,7 @@ export const model = defineModel({
     },
   ],
   mapping,
+  mappings: [{ mapping: removal, config: 'MCMemberRemovalReplay.cfg' }],
   replay: {
     ...replayed,
     faults: usualFaults,
@@ -66,6 +71,7 @@ export const model = defineModel({
     histories: 40,
     eventsMax: 120,
     settled,
+    settings,
   },
   run: running,
   refine: refinedBestEffort,
@@ -83,6 +89,10 @@ export const model = defineModel({
       'crash in the middle of a step': 6,
     },
   },
+  invariants,
+  stepProperties,
+  timed,
+  soak,
   scenarios,
   mutants,
   equivalents,

@@ -145,4 +145,23 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: inHands,
   },
+  {
+    name: 'a message is announced as stable when only a minority has it',
+    source: 'removed nodes count towards the quorum: both sides of a split group deliver',
+    code: [patch(spread, 'announce', "state.setting.kind !== 'uniform'", 'true')],
+    shownBy: 46,
+    spec: brokenSpec('MCMemberRemovalBrokenStable.cfg', 'QuorumDeliveryInv'),
+  },
+  {
+    name: 'the window is cut before the messages that the other node has are skipped',
+    source: 'a limit before a filter: while a node is down, a lost message is never sent again',
+    code: [
+      patch(
+        spread,
+        'fill',
+        'state.kept.flat()).slice(0, state.setting.window)',
+        'state.kept.flat().slice(0, state.setting.window))',
+      ),
+    ],
+  },
 ];

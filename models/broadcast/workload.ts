@@ -28,12 +28,14 @@ export interface Load {
   readonly speakers: readonly NodeId[];
   /** Of each of them. */
   readonly messagesMax: number;
-  /** One of these may never come back. */
+  /** The nodes that may be removed. */
   readonly mortal: readonly NodeId[];
+  /** How many of them. Default: 1. */
+  readonly removalsMax?: number;
 }
 
 /** Every message has a value of its own, so that it can be told from others. */
-export function anything({ speakers, messagesMax, mortal }: Load) {
+export function anything({ speakers, messagesMax, mortal, removalsMax = 1 }: Load) {
   return (world: World): readonly Event[] => {
     const free = speakers.filter(
       (node) =>
@@ -42,7 +44,7 @@ export function anything({ speakers, messagesMax, mortal }: Load) {
         callsOf(world, node) < messagesMax,
     );
     const calls = free.map((node) => say(node, `${node} ${callsOf(world, node) + 1}`));
-    return [...calls, ...removals(world, mortal)];
+    return [...calls, ...removals(world, mortal, removalsMax)];
   };
 }
 
@@ -51,11 +53,11 @@ function isUp({ nodes }: World, node: NodeId): boolean {
 }
 
 /** A node is gone first, and others are told then. */
-function removals(world: World, mortal: readonly NodeId[]): readonly Event[] {
+function removals(world: World, mortal: readonly NodeId[], removalsMax: number): readonly Event[] {
   const { nodes } = world.protocol;
   const gone = nodes.filter((node) => isGone(world, node));
   const there = nodes.filter((node) => !gone.includes(node) && isUp(world, node));
-  const next = there.filter((node) => gone.length === 0 && mortal.includes(node));
+  const next = there.filter((node) => gone.length < removalsMax && mortal.includes(node));
   const news = there.flatMap((teller) => {
     const member = (world.nodes.get(teller) as NodeWorld).state as Member;
     return gone.filter((node) => !isRemoved(member, node)).map((node) => remove(teller, node));

@@ -102,3 +102,21 @@ test('a node that is removed says no more, and tells its waiting client', () => 
   stage.say('alice', 'one').bury('alice').say('alice', 'two');
   expect(stage.outcomes()).toEqual(['alice info', 'alice fail']);
 });
+
+test('when the sides of a partition remove each other, only the majority delivers', () => {
+  const [minority, majority] = [
+    ['a', 'b'],
+    ['c', 'd', 'e'],
+  ];
+  const stage = new Stage({ nodes: [...minority, ...majority] });
+  for (const [from, to] of [
+    [minority, majority],
+    [majority, minority],
+  ] as const) {
+    stage.take({ type: 'partition', from, to });
+    for (const node of from) for (const other of to) stage.take(remove(node, other));
+  }
+  stage.say('a', 'left').say('c', 'right').hearAll();
+  expect(minority.flatMap((node) => stage.given(node))).toEqual([]);
+  expect(majority.flatMap((node) => stage.given(node))).toEqual(['right', 'right', 'right']);
+});

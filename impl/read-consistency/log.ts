@@ -50,8 +50,13 @@ export function epochOf(log: Log): number {
 
 /** The entries after the first `from`. If some of them are dropped: the store, and the entries after it. */
 export function pieceOf(log: Log, from: number): Piece {
+  const { start, entries } = log;
+  return from >= start ? { from, entries: entries.slice(from - start) } : snapshotOf(log);
+}
+
+/** The store, and the entries that are not committed yet. */
+export function snapshotOf(log: Log): Piece {
   const { start, entries, commit, machine } = log;
-  if (from >= start) return { from, entries: entries.slice(from - start) };
   const snapshot = { epoch: epochAt(log, commit), machine: encode(plain(machine)) };
   return { from: commit, snapshot, entries: entries.slice(commit - start) };
 }

@@ -128,6 +128,8 @@ export interface Setting {
   readonly boundTicks: number;
   /** So many committed entries are kept for followers that lack them. A follower that lacks more gets the whole store. */
   readonly keptMax: number;
+  /** A follower that lacks more entries than this is lagging: it gets one transfer at a time, and only while it answers. */
+  readonly inFlightMax: number;
   readonly sessionsMax: number;
   /** So many reads wait at one replica. */
   readonly readsMax: number;

@@ -28,6 +28,7 @@ const defaults = {
   leaseTicks: aloneTicks,
   boundTicks: aloneTicks,
   keptMax: sizeMax,
+  inFlightMax: 16,
   sessionsMax: sizeMax,
   readsMax: sizeMax,
   epochMax: Number.POSITIVE_INFINITY,
@@ -57,7 +58,10 @@ export function readConsistency(
   return inPieces(validated(protocol, readConsistencyShapes(replicas)));
 }
 
-function checkSizes({ leaseTicks, boundTicks, keptMax, sessionsMax, readsMax }: Setting): void {
+function checkSizes(setting: Setting): void {
+  const { leaseTicks, boundTicks, keptMax, inFlightMax, sessionsMax, readsMax } = setting;
+  if (!Number.isSafeInteger(inFlightMax) || inFlightMax < 1)
+    throw new RangeError('inFlightMax must be a whole number, at least 1');
   if (![leaseTicks, keptMax].every((size) => Number.isSafeInteger(size) && size >= 0))
     throw new RangeError('leaseTicks and keptMax must be whole numbers');
   if (![boundTicks, sessionsMax, readsMax].every((size) => Number.isSafeInteger(size) && size > 0))

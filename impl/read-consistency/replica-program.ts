@@ -2,9 +2,10 @@
 
 import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';
 import { andThen } from '../lib/steps.ts';
+import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program } from '../protocol.ts';
 import { ask, askAgain, campaign, grant, hearGrant, repeatGrant } from './election.ts';
-import { epochOf, pieceOf } from './log.ts';
+import { epochOf, snapshotOf } from './log.ts';
 import type { LogRecord, Message, Operation, ReadEffect, Setting } from './message.ts';
 import {
   answerReads,
@@ -17,7 +18,7 @@ import {
   promise,
 } from './reading.ts';
 import { firstReplica, type Replica, type ReplicaStep, withRecord } from './replica.ts';
-import { acknowledge, commit, hear, learn, tell, write } from './replication.ts';
+import { abandonTransfer, acknowledge, commit, hear, learn, tell, write } from './replication.ts';
 
 /** An operator or a failure detector wants this replica to lead. */
 export interface Elected {
@@ -38,7 +39,7 @@ export function replicaProgram(setting: Setting): ReplicaProgram {
     /** The store, the entries after it, and the epoch: all that the records have said. */
     compacted(self, records) {
       const { epoch, log } = recall(self, records);
-      const piece = pieceOf(log, 0);
+      const piece = snapshotOf(log);
       return [
         ...records.filter(isBlock),
         { type: 'taken', epoch: epochOf(log), piece, commit: log.commit },
@@ -92,7 +93,10 @@ function received(state: Replica, message: Message): ReplicaStep | undefined {
 
 /** A read that still waits for a lease or a bound is asked again by its client, and begins another one. */
 function ended(state: Replica, timer: string): ReplicaStep | undefined {
-  switch (timer) {
+  const [kind, follower] = timerParts(timer);
+  switch (kind) {
+    case 'transfer':
+      return abandonTransfer(state, follower);
     case 'resend':
       return { state, effects: tell(state) };
     case 'campaign':

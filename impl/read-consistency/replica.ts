@@ -43,6 +43,8 @@ export interface Replica {
   /** Of its last question about a lease or a bound; never used twice. */
   readonly number: number;
   readonly peers: ReadonlyMap<NodeId, Peer>;
+  /** For each lagging follower with an unacknowledged transfer, the length of its log once that has arrived. */
+  readonly transfers: ReadonlyMap<NodeId, number>;
   /** Of its own epoch, until it leads. */
   readonly grants: Answers<'Granted'>;
   readonly reads: readonly Waiting[];
@@ -82,7 +84,7 @@ export function knowsCommitted({ log, epoch }: Replica): boolean {
 export function joined(replica: Replica, epoch: number): Replica {
   if (epoch === replica.epoch) return replica;
   const nothing = new Map<NodeId, never>();
-  return { ...replica, epoch, peers: nothing, grants: nothing, reads: [] };
+  return { ...replica, epoch, peers: nothing, transfers: nothing, grants: nothing, reads: [] };
 }
 
 /** The log as this record leaves it, on disk and in memory. */
@@ -108,6 +110,7 @@ export function firstReplica(setting: Setting, self: NodeId, number: number): Re
     log: firstLog,
     number,
     peers,
+    transfers: new Map(),
     grants: new Map(),
     reads: [],
     lease: undefined,

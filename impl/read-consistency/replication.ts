@@ -1,7 +1,7 @@
 /** How the log gets from its leader to the followers, and when it is committed. */
 
-import { withEntry } from '../lib/collections/sorted-map.ts';
-import { send } from '../lib/effects.ts';
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
+import { send, setTimer } from '../lib/effects.ts';
 import { quorumIndex } from '../lib/quorum.ts';
 import type { NodeId } from '../protocol.ts';
 import type { SessionRequest } from '../raft/command.ts';
@@ -97,7 +97,10 @@ export function learn(state: Replica, message: MessageOf<'Appended'>): ReplicaSt
     length: Math.max(length, peer?.length ?? length),
     commit: Math.max(known, peer?.commit ?? known),
   };
-  const next = { ...state, peers: withEntry(state.peers, source, newer) };
+  const isAwaited = newer.length < (state.transfers.get(source) ?? 0);
+  const transfers = isAwaited ? state.transfers : without(state.transfers, source);
+  const next = { ...state, peers: withEntry(state.peers, source, newer), transfers };
+  if (isLagging(next, source) && !isAwaited) return transfer(next, source);
   const isBehind = peer === undefined && lacksSomething(next, source);
   if (isBehind) return { state: next, effects: [append(next, source)] };
   const isDone = !othersOf(next).some((other) => lacksSomething(next, other));
@@ -109,9 +112,40 @@ function lacksSomething({ peers, log }: Replica, follower: NodeId): boolean {
   return peer === undefined || peer.length < lengthOf(log) || peer.commit < log.commit;
 }
 
-function append({ self: source, epoch, log, peers }: Replica, dest: NodeId): ReadEffect {
-  const piece = pieceOf(log, peers.get(dest)?.length ?? log.commit);
+/** How many entries the follower is taken to have. */
+function lengthAt({ peers, log }: Replica, follower: NodeId): number {
+  return peers.get(follower)?.length ?? log.commit;
+}
+
+function isLagging(state: Replica, follower: NodeId): boolean {
+  return lengthOf(state.log) - lengthAt(state, follower) > state.setting.inFlightMax;
+}
+
+function appendFrom({ self: source, epoch, log }: Replica, dest: NodeId, from: number): ReadEffect {
+  const piece = pieceOf(log, from);
   return send({ type: 'Append', source, dest, epoch, piece, commit: log.commit });
+}
+
+/** Flow control: a lagging follower is only probed, with an empty Append. Its answer starts a transfer. */
+function append(state: Replica, dest: NodeId): ReadEffect {
+  const from = isLagging(state, dest) ? lengthOf(state.log) : lengthAt(state, dest);
+  return appendFrom(state, dest, from);
+}
+
+/** Sends a lagging follower all that it lacks. The next transfer waits for the acknowledgement, or for the timer. */
+function transfer(state: Replica, dest: NodeId): ReplicaStep {
+  return {
+    state: { ...state, transfers: withEntry(state.transfers, dest, lengthOf(state.log)) },
+    effects: [
+      appendFrom(state, dest, lengthAt(state, dest)),
+      setTimer(`transfer ${dest}`, resendTicks),
+    ],
+  };
+}
+
+/** The transfer may be lost. The follower's next answer starts another. */
+export function abandonTransfer(state: Replica, follower: NodeId): ReplicaStep {
+  return { state: { ...state, transfers: without(state.transfers, follower) }, effects: [] };
 }
 
 /** The leader tells those who lack something, and tells them again until they have it. */

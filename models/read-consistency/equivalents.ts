@@ -26,7 +26,6 @@ export const equivalents: Readonly<Record<string, string>> = {
     'after a late answer the leader sends again what the follower has',
   "replica-program.ts replicaProgram.compacted: ...records.filter(isBlock), { type: 'taken', epoch: epochOf(log), piece, commit: log.commi...714adfd4 => { type: 'taken', epoch: epochOf(log), piece, commit: log.commit }, ...records.filter(isBlo...7a9216ec":
     blocksAreCounted,
-  'replica-program.ts replicaProgram.compacted: 0 => 1': 'the first entry is the same in all logs',
   'read-consistency.ts aloneTicks: 30 => 29': time,
   'read-consistency.ts aloneTicks: 30 => 31': time,
   'read-consistency.ts readConsistency: 6 => 7': time,

@@ -9,7 +9,10 @@ import { boundTicks, levels } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 import { anything, failOver, few, put, read, settled } from './workload.ts';
 
 const replicas = ['r1', 'r2', 'r3'];
@@ -99,6 +102,7 @@ export const model = defineModel({
     histories: 25,
     eventsMax: 180,
     settled,
+    settings,
   },
   // Who leads, and what is in the log.
   refine: {
@@ -143,6 +147,9 @@ export const model = defineModel({
       'crash in the middle of a step': 6,
     },
   },
+  stepProperties,
+  timed,
+  soak,
   scenarios,
   mutants,
   equivalents,

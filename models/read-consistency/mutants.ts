@@ -124,4 +124,10 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'refine',
     spec: brokenSpec('MCReadConsistencyBrokenOwnLog.cfg', 'PrefixOnlyInv'),
   },
+  {
+    name: 'a follower that does not answer is sent all that it lacks with every write',
+    source: 'no flow control: etcd/raft probes such a follower, and has one snapshot in flight',
+    code: [patch(replication, 'append', 'isLagging(state, dest)', 'false')],
+    shownBy: 'soak',
+  },
 ];

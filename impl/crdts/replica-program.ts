@@ -16,6 +16,7 @@ import {
   type ReplicaEffect,
   recover,
   send,
+  snapshotOf,
   type Update,
   update,
 } from './replica.ts';
@@ -57,6 +58,7 @@ const entriesPerPeriod = 32;
 
 export function replicaProgram(schema: Schema, replicas: readonly NodeId[]): ReplicaProgram {
   return {
+    compacted: (_self, records) => [snapshotOf(recover(schema, records))],
     start(self, records) {
       const peers = replicas.filter((replica) => replica !== self);
       const volatile = { incarnation: undefined, known: new Map() };

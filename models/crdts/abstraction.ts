@@ -9,7 +9,7 @@ import { type Actor, type Dot, partsOf } from '../../impl/crdts/dot.ts';
 import type { LwwRegister } from '../../impl/crdts/lww-register.ts';
 import { type DiskRecord, deltaFrom, type Message, storeFrom } from '../../impl/crdts/message.ts';
 import type { OrSet } from '../../impl/crdts/or-set.ts';
-import { afterRecord, type Durable, recover, type Update } from '../../impl/crdts/replica.ts';
+import { afterRecords, type Durable, recover, type Update } from '../../impl/crdts/replica.ts';
 import type { Rga } from '../../impl/crdts/rga.ts';
 import type { Delta, Schema, Store, TypeName } from '../../impl/crdts/store.ts';
 
@@ -139,7 +139,7 @@ export function durablesOf(schema: Schema, records: readonly DiskRecord[]): read
   return [
     last,
     ...records.map((record) => {
-      last = afterwards.get(record) ?? afterRecord(schema, last, record);
+      last = afterwards.get(record) ?? afterRecords(schema, last, [record]);
       afterwards.set(record, last);
       return last;
     }),

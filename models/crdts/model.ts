@@ -6,6 +6,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedTypes, replayed } from './scopes.ts';
+import { soak } from './soak.ts';
 import { beginnings, clients, owners, settled } from './workload.ts';
 
 /** Deltas and garbage, each type, old backups, liveness; and what must be reachable. */
@@ -110,6 +111,7 @@ export const model = defineModel({
       'old backup': 5,
     },
   },
+  soak,
   scenarios,
   mutants,
   equivalents,

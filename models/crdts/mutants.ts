@@ -144,4 +144,18 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 1,
   },
+  {
+    name: 'a replica keeps all of its records',
+    source:
+      'a log without compaction: each merged state adds a copy of the whole store to the disk',
+    code: [
+      patch(
+        'impl/crdts/replica-program.ts',
+        'compacted',
+        '[snapshotOf(recover(schema, records))]',
+        'records',
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

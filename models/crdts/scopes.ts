@@ -23,6 +23,8 @@ const replayedSetting = {
   replicas: ['a', 'b', 'c'],
 } as const satisfies Setting;
 
+export const { schema } = replayedSetting;
+
 /** As `One`: the type with the most to go wrong, with crashes and old backups. */
 const refinedSetting = {
   schema: { text: 'Rga' },

@@ -1,0 +1,107 @@
+/** The soak: updates and reads of all six types at every replica. The data stays bounded, so state and disk must too. */
+import { defineSoak, keyOf, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
+import { crdts } from '../../impl/crdts/crdts.ts';
+import type { Replica, Update } from '../../impl/crdts/replica.ts';
+import type { Operation } from '../../impl/crdts/replica-program.ts';
+import { type Rga, root, visibleDots } from '../../impl/crdts/rga.ts';
+import { readObject } from '../../impl/crdts/store.ts';
+import { schema } from './scopes.ts';
+
+interface Setting {
+  readonly replicas: number;
+}
+
+/** The period of every timer of a small store. */
+const periodTicks = 3;
+const thinkTicks = 6;
+const textMax = 4;
+const crashesMax = 2;
+/** Each incarnation leaves an entry in every version vector and counter, at every replica. */
+const incarnationBytes = 200;
+const growth = { factor: 1.5, slackBytes: (crashesMax + 1) * incarnationBytes };
+
+function load({ client, state, random, sequence, now }: SoakClientView): Operation | undefined {
+  const replica = state<Replica>(client);
+  if (replica?.incarnation === undefined) return undefined;
+  if (random.chance(0.2)) return { type: 'read', object: random.pick(Object.keys(schema)) };
+  const text = replica.store.objects.get('text') as Rga;
+  const dots = visibleDots(text);
+  // A deleted element stays while it has descendants, so the tree is kept two levels deep.
+  const parents = [root, ...dots.filter((dot) => text.get(dot)?.parent === root)];
+  const [amount, value] = [1 + random.below(3), `v${sequence}`];
+  const edit =
+    dots.length < textMax
+      ? { type: 'insert', after: random.pick(parents), elem: value }
+      : { type: 'delete', target: random.pick(dots) };
+  const update = random.pick<Update>([
+    { object: 'clicks', update: { type: 'increment', amount } },
+    { object: 'stock', update: { type: random.pick(['increment', 'decrement']), amount } },
+    { object: 'title', update: { type: 'write', value }, clock: now + random.below(9) },
+    { object: 'shape', update: { type: 'write', value } },
+    {
+      object: 'labels',
+      update: { type: random.pick(['add', 'remove']), elem: random.pick(['a', 'ab', 'b']) },
+    },
+    { object: 'text', update: edit },
+  ]);
+  return { type: 'update', ...update };
+}
+
+function replicasIn({ protocol, state }: SoakView): readonly Replica[] {
+  return protocol.nodes.flatMap((node) => state<Replica>(node) ?? []);
+}
+
+/** One message with deltas and one with the whole state, to each peer in each period. */
+const messagesPerTick = ({ replicas }: Setting): number =>
+  (2 * replicas * (replicas - 1)) / periodTicks;
+
+export const soak = defineSoak({
+  draw: (fc) => fc.record({ replicas: fc.constantFrom(2, 3) }),
+  cluster: ({ replicas }) => crdts(schema, nodeNames('r', replicas)),
+  load,
+  thinkTicks: [0, thinkTicks],
+  operator: (view) =>
+    replicasIn(view)
+      .filter(({ incarnation }) => incarnation === undefined)
+      .map(({ self }) => ({
+        type: 'input',
+        node: self,
+        input: { type: 'begin', incarnation: view.now + 1 },
+      })),
+  operatorTicks: 1,
+  faults: { crashesMax },
+  survives: ['node down', 'node isolated', 'network outage'],
+  runs: 7,
+  ticks: 80,
+  settleTicks: 30,
+  bounds: {
+    // A replica answers at once, as soon as it has an incarnation.
+    recoveryTicks: thinkTicks + 2,
+    failoverTicks: thinkTicks + 2,
+    starvationTicks: thinkTicks + 1,
+    errorRate: 0,
+    errorRateWithFault: 0,
+    // Anti-entropy never stops. The measurement may include one more period.
+    messagesPerTickAtRest: (setting) => 1.1 * messagesPerTick(setting),
+    openCallsAtRest: 0,
+    stateGrowth: growth,
+    diskGrowth: growth,
+  },
+  checks: [
+    {
+      name: 'all replicas have the same values',
+      at: 'rest',
+      holds(view) {
+        const values = replicasIn(view).map(({ store }) =>
+          keyOf(Object.keys(schema).map((object) => readObject(schema, store, object))),
+        );
+        return new Set(values).size === 1;
+      },
+    },
+    {
+      name: 'stable deltas are dropped',
+      at: 'rest',
+      holds: (view) => replicasIn(view).every(({ buffer }) => buffer.size === 0),
+    },
+  ],
+});

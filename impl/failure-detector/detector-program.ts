@@ -19,6 +19,8 @@ export type DetectorProgram = Program<Detector, Message, Begun, Operation, never
 
 export function detectorProgram(setting: Setting): DetectorProgram {
   return {
+    /** Only the last incarnation matters. */
+    compacted: (_self, records) => records.slice(-1),
     start(self, records) {
       const nobody: Detector = {
         setting,

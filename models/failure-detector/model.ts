@@ -5,8 +5,10 @@ import { honestDetectors } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { returning, watching } from './scopes.ts';
+import { soak } from './soak.ts';
 import { anything, goodbye, settled } from './workload.ts';
 
 const nodes = ['a', 'b', 'c', 'd'];
@@ -112,6 +114,10 @@ export const model = defineModel({
       'crash in the middle of a step': 1,
     },
   },
+  invariants,
+  timed,
+  soak,
+  fairness: {},
   scenarios,
   mutants,
   equivalents,

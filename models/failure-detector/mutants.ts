@@ -119,4 +119,17 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'the observer is paused, wakes up, and declares nobody dead',
   },
+  {
+    name: 'a node keeps all of its incarnations on disk',
+    source: 'a log without compaction: the disk grows with every restart and refutation',
+    code: [
+      patch(
+        'impl/failure-detector/detector-program.ts',
+        'compacted',
+        'records.slice(-1)',
+        'records',
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

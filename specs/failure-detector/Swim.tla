@@ -156,11 +156,16 @@ RefinesMembership == Membership!Spec
 (* right in the end.  MCSwim.tla models such a network with a Suspect that *)
 (* cannot go on for ever.                                                  *)
 (***************************************************************************)
+\* Only members probe and are probed.  So a node that has left need not hear
+\* any more news, and nobody need hear that a node has left once more.
+IsWatching(i, j) ==
+    IsMember(i) /\ ~(view[i][j].status = "left" /\ view[j][j].status = "left")
+
 Fairness ==
     /\ \A i, j \in Node :
         /\ WF_vars(Suspect(i, j) /\ ~IsUp(j))
         /\ WF_vars(Confirm(i, j) /\ ~IsUp(j))
-        /\ WF_vars(Hear(i, j, view[j][j]))
+        /\ WF_vars(IsWatching(i, j) /\ Hear(i, j, view[j][j]))
     /\ \A j \in Node : WF_vars(Refute(j))
 
 FairSpec == Spec /\ Fairness
@@ -171,9 +176,10 @@ StrongCompletenessProp ==
         <>[](IsMember(i) /\ ~IsUp(j)
                 => view[i][j].status \notin {"alive", "suspect"})
 
-\* In the end all others believe of a live node what it says of itself.
+\* In the end all members believe of a live node what it says of itself.
 ConvergesProp ==
-    \A i, j \in Node : <>[](IsUp(i) /\ IsUp(j) => view[i][j] = view[j][j])
+    \A i, j \in Node :
+        <>[](IsWatching(i, j) /\ IsUp(j) => view[i][j] = view[j][j])
 
 \* Expected to fail: a node hears of its own death, and is alive again.
 DebugNobodyComesBack ==

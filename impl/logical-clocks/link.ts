@@ -1,6 +1,6 @@
 /**
  * One end of a link that is a queue, over a network that loses, doubles and reorders. Letters are numbered. They are kept
- * and sent again until the other end has them, and it takes them in order: what comes too early comes once more.
+ * and sent again until the other end has them, and it takes them in order. lock-program.ts buffers those that come early.
  */
 import type { Letter } from './message.ts';
 

@@ -34,6 +34,8 @@ export interface LockNode {
   readonly now: number;
   /** The lock that the client has asked for, until it is inside. */
   readonly wanted: string | undefined;
+  /** The reorder buffer. Its letters are not acknowledged, so a crash may lose them. */
+  readonly early: readonly Letter[];
 }
 
 type NodeStep = Step<LockNode, LockEffect>;
@@ -57,7 +59,7 @@ export function recall(first: Process, events: readonly (Happened | Known)[]): P
 }
 
 export function lockProgram(setting: Setting): LockProgram {
-  const { processes, driftMax, waitingMax } = setting;
+  const { processes, driftMax, waitingMax, reorderMax } = setting;
 
   function happen(state: LockNode, what: Unstamped<Happened>): NodeStep | undefined {
     const { known, now } = state;
@@ -97,14 +99,16 @@ export function lockProgram(setting: Setting): LockProgram {
     return step && ending(step, { type: 'fail', reason: 'has given up' });
   }
 
+  /** Takes the letter if it is the next one, and then the buffered letters that follow it. */
   function take(state: LockNode, letter: Letter): NodeStep {
-    const step = happen(state, { type: 'take', letter }) ?? { state, effects: [] };
-    const { self: source } = state.known;
-    const { taken } = linkTo(step.state.known, letter.source);
-    const received = send({ type: 'Received', source, dest: letter.source, taken });
-    // A reply says as much.
-    const hasReply = step.effects.some(({ kind }) => kind === 'send');
-    return enter(hasReply ? step : { ...step, effects: [...step.effects, received] });
+    const first: NodeStep = { state: buffered(state, letter, reorderMax), effects: [] };
+    const step = forEachItem(first, [letter, ...state.early], (now, next) =>
+      happen(
+        { ...now, early: now.early.filter((one) => one !== next) },
+        { type: 'take', letter: next },
+      ),
+    );
+    return enter(acknowledging(step, letter.source));
   }
 
   return {
@@ -115,7 +119,7 @@ export function lockProgram(setting: Setting): LockProgram {
       const known = recall(newProcess(self, processes), records);
       // Until the clock is read, take the lowest time that it can have shown: a hybrid time is at most `driftMax` ahead of it.
       const now = known.stamp.hybrid.time - driftMax;
-      const first: NodeStep = { state: { known, now, wanted: undefined }, effects: [] };
+      const first: NodeStep = { state: { known, now, wanted: undefined, early: [] }, effects: [] };
       const release = (state: LockNode, lock: string) => happen(state, { type: 'release', lock });
       const free = forEachItem(first, [...known.queue.keys()], release);
       return isWaiting(free.state) ? { ...free, effects: [...free.effects, retryLater] } : free;
@@ -132,17 +136,20 @@ export function lockProgram(setting: Setting): LockProgram {
       const link = acknowledged(linkTo(state.known, message.source), message.taken);
       return withRetry(state, { state: withLink(state, message.source, link), effects: [] });
     },
-    timeout(state) {
-      const letters = [...state.known.links.values()].flatMap(({ waiting }) => waiting);
-      if (letters.length === 0) return undefined;
-      return { state, effects: [...letters.map(send), retryLater] };
-    },
+    timeout,
   };
 }
 
 type Outcome = Extract<LockEffect, { kind: 'complete' }>['outcome'];
 
 const retryLater: LockEffect = { kind: 'setTimer', timer: 'retry', ticks: retryTicks };
+
+/** Retransmits all unacknowledged letters. */
+function timeout(state: LockNode): NodeStep | undefined {
+  const letters = [...state.known.links.values()].flatMap(({ waiting }) => waiting);
+  if (letters.length === 0) return undefined;
+  return { state, effects: [...letters.map(send), retryLater] };
+}
 
 function ending(step: NodeStep, outcome: Outcome): NodeStep {
   return { ...step, effects: [...step.effects, { kind: 'complete', outcome }] };
@@ -158,6 +165,29 @@ function enter(step: NodeStep): NodeStep {
   if (wanted === undefined || !isInside(known, wanted)) return step;
   const output = ticketFor(known, wanted) as NonNullable<ReturnType<typeof ticketFor>>;
   return ending({ ...step, state: { ...step.state, wanted: undefined } }, { type: 'ok', output });
+}
+
+/** Tells the sender how many of its letters are taken. A reply to the last one says as much. */
+function acknowledging(step: NodeStep, dest: string): NodeStep {
+  if (step.effects.at(-1)?.kind === 'send') return step;
+  const { known } = step.state;
+  const received = send({
+    type: 'Received',
+    source: known.self,
+    dest,
+    taken: linkTo(known, dest).taken,
+  });
+  return { ...step, effects: [...step.effects, received] };
+}
+
+/** Without this buffer each overtaking letter would wait for a retransmission, and so would all behind it. */
+function buffered(state: LockNode, letter: Letter, reorderMax: number): LockNode {
+  const gap = letter.number - linkTo(state.known, letter.source).taken - 1;
+  if (gap < 1 || gap > reorderMax) return state;
+  const others = state.early.filter(
+    ({ source, number }) => source !== letter.source || number !== letter.number,
+  );
+  return { ...state, early: [...others, letter].sort((one, other) => one.number - other.number) };
 }
 
 function withLink(state: LockNode, name: string, link: Link): LockNode {

@@ -13,16 +13,24 @@ export interface LogicalClocksOptions {
   readonly driftMax: number;
   /** When so many messages to one process wait for their acknowledgement, there are no new requests. */
   readonly waitingMax: number;
+  /** How many messages of one process are buffered when they overtake an earlier one. Default: `waitingMax`. */
+  readonly reorderMax?: number;
 }
 
 /** Throws RangeError where the options make no sense. */
 export function logicalClocks(options: LogicalClocksOptions): Protocol<LockProgram> {
-  const { processes, driftMax, waitingMax } = options;
+  const { processes, driftMax, waitingMax, reorderMax = waitingMax } = options;
   if (new Set(processes).size < processes.length)
     throw new RangeError('two processes have one name');
   if (!(driftMax >= 0)) throw new RangeError('driftMax must be a number of milliseconds');
   if (!(waitingMax >= 1)) throw new RangeError('waitingMax must be at least 1');
-  const program = lockProgram({ processes: [...processes].sort(), driftMax, waitingMax });
+  if (!(reorderMax >= 0)) throw new RangeError('reorderMax must be at least 0');
+  const program = lockProgram({
+    processes: [...processes].sort(),
+    driftMax,
+    waitingMax,
+    reorderMax,
+  });
   return inPieces(
     validated(
       { name: 'logical-clocks', nodes: processes, clients: processes, program: () => program },

@@ -51,6 +51,8 @@ export interface Setting {
   readonly driftMax: number;
   /** So many letters to one process may wait until they are acknowledged; then there are no new requests. */
   readonly waitingMax: number;
+  /** How many letters of one process are buffered when they overtake an earlier one. */
+  readonly reorderMax: number;
 }
 
 /** How long a tick is, the runtime says. */

@@ -12,7 +12,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'process.ts isInside: ...(state.queue.get(lock) ?? []), ...state.heard => ...state.heard, ...(state.queue.get(lock) ?? [])':
     'in which order others are looked at is nothing to the answer',
   'lock-program.ts lockProgram.happen: indexOf => lastIndexOf': 'names are different',
-  'lock-program.ts lockProgram.timeout: letters.length === 0 => false':
+  'lock-program.ts timeout: letters.length === 0 => false':
     'the timer is cancelled when nothing waits: what forgets that is noticed by this line',
   'lock-program.ts withRetry: was === is => false':
     'the timer is set anew with every step: that is later, and in the simulator any time will do',

@@ -4,9 +4,12 @@ import { lockByTickets } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, timed } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { driftMax, pair, three } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 import { anything, settled, until } from './workload.ts';
 
 export const model = defineModel({
@@ -50,6 +53,7 @@ export const model = defineModel({
     histories: 35,
     eventsMax: 120,
     settled,
+    settings,
   },
   refine: {
     config: 'MCLamportMutexRefine.cfg',
@@ -74,6 +78,9 @@ export const model = defineModel({
       'crash in the middle of a step': 6,
     },
   },
+  invariants,
+  timed,
+  soak,
   scenarios,
   mutants,
   equivalents,

@@ -120,4 +120,17 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'Bob restarts with a physical clock that was set back, and his hybrid clock goes on',
     spec: brokenSpec('MCHybridClockBrokenForgets.cfg', 'MonotoneProp'),
   },
+  {
+    name: 'a message that overtakes another is dropped',
+    source: 'go-back-N on a network that reorders: a backlog forms, and a client starves',
+    code: [
+      patch(
+        'impl/logical-clocks/lock-program.ts',
+        'take',
+        'buffered(state, letter, reorderMax)',
+        'state',
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

@@ -7,11 +7,12 @@ import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 /** Smaller than the time between two readings of a clock can be: also right clocks are then not believed. */
 export const driftMax = 20;
 
-/** Named in any order. */
+/** Named in any order. The drawn settings add a reorder buffer. */
 export const three = logicalClocks({
   processes: ['bob', 'alice', 'carol'],
   driftMax,
   waitingMax: 8,
+  reorderMax: 0,
 });
 
 const isReceipt = (effect: LockEffect) =>
@@ -22,7 +23,12 @@ const isReceipt = (effect: LockEffect) =>
  * only in who knows what has arrived.
  */
 function withoutReceipts(): Protocol<LockProgram> {
-  const protocol = logicalClocks({ processes: ['alice', 'bob'], driftMax, waitingMax: 8 });
+  const protocol = logicalClocks({
+    processes: ['alice', 'bob'],
+    driftMax,
+    waitingMax: 8,
+    reorderMax: 0,
+  });
   const honest = protocol.program('alice');
   const program: LockProgram = {
     ...honest,

@@ -1,0 +1,76 @@
+/** The soak: all processes acquire and release a few locks. The lock needs every process, so it survives no lasting outage. */
+import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
+import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
+import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
+import { type Operation, retryTicks } from '../../impl/logical-clocks/message.ts';
+import { isInside } from '../../impl/logical-clocks/process.ts';
+import { clockShows } from './workload.ts';
+
+interface Setting {
+  readonly processes: number;
+  readonly locks: number;
+  readonly waitingMax: number;
+}
+
+const thinkTicks = 4;
+const roundTripTicks = 2;
+const driftMax = 20;
+const locksOf = ({ locks }: Setting): readonly string[] => nodeNames('lock', locks);
+
+function load({ client, state, setting, random }: SoakClientView<Setting>): Operation | undefined {
+  const node = state<LockNode>(client);
+  if (node === undefined) return undefined;
+  const held = locksOf(setting).find((lock) => isInside(node.known, lock));
+  if (held !== undefined) return { type: 'release', lock: held };
+  return { type: 'acquire', lock: random.pick(locksOf(setting)) };
+}
+
+/** Locks are granted in the order of the requests, so each other process has at most one turn first. */
+const waitTicks = ({ processes }: Setting): number => processes * (thinkTicks + roundTripTicks);
+
+export const soak = defineSoak({
+  draw: (fc) =>
+    fc.record({
+      processes: fc.constantFrom(2, 3, 4),
+      locks: fc.constantFrom(1, 3),
+      waitingMax: fc.constantFrom(8, 64),
+    }),
+  cluster: ({ processes, waitingMax }) =>
+    logicalClocks({ processes: nodeNames('p', processes), driftMax, waitingMax }),
+  load,
+  thinkTicks: [0, thinkTicks],
+  // When the load ends, a holder may keep its lock for ever.
+  giveUpTicks: (setting) => waitTicks(setting) + 1,
+  operator: ({ protocol, state, now, random }) =>
+    protocol.nodes
+      .filter((node) => state(node) !== undefined)
+      .map((node) => clockShows(node, now + random.below(driftMax))),
+  recoversFrom: ['node down', 'node isolated', 'network outage'],
+  runs: 5,
+  bounds: {
+    recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),
+    starvationTicks: waitTicks,
+    errorRate: 0,
+    // Two calls take a request, a reply and a release for each peer. Each is acknowledged, and may be sent twice.
+    messagesPerOperation: ({ processes }) => 6 * (processes - 1),
+    // Each link repeats the unacknowledged messages: at most waitingMax, and a release.
+    messagesPerTickInOutage: ({ processes, waitingMax }) =>
+      (processes * (processes - 1) * (waitingMax + 1)) / retryTicks,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+  checks: [
+    {
+      name: 'a lock has one holder at a time',
+      at: 'always',
+      holds({ protocol, setting, state }) {
+        const nodes = protocol.nodes.flatMap((node) => state<LockNode>(node) ?? []);
+        return locksOf(setting).every(
+          (lock) => nodes.filter(({ known }) => isInside(known, lock)).length < 2,
+        );
+      },
+    },
+  ],
+});

@@ -5,7 +5,7 @@
 import { basename, dirname, join } from 'node:path';
 import { checkResult } from '../../harness/conformance/check-result.ts';
 import type { CheckResult, OnProgress } from '../../harness/conformance/result.ts';
-import { fileResolver, grammarFiles } from '../../harness/files.ts';
+import { fileResolver, grammarFiles, locateConfig } from '../../harness/files.ts';
 import { type CheckOptions, type CheckOutcome, check } from '../../harness/tla/check.ts';
 import {
   describeDiagnostics,
@@ -25,7 +25,7 @@ import {
 import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { count, leaveBrokenStream } from '../command/output.ts';
-import { library, shortPath } from '../repository.ts';
+import { library, rootModule, shortPath } from '../repository.ts';
 import { withModule, withoutDeadlock } from './adjusted-config.ts';
 import { readConfig } from './config-section.ts';
 import { before, interrupted, tooLate, untilInterrupted } from './deadline.ts';
@@ -183,8 +183,18 @@ export function filesOfInput(
 
 /** Loads a specification for the conformance harness. Throws DiagnosticError. */
 export async function loadSpecFile(specPath: string, configPath: string): Promise<Spec> {
+  await loadGrammar(grammarFiles);
+  return loadSpec(filesOfConfig(specPath, configPath));
+}
+
+/** A model's further mappings load the other configurations of the same folder. */
+function filesOfConfig(specPath: string, configPath: string): SpecificationFiles {
   const config = { text: readConfig(configPath), file: shortPath(configPath) };
-  return loadSpecText(specPath, config, dirname(configPath));
+  const ofConfig = (other: string): SpecificationFiles => {
+    const path = locateConfig(join(dirname(configPath), other));
+    return filesOfConfig(rootModule(path), path);
+  };
+  return { ...filesOfInput({ specPath, config, folders: [dirname(configPath)] }, []), ofConfig };
 }
 
 /**

@@ -67,6 +67,7 @@ const spec = await loadSpecFile(rootModule(path), path);
 const withScope = (change: Partial<Model['replay']>): Model => ({
   ...model,
   scenarios: [],
+  mappings: [],
   replay: { ...model.replay, ...change },
 });
 

@@ -80,8 +80,7 @@ function lifeOf({ ttl, negativeTtl }: Setting, { type }: Content): number {
 }
 
 function withRecord(state: Authority, published: Published): Authority {
-  const serial = state.serial + 1;
-  const { name, content } = published;
+  const { name, content, serial = state.serial + 1 } = published;
   const checked = content.type === 'alias' ? { ...content, value: asText(content.value) } : content;
   const record = recordOf(state.setting, { name, content: checked }, serial);
   return { ...state, serial, records: withEntry(state.records, asText(name), record) };
@@ -97,11 +96,15 @@ export type AuthorityProgram = Program<
 >;
 
 export function authorityProgram(setting: Setting): AuthorityProgram {
+  const recover = (self: NodeId, records: readonly Published[]): Authority =>
+    records.reduce(withRecord, { setting, self, serial: 0, records: new Map() });
   return {
-    start(self, records) {
-      const empty: Authority = { setting, self, serial: 0, records: new Map() };
-      return { state: records.reduce(withRecord, empty), effects: [] };
-    },
+    start: (self, records) => ({ state: recover(self, records), effects: [] }),
+    // The last record of each name, in the order of publication, so that the zone's serial is restored too.
+    compacted: (self, records) =>
+      [...recover(self, records).records.values()]
+        .sort((one, other) => one.serial - other.serial)
+        .map(({ name, content, serial }) => ({ name, content, serial })),
     call: (state, { name, content }) => publish(state, { name, content }),
     receive: (state, message) => (message.type === 'Question' ? answer(state, message) : undefined),
   };

@@ -17,7 +17,9 @@ export function cachedRecord(cache: Cache, name: string): Entry | undefined {
   return cache.get(`name ${name}`);
 }
 
+/** A record with a TTL of 0 is not kept, not even as a stale answer (RFC 8767, section 7). */
 export function withRecord(cache: Cache, entry: Entry, capacity: number): Cache {
+  if (entry.record.ttl === 0) return cache;
   const { name, content } = entry.record;
   const key = `${content.type === 'server' ? 'server' : 'name'} ${name}`;
   const others = [...cache].filter(([other]) => other !== key);

@@ -69,6 +69,8 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { readonl
 export interface Published {
   readonly name: string;
   readonly content: Content;
+  /** Set by compaction. Otherwise it is one more than that of the record before. */
+  readonly serial?: number;
 }
 
 export type DnsEffect = Effect<Message, Published | BlockTaken | 'started', readonly DnsRecord[]>;

@@ -9,7 +9,14 @@ import { persist, send, setTimer } from '../lib/effects.ts';
 import { sha256 } from '../lib/hash/sha256.ts';
 import { forEachItem } from '../lib/steps.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
-import { type Cache, cachedRecord, closestZone, withRecord } from './cache.ts';
+import {
+  type Cache,
+  cachedRecord,
+  closestZone,
+  type Entry,
+  withRecord,
+  type Zone,
+} from './cache.ts';
 import {
   aliasesMax,
   type Content,
@@ -27,14 +34,14 @@ interface Waiter {
   readonly number: number;
   /** What it waits for: the last alias that was followed, or the name itself. */
   readonly name: string;
-  readonly aliases: readonly DnsRecord[];
+  /** The aliases that led there. They keep ageing while the waiter waits. */
+  readonly aliases: readonly Entry[];
 }
 
-interface Question {
+/** An open question to the server of a zone. */
+interface Question extends Zone {
   readonly id: string;
   readonly port: string;
-  /** Whose server was asked. */
-  readonly zone: string;
   readonly askedAt: number;
   readonly tries: number;
   /** By stub: each wants one name at a time. */
@@ -84,20 +91,24 @@ function attend(state: Resolver, waiter: Waiter): ResolverStep {
   return serve(state, waiter) ?? ask(state, waiter) ?? { state, effects: [] };
 }
 
-/** What there is, fresh or not. An alias leads on, and a chain of them has an end. */
-function tell(state: Resolver, waiter: Waiter): ResolverStep {
-  const entry = cachedRecord(state.cache, waiter.name);
+/** Replies with the entry, fresh or stale. An alias is followed, up to a limit. */
+function tell(
+  state: Resolver,
+  waiter: Waiter,
+  entry: Entry | undefined = cachedRecord(state.cache, waiter.name),
+): ResolverStep {
   if (entry === undefined) return { state, effects: [reply(state, waiter, [])] };
-  const record = { ...entry.record, ttl: Math.max(0, entry.until - state.now) };
-  const records = [...waiter.aliases, record];
-  const { content } = record;
+  const records = [...waiter.aliases, entry];
+  const { content } = entry.record;
   if (content.type !== 'alias') return { state, effects: [reply(state, waiter, records)] };
   if (records.length >= aliasesMax) return { state, effects: [reply(state, waiter, [])] };
   return attend(state, { ...waiter, name: content.value, aliases: records });
 }
 
-function tellAll(state: Resolver, { waiters }: Question): ResolverStep {
-  return forEachItem({ state, effects: [] }, waiters.values(), tell);
+function tellAll(state: Resolver, { waiters }: Question, entry?: Entry): ResolverStep {
+  return forEachItem({ state, effects: [] }, waiters.values(), (next, waiter) =>
+    tell(next, waiter, entry),
+  );
 }
 
 /** The identifier and the port are new each time, and nobody can guess them (RFC 5452, section 9). */
@@ -105,29 +116,31 @@ function sendQuestion(
   state: Resolver,
   name: string,
   { tries, waiters }: Pick<Question, 'tries' | 'waiters'>,
+  referral?: Zone,
 ): ResolverStep | undefined {
   const { resolver: source, zones, secret, questionsMax } = state.setting;
   if (state.asked >= questionsMax) return undefined;
   const root = { zone: '', server: zones.get('') as NodeId };
-  const { zone, server: dest } = closestZone(state.cache, name, state.now) ?? root;
+  const { zone, server: dest } = referral ?? closestZone(state.cache, name, state.now) ?? root;
   const asked = state.asked + 1;
   const chance = sha256(`${secret} ${state.starts} ${asked}`);
   const [id, port] = [chance.slice(0, 4), chance.slice(4, 8)];
-  const question = { id, port, zone, askedAt: state.now, tries, waiters };
+  const question = { id, port, zone, server: dest, askedAt: state.now, tries, waiters };
   return {
     state: { ...state, asked, questions: withEntry(state.questions, name, question) },
     effects: [send({ type: 'Question', source, dest, id, port, name })],
   };
 }
 
-/** The question that this is an answer to. The address of its sender says nothing: anybody can write it there. */
+/** The question whose name, ID, port and server address all match the answer (RFC 5452, section 9.1). */
 function questionOf(
   state: Resolver,
-  { id, port, name }: MessageOf<'Answer'>,
+  { id, port, name, source }: MessageOf<'Answer'>,
 ): Question | undefined {
   const question = state.questions.get(name);
   if (question?.id !== id) return undefined;
   if (question.port !== port) return undefined;
+  if (question.server !== source) return undefined;
   return question;
 }
 
@@ -142,32 +155,47 @@ function believed({ records }: MessageOf<'Answer'>, { zone }: Question): readonl
     .filter(({ name, content }) => isWithin(name, zone) && !isOwn(name, content));
 }
 
-/** @spec DnsResolution!Receive */
+/**
+ * The records of an answer serve the request in progress even if the cache does not keep them, because their TTL is 0 or over, or
+ * because they evict each other (RFC 1035, section 3.2.1).
+ * @spec DnsResolution!Receive
+ */
 export function receive(state: Resolver, message: MessageOf<'Answer'>): ResolverStep | undefined {
   const question = questionOf(state, message);
   if (question === undefined) return undefined;
   const { name } = message;
   const records = believed(message, question);
-  // Nobody can say how old an answer is when it arrives: its time began with the question, at the latest.
-  const cache = records.reduce(
-    (all, record) =>
-      withRecord(all, { record, until: question.askedAt + record.ttl }, state.setting.capacity),
+  // The delay of an answer is unknown, so its TTL counts from the question.
+  const entries = records.map((record) => ({ record, until: question.askedAt + record.ttl }));
+  const cache = entries.reduce(
+    (all, entry) => withRecord(all, entry, state.setting.capacity),
     state.cache,
   );
-  const isAnswered = records.some(
-    (record) => record.name === name && record.content.type !== 'server',
+  const answer = entries.findLast(
+    ({ record }) => record.name === name && record.content.type !== 'server',
   );
-  if (!isAnswered) return refer({ ...state, cache }, name, question);
+  if (answer === undefined)
+    return refer({ ...state, cache }, name, question, referralIn(records, name));
   const questions = without(state.questions, name);
-  return tellAll({ ...state, cache, questions }, question);
+  return tellAll({ ...state, cache, questions }, question, answer);
 }
 
-/** Only downwards, so that it comes to an end.
+/** The delegation of a zone that contains the name. */
+function referralIn(records: readonly DnsRecord[], name: string): Zone | undefined {
+  for (const { name: zone, content } of records)
+    if (content.type === 'server' && isWithin(name, zone)) return { zone, server: content.value };
+  return undefined;
+}
+
+/** Only zones below the one that was asked are believed, so referrals come to an end.
  *  @spec DnsResolution!Refer */
-export function refer(state: Resolver, name: string, question: Question): ResolverStep | undefined {
-  const closest = closestZone(state.cache, name, state.now);
-  if (closest === undefined || closest.zone.length <= question.zone.length) return undefined;
-  return sendQuestion(state, name, question);
+export function refer(
+  state: Resolver,
+  name: string,
+  question: Question,
+  referral: Zone | undefined,
+): ResolverStep | undefined {
+  return referral && sendQuestion(state, name, question, referral);
 }
 
 /** The stale answer is better than none, and the failure is not kept in its place.
@@ -192,8 +220,13 @@ export function tick(state: Resolver): ResolverStep {
   });
 }
 
-function reply({ setting }: Resolver, waiter: Waiter, records: readonly DnsRecord[]): DnsEffect {
+/** Each record has the TTL that is left of it now. */
+function reply({ setting, now }: Resolver, waiter: Waiter, entries: readonly Entry[]): DnsEffect {
   const { stub: dest, number } = waiter;
+  const records = entries.map(({ record, until }) => ({
+    ...record,
+    ttl: Math.max(0, until - now),
+  }));
   return send({ type: 'Resolved', source: setting.resolver, dest, number, records });
 }
 

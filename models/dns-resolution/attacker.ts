@@ -22,6 +22,8 @@ export interface Forgery {
   readonly type: 'forge';
   readonly id: string;
   readonly port: string;
+  /** The source address of the answer. Default: `ns`. */
+  readonly source?: string;
 }
 
 const record = (name: string, value: string): DnsRecord => ({
@@ -55,9 +57,9 @@ const program: Program<null, Message, never, never, Forgery, DnsEffect> = {
       effects: [send({ type: 'Answer', source: liar, dest, id, port, name, records })],
     };
   },
-  input(state, { id, port }) {
+  input(state, { id, port, source = 'ns' }) {
     const records = [record(victim, 'forged')];
-    const forged = { type: 'Answer', source: 'ns', dest: 'resolver', name: victim } as const;
+    const forged = { type: 'Answer', source, dest: 'resolver', name: victim } as const;
     return { state, effects: [send({ ...forged, id, port, records })] };
   },
 };

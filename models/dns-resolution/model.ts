@@ -4,9 +4,11 @@ import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import { liar, liarsZone, withLiar } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { equivalents } from './equivalents.ts';
+import { invariants } from './invariants.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
+import { soak } from './soak.ts';
 import { address, anything, each, none, publish, resolve, settled } from './workload.ts';
 
 const resolver = 'resolver';
@@ -99,6 +101,8 @@ export const model = defineModel({
     worldsMax: 60_000,
   },
   condition: boundedStaleness(limits),
+  invariants,
+  soak,
   evidence: {
     operations: 100,
     untaken: {},

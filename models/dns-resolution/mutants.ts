@@ -112,4 +112,56 @@ export const mutants: readonly Mutant[] = [
     shownBy: stale,
     spec: brokenSpec('MCDnsResolutionBrokenWaiting.cfg', 'ResolvesProp'),
   },
+  {
+    name: 'the bailiwick check compares suffixes, not labels',
+    source: 'RFC 5452, section 6: the server of ample can poison names in example',
+    code: [patch(resolver, 'believed', 'isWithin(name, zone)', 'name.endsWith(zone)')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'an answer may come from any address',
+    source: 'RFC 5452, section 9.1: an attacker need not even spoof its address',
+    code: [patch(resolver, 'questionOf', 'if (question.server !== source) return undefined;', '')],
+    shownBy: 0,
+  },
+  {
+    name: 'an alias does not age while its target is looked up',
+    source: 'RFC 1035, section 6.1.3: a client keeps a replaced alias for another whole TTL',
+    code: [
+      patch(
+        resolver,
+        'tell',
+        'aliases: records',
+        'aliases: records.map((one) => ({ ...one, left: one.left ?? one.until - state.now }))',
+      ),
+      patch(resolver, 'reply', '{ record, until }', '{ record, until, left }'),
+      patch(resolver, 'reply', 'until - now', 'left ?? until - now'),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a referral is read back from the cache',
+    source: 'RFC 1035, section 3.2.1: with a TTL of 0 no delegated name resolves',
+    code: [
+      patch(
+        resolver,
+        'refer',
+        'return referral',
+        'if (closestZone(state.cache, name, state.now)?.zone !== referral?.zone) return;\n  return referral',
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'an answer is read back from the cache',
+    source: 'RFC 1035, section 3.2.1: a lookup fails if the cache does not keep its answer',
+    code: [patch(resolver, 'tellAll', 'waiter, entry)', 'waiter)')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a record with a TTL of 0 is kept as a stale answer',
+    source: 'RFC 8767, section 7: a client gets a record that its owner forbade to cache',
+    code: [patch('impl/dns-resolution/cache.ts', 'withRecord', 'entry.record.ttl === 0', 'false')],
+    shownBy: 'soak',
+  },
 ];

@@ -57,12 +57,14 @@ function callsBy(client: string, made: number): readonly Event[] {
   return [publish(next), publish(alias('b.shop'), 'a.shop'), publish(elsewhere, 'b.shop')];
 }
 
-/** The liar is lucky, but not lucky enough: one half of each guess is right. */
+/** The liar is lucky, but not lucky enough: of the ID, the port and the source address, each guess has two right. */
 export function guesses(world: World): readonly Event[] {
   const question = resolverOf(world)?.questions.get(victim);
   if (question === undefined || !world.protocol.nodes.includes(liar)) return [];
-  const { id, port } = question;
-  return [forge({ id, port: '0000' }), forge({ id: '0000', port })];
+  const right = { id: question.id, port: question.port, source: question.zone ? 'ns' : 'root' };
+  return [{ port: '0000' }, { id: '0000' }, { source: liar }].map((wrong) =>
+    forge({ ...right, ...wrong }),
+  );
 }
 
 export function forge(guess: Omit<Forgery, 'type'>): Event {

@@ -11,6 +11,8 @@ export interface CacheSetting {
   readonly isShared: boolean;
   /** So many pages it keeps at most, and so many choices of each. */
   readonly capacity: number;
+  /** The timeout of a request to `upstream`. Default: `ticks.wait`. */
+  readonly waitTicks?: number;
   /** A bound for worlds that are looked at exhaustively: its clock stops there. */
   readonly secondsMax: number;
 }

@@ -6,7 +6,6 @@
 
 import { mapValues, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, persist } from '../lib/effects.ts';
-import { fieldOf, secondsOf } from '../lib/http-fields/fields.ts';
 import { forEachItem } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { Program } from '../protocol.ts';
@@ -22,7 +21,7 @@ import {
   type Request,
   type Response,
 } from './message.ts';
-import { mayStore, policyOf } from './policy.ts';
+import { ageValueOf, endToEnd, mayStore, policyOf } from './policy.ts';
 import { forward, serveIfError, serveOrAsk, serveStored } from './serve.ts';
 import { keep, renewed, type Stored, withoutFirst } from './store.ts';
 
@@ -33,10 +32,11 @@ import { keep, renewed, type Stored, withoutFirst } from './store.ts';
  */
 export function receive(
   state: Cache,
-  { id, response: given }: MessageOf<'Response'>,
+  { id, response: received }: MessageOf<'Response'>,
 ): CacheStep | undefined {
   const open = state.open.get(id);
   if (open === undefined) return undefined;
+  const given = endToEnd(received);
   if (hasFailed(given)) return giveUp(state, id, given);
   const { request, askers, old } = open;
   const response = given.status === 304 && old ? renewed(old.response, given) : given;
@@ -62,7 +62,7 @@ function close(state: Cache, id: string): Cache {
 function storeResponse(state: Cache, { request, at, good }: Open, response: Response): Cache {
   const { isShared, capacity } = state.setting;
   if (!good || !mayStore(request, response, isShared)) return state;
-  const born = at - (secondsOf(fieldOf(response.fields, 'age')) ?? 0);
+  const born = at - ageValueOf(response.fields);
   const stored = { request, response, born, policy: policyOf(response, isShared) };
   return { ...state, pages: keep(state.pages, stored, capacity) };
 }
@@ -78,8 +78,8 @@ export function invalidate(state: Cache, uri: string): Cache {
 }
 
 /**
- * The origin fails, or has not answered in time. What is stale may be better than nothing. Of the others who wait one asks
- * again, for all of them.
+ * The origin fails, or has not answered in time. Every waiting request that `stale-if-error` covers is served now. Of the rest,
+ * the first fails and each other is forwarded on its own: collapsed again, the last of n would wait for n timeouts.
  * @spec HttpCache!GiveUp
  */
 export function giveUp(state: Cache, id: string, failure = noAnswer): CacheStep | undefined {
@@ -88,7 +88,12 @@ export function giveUp(state: Cache, id: string, failure = noAnswer): CacheStep 
   const [first, ...others] = open.askers;
   const told = first ? [serveIfError(state, first) ?? answer(state.self, first, failure)] : [];
   const step = { state: close(state, id), effects: [stopWaiting(id), ...told] };
-  return forEachItem(step, others, serveOrAsk);
+  return forEachItem(step, others, (then, asker) => {
+    const stale = serveIfError(then, asker);
+    return (
+      serveStored(then, asker) ?? (stale ? { state: then, effects: [stale] } : forward(then, asker))
+    );
+  });
 }
 
 /** @spec HttpCache!TickCache */

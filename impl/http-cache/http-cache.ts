@@ -3,7 +3,7 @@
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type CacheProgram, cacheProgram } from './cache.ts';
-import type { Written } from './message.ts';
+import { ticks, type Written } from './message.ts';
 import { type OriginProgram, originProgram } from './origin.ts';
 import { httpCacheShapes } from './shapes.ts';
 
@@ -33,7 +33,14 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
   const setting = { capacity, secondsMax: secondsMax.caches };
   const ofOrigin = originProgram(site, secondsMax.origin);
   const ofProxy = cacheProgram({ ...setting, upstream: origin, isShared: true });
-  const ofClient = cacheProgram({ ...setting, upstream: proxy ?? origin, isShared: false });
+  // The proxy answers within two of its timeouts, perhaps with a stale page. A browser must still be waiting then.
+  const waitTicks = proxy === undefined ? ticks.wait : 2 * ticks.wait + ticks.second;
+  const ofClient = cacheProgram({
+    ...setting,
+    upstream: proxy ?? origin,
+    isShared: false,
+    waitTicks,
+  });
   const protocol: Protocol<HttpCacheProgram> = {
     name: 'http-cache',
     nodes: [origin, ...(proxy === undefined ? [] : [proxy]), ...clients],

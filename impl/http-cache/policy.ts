@@ -2,6 +2,7 @@
  * What the fields of a request and its response allow a cache to do: RFC 9111 without the state of a cache. Lifetimes are
  * only those that the origin has named; none is guessed.
  */
+import { matchesWeakly } from '../lib/http-fields/entity-tags.ts';
 import {
   directivesOf,
   type Fields,
@@ -65,6 +66,23 @@ export function dateOf(fields: Fields): number {
   return parseDate(fieldOf(fields, 'date'));
 }
 
+/** The age that a response came with. Of a list the first member counts, and an invalid value is ignored (section 5.1). */
+export function ageValueOf(fields: Fields): number {
+  return secondsOf(listOf(fieldOf(fields, 'age'))[0]) ?? 0;
+}
+
+const hopByHop =
+  /^(connection|keep-alive|te|transfer-encoding|upgrade|proxy-(connection|authenticate|authentication-info|authorization))$/i;
+
+/** The response without the fields that concern only one connection. A cache neither stores nor forwards them (section 3.1). */
+export function endToEnd(response: Response): Response {
+  const named = new Set(listOf(fieldOf(response.fields, 'connection')?.toLowerCase()));
+  const fields = response.fields.filter(
+    ([name]) => !hopByHop.test(name) && !named.has(name.toLowerCase()),
+  );
+  return { ...response, fields };
+}
+
 /** The names of the request's fields that have chosen this response. */
 export function varyOf(fields: Fields): readonly string[] {
   return listOf(fieldOf(fields, 'vary')?.toLowerCase());
@@ -84,12 +102,13 @@ export function matches({ request, response }: Answered, { method, fields }: Req
   );
 }
 
-/** RFC 9110, section 13.1.2: the client has this one already. */
-export function isKnown(request: Request, response: Response): boolean {
-  const weak = (tag: string) => tag.replace(/^W\//, '');
-  const tag = fieldOf(response.fields, 'etag');
-  const known = listOf(fieldOf(request.fields, 'if-none-match')).map(weak);
-  return response.status === 200 && tag !== undefined && known.includes(weak(tag));
+/** RFC 9110, sections 13.1.2 and 13.1.3: the client has this response already. An ETag takes precedence over a date. */
+export function isKnown(request: Request, { status, fields }: Response): boolean {
+  if (status !== 200) return false;
+  const tags = fieldOf(request.fields, 'if-none-match');
+  if (tags !== undefined) return matchesWeakly(tags, fieldOf(fields, 'etag'));
+  const modified = parseDate(fieldOf(fields, 'last-modified'));
+  return modified <= parseDate(fieldOf(request.fields, 'if-modified-since'));
 }
 
 /** What a client that may have it already is answered. */

@@ -74,16 +74,25 @@ function ask(state: Cache, request: Request, askers: readonly Asker[]): CacheSte
     state: { ...state, asked, open },
     effects: [
       send({ type: 'Request', source, dest: setting.upstream, id, request: asks }),
-      setTimer(`wait ${id}`, ticks.wait),
+      setTimer(`wait ${id}`, setting.waitTicks ?? ticks.wait),
     ],
   };
 }
 
 function conditional({ fields }: Request, old: Stored | undefined): Request['fields'] {
   const plain = fields.filter(([name]) => !isOwn(name));
-  const tag = old && fieldOf(old.response.fields, 'etag');
-  return tag === undefined ? plain : [...plain, ['If-None-Match', tag]];
+  const conditions = validators.flatMap(([validator, condition]) => {
+    const value = old && fieldOf(old.response.fields, validator);
+    return value === undefined ? [] : [[condition, value] as const];
+  });
+  return [...plain, ...conditions];
 }
+
+/** The fields of a stored response with which it is revalidated (RFC 9111, section 4.3.1). */
+const validators = [
+  ['etag', 'If-None-Match'],
+  ['last-modified', 'If-Modified-Since'],
+] as const;
 
 export function serveIfError(state: Cache, asker: Asker): HttpEffect | undefined {
   const old = select(state.pages, asker.request);

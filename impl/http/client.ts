@@ -7,6 +7,7 @@
 
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { cancelTimer, complete, send, setTimer } from '../lib/effects.ts';
+import { strongTagsOf } from '../lib/http-fields/entity-tags.ts';
 import type { GiveUp, NodeId, Outcome, Program, Step } from '../protocol.ts';
 import { type HttpEffect, type Message, type Request, type Response, ticks } from './message.ts';
 
@@ -62,16 +63,23 @@ function sendRequest(state: Client, open: Open): ClientStep {
 }
 
 /**
- * The connection is of no use any more. What is idempotent is sent again, but a POST only if it was not taken. A repetition
- * is not repeated (RFC 9110, 9.2.2).
+ * The connection is of no use any more. A request is sent again if that is harmless, or if the server has not taken it. A retry
+ * is not retried (RFC 9110, 9.2.2).
  * @spec HttpConnection!Leave
  */
 export function leave(state: Client, wasTaken: boolean): ClientStep {
   const { open } = state;
   if (open === undefined) return { state: { ...state, ...closed }, effects: [] };
-  const mayRepeat = !open.isRepeated && (open.request.method !== 'POST' || !wasTaken);
+  const mayRepeat = !open.isRepeated && (isRepeatable(open.request) || !wasTaken);
   if (mayRepeat) return sendRequest(another(state), { ...open, isRepeated: true });
   return finish({ ...state, ...closed }, unknown('the connection broke'));
+}
+
+/** Whether two copies change a resource at most once. With `*` or several tags, both copies of a PUT may match. */
+function isRepeatable(request: Request): boolean {
+  if (request.method !== 'PUT') return request.method !== 'POST';
+  const tags = strongTagsOf(request.ifMatch ?? '');
+  return tags.length <= 1 && !tags.includes('*');
 }
 
 /** @spec HttpConnection!LearnGoAway */

@@ -8,12 +8,15 @@ import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
 export type Request =
   | { readonly method: 'GET'; readonly path: string }
+  /** A GET without the body. */
+  | { readonly method: 'HEAD'; readonly path: string }
   /** One more text for the resource. */
   | { readonly method: 'POST'; readonly path: string; readonly body: string }
   /** This text in the place of all others, if the resource still has the tag that its caller has seen. */
   | {
       readonly method: 'PUT';
       readonly path: string;
+      /** An ETag, a list of them, or `*` for any. */
       readonly ifMatch?: string;
       readonly body: string;
     };

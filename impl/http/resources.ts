@@ -1,5 +1,6 @@
 /** What the server has on its disk: texts by path, each with the number of its changes, which is its tag. */
 import { withEntry } from '../lib/collections/sorted-map.ts';
+import { matchesStrongly } from '../lib/http-fields/entity-tags.ts';
 import type { Change, Request, Response } from './message.ts';
 
 export type Resources = ReadonlyMap<string, Change>;
@@ -22,12 +23,13 @@ export function respond(
   switch (request.method) {
     case 'GET':
       return { response: { status: 200, etag, body: texts } };
+    case 'HEAD':
+      return { response: { status: 200, etag } };
     case 'POST':
       return changed(resource, [...texts, request.body]);
     case 'PUT':
       if (request.ifMatch === undefined) return { response: { status: 428 } };
-      // RFC 9110, 13.1.1: a weak tag never fits, since states that differ may share it.
-      if (request.ifMatch !== etag) return { response: { status: 412 } };
+      if (!matchesStrongly(request.ifMatch, etag)) return { response: { status: 412 } };
       return changed(resource, [request.body]);
     default:
       return { response: { status: 405 } };

@@ -64,6 +64,8 @@ function judgeRead(
   const { method, uri, fields } = operation as Request;
   if (method !== 'GET' || outcome?.type !== 'ok') return undefined;
   const { status, body } = outcome.output as Response;
+  // The user has the page already.
+  if (status === 304 && fields.some(([name]) => /^if-/i.test(name))) return undefined;
   const writes = all.filter(({ page }) => page.uri === uri);
   const source = writes.find(({ page }) => render(page.body ?? '', fields) === body);
   if (status !== 404 && source === undefined)

@@ -16,20 +16,17 @@ export const equivalents: Readonly<Record<string, string>> = {
   'message.ts ticks: 90 => 89': late,
   'fields.ts secondsMax: 2_147_483_648 => 2147483649': veryLong,
   'fields.ts secondsMax: 2_147_483_648 => 2147483647': veryLong,
-  'policy.ts isKnown: response.status === 200 && tag !== undefined => (tag !== undefined)':
-    'the origin gives tags to pages alone, and answers for them with 200, or with 304 already',
   'policy.ts lifetimeOf: lifetime > 0 => (lifetime >= 0)': 'a lifetime of 0 is 0 either way',
   'cache.ts tickCache: open.size > 0 => (open.size >= 0)': idle,
-  'cache.ts tickCache: !counts || now >= setting.secondsMax => now >= setting.secondsMax': idle,
   'cache.ts tickCache.isUsable: ageOf(state, stored) < Math.max(whileRevalidate, ifError) => ageOf(state, stored) <= Math.max(whileRevalidate, ifError)':
     'a page that is too old already grows older by a second',
   "origin.ts respond: ...fields, ['Date', formatDate(date)] => ['Date', formatDate(date)], ...fields":
     anyOrder,
-  "origin.ts contentFor: ...page.fields, ['ETag', tag] => ['ETag', tag], ...page.fields": anyOrder,
+  "origin.ts representationFor: ...page.fields, ['ETag', tag] => ['ETag', tag], ...page.fields":
+    anyOrder,
   'fields.ts withFields: ...fields.filter(([name]) => !names.has(name.toLowerCase())), ...newer => ...newer, ...fields.filter(([name]) => !names.has(name.toLowerCase()))':
     anyOrder,
-  "serve.ts conditional: ...plain, ['If-None-Match', tag] => ['If-None-Match', tag], ...plain":
-    anyOrder,
+  'serve.ts conditional: ...plain, ...conditions => ...conditions, ...plain': anyOrder,
   "policy.ts policyOf: 'must-revalidate', ...(isShared ? ['proxy-revalidate', 's-maxage'] : []) => ...(isShared ? ['proxy-revalidate', 's-maxage'] : []), 'must-revalidate'":
     any,
 };

@@ -3,11 +3,13 @@ import { defineModel, type LinkAssumption, ok } from 'lockstep/model';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { honestCaches } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { invariants } from './invariants.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { site } from './pages.ts';
 import { sharedBrowser } from './projection.ts';
 import { scenarios } from './scenarios.ts';
+import { soak } from './soak.ts';
 import { anything, each, get, getTogether, load, orForgets, put, settled } from './workload.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];
@@ -100,6 +102,8 @@ export const model = defineModel({
     },
   ],
   condition: honestCaches,
+  invariants,
+  soak,
   evidence: {
     operations: 300,
     untaken: {},

@@ -15,6 +15,7 @@ import {
 import type { Message, Response } from '../../impl/http-cache/message.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
 import { eachControl } from './cache-control-scenarios.ts';
+import { byDate } from './date-scenarios.ts';
 import {
   aged,
   allTheWay,
@@ -261,4 +262,5 @@ export const scenarios: readonly Scenario[] = [
     .play(timer('proxy', 'wait 1.1'), arrive('Response proxy bob'))
     .expect(summary, 'alice: 204, alice: waits, bob: status 504; 2 asked'),
   eachControl,
+  byDate,
 ];

@@ -195,11 +195,16 @@ function answerOf(outcome: Outcome | undefined): string {
   return outcome.type === 'ok' ? typeOf(outcome.output as Response) : 'unknown';
 }
 
-/** What is refused whatever the resource is, such as a weak tag or a method that there is not, fits no version. */
+/**
+ * A request that is always refused, for a weak tag or an unknown method, matches no version. The specification's GET stands for
+ * any read, and its POST for any unconditional change. It has no PUT that lists several strong tags.
+ */
 function wishOf(client: NodeId, request: Request) {
   const { method, path } = request;
-  if (method === 'GET' || method === 'POST') return { client, method, path, match: 0 };
-  const [, version = 1e6] = /^"(\d+)"$/.exec(request.ifMatch ?? '') ?? [];
+  if (method === 'GET' || method === 'HEAD') return { client, method: 'GET', path, match: 0 };
+  if (method === 'POST' || request.ifMatch === '*')
+    return { client, method: 'POST', path, match: 0 };
+  const [, version = 1e6] = /(?:^|, )"(\d+)"$/.exec(request.ifMatch ?? '') ?? [];
   return { client, method: 'PUT', path, match: Number(version) };
 }
 
@@ -209,5 +214,5 @@ function numberOf({ history }: World, text: string | undefined): number {
 }
 
 function numberOfRequest(world: World, request: Request): number {
-  return request.method === 'GET' ? 0 : numberOf(world, request.body);
+  return request.method === 'GET' || request.method === 'HEAD' ? 0 : numberOf(world, request.body);
 }

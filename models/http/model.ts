@@ -5,6 +5,7 @@ import { equivalents } from './equivalents.ts';
 import { mapping, server } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
+import { soak } from './soak.ts';
 import { anything, posts, resources, settled } from './workload.ts';
 
 /** Connections lose nothing and keep the order, until one of their ends dies. */
@@ -89,6 +90,7 @@ export const model = defineModel({
   ],
   run: { protocol: () => http({ clients, server, workMax: 100 }) },
   object: resources,
+  soak,
   evidence: {
     operations: 300,
     untaken: {},

@@ -9,7 +9,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a POST is sent again on a connection that was reset',
     source: 'github.com/sanity-io/get-it/pull/460: ECONNRESET on a reused socket',
-    code: [patch(client, 'leave', "open.request.method !== 'POST' || !wasTaken", 'true')],
+    code: [patch(client, 'leave', 'isRepeatable(open.request) || !wasTaken', 'true')],
     shownBy: 'the server dies with the answer to a POST: nobody knows, and it is there once',
     spec: brokenSpec('MCHttpConnectionBrokenPostAgain.cfg', 'AtMostOnceInv'),
   },
@@ -41,9 +41,9 @@ export const mutants: readonly Mutant[] = [
       patch(
         resources,
         'respond',
-        'request.ifMatch !== etag',
+        '!matchesStrongly(request.ifMatch, etag)',
         // biome-ignore lint/suspicious/noTemplateCurlyInString: this is code.
-        'request.ifMatch !== etag && request.ifMatch !== `W/"${texts.length}"`',
+        '!matchesStrongly(request.ifMatch, etag) && request.ifMatch !== `W/"${texts.length}"`',
       ),
     ],
     shownBy: 'a weak tag protects nothing, so it never fits',
@@ -90,5 +90,35 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 9113, 6.8: streams up to the last one may have been processed',
     code: [patch(client, 'learnGoAway', 'state.sent > last', 'true')],
     shownBy: 'the server says GOAWAY while a POST is at work: it is finished, and not sent again',
+  },
+  {
+    name: 'If-Match is compared as one text',
+    source: 'RFC 9110, 13.1.1: a PUT with * or with a list that has the right tag gets 412',
+    code: [
+      patch(
+        resources,
+        'respond',
+        '!matchesStrongly(request.ifMatch, etag)',
+        'request.ifMatch !== etag',
+      ),
+    ],
+    shownBy: 0,
+  },
+  {
+    name: 'HEAD is not implemented',
+    source: 'RFC 9110, 9.1: every general-purpose server must support HEAD',
+    code: [patch(resources, 'respond', "case 'HEAD':", "case 'no method':")],
+    shownBy: 0,
+  },
+  {
+    name: 'a PUT that lists several tags is sent again',
+    source: 'RFC 9110, 13.1.1: the second copy matches too, and overwrites a change in between',
+    code: [patch(client, 'isRepeatable', 'tags.length <= 1 && ', '')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a PUT with If-Match: * is sent again',
+    source: 'RFC 9110, 13.1.1: the second copy matches too, and overwrites a change in between',
+    code: [patch(client, 'isRepeatable', " && !tags.includes('*')", '')],
   },
 ];

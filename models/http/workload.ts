@@ -17,6 +17,11 @@ export const get = (node: string, path = 'a'): Event => ({
   node,
   operation: { method: 'GET', path },
 });
+export const head = (node: string, path = 'a'): Event => ({
+  type: 'call',
+  node,
+  operation: { method: 'HEAD', path },
+});
 export const post = (node: string, body: string, path = 'a'): Event => ({
   type: 'call',
   node,
@@ -33,7 +38,7 @@ export const sendAway = (client: string): Event => ({
   input: { type: 'send away', client },
 });
 
-/** Callers read, add and replace. They name the tag of now, or a weak one, as a cache may give it. */
+/** Callers read, add and replace. They name the current ETag, a weak one as a cache may give it, a list, or any. */
 export function anything(world: World): readonly Event[] {
   const state = serverIn(world);
   const body = `text ${world.history.length}`;
@@ -45,6 +50,11 @@ export function anything(world: World): readonly Event[] {
         post(client, body, path),
         put(client, `"${version}"`, body, path),
         put(client, `W/"${texts.length}"`, body, path),
+        [
+          head(client, path),
+          put(client, '*', body, path),
+          put(client, `W/"${version + 1}", "${version}"`, body, path),
+        ][world.history.length % 3] as Event,
       ];
     }),
   );
@@ -85,6 +95,7 @@ export const resources: SequentialObject<Register, Request, Response> = {
     const etag = `"${state.version}"`;
     if (request.method === 'GET')
       return [{ state, output: { status: 200, etag, body: state.texts } }];
+    if (request.method === 'HEAD') return [{ state, output: { status: 200, etag } }];
     const status = refusalOf(request, etag);
     if (status !== undefined) return [{ state, output: { status } }];
     const version = state.version + 1;
@@ -97,7 +108,7 @@ export const resources: SequentialObject<Register, Request, Response> = {
     ];
   },
   key: (state) => JSON.stringify(state),
-  isRead: ({ method }) => method === 'GET',
+  isRead: ({ method }) => method === 'GET' || method === 'HEAD',
   describe: (request, output, outcome) =>
     `${showRequest(request)} -> ${output === undefined ? outcome : showResponse(output)}`,
 };
@@ -106,12 +117,12 @@ function refusalOf(request: Request, etag: string): number | undefined {
   if (request.method === 'POST') return undefined;
   if (request.method !== 'PUT') return 405;
   if (request.ifMatch === undefined) return 428;
-  return request.ifMatch === etag ? undefined : 412;
+  return request.ifMatch === '*' || request.ifMatch.split(/ *, */).includes(etag) ? undefined : 412;
 }
 
 function showRequest(request: Request): string {
   const { method, path } = request;
-  if (method === 'GET') return `GET ${path}`;
+  if (method === 'GET' || method === 'HEAD') return `${method} ${path}`;
   const match = method === 'PUT' ? ` if ${request.ifMatch}` : '';
   return `${method} ${path} ${request.body}${match}`;
 }

@@ -1,13 +1,24 @@
 /**
  * Dates as HTTP writes them, `Sun, 06 Nov 1994 08:49:37 GMT`, and as seconds since 1970. The two obsolete formats of
- * RFC 9110, section 5.6.7, are not read: a date that nobody can read is taken for none.
+ * RFC 9110, section 5.6.7, are read too. There is no clock here, so a year of two digits is one from 1970 to 2069.
  */
 
 const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 const daySeconds = 86_400;
 
-const format = /^\w{3}, (\d{2}) (\w{3}) (\d{4}) (\d{2}):(\d{2}):(\d{2}) GMT$/;
+/** IMF-fixdate, RFC 850 and asctime. */
+const formats = [
+  /^\w{3}, (?<day>\d\d) (?<name>\w{3}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d) GMT$/,
+  /^\w{3,6}day, (?<day>\d\d)-(?<name>\w{3})-(?<year>\d\d) (?<time>\d\d:\d\d:\d\d) GMT$/,
+  /^\w{3} (?<name>\w{3}) (?<day>[ \d]\d) (?<time>\d\d:\d\d:\d\d) (?<year>\d{4})$/,
+];
+
+function fullYear(digits: string): number {
+  const year = Number(digits);
+  if (digits.length > 2) return year;
+  return year + (year < 70 ? 2000 : 1900);
+}
 
 /** Days from 1970 to the first of a month, counted from 0: months that are too many are years. */
 function daysTo(year: number, month: number): number {
@@ -20,11 +31,12 @@ function daysTo(year: number, month: number): number {
 
 /** NaN: it is no date. */
 export function parseDate(text = ''): number {
-  const [, day, name = '', year, ...clock] = format.exec(text) ?? [];
+  const parts = formats.find((format) => format.test(text))?.exec(text)?.groups;
+  const { day, name = '', year = '', time = '' } = parts ?? {};
   const month = months.indexOf(name);
   if (month < 0) return Number.NaN;
-  const [hours = 0, minutes = 0, seconds = 0] = clock.map(Number);
-  const date = daysTo(Number(year), month) + Number(day) - 1;
+  const [hours = 0, minutes = 0, seconds = 0] = time.split(':').map(Number);
+  const date = daysTo(fullYear(year), month) + Number(day) - 1;
   return date * daySeconds + hours * 3600 + minutes * 60 + seconds;
 }
 

@@ -61,6 +61,17 @@ describe('dates', () => {
     expect(formatDate(0)).toBe('Thu, 01 Jan 1970 00:00:00 GMT');
   });
 
+  test('are read in the two obsolete formats', () => {
+    const weekday = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC' });
+    const seconds = fc.integer({ min: 0, max: Date.UTC(2070, 0) / 1000 - 1 });
+    for (const date of fc.sample(seconds, { seed: 6, numRuns: 300 })) {
+      const [name = '', day = '', month, year = '', time] = formatDate(date).split(/,? /);
+      const rfc850 = `${weekday.format(date * 1000)}, ${day}-${month}-${year.slice(2)} ${time} GMT`;
+      expect(parseDate(rfc850)).toBe(date);
+      expect(parseDate(`${name} ${month} ${day.replace(/^0/, ' ')} ${time} ${year}`)).toBe(date);
+    }
+  });
+
   test('that nobody can read are none', () => {
     for (const text of ['0', '', 'yesterday', 'Sun, 06 Foo 1994 08:49:37 GMT', `${sunday} x`])
       expect(parseDate(text)).toBe(Number.NaN);

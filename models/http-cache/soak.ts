@@ -1,0 +1,148 @@
+/** The soak of HTTP caching: every method, variants, private pages and conditional writes, and an origin that falls silent. */
+import {
+  defineSoak,
+  type Effect,
+  input,
+  type Protocol,
+  type SoakClientView,
+  type SoakView,
+} from 'lockstep/model';
+import type { Cache } from '../../impl/http-cache/cache-state.ts';
+import { httpCache } from '../../impl/http-cache/http-cache.ts';
+import { type Message, type Request, type Response, ticks } from '../../impl/http-cache/message.ts';
+import { type Fields, fieldOf } from '../../impl/lib/http-fields/fields.ts';
+import { answeredInTime, ownPages, preconditions, servedOnFailure } from './soak-checks.ts';
+
+const [origin, proxy] = ['origin', 'proxy'];
+const clients = ['alice', 'bob', 'carol', 'dave'];
+const uris = ['a', 'a/b', 'ab'];
+
+const stale = 'stale-if-error=3600';
+const both = 'accept-language={accept-language} cookie={cookie}';
+
+/** Each page says correctly on which fields of the request its text depends, in one of the ways that HTTP allows. */
+const pages: readonly (readonly [text: string, ...fields: Fields])[] = [
+  ['all', ['Cache-Control', `max-age=1, ${stale}`]],
+  ['all', ['Cache-Control', 'max-age=2, stale-while-revalidate=2'], ['cache-control', stale]],
+  [both, ['Cache-Control', `max-age=3, ${stale}`], ['Vary', 'Accept-Language, Cookie']],
+  [both, ['Vary', 'accept-language'], ['Cache-Control', `max-age=3, ${stale}`], ['VARY', 'Cookie']],
+  [both, ['Cache-Control', 'max-age=3'], ['Cache-Control', 'Private']],
+  [both, ['Cache-Control', 'no-store, max-age=3']],
+];
+
+/** The fields that a gateway in front of the origin adds to every response. */
+const gatewayFields: Fields = [
+  ['Age', '1, 0'],
+  ['Connection', 'keep-alive, X-Hop'],
+  ['Keep-Alive', 'timeout=5'],
+  ['x-hop', 'gateway'],
+];
+
+function throughGateway(effect: Effect): Effect {
+  const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
+  if (message?.type !== 'Response') return effect;
+  const fields = [...message.response.fields, ...gatewayFields];
+  const passed: Message = { ...message, response: { ...message.response, fields } };
+  return { kind: 'send', message: passed };
+}
+
+function withGateway(protocol: Protocol): Protocol {
+  const direct = protocol.program(origin);
+  const behind: typeof direct = {
+    ...direct,
+    receive(state, message, now) {
+      const step = direct.receive(state, message, now);
+      return step && { ...step, effects: step.effects.map(throughGateway) };
+    },
+  };
+  return { ...protocol, program: (node) => (node === origin ? behind : protocol.program(node)) };
+}
+
+/** Two users share each language, and each has a cookie. */
+const fieldsOf = (user: string): Fields => [
+  ['Accept-Language', clients.indexOf(user) % 2 ? 'de' : 'en'],
+  ['Cookie', user],
+];
+
+const isOriginSilent = ({ faulty, state }: SoakView): boolean =>
+  faulty.includes(origin) && state(origin) !== undefined;
+
+/** A request for a response that the proxy has stored with `stale-if-error`. */
+function storedRequest({ state, random }: SoakClientView): Request | undefined {
+  const stored = [...(state<Cache>(proxy)?.pages.values() ?? [])].flat();
+  const usable = stored.filter(({ policy }) => policy.ifError > 3000);
+  return usable.length === 0 ? undefined : random.pick(usable).request;
+}
+
+function requestFor(view: SoakClientView): Request | undefined {
+  const { client, random, sequence, last } = view;
+  if (isOriginSilent(view)) return storedRequest(view);
+  const fields = fieldsOf(client);
+  if (random.chance(0.8))
+    return { method: random.chance(0.9) ? 'GET' : 'HEAD', uri: random.pick(uris), fields };
+  // A write follows up on the user's last request, whose ETag may be out of date.
+  const { uri = 'a' } = (last?.operation ?? {}) as Partial<Request>;
+  const seen = last?.outcome?.type === 'ok' ? (last.outcome.output as Response).fields : [];
+  const etag = fieldOf(seen, 'etag') ?? '"none"';
+  const tags = random.pick([etag, `W/${etag}`, `"other", ${etag}`, '"other"', '*']);
+  const condition: Fields = random.chance(0.5)
+    ? []
+    : [[random.pick(['If-Match', 'If-None-Match']), tags]];
+  if (random.chance(0.1)) return { method: 'DELETE', uri, fields: [...fields, ...condition] };
+  const [text, ...about] = random.pick(pages);
+  const body = `v${sequence} ${text}`;
+  return { method: 'PUT', uri, fields: [...fields, ...condition, ...about], body };
+}
+
+const thinkTicksMax = 120;
+/** The way to the origin and back, twice if the response for another user did not fit. */
+const callTicks = 6;
+/** The proxy answers within two timeouts, and the browser waits a little longer than that. */
+const failedTicks = 2 * ticks.wait + ticks.second;
+
+export const soak = defineSoak({
+  draw: (fc) => fc.record({ capacity: fc.constantFrom(1, 2, 8), hasGateway: fc.boolean() }),
+  cluster({ capacity, hasGateway }) {
+    const protocol = httpCache({ origin, proxy, clients, capacity });
+    return hasGateway ? withGateway(protocol) : protocol;
+  },
+  load: requestFor,
+  thinkTicks: [0, thinkTicksMax],
+  operatorTicks: 50,
+  // Browsers lose their pages during an outage, or their own stale copies would hide what the proxy does.
+  operator(view) {
+    const { random, isLoaded } = view;
+    if (isOriginSilent(view)) return clients.map((node) => input(node, { type: 'evict' }));
+    if (!isLoaded || random.chance(0.9)) return [];
+    return [input(random.pick([proxy, ...clients]), { type: 'evict' })];
+  },
+  finalReads: ({ client }) => uris.map((uri) => ({ method: 'GET', uri, fields: fieldsOf(client) })),
+  survives: [{ kind: 'node isolated', among: [origin] }],
+  recoversFrom: [
+    { kind: 'node down', among: [proxy] },
+    { kind: 'node down', among: [origin], ticks: 8 * ticks.wait },
+    { kind: 'network outage', ticks: ticks.wait },
+  ],
+  ticks: ticks.wait,
+  runs: 7,
+  condition: ownPages,
+  stepProperties: [preconditions, servedOnFailure],
+  timed: [answeredInTime],
+  bounds: {
+    // The open call fails, and the next one may join a request that was lost.
+    recoveryTicks: failedTicks + thinkTicksMax + ticks.wait + callTicks,
+    // The open call fails, and the next one gets the stale page after one timeout.
+    failoverTicks: failedTicks + thinkTicksMax + ticks.wait + callTicks,
+    // A request may join one that was lost in the phase before.
+    starvationTicks: ticks.wait + callTicks,
+    errorRate: 0,
+    errorRateWithFault: 0,
+    // A request and a response on each of the two hops.
+    messagesPerOperation: 4,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    // The caches are anywhere between empty and full.
+    stateGrowth: { factor: 1.5, slackBytes: 5000 },
+    diskGrowth: { factor: 1.5, slackBytes: 500 },
+  },
+});

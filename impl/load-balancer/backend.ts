@@ -3,6 +3,7 @@
  * comes, and all that came is done. Checks are answered beside the queue: a backend that is busy is not ill.
  */
 import { cancelTimer, optionalTimer, persist, send, setTimer } from '../lib/effects.ts';
+import { andThen } from '../lib/steps.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   type BackendRecord,
@@ -27,6 +28,8 @@ export interface Backend {
   /** The balancers that have not heard of the change. */
   readonly unheard: readonly NodeId[];
   readonly gone: boolean;
+  /** Balancers that an operator has declared dead. A removal does not wait for them, and their requests are refused. */
+  readonly deregistered: readonly NodeId[];
   readonly queue: readonly Job[];
   readonly fails: Health['fails'];
 }
@@ -37,8 +40,11 @@ export interface Health {
   readonly fails: 'nothing' | 'requests' | 'checks';
 }
 
-/** From outside: whoever runs the backends wants this one to leave, or has started it again. */
-export type BackendInput = Health | { readonly type: 'leave' | 'return' };
+/** An operator wants this backend to leave, has started it again, or declares that a balancer will never return. */
+export type BackendInput =
+  | Health
+  | { readonly type: 'leave' | 'return' }
+  | { readonly type: 'deregister'; readonly balancer: NodeId };
 
 type BackendStep = Step<Backend, BalancerEffect> | undefined;
 
@@ -54,14 +60,25 @@ export function comeBack(state: Backend, setting: Setting): BackendStep {
 
 function announce(state: Backend, setting: Setting): BackendStep {
   const change = state.change + 1;
-  const { effects, ...told } = tellChange(
-    { ...state, change, unheard: setting.balancers },
-    setting,
+  const changed = { state: { ...state, change }, effects: [persist({ type: 'changed', change })] };
+  return andThen<Backend, BalancerEffect>(changed, (next) => tellAll(next, setting));
+}
+
+function tellAll(state: Backend, setting: Setting): Step<Backend, BalancerEffect> {
+  const unheard = setting.balancers.filter((balancer) => !state.deregistered.includes(balancer));
+  return tellChange({ ...state, unheard }, setting);
+}
+
+/** The last balancer cannot be deregistered, since no request would be served any more.
+ *  @spec Deregistration!Deregister */
+export function deregister(state: Backend, balancer: NodeId, { balancers }: Setting): BackendStep {
+  const deregistered = [...state.deregistered, balancer];
+  if (state.deregistered.includes(balancer) || deregistered.length === balancers.length)
+    return undefined;
+  return andThen<Backend, BalancerEffect>(
+    { state: { ...state, deregistered }, effects: [persist({ type: 'deregistered', balancer })] },
+    (next) => release(next, { source: balancer, change: state.change }),
   );
-  return {
-    ...told,
-    effects: [persist({ type: 'changed', change }), ...effects],
-  };
 }
 
 /** Again and again, to those that have not answered. */
@@ -77,7 +94,10 @@ function tellChange(state: Backend, { tellTicks }: Setting): Step<Backend, Balan
 }
 
 /** @spec LoadBalancer!Release */
-export function release(state: Backend, { source, change }: MessageOf<'Heard'>): BackendStep {
+export function release(
+  state: Backend,
+  { source, change }: Pick<MessageOf<'Heard'>, 'source' | 'change'>,
+): BackendStep {
   if (change !== state.change || !state.unheard.includes(source)) return undefined;
   const unheard = state.unheard.filter((balancer) => balancer !== source);
   const step = remove({ ...state, unheard });
@@ -104,7 +124,8 @@ export function accept(
 ): BackendStep {
   const { queue, fails } = state;
   const job = { balancer, client, number, body };
-  if (fails === 'requests') return { state, effects: [respond(state, job, 'failed')] };
+  if (fails === 'requests' || state.deregistered.includes(balancer))
+    return { state, effects: [respond(state, job, 'failed')] };
   if (queue.length >= queueMax) return { state, effects: [respond(state, job, 'full')] };
   return {
     state: { ...state, queue: [...queue, job] },
@@ -157,10 +178,19 @@ export type BackendProgram = Program<
 export function backendProgram(setting: Setting): BackendProgram {
   return {
     start(self, records) {
-      const { change, gone } = membershipIn(records);
-      const state: Backend = { self, change, gone, unheard: [], queue: [], fails: 'nothing' };
-      if (change === 0 || gone) return { state, effects: [] };
-      return tellChange({ ...state, unheard: setting.balancers }, setting);
+      const membership = membershipIn(records);
+      const state: Backend = { self, ...membership, unheard: [], queue: [], fails: 'nothing' };
+      if (state.change === 0 || state.gone) return { state, effects: [] };
+      return tellAll(state, setting);
+    },
+    // The records of requests stand for an application's writes. The backend itself needs none of them.
+    compacted(_self, records) {
+      const { change, gone, deregistered } = membershipIn(records);
+      return [
+        { type: 'changed', change },
+        ...(gone ? [{ type: 'removed' } as const] : []),
+        ...deregistered.map((balancer) => ({ type: 'deregistered', balancer }) as const),
+      ];
     },
     receive(state, message) {
       switch (message.type) {
@@ -176,14 +206,22 @@ export function backendProgram(setting: Setting): BackendProgram {
     },
     input(state, input) {
       if (input.type === 'health') return { state: { ...state, fails: input.fails }, effects: [] };
+      if (input.type === 'deregister') return deregister(state, input.balancer, setting);
       return input.type === 'leave' ? leave(state, setting) : comeBack(state, setting);
     },
     timeout: (state, timer) => (timer === 'work' ? finish(state) : tellChange(state, setting)),
   };
 }
 
-function membershipIn(records: readonly BackendRecord[]): Pick<Backend, 'change' | 'gone'> {
-  const last = records.findLast(({ type }) => type !== 'done');
-  const changes = records.filter(({ type }) => type === 'changed');
-  return { change: changes.length, gone: last?.type === 'removed' };
+function membershipIn(
+  records: readonly BackendRecord[],
+): Pick<Backend, 'change' | 'gone' | 'deregistered'> {
+  const last = records.findLast(({ type }) => type === 'changed' || type === 'removed');
+  return {
+    change: records.findLast((record) => record.type === 'changed')?.change ?? 0,
+    gone: last?.type === 'removed',
+    deregistered: records.flatMap((record) =>
+      record.type === 'deregistered' ? [record.balancer] : [],
+    ),
+  };
 }

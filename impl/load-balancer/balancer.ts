@@ -103,6 +103,14 @@ function learn(state: Balancer, message: MessageOf<'Response'>, setting: Setting
   );
 }
 
+/** A timeout counts as an error: a backend that hangs may still pass its health checks. */
+function timeOut(state: Balancer, open: Open, setting: Setting): BalancerStep {
+  const backend = open.tried.at(-1) as NodeId;
+  const errors = (state.views.get(backend) as View).errors + 1;
+  const seen = eject(withView(state, backend, { errors }), backend, setting);
+  return andThen(seen, (next) => goOn(next, { ...open, unsure: true }, setting));
+}
+
 /** It passes its checks and fails requests. Where too many do, it is no fault of theirs, and the rest could not bear it.
  *  @spec LoadBalancer!Eject */
 export function eject(
@@ -214,7 +222,7 @@ export function balancerProgram(setting: Setting): BalancerProgram {
       if (what === 'check') return takeOut(state, setting);
       if (what === 'readmit') return readmit(state, subject, setting);
       const open = state.open.get(subject);
-      return open && goOn(state, { ...open, unsure: true }, setting);
+      return open && timeOut(state, open, setting);
     },
     compacted: (_self, records) => [
       ...new Map(records.map((record) => [record.backend, record])).values(),

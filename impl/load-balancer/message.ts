@@ -61,10 +61,11 @@ export interface ChangeHeard {
   readonly change: number;
 }
 
-/** A backend's disk: its own changes, and the work that it has done. */
+/** A backend's disk: its own changes, the balancers that are dead, and the work that it has done. */
 export type BackendRecord =
   | { readonly type: 'changed'; readonly change: number }
   | { readonly type: 'removed' }
+  | { readonly type: 'deregistered'; readonly balancer: NodeId }
   | (Caller & { readonly type: 'done'; readonly body: string });
 
 export type BalancerEffect = Effect<Message, BlockTaken | ChangeHeard | BackendRecord, NodeId>;

@@ -15,6 +15,7 @@ export function loadBalancerShapes({ balancers, backends }: Setting): Shapes {
           health: { fails: oneOf(['nothing', 'requests', 'checks']) },
           leave: {},
           return: {},
+          deregister: { balancer: oneOf(balancers) },
         }),
       ],
     ],

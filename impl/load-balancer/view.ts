@@ -12,7 +12,7 @@ export interface View {
   readonly change: number;
   /** Checks in a row that have no answer, the last one included. */
   readonly misses: number;
-  /** Requests in a row that have failed. */
+  /** Requests in a row that have failed or timed out. */
   readonly errors: number;
   readonly ejected: boolean;
   /** It was away: so many requests it seems to have beside its load, one less with each check that it passes. */

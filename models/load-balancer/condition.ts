@@ -73,13 +73,14 @@ function withoutCause(
   ];
 }
 
-/** By a backend that fails requests or is full, or by a balancer that knows of none. */
+/** By a backend that fails requests, is full or has deregistered the balancer, or by a balancer that knows of none. */
 function isRefused({ event, before, node }: Applied, body: string): boolean {
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
   if (message?.type === 'Call' && message.body === body)
     return backendsIn(before).every((b) => leaves(heardBy(before, node, b)));
   const backend = backendOf(before, node);
   if (message?.type !== 'Request' || message.body !== body || backend === undefined) return false;
+  if (backend.deregistered.includes(message.source)) return true;
   return backend.fails === 'requests' || backend.queue.length >= queueMax;
 }
 

@@ -164,6 +164,7 @@ function worked(context: MappingContext, message?: Message): readonly Action[] {
     const record = effect.record as BackendRecord;
     if (record.type === 'done') return [['Finish', record.body, b]];
     if (record.type === 'removed') return [['Remove', b]];
+    if (record.type === 'deregistered') return [];
     return [[leaves(record.change) ? 'Leave' : 'ComeBack', b]];
   });
   if (message?.type === 'Heard') {

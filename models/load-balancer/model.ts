@@ -1,11 +1,13 @@
 /** Load balancers: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
 import { defineModel, type LinkAssumption, ok, usualFaults } from 'lockstep/model';
 import { served } from './condition.ts';
+import { deregistering, deregistrationMapping } from './deregistration.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
-import { checked, leaving, leavingTwo, replayed, retried } from './scopes.ts';
+import { checked, leaving, leavingTwo, replayed, retried, threeBalancers } from './scopes.ts';
+import { soak } from './soak.ts';
 import { anything, asking, failing, load, settled } from './workload.ts';
 
 /** Each health check has a connection of its own. */
@@ -43,6 +45,7 @@ export const model = defineModel({
     { file: 'MCLoadBalancerHealth.cfg', expect: ok(140, 989, 13) },
     { file: 'MCLoadBalancerLiveness.cfg', expect: ok(411, 1660, 13) },
     { file: 'MCLoadBalancerHealthLiveness.cfg', expect: ok(6, 10, 4) },
+    { file: 'MCDeregistration.cfg', expect: ok(196, 557, 8) },
     { file: 'MCHerd.cfg', expect: ok(215, 858, 7) },
     { file: 'MCLoadBalancerDebugDrained.cfg', expect: { violation: 'DebugDrained', states: 6 } },
     { file: 'MCLoadBalancerDebugDoneLate.cfg', expect: { violation: 'DebugDoneLate', states: 4 } },
@@ -88,8 +91,17 @@ export const model = defineModel({
       protocol: checked.protocol,
       workload: () => [],
     },
+    {
+      ...refined,
+      config: 'MCDeregistrationRefine.cfg',
+      mapping: deregistrationMapping,
+      protocol: threeBalancers.protocol,
+      workload: deregistering,
+      faults: [],
+    },
   ],
   condition: served,
+  soak,
   evidence: {
     operations: 45,
     untaken: {},

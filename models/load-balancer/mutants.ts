@@ -114,4 +114,17 @@ export const mutants: readonly Mutant[] = [
     code: [patch(balancer, 'balancerProgram', 'changes.get(backend) ?? 0', '0')],
     shownBy: 'a balancer restarts, and still knows that the backends have left',
   },
+  {
+    name: 'a timeout does not count as an error',
+    source: 'Envoy, Outlier detection: a backend that hangs keeps its share of the requests',
+    code: [patch(balancer, 'timeOut', '.errors + 1', '.errors')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a removal waits for a balancer that is dead',
+    source: 'one dead balancer blocks the removal of every backend',
+    code: [patch(backend, 'tellAll', '!state.deregistered.includes(balancer)', 'true')],
+    shownBy: 'soak',
+    spec: brokenSpec('MCDeregistrationBrokenWaits.cfg', 'RemovalEndsProp'),
+  },
 ];

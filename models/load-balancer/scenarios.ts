@@ -14,7 +14,7 @@ import {
   work,
 } from 'lockstep/model';
 import { checksAreDue, routesIn, routing, summary, toAll, toBusy, works } from './moves.ts';
-import { comeBack, fails, leave, request } from './workload.ts';
+import { comeBack, deregister, fails, leave, request } from './workload.ts';
 
 /** Requests of alice, one after another, each with all that comes of it. */
 const servedOne = (...bodies: readonly string[]): readonly (Event | Move)[] =>
@@ -43,6 +43,14 @@ const removal: readonly Scenario[] = [
     .from('a run without faults')
     .play(servedOne('o1'))
     .expect(summary, ...alice('done', 1)),
+  scenario('a deregistered balancer is refused, also after the backends have restarted')
+    .from('fencing: a balancer that was declared dead no longer learns which backends have left')
+    .play(
+      toAll((backend) => deregister(backend, 'l1')),
+      failedOne('o1'),
+    )
+    .play(['b1', 'b2', 'b3'].flatMap(reboot), failedOne('o2'))
+    .expect(summary, ...alice(notDone, 2)),
   scenario('a backend is to leave while it works: it answers first, and is gone then')
     .from('a deployment that breaks the requests in flight, each time')
     .play(request('alice', 'o1'), arrive('Call', 'Request'), toBusy(leave))

@@ -65,6 +65,7 @@ export const retried = scope(
 );
 export const leaving = scope({ clients: ['alice'], l: 1, b: 1 }, { once: 1, again: 0 }, quiet);
 export const leavingTwo = scope({ clients: ['alice'], l: 2, b: 1 }, { once: 1, again: 0 }, quiet);
+export const threeBalancers = scope({ clients: [], l: 3, b: 1 }, { once: 0, again: 0 }, quiet);
 export const checked = scope({ clients: [], l: 1, b: 2 }, { once: 0, again: 0 }, { coldMax: 0 });
 
 export function requestsOf({ protocol }: World): readonly string[] {
@@ -98,7 +99,10 @@ export function changeOf(world: World, b: NodeId): number {
 }
 
 export function isGone(world: World, b: NodeId): boolean {
-  return recordsOf(world, b).findLast(({ type }) => type !== 'done')?.type === 'removed';
+  return (
+    recordsOf(world, b).findLast(({ type }) => type === 'changed' || type === 'removed')?.type ===
+    'removed'
+  );
 }
 
 export function heardBy({ nodes }: World, l: NodeId, b: NodeId): number {

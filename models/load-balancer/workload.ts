@@ -29,6 +29,8 @@ export const request = (client: NodeId, body: string, via: NodeId = 'l1'): Event
 const tell = (backend: NodeId, what: BackendInput) => input(backend, what);
 export const leave = (backend: NodeId) => tell(backend, { type: 'leave' });
 export const comeBack = (backend: NodeId) => tell(backend, { type: 'return' });
+export const deregister = (backend: NodeId, balancer: NodeId) =>
+  tell(backend, { type: 'deregister', balancer });
 export const fails = (backend: NodeId, what: Health['fails']) =>
   tell(backend, { type: 'health', fails: what });
 

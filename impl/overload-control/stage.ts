@@ -145,6 +145,8 @@ export function stageProgram(setting: StageSetting): StageProgram {
       const timers = timersFor(usesOf(setting), { now });
       return { state: now, effects: [...greeting(self, credits), ...timers] };
     },
+    // The records of requests stand for an application's writes. The stage itself needs none of them.
+    compacted: (_self, records) => records.filter((record) => record === 'block of numbers'),
     receive(state, message) {
       switch (message.type) {
         case 'Work':

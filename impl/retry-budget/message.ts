@@ -41,6 +41,11 @@ export interface Done {
   readonly body: string;
 }
 
+/** Replaces the records of so many calls. */
+export interface Receipts {
+  readonly receipts: number;
+}
+
 export type CallEffect = Effect<Message, BlockTaken | Done, number>;
 
 export interface Front {

@@ -6,7 +6,7 @@
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
-import type { CallEffect, Done, Message, MessageOf, Result, Setting } from './message.ts';
+import type { CallEffect, Done, Message, MessageOf, Receipts, Result, Setting } from './message.ts';
 
 interface Job {
   /** Its caller's number for it, and the caller: `3 front`. */
@@ -99,14 +99,19 @@ export interface Fail {
   readonly type: 'fail';
 }
 
-export type ServerProgram = Program<Server, Message, Done, never, Fail, CallEffect>;
+function receiptsIn(records: readonly (Done | Receipts)[]): number {
+  return records.reduce((sum, record) => sum + ('receipts' in record ? record.receipts : 1), 0);
+}
+
+export type ServerProgram = Program<Server, Message, Done | Receipts, never, Fail, CallEffect>;
 
 export function serverProgram(setting: Setting): ServerProgram {
   return {
     start: (self, records) => ({
-      state: { self, queue: [], receipts: records.length },
+      state: { self, queue: [], receipts: receiptsIn(records) },
       effects: [],
     }),
+    compacted: (_self, records) => [{ receipts: receiptsIn(records) }],
     receive(state, message) {
       return message.type === 'Request'
         ? accept(state, message, setting)

@@ -7,6 +7,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { scene } from './scene.ts';
+import { soak } from './soak.ts';
 import { anything, fates, link, once, orders, settled } from './workload.ts';
 
 /** One failure opens a circuit, and one probe closes it. Callers wait for ever: the specification has no timeouts. */
@@ -88,6 +89,7 @@ export const model = defineModel({
     },
   ],
   condition: honestBreaker,
+  soak,
   evidence: {
     operations: 80,
     untaken: {},

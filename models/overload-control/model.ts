@@ -6,6 +6,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { alike, crashing, crowded, handing, link, replayed, running } from './scopes.ts';
+import { soak } from './soak.ts';
 import { asking, askingOnce, load, settled } from './workload.ts';
 
 const refined = {
@@ -47,7 +48,7 @@ export const model = defineModel({
     workload: asking,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 4,
-    histories: 60,
+    histories: 75,
     eventsMax: 120,
     settled,
   },
@@ -83,6 +84,7 @@ export const model = defineModel({
     },
   ],
   condition: answered,
+  soak,
   evidence: {
     operations: 45,
     untaken: {},

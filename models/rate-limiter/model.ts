@@ -7,6 +7,7 @@ import { equivalents } from './equivalents.ts';
 import { limits, locals, mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
+import { soak } from './soak.ts';
 import { anything, often, settled } from './workload.ts';
 
 export const setting: Setting = {
@@ -92,6 +93,7 @@ export const model = defineModel({
     },
   ],
   condition: withinBound(setting),
+  soak,
   evidence: {
     operations: 600,
     untaken: {},

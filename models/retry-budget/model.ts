@@ -6,6 +6,8 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { real, repeated, replayed, single } from './scopes.ts';
+import { soak } from './soak.ts';
+import { stepProperties } from './step-properties.ts';
 import { asks, load, settled } from './workload.ts';
 
 /** Each call has a connection: it may break, and calls overtake each other, but nothing comes twice. */
@@ -81,6 +83,8 @@ export const model = defineModel({
     },
   ],
   condition: answered,
+  stepProperties,
+  soak,
   evidence: {
     operations: 65,
     untaken: {},

@@ -108,4 +108,10 @@ export const mutants: readonly Mutant[] = [
     code: [patch(policy, 'pauseBefore', 'Math.floor(chance * longest)', 'longest')],
     shownBy: 'calls that have failed together do not come back together',
   },
+  {
+    name: 'compaction forgets how many receipts a server has given',
+    source: 'a counter that is derived from the length of a log: two calls get one receipt',
+    code: [patch(server, 'receiptsIn', 'record.receipts', '1')],
+    shownBy: 0,
+  },
 ];

@@ -2,10 +2,12 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { counted } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { invariants } from './invariants.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { pair, replayed, single } from './scopes.ts';
+import { soak } from './soak.ts';
 import { anything, counting, load, settled } from './workload.ts';
 
 export const model = defineModel({
@@ -64,6 +66,8 @@ export const model = defineModel({
     },
   ],
   condition: counted,
+  invariants,
+  soak,
   evidence: {
     operations: 300,
     untaken: {},

@@ -159,4 +159,10 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'the answer of Alice is lost, and her phone says it again',
     spec: brokenSpec('MCBurnRateBrokenOnce.cfg', 'PagedUntilAckedProp'),
   },
+  {
+    name: 'a snapshot drops the counts since the last beat',
+    source: 'a restart from a snapshot hides the failures of one beat from the alert',
+    code: [patch(collector, 'collectorProgram', 'fresh: [...fresh]', 'fresh: []')],
+    shownBy: 0,
+  },
 ];

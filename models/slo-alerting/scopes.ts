@@ -11,7 +11,7 @@ export const error = 0.05;
 const usual = { collector: 'collector', error, pushTicks: 10, beatTicks: 20 };
 
 /** The first rule is for a fast burn, and the second one for a slow one. */
-const objective: Objective = {
+export const objective: Objective = {
   oneIn: 4,
   requestsLeast: 1,
   rules: [

@@ -1,0 +1,124 @@
+/** The soak of overload control: up to several times as many clients as the stages can serve. */
+import { defineSoak, type NodeId, nodeInvariant, nodeNames, within } from 'lockstep/model';
+import type { Door } from '../../impl/overload-control/load-shedder.ts';
+import type { Request } from '../../impl/overload-control/message.ts';
+import { overloadControl } from '../../impl/overload-control/overload-control.ts';
+import type { Stage } from '../../impl/overload-control/stage.ts';
+
+const [beatTicks, renewTicks, longWait, limitMax] = [5, 40, 4, 4];
+/** The work at the slower stage. */
+const workTicks = 4;
+/** The longest stay in the queue and at both stages, where a request may wait for lost credits to be renewed. */
+const patienceTicks = longWait * beatTicks + 2 * renewTicks + 2 * limitMax * (workTicks + 2);
+/** With a single credit, the slower stage is idle while the credit and the next request travel. */
+const periodTicks = workTicks + 2;
+const windowTicks = 100;
+
+const isShedder = (_state: unknown, node: NodeId): boolean => node === 'door';
+
+export const soak = defineSoak({
+  draw: (fc) =>
+    fc.record({
+      clients: fc.constantFrom(5, 16),
+      lineMax: fc.constantFrom(1, 2, 20),
+      shortWait: fc.constantFrom(1, 2),
+      limit: fc.constantFrom(1, 2, limitMax),
+      isLearning: fc.boolean(),
+      isFirstSlower: fc.boolean(),
+    }),
+  memory: () => ({
+    window: { from: 0, work: 0 },
+    calledInCalm: new Set<NodeId>(),
+    timedOut: new Set<NodeId>(),
+  }),
+  cluster: ({ clients, isLearning, isFirstSlower, ...limits }) =>
+    overloadControl({
+      ...limits,
+      ...(isLearning && { learning: { targetBeats: 2, limitMax } }),
+      clients: nodeNames('c', clients),
+      door: 'door',
+      stages: [
+        { name: 's1', workTicks: isFirstSlower ? workTicks : 1 },
+        { name: 's2', workTicks: isFirstSlower ? 1 : workTicks },
+      ],
+      longWait,
+      beatTicks,
+      renewTicks,
+      patienceTicks,
+    }),
+  load({ client, last, memory, phase, random, sequence }): Request {
+    if (last?.outcome?.type === 'info' && phase === 'calm' && memory.calledInCalm.has(client))
+      memory.timedOut.add(client);
+    if (phase === 'calm') memory.calledInCalm.add(client);
+    else memory.calledInCalm.delete(client);
+    return { body: `${sequence}`, urgent: random.chance(0.2) };
+  },
+  thinkTicks: ({ last }) => (last?.outcome?.type === 'fail' ? [beatTicks, 2 * beatTicks] : [0, 2]),
+  recoversFrom: [
+    {
+      name: 'a connection breaks, and loses a request',
+      among: ['s1', 's2'],
+      blocks: ({ type, dest }, stage) => type === 'Work' && dest === stage,
+      ticks: periodTicks,
+    },
+    'node down',
+    'network outage',
+    'hung node',
+  ],
+  // A recovery lasts a quarter of a phase, and must outlast the clients' timeouts from before it.
+  ticks: 4 * patienceTicks,
+  runs: 5,
+  invariants: ({ lineMax }) => [
+    nodeInvariant<Door>(
+      'the queue is bounded',
+      isShedder,
+      ({ line }) => line.waiting.length <= lineMax,
+    ),
+    nodeInvariant<Stage>(
+      'the concurrency limit stays in its range',
+      (_, node) => /^s\d/.test(node),
+      ({ learned: { limit } }) => limit >= 1 && limit <= limitMax,
+    ),
+  ],
+  timed: [
+    within<Door>('a queued request is admitted or refused within the longest wait', {
+      appliesTo: isShedder,
+      pending: ({ line }) => line.waiting.map(({ body }) => body),
+      ticks: longWait * beatTicks,
+    }),
+  ],
+  checks: [
+    {
+      name: 'without faults every request is served or refused before its client times out',
+      at: 'always',
+      holds: ({ memory: { timedOut } }) => timedOut.size === 0 || `${[...timedOut]} timed out`,
+    },
+    {
+      name: 'goodput does not collapse under overload',
+      at: 'always',
+      holds({ memory, now, phase, sent }) {
+        const { from, work } = memory.window;
+        if (phase === 'calm' && now - from < windowTicks) return true;
+        memory.window = { from: now, work: sent('Work') };
+        // Each request is sent to two stages. Those inside at the ends of the window count in part.
+        const done = (sent('Work') - work) / 2;
+        const isEnough = done >= windowTicks / periodTicks - limitMax;
+        return phase !== 'calm' || isEnough || `${done} requests in ${now - from} ticks`;
+      },
+    },
+  ],
+  bounds: {
+    // The open calls time out, and by then the credits have been renewed.
+    recoveryTicks: 2 * patienceTicks,
+    starvationTicks: {
+      waived: 'a load shedder is not fair: it may refuse the same client every time',
+    },
+    errorRate: { waived: 'refusals are the purpose; a check bounds the goodput instead' },
+    // Six for a served request, and two for each refusal in its period.
+    messagesPerOperation: ({ clients }) => 6 + (2 * clients * periodTicks) / beatTicks,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: { factor: 1.5, slackBytes: 500 },
+    diskGrowth: 1.5,
+  },
+});

@@ -1,0 +1,125 @@
+/** The soak of rate limits: one key that asks for several times its rate, and ever new keys beside it. */
+import { defineSoak, type NodeId, nodeInvariant, type TimedProperty } from 'lockstep/model';
+import type { Limiter } from '../../impl/rate-limiter/limiter.ts';
+import type { Local } from '../../impl/rate-limiter/local.ts';
+import type { Setting, Take } from '../../impl/rate-limiter/message.ts';
+import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
+import type { Store } from '../../impl/rate-limiter/store.ts';
+import { answerIn } from './exact.ts';
+
+const hot = 'hot';
+const reportTicks = 10;
+const rate = { tokens: 3, ticks: 10 };
+/** A limiter's longest pause between two requests for one token of the hot key. */
+const askTicks = 4;
+
+interface Drawn extends Pick<Setting, 'share' | 'alone' | 'keysMax'> {
+  readonly kind: 'shared' | 'bucket' | 'window';
+  readonly burst: number;
+}
+
+function settingOf({ kind, burst, ...limits }: Drawn): Setting {
+  return {
+    ...limits,
+    store: 'store',
+    limiters: kind === 'shared' ? ['l1', 'l2', 'l3'] : [],
+    locals: kind === 'shared' ? [] : [['local', kind]],
+    rate: { ...rate, burst },
+    reportTicks,
+  };
+}
+
+/** The bound of bound.ts for every interval, in linear time: a leaky bucket that holds what has passed must never overflow. */
+function withinLimit(drawn: Drawn): TimedProperty {
+  const { limiters, share, alone } = settingOf(drawn);
+  const perTick = rate.tokens / rate.ticks;
+  const leak = perTick + (limiters.length * alone) / reportTicks;
+  const burst = drawn.kind === 'window' ? rate.tokens : drawn.burst;
+  const capacity = burst + perTick + limiters.length * (share + 2 * alone);
+  return {
+    name: 'no interval has more tokens than the limit allows',
+    observe() {
+      let [level, last] = [0, 0];
+      return {
+        advance: () => undefined,
+        step({ at, node, event, effects, after }) {
+          level = Math.max(0, level - (at - last) * leak);
+          last = at;
+          const taken = event.type === 'call' ? (event.operation as Take) : undefined;
+          if (taken?.key === hot && answerIn(effects) === 'passed') level += taken.tokens;
+          if (level > capacity + 1e-9) return `${level - capacity} tokens too many have passed`;
+          // After a crash a limiter has its whole share again, and a local one its whole bucket.
+          if (after === undefined && node !== 'store') level -= node === 'local' ? level : share;
+          return undefined;
+        },
+      };
+    },
+  };
+}
+
+function keysOf(state: unknown): number {
+  const { spent, buckets, counts } = state as Partial<Limiter & Store & Local>;
+  return (spent ?? buckets ?? counts)?.size ?? 0;
+}
+
+export const soak = defineSoak({
+  draw: (fc) =>
+    fc.record<Drawn>({
+      kind: fc.constantFrom('shared', 'shared', 'shared', 'bucket', 'window'),
+      burst: fc.constantFrom(2, 10),
+      share: fc.constantFrom(2, 5),
+      alone: fc.constantFrom(0, 1),
+      keysMax: fc.constantFrom(3, 1000),
+    }),
+  cluster: (drawn) => rateLimiter(settingOf(drawn)),
+  load({ calls, random, sequence }): Take {
+    if (calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
+    const key = random.chance(0.2) ? `${hot}${sequence}` : hot;
+    return { type: 'take', key, tokens: 1 + random.below(2) };
+  },
+  thinkTicks: [0, askTicks / 2],
+  isSuccess: (outcome, { key }) =>
+    outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
+  survives: ['node down', 'network outage'],
+  recoversFrom: ['packet loss', 'hung node'],
+  invariants: ({ keysMax }) => [
+    nodeInvariant(
+      'a limiter remembers no more keys than it may',
+      (_, node: NodeId) => node !== 'store',
+      (state) => keysOf(state) <= keysMax,
+    ),
+  ],
+  timed: (drawn) => [withinLimit(drawn)],
+  checks: [
+    {
+      name: 'keys that are no longer used are forgotten',
+      at: 'rest',
+      holds: ({ protocol, state }) => protocol.nodes.every((node) => keysOf(state(node)) === 0),
+    },
+  ],
+  bounds: {
+    // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
+    recoveryTicks: 3 * reportTicks + 2 + askTicks,
+    // One period until the report, and one until it has timed out.
+    failoverTicks({ kind, alone, keysMax }) {
+      if (kind === 'shared' && alone === 0)
+        return { waived: 'with `alone: 0` limiters fail closed' };
+      if (kind === 'shared' && keysMax < 1000)
+        return {
+          waived: 'without the store no key is forgotten, so a full limiter refuses new ones',
+        };
+      return 3 * reportTicks + askTicks;
+    },
+    starvationTicks: {
+      waived: 'limiters get tokens in the order of their reports, which is not fair',
+    },
+    errorRate: { waived: 'the load asks for more than the limit' },
+    // A report and its answer for each limiter and period, in which at least one request passes.
+    messagesPerOperation: 6,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    // The number of recent keys varies.
+    stateGrowth: { factor: 1.5, slackBytes: 500 },
+    diskGrowth: { factor: 1.5, slackBytes: 500 },
+  },
+});

@@ -1,6 +1,6 @@
 /** Scenarios: bytes that are lost, and windows that close and open. */
-import { arrive, giveUp, lose, type Scenario, scenario } from 'lockstep/model';
-import { both, sending, telling, waiting } from './checks.ts';
+import { arrive, giveUp, lose, restart, type Scenario, scenario } from 'lockstep/model';
+import { both, sending, telling, tellingLast, waiting } from './checks.ts';
 import { again, connected, talk } from './moves.ts';
 import { clock, read, write } from './workload.ts';
 
@@ -65,4 +65,10 @@ export const transferScenarios: readonly Scenario[] = [
     .from('RFC 9293, section 3.10.7.4: acknowledgements count also where there is no room')
     .play(connected, write('alice', 'bob', 'abcd'), write('bob', 'alice', 'ABCD'), talk)
     .check(telling(...both, 'alice write', 'bob write')),
+  scenario('a crash prevents the answer to a refused write, which has written nothing')
+    .from('RFC 9293, section 3.10.2: SEND without a connection is an error')
+    .play({ ...write('alice', 'bob', 'x'), crashAfter: 0 }, restart('alice'), connected)
+    .play(write('alice', 'bob', 'a'), talk, { ...write('alice', 'bob', '✓'), crashAfter: 0 })
+    .play(read('bob', 'alice'))
+    .check(tellingLast('bob read a')),
 ];

@@ -151,6 +151,13 @@ export function sayRetiredAgain(server: Server, message: Retire): ServerStep | u
   return { state: server, effects: [sayRetired(server)] };
 }
 
+/** The master retires a server only if it knows of another one that has caught up. */
+export function answerProbe(server: Server): ServerStep | undefined {
+  const { self: source, master: dest, incarnation } = server;
+  if (!isComplete(server)) return undefined;
+  return { state: server, effects: [send({ type: 'CaughtUp', source, dest, incarnation })] };
+}
+
 function sayRetired({ self, master, incarnation }: Server): ChainEffect {
   return send({ type: 'Retired', source: self, dest: master, server: self, incarnation });
 }

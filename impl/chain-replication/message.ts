@@ -55,6 +55,9 @@ export type HandOver = Of<'HandOver', { epoch: number; committed: number }>;
 export type Configure = Of<'Configure', { config: Configuration }>;
 /** From a server that is in no chain to the master. */
 export type Register = Of<'Register', { incarnation: number }>;
+/** From the master to a server that it has added, until that one has answered with `CaughtUp`. */
+export type Probe = Of<'Probe', object>;
+export type CaughtUp = Of<'CaughtUp', { incarnation: number }>;
 export type Retire = Of<'Retire', { server: NodeId; incarnation: number }>;
 export type Retired = Of<'Retired', { server: NodeId; incarnation: number }>;
 
@@ -71,6 +74,8 @@ export type Message =
   | HandOver
   | Configure
   | Register
+  | Probe
+  | CaughtUp
   | Retire
   | Retired;
 

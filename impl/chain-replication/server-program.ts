@@ -8,6 +8,7 @@ import type { Actions, NodeId, Program } from '../protocol.ts';
 import { queryVersion, readClean, receiveVersionQuery, receiveVersionReply } from './craq.ts';
 import {
   adoptView,
+  answerProbe,
   handOver,
   receiveAttach,
   receiveHandOver,
@@ -124,6 +125,8 @@ function receive(server: Server, message: Message): ServerStep | undefined {
       return receiveAttach(server, { message });
     case 'HandOver':
       return receiveHandOver(server, { message });
+    case 'Probe':
+      return answerProbe(server);
     case 'Retire':
       return receiveRetire(server, { message }) ?? sayRetiredAgain(server, message);
     default:

@@ -96,6 +96,9 @@ function received(context: MappingContext, message: Message): Mapped {
       return ['ReceiveRetired', body];
     case 'Register':
       return registered(before, message.source, message.incarnation);
+    case 'Probe':
+    case 'CaughtUp':
+      return stutter;
     default:
       return [isIgnored(context) ? 'Discard' : `Receive${message.type}`, node, message.source];
   }
@@ -169,14 +172,14 @@ export function isDatagram(type: string): boolean {
 }
 
 /**
- * Everything ever sent outside the queues; `Register` is what the spec's AddServer knows without
- * being told.
+ * Everything ever sent outside the queues; `Register`, `Probe` and `CaughtUp` find out what the
+ * spec's master knows without being told.
  */
 function messages(world: World): ReadonlySet<unknown> {
   const known = bodies.get(world.network.everSent);
   if (known !== undefined) return known;
   const all = (world.network.everSent as readonly Message[]).filter(
-    ({ type }) => type !== 'Register',
+    ({ type }) => !['Register', 'Probe', 'CaughtUp'].includes(type),
   );
   const found = new Set(all.map((message) => bodyOf(message, world)));
   bodies.set(world.network.everSent, found);

@@ -2,21 +2,15 @@
  * Chain replication: what is checked, what TLC says to it, and how much must have happened to count
  * as evidence.
  */
-import {
-  defineModel,
-  type LinkAssumption,
-  type NodeId,
-  ok,
-  usualFaults,
-  type World,
-  type WorldOptions,
-} from 'lockstep/model';
+import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import { equivalents } from './equivalents.ts';
-import { isDatagram, mapping } from './mapping.ts';
+import { links } from './links.ts';
+import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { boundedKv } from './object.ts';
 import { scenarios } from './scenarios.ts';
+import { soak } from './soak.ts';
 import { anything, ownName, settled, unsent, workload, writerAndReaders } from './workload.ts';
 
 const servers = ['a', 'b', 'c', 'd'];
@@ -24,14 +18,7 @@ const founders = ['a', 'b', 'c'];
 const clients = ['c1', 'c2', 'c3'];
 const pair = ['a', 'b'];
 
-const connection: LinkAssumption = { order: 'fifo', lossy: false, duplicating: false };
-const datagrams: LinkAssumption = { order: 'any', lossy: true, duplicating: true };
-
-/** The chain is made of connections; all else goes over whatever there is (paper, section 3). */
-function link(source: NodeId, dest: NodeId, type: string): LinkAssumption {
-  if (isDatagram(type)) return datagrams;
-  return servers.includes(source) && servers.includes(dest) ? connection : datagrams;
-}
+const link = links(servers);
 
 function options(network: 'copies' | 'set'): WorldOptions {
   return { link, network };
@@ -43,10 +30,11 @@ const configs = [
   { file: 'MCChainReplicationExtendLarge.cfg', expect: ok(4_114, 20_303, 23) },
   { file: 'MCChainReplicationReturn.cfg', expect: ok(4_209, 18_112, 22) },
   { file: 'MCChainReplicationRetire.cfg', expect: ok(6_264, 24_646, 26) },
+  { file: 'MCChainReplicationRetireAll.cfg', expect: ok(1_134, 3_572, 17) },
   { file: 'MCChainReplicationClientCrash.cfg', expect: ok(1_745, 5_338, 23) },
   { file: 'MCChainReplicationLiveness.cfg', expect: ok(1_089, 3_579, 18) },
   { file: 'MCChainReplicationLivenessLarge.cfg', expect: ok(8_515, 35_721, 21) },
-  { file: 'MCChainReplicationLivenessReturnLarge.cfg', expect: ok(5_028, 17_599, 23) },
+  { file: 'MCChainReplicationLivenessReturnLarge.cfg', expect: ok(5_028, 17_423, 23) },
   {
     file: 'MCChainReplicationBrokenLivenessNoSurvivor.cfg',
     expect: { violation: 'EveryWriteCommitsAnywayProp' },
@@ -93,6 +81,9 @@ export const boundMax = 1;
 /** One call; and a server that crashes may not have sent all that it had said. */
 const callOnce = workload({ operations: ownName, callsMax: 1, retirable: [], retiredMax: 0 });
 const callAndCrash = (world: World) => [...callOnce(world), ...unsent(world)];
+
+const lostRequest =
+  'a request of the specification reaches every server for ever, but a client sends it to a few, until it has an answer or gives up';
 
 export const model = defineModel({
   name: 'chain-replication',
@@ -209,6 +200,13 @@ export const model = defineModel({
       worldsMax: 100_000,
     },
   ],
+  fairness: {
+    waived: {
+      AcceptUpdate: lostRequest,
+      AnswerQuery: lostRequest,
+      ReadClean: lostRequest,
+    },
+  },
   object: boundedKv(boundMax),
   evidence: {
     branches: 0.87,
@@ -216,6 +214,7 @@ export const model = defineModel({
     effectiveFaults: { loss: 8, duplication: 8, reordering: 5, partition: 4, crash: 8 },
   },
   scenarios,
+  soak,
   mutants,
   equivalents,
 });

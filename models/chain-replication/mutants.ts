@@ -195,4 +195,18 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCChainReplicationBrokenForgetsNumbers.cfg', 'NumbersGrowProp'),
   },
   ...craqMutants,
+  {
+    name: 'the last server that has caught up is retired, and the store is lost',
+    source: 'a rolling restart that does not wait for the replacement',
+    code: [
+      patch(
+        master,
+        'retire',
+        'without(config.chain, server).every((one) => master.joining.includes(one))',
+        'config.chain.length <= 1',
+      ),
+    ],
+    shownBy: 'soak',
+    spec: brokenSpec('MCChainReplicationBrokenRetireLast.cfg', 'SurvivorWithoutCrashInv'),
+  },
 ];

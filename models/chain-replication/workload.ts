@@ -120,7 +120,7 @@ function masterOf(world: World): Master {
 
 /**
  * Why the chain has not come to rest as it must if one server survives; undefined if it has, or
- * none does.
+ * if a crash left no survivor.
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
   return restless(world) ?? idleTimer(run);
@@ -130,7 +130,11 @@ function restless(world: World): string | undefined {
   const { config } = masterOf(world);
   const chain = config.chain.map((name) => world.nodes.get(name)?.state as Server);
   const isNamed = ({ self, incarnation }: Server) => config.incarnation[self] === incarnation;
-  if (!chain.some((server) => isComplete(server) && isNamed(server))) return undefined;
+  if (!chain.some((server) => isComplete(server) && isNamed(server))) {
+    const hasCrashed = (name: NodeId) => (world.nodes.get(name)?.crashes ?? 0) > 0;
+    if (Object.keys(config.incarnation).some(hasCrashed)) return undefined;
+    return 'the store is lost, although no server has crashed: SurvivorWithoutCrashInv';
+  }
   const head = chain[0] as Server;
   for (const { self, role, view, hist, committed } of chain) {
     const isTail = self === config.chain.at(-1);

@@ -76,6 +76,9 @@ EveryWriteCommitsProp ==
       (\E m \in OfType("Request") : m.request = request)
         ~> (IsSettled(request) \/ ~HasSurvivor)
 
+\* Only a crash can take away the last server that has caught up.
+SurvivorWithoutCrashInv == Dead = {} => HasSurvivor
+
 \* A query is answered at last, if one server survives.
 EveryQueryAnsweredProp ==
   \A request \in Request :

@@ -138,12 +138,16 @@ AddServer(s, life) ==
   /\ Issue(Append(config.chain, s), [config.incarnation EXCEPT ![s] = life])
   /\ UNCHANGED <<role, incarnation, serverVars, channel, leaving, clientVars>>
 
+\* The master has heard that t has caught up. It may have failed since.
+MayHaveCaughtUp(t) == ~Names(config, t) \/ role[t] \notin {"Spare", "Joining"}
+
 \* Nobody is told of the shorter chain before the server that leaves has
-\* stopped: a tail needs no other server to answer a query.
+\* stopped: a tail needs no other server to answer a query. Another server
+\* must have the history (SurvivorWithoutCrashInv).
 Retire(s) ==
   /\ leaving = Nil
   /\ s \in Range(config.chain) \cap Retirable
-  /\ Len(config.chain) > 1
+  /\ {t \in Range(config.chain) \ {s} : MayHaveCaughtUp(t)} # {}
   /\ leaving' = s
   /\ messages' = messages \cup
        {[type |-> "Retire", server |-> s,

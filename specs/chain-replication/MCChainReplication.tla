@@ -170,6 +170,9 @@ RetireAtOnce(s) ==
   /\ Issue(Without(config.chain, s), config.incarnation)
   /\ UNCHANGED <<role, incarnation, serverVars, channel, clientVars>>
 
+\* Any other server will do for a retirement, even one that is still joining.
+AnyServer(t) == t \in Server
+
 \* Messages of an older epoch are taken for news.
 IsCurrentInAnyEpoch(s, t, type) ==
   /\ IsActive(s)

@@ -1,0 +1,113 @@
+/** The soak of chain replication: a rolling restart under load, then crashes that leave at least one server that has caught up. */
+import { crash, defineSoak, type Event, input, restart, type SoakView } from 'lockstep/model';
+import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
+import type { Master } from '../../impl/chain-replication/master.ts';
+import { isComplete, type Server } from '../../impl/chain-replication/server.ts';
+import { links } from './links.ts';
+
+interface Setting {
+  readonly chainLength: number;
+  readonly keys: number;
+}
+
+const clients = ['c1', 'c2', 'c3'];
+const serversOf = ({ chainLength }: Setting): readonly string[] =>
+  ['a', 'b', 'c', 'd', 'e'].slice(0, chainLength + 1);
+const chainOf = ({ state }: SoakView): readonly string[] =>
+  state<Master>('master')?.config.chain ?? [];
+
+/** The timers of the client, the master and a spare, and the interval of the failure detector. */
+const [retryTicks, announceTicks, registerTicks, detectionTicks] = [8, 10, 20, 5];
+const attemptsMax = 6;
+
+/** The failure detector, and an operator who retires one head after another, as fast as the master allows. */
+function operator(view: SoakView): readonly Event[] {
+  const { setting, now, state } = view;
+  const chain = chainOf(view);
+  const failed = chain.filter((server) => state(server) === undefined);
+  const retired = serversOf(setting).filter(
+    (server) => !chain.includes(server) && state<Server>(server)?.role === 'Retired',
+  );
+  const retiring = now >= 40 && now < 100 ? chain.slice(0, 1) : [];
+  return [
+    ...failed.map((server) => input('master', { type: 'Failed', server })),
+    ...retired.flatMap((server) => [crash(server), restart(server)]),
+    ...retiring.map((server) => input('master', { type: 'Retire', server })),
+  ];
+}
+
+const caughtUp = (view: SoakView): readonly Server[] =>
+  chainOf(view)
+    .flatMap((server) => view.state<Server>(server) ?? [])
+    .filter(isComplete);
+
+export const soak = defineSoak<Setting>({
+  draw: (fc) => fc.record({ chainLength: fc.constantFrom(3, 4), keys: fc.constantFrom(2, 5) }),
+  cluster(setting) {
+    const [servers, { chainLength }] = [serversOf(setting), setting];
+    const founders = servers.slice(0, chainLength);
+    return chainReplication({ servers, founders, clients, chainLength, attemptsMax });
+  },
+  servers: serversOf,
+  options: (setting) => ({ link: links(serversOf(setting)) }),
+  load({ setting, random, sequence }) {
+    const [key, value] = [`k${random.below(setting.keys)}`, `v${sequence}`];
+    return random.pick([
+      { type: 'get', key },
+      { type: 'read', key, bound: random.below(2) },
+      { type: 'put', key, value },
+      { type: 'cas', key, from: `v${sequence - 1 - random.below(4)}`, to: value },
+    ]);
+  },
+  operator,
+  operatorTicks: detectionTicks,
+  finalReads: ({ setting }) =>
+    Array.from({ length: setting.keys }, (_, n) => ({ type: 'get', key: `k${n}` })),
+  // With the lasting fault, all servers of the chain but one may crash.
+  faults: { crashable: serversOf, crashesMax: ({ chainLength }) => chainLength - 2 },
+  survives: [{ kind: 'node down', among: chainOf }, 'packet loss'],
+  recoversFrom: [
+    { kind: 'hung node', among: chainOf },
+    { kind: 'node isolated', among: chainOf },
+  ],
+  runs: 7,
+  // A new server receives the whole history, at one update in each tick.
+  settleTicks: 500,
+  bounds: {
+    // The master learns of a restart and announces it. A client that missed this needs two calls to try all servers.
+    recoveryTicks: registerTicks + announceTicks + 2 * attemptsMax * retryTicks,
+    failoverTicks: detectionTicks + announceTicks + attemptsMax * retryTicks,
+    starvationTicks: {
+      waived:
+        'KNOWN FAULT: the tail ignores a get while it has an uncommitted update, so steady writes can starve it',
+    },
+    // An update takes two messages for each server, and as many again for copying the history to new servers.
+    messagesPerOperation: ({ chainLength }) => 4 * chainLength,
+    messagesPerTickAtRest: ({ chainLength }) => (chainLength + 1) / announceTicks,
+    openCallsAtRest: 0,
+    stateGrowth: {
+      factor: 1.5,
+      slackBytes: 2000,
+      except: { hist: 'servers keep the whole history, which is how a new server gets the data' },
+    },
+    diskGrowth: 1.5,
+  },
+  checks: [
+    {
+      name: 'a server that has caught up survives',
+      at: 'always',
+      holds: (view) => caughtUp(view).length > 0,
+    },
+    {
+      name: 'the chain regains its length, and all its servers commit the same updates',
+      at: 'rest',
+      holds(view) {
+        const servers = caughtUp(view);
+        return (
+          servers.length === view.setting.chainLength &&
+          servers.every(({ committed }) => committed === servers[0]?.hist.size)
+        );
+      },
+    },
+  ],
+});

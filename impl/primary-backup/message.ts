@@ -52,7 +52,16 @@ export type Message =
   | Of<'Fenced', { epoch: number } & LogEnd>
   | Of<'Promote', { epoch: number }>
   /** From the primary to the coordinator. */
-  | Of<'Alive', { epoch: number }>;
+  | Of<'Alive', { epoch: number }>
+  /** From a primary with waiting requests to the coordinator: too few backups answer. */
+  | Of<'Stalled', { epoch: number }>
+  /** The coordinator finds out whether a failover could succeed without the primary. */
+  | Of<'Ping', { epoch: number }>
+  | Of<'Pong', { epoch: number }>
+  /** From a replica with a new disk to the coordinator, from there to the primary, and back with the whole log. */
+  | Of<'Recover', { recoveryId: string }>
+  | Of<'SendState', { epoch: number; replica: NodeId; recoveryId: string }>
+  | Of<'State', { epoch: number; recoveryId: string } & Piece>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
@@ -71,7 +80,9 @@ export type ReplicaRecord =
   /** As the primary. */
   | { readonly type: 'wrote'; readonly entry: Entry }
   /** As a backup. */
-  | ({ readonly type: 'took' } & Piece);
+  | ({ readonly type: 'took' } & Piece)
+  /** The first record on a disk that replaces a lost one. */
+  | ({ readonly type: 'recovered'; readonly epoch: number } & Piece);
 
 /** What the coordinator writes down. */
 export type CoordinatorRecord =

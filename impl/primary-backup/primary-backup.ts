@@ -29,16 +29,32 @@ export interface PrimaryBackupOptions {
   /** `one`: one replica after another; `everybody`: all of them at once; default: `one`. */
   readonly asks?: 'one' | 'everybody';
   readonly numbersAtOnce?: number;
+  /** Whether a primary that cannot reach enough backups asks to be replaced, as with etcd's CheckQuorum; default: true. */
+  readonly checksQuorum?: boolean;
+  /**
+   * For a replica that replaces a lost one: any text that no earlier disk of this replica had. With it, a replica whose disk is empty
+   * first copies the primary's log. Without it, an empty disk means that the cluster is new.
+   */
+  readonly recoveryId?: string;
 }
 
 /** Throws TypeError if there is no replica. */
 export function primaryBackup(options: PrimaryBackupOptions): Protocol {
   const { replicas, clients, coordinator = 'coordinator', mode = 'semi-synchronous' } = options;
   const { lagMax = Number.POSITIVE_INFINITY, epochMax = Number.POSITIVE_INFINITY } = options;
-  const { asks = 'one', logMax = 1000, numbersAtOnce } = options;
+  const { asks = 'one', logMax = 1000, numbersAtOnce, checksQuorum = true, recoveryId } = options;
   const [founder] = replicas;
   if (founder === undefined) throw new TypeError('there must be a replica');
-  const setting = { replicas, founder, coordinator, mode, lagMax, logMax };
+  const setting = {
+    replicas,
+    founder,
+    coordinator,
+    mode,
+    lagMax,
+    logMax,
+    checksQuorum,
+    recoveryId,
+  };
   const roles = {
     replica: replicaProgram(setting),
     coordinator: coordinatorProgram(setting, epochMax),

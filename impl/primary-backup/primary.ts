@@ -4,7 +4,7 @@
  */
 
 import { isNewRequest, recordRequest } from '../lib/client/request-table.ts';
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
 import { quorumIndex } from '../lib/quorum.ts';
 import { andThen } from '../lib/steps.ts';
@@ -12,11 +12,15 @@ import type { NodeId } from '../protocol.ts';
 import { endOf, entriesOf, lengthOf, partingPoint, pieceOf, shortened, withLast } from './log.ts';
 import type { Entry, MessageOf, PrimaryBackupEffect, Request } from './message.ts';
 import type { Replica, ReplicaStep } from './replica.ts';
-import { advance, type Serving, serve } from './serving.ts';
+import { advance, type Serving, serve, transfersAfterBeat, transferTo } from './serving.ts';
 import { copies, lagOf } from './setting.ts';
 
 /** In ticks. */
 const beatTicks = 10;
+/** A backup that has not answered so many beats is out of reach. */
+const silentBeatsMax = 3;
+/** More entries than this are sent like a snapshot: one message at a time. */
+const cheapEntriesMax = 32;
 const beatAgain: PrimaryBackupEffect = { kind: 'setTimer', timer: 'beat', ticks: beatTicks };
 
 /** The first entry is its own. So the last epoch in a log says which primary the replica has followed last.
@@ -110,17 +114,29 @@ export function receiveHave(
   if (serving === null || epoch !== replica.epoch) return undefined;
   // A late answer makes this smaller for a while. That is safe: the backup answers each beat.
   const held = withEntry(serving.held, source, length);
-  return acknowledge({ ...replica, serving: { ...serving, held } });
+  const transfers = without(serving.transfers, source);
+  return acknowledge({ ...replica, serving: { ...heardFrom(serving, source), held, transfers } });
 }
 
-/** The backup gets all that comes behind the point where the logs part, or everything if it cannot go back so far. */
+function heardFrom(serving: Serving, backup: NodeId): Serving {
+  return { ...serving, silentBeats: without(serving.silentBeats, backup) };
+}
+
+/** The backup gets all that comes behind the point where the logs part, or everything if it cannot go back so far.
+ *  It answers every new entry with `Parted` until that has arrived, so a large message is not repeated for each. */
 export function receiveParted(
   replica: Replica,
   { source, start, ends }: MessageOf<'Parted'>,
 ): ReplicaStep | undefined {
   if (replica.serving === null) return undefined;
   const common = partingPoint(replica.log, ends);
-  return { state: replica, effects: [append(replica, source, common < start ? 0 : common)] };
+  const position = common < start ? 0 : common;
+  const heard = heardFrom(replica.serving, source);
+  const isLarge =
+    position < Math.max(replica.log.start.length, lengthOf(replica.log) - cheapEntriesMax);
+  const serving = isLarge ? transferTo(heard, source) : heard;
+  const effects = serving === undefined ? [] : [append(replica, source, position)];
+  return { state: { ...replica, serving: serving ?? heard }, effects };
 }
 
 /** The last entry once more: a backup that has missed something says so. The coordinator hears that the primary is alive. */
@@ -129,7 +145,38 @@ export function beat(replica: Replica): ReplicaStep {
   const position = Math.max(log.start.length, lengthOf(log) - 1);
   const news = backupsOf(replica).map((backup) => append(replica, backup, position));
   const alive = send({ type: 'Alive', source, dest: setting.coordinator, epoch });
-  return { state: replica, effects: [...news, alive, beatAgain] };
+  const stalled = isStalled(replica)
+    ? [send({ type: 'Stalled', source, dest: setting.coordinator, epoch })]
+    : [];
+  return { state: afterBeat(replica), effects: [...news, alive, beatAgain, ...stalled] };
+}
+
+/** Where every replica must confirm a write, another primary would be no better off. */
+function checksQuorum({ setting }: Replica): boolean {
+  return setting.checksQuorum && copies(setting) < setting.replicas.length;
+}
+
+/** Requests wait, and too few backups answer. A backup that is still catching up does answer. */
+function isStalled(replica: Replica): boolean {
+  const { serving, log, setting } = replica;
+  if (serving === null || serving.acked === lengthOf(log)) return false;
+  const silent = [...serving.silentBeats.values()].filter((beats) => beats === silentBeatsMax);
+  return setting.replicas.length - silent.length < copies(setting);
+}
+
+function afterBeat(replica: Replica): Replica {
+  const { serving } = replica;
+  if (serving === null) return replica;
+  const silentBeats = sortedMap(
+    (checksQuorum(replica) ? backupsOf(replica) : []).map(
+      (backup) =>
+        [backup, Math.min(silentBeatsMax, (serving.silentBeats.get(backup) ?? 0) + 1)] as const,
+    ),
+  );
+  return {
+    ...replica,
+    serving: { ...serving, silentBeats, transfers: transfersAfterBeat(serving) },
+  };
 }
 
 function append({ self: source, epoch, log }: Replica, dest: NodeId, position: number) {

@@ -49,7 +49,9 @@ export function replayRecords(
         entries.push(record.entry);
         isPrimary = true;
         break;
+      case 'recovered':
       case 'took':
+        if (record.type === 'recovered') [epoch, isPrimary] = [record.epoch, false];
         if (record.store !== null) ({ start } = joined(firstLog, record));
         entries.splice(record.position - start.length);
         for (const entry of record.entries) entries.push(entry);

@@ -3,7 +3,8 @@ import type { Program } from '../protocol.ts';
 import type { Message, PrimaryBackupEffect, ReplicaRecord } from './message.ts';
 import { beat, begin, receiveHave, receiveParted, receiveRequest } from './primary.ts';
 import { compact, type Kept } from './records.ts';
-import { type Replica, receiveAppend, receiveFence, recover } from './replica.ts';
+import { askForState, receiveState, sendState } from './recovery.ts';
+import { type Replica, receiveAppend, receiveFence, receivePing, recover } from './replica.ts';
 import type { Setting } from './setting.ts';
 
 export function replicaProgram(
@@ -12,9 +13,12 @@ export function replicaProgram(
   return {
     start(self, records) {
       const state = recover(self, setting, records);
+      if (state.recoveryId !== undefined) return askForState(state, state.recoveryId);
       return state.serving === null ? { state, effects: [] } : beat(state);
     },
     receive(replica, message) {
+      if (replica.recoveryId !== undefined)
+        return message.type === 'State' ? receiveState(replica, message) : undefined;
       switch (message.type) {
         case 'Request':
           return receiveRequest(replica, message.request);
@@ -28,11 +32,17 @@ export function replicaProgram(
           return receiveFence(replica, message);
         case 'Promote':
           return begin(replica, { message });
+        case 'Ping':
+          return receivePing(replica, message);
+        case 'SendState':
+          return sendState(replica, message);
         default:
           return undefined;
       }
     },
-    timeout: beat,
-    compacted: (self, records) => [compact(self, setting, records)],
+    timeout: (replica) =>
+      replica.recoveryId === undefined ? beat(replica) : askForState(replica, replica.recoveryId),
+    // An empty disk must stay empty: any record would end the recovery.
+    compacted: (self, records) => (records.length === 0 ? [] : [compact(self, setting, records)]),
   };
 }

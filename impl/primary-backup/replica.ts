@@ -19,6 +19,8 @@ export interface Replica {
   readonly log: Log;
   /** Of a primary, as far as it knows. */
   readonly serving: Serving | null;
+  /** Present until a replica with a new disk has the primary's log: see recovery.ts. */
+  readonly recoveryId?: string;
 }
 
 export type ReplicaStep = StepOf<Replica>;
@@ -30,6 +32,9 @@ export function recover(
   records: readonly (ReplicaRecord | Kept)[],
 ): Replica {
   const { epoch, isPrimary, log } = replayRecords(self, setting, records);
+  const { recoveryId } = setting;
+  if (records.length === 0 && recoveryId !== undefined)
+    return { self, setting, epoch, log, serving: null, recoveryId };
   return { self, setting, epoch, log, serving: isPrimary ? serve(log) : null };
 }
 
@@ -105,6 +110,13 @@ export function receiveFence(
     state,
     effects: [...effects, send({ type: 'Fenced', source, dest, epoch, ...endOf(log) })],
   };
+}
+
+export function receivePing(
+  replica: Replica,
+  { epoch, source: dest }: MessageOf<'Ping'>,
+): ReplicaStep {
+  return { state: replica, effects: [send({ type: 'Pong', source: replica.self, dest, epoch })] };
 }
 
 const unchanged = (state: Replica): ReplicaStep => ({ state, effects: [] });

@@ -17,6 +17,9 @@ export interface Setting {
   readonly lagMax: number;
   /** So many entries a replica keeps; of those before them it has what they have made. */
   readonly logMax: number;
+  /** See `PrimaryBackupOptions` for these two. */
+  readonly checksQuorum: boolean;
+  readonly recoveryId?: string | undefined;
 }
 
 /** So many replicas have an entry, the primary among them, before it is safe. */

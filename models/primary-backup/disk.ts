@@ -8,8 +8,11 @@ import type {
   ReplicaRecord,
   Request,
 } from '../../impl/primary-backup/message.ts';
+import type { DiskLost } from './replacement.ts';
 
 type Log = readonly Entry[];
+/** For the specification, a replica that has lost its disk takes no step until it has recovered. */
+type Records = readonly (ReplicaRecord | DiskLost)[];
 
 export interface ReplicaDisk {
   readonly epoch: number;
@@ -46,20 +49,18 @@ export function diskOf(world: World, replica: NodeId): ReplicaDisk {
   return disk;
 }
 
-function recordsOf({ nodes }: World, replica: NodeId): readonly ReplicaRecord[] {
-  return (nodes.get(replica)?.records ?? []) as readonly ReplicaRecord[];
+function recordsOf({ nodes }: World, replica: NodeId): Records {
+  return (nodes.get(replica)?.records ?? []) as Records;
 }
 
-function read(world: World, replica: NodeId, records: readonly ReplicaRecord[]): ReplicaDisk {
+function read(world: World, replica: NodeId, records: Records): ReplicaDisk {
   let epoch = 1;
   let log: Log = [{ epoch: 1, request: null }];
   const written = new Map<number, Log>(replica === replicasOf(world)[0] ? [[1, log]] : []);
   const held = new Map([[1, 1]]);
   for (const record of records) {
-    if (record.type === 'heard') {
-      epoch = record.epoch;
-      continue;
-    }
+    if ('epoch' in record) epoch = record.epoch;
+    if (record.type === 'heard' || record.type === 'disk lost') continue;
     if (record.type === 'wrote') {
       log = [...log, record.entry];
       written.set(epoch, log);
@@ -77,7 +78,7 @@ function read(world: World, replica: NodeId, records: readonly ReplicaRecord[]):
 function primarysLog(world: World, epoch: number): Log {
   const primary = primariesOf(world)[epoch - 1] ?? '';
   const records = recordsOf(world, primary);
-  const end = records.findIndex((record) => record.type === 'heard' && record.epoch > epoch);
+  const end = records.findIndex((record) => 'epoch' in record && record.epoch > epoch);
   const { written } = read(world, primary, end < 0 ? records : records.slice(0, end));
   return written.get(epoch) ?? [];
 }

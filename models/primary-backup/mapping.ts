@@ -3,6 +3,7 @@
  * what was acknowledged is what clients were sent.
  */
 import {
+  type ActionOf,
   defineSignature,
   type MappedOf,
   type MappingContext,
@@ -70,10 +71,11 @@ function named(world: World, log: readonly Entry[]) {
 }
 
 /** A step is named by what it writes down, and by whom it answers. */
-function shown({ node, before, after, effects }: MappingContext): Mapped {
+function shown(context: MappingContext): Mapped {
+  const { node, before, effects } = context;
   const written = effects.flatMap((effect) =>
     effect.kind === 'persist'
-      ? [actionOf(after, node, effect.record as ReplicaRecord | CoordinatorRecord)]
+      ? actionsOf(context, effect.record as ReplicaRecord | CoordinatorRecord)
       : [],
   );
   const replies = effects.flatMap((effect) => {
@@ -86,7 +88,25 @@ function shown({ node, before, after, effects }: MappingContext): Mapped {
   return isNew ? [...written, ['Acknowledge', node, length]] : written;
 }
 
-function actionOf(world: World, node: string, record: ReplicaRecord | CoordinatorRecord) {
+/** A replica that recovers does what the lost one could have done: it hears of the epoch, and takes the primary's entries. */
+function actionsOf(
+  { node, before, after }: MappingContext,
+  record: ReplicaRecord | CoordinatorRecord,
+): readonly ActionOf<typeof spec>[] {
+  if (record.type !== 'recovered') return [actionOf(after, node, record)];
+  const { epoch, held } = diskOf(before, node);
+  const length = record.position + record.entries.length;
+  return [
+    ...(record.epoch === epoch ? [] : [['Fence', node, record.epoch] as const]),
+    ...(length === held.get(record.epoch) ? [] : [['Replicate', node, length] as const]),
+  ];
+}
+
+function actionOf(
+  world: World,
+  node: string,
+  record: Exclude<ReplicaRecord | CoordinatorRecord, { type: 'recovered' }>,
+) {
   switch (record.type) {
     case 'suspected':
       return ['Suspect'] as const;

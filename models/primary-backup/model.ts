@@ -10,17 +10,20 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { safeStore } from './object.ts';
 import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 import { anything, ownNames, settled } from './workload.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob', 'carol'];
-/** One write and one failover. */
+/** One write and one failover. Counting silent beats would multiply the worlds. */
 const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> = {}) =>
   primaryBackup({
     replicas: names,
     clients: ['alice'],
     epochMax: 2,
     asks: 'everybody',
+    checksQuorum: false,
     ...options,
   });
 const refined = {
@@ -79,6 +82,7 @@ export const model = defineModel({
     histories: 30,
     eventsMax: 120,
     settled,
+    settings,
   },
   refine: {
     ...refined,
@@ -119,6 +123,7 @@ export const model = defineModel({
       'crash in the middle of a step': 4,
     },
   },
+  soak,
   mutants,
   equivalents,
 });

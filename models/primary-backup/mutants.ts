@@ -141,4 +141,35 @@ export const mutants: readonly Mutant[] = [
     source: 'Weiss and Furr: on the day of the failure there are no new machines',
     spec: brokenSpec('MCPlacementZonesBrokenFull.cfg', 'SurvivorCapacityInv'),
   },
+  {
+    name: 'semi-synchronous waits for one backup, however many there are',
+    source:
+      'MySQL: rpl_semi_sync_source_wait_for_replica_count is 1 by default. With five replicas a failover loses the write',
+    code: [
+      patch(
+        primary,
+        'safeLength',
+        'copies(setting))',
+        "setting.mode === 'synchronous' ? copies(setting) : 2)",
+      ),
+    ],
+  },
+  {
+    name: 'a primary that reaches only the coordinator is never replaced',
+    source: 'Alfatafta et al., partial network partitioning, OSDI 2020: clients get no answer',
+    code: [patch(primary, 'beat', 'isStalled(replica)', 'false')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a backup that is behind is sent a snapshot for each new entry',
+    source: 'etcd pauses replication to a follower while its snapshot is under way',
+    code: [patch(primary, 'receiveParted', 'isLarge ? transferTo(heard, source) : heard', 'heard')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a replica with a new disk takes part at once',
+    source: 'Liskov and Cowling 2012, section 4.3: a failover then loses acknowledged writes',
+    code: [patch(replica, 'recover', 'records.length === 0 && recoveryId !== undefined', 'false')],
+    shownBy: 'soak',
+  },
 ];

@@ -75,7 +75,8 @@ describe('an asynchronous primary', () => {
     const path = locateConfig(`${specFolder(model.name)}/${config}`);
     const spec = await loadSpecFile(rootModule(path), path);
     const { object: _, ...others } = model;
-    const scope = { ...model.replay, config, protocol: storeOf('asynchronous') };
+    const { settings: _settings, ...fixed } = model.replay;
+    const scope = { ...fixed, config, protocol: storeOf('asynchronous') };
     const asynchronous = { ...others, scenarios: [], replay: scope };
     const { failure } = replay(asynchronous, spec, {
       histories: cases(model.replay.histories, 8),

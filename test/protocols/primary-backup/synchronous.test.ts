@@ -1,4 +1,4 @@
-/** The synchronous mode, which the model's own histories do not run. */
+/** The synchronous mode, with clients that ask all replicas at once. */
 
 import { expect, test } from 'vitest';
 import { crash, played, restart, work } from '../../../harness/conformance/moves.ts';
@@ -28,7 +28,8 @@ test('random histories are steps of the specification, and linearizable', async 
   const config = 'MCPrimaryBackupReplaySynchronous.cfg';
   const path = locateConfig(`${specFolder(model.name)}/${config}`);
   const spec = await loadSpecFile(rootModule(path), path);
-  const scope = { ...model.replay, config, protocol };
+  const { settings: _settings, ...fixed } = model.replay;
+  const scope = { ...fixed, config, protocol };
   const result = replay({ ...model, scenarios: [], replay: scope }, spec, {
     histories: cases(model.replay.histories, 8),
     buildsReport: false,

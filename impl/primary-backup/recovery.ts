@@ -1,0 +1,58 @@
+/**
+ * A replica that replaces a lost one has forgotten its promises and its confirmed entries. It takes no part until it has the log of the
+ * current primary, which covers both (Liskov and Cowling, Viewstamped Replication Revisited, 2012, section 4.3). The request goes through
+ * the coordinator, which knows the latest epoch. The `recoveryId` tells the answer from one that was meant for an earlier disk.
+ */
+import { persist, send, setTimer } from '../lib/effects.ts';
+import { joined, pieceOf, shortened } from './log.ts';
+import type { MessageOf } from './message.ts';
+import type { Replica, ReplicaStep } from './replica.ts';
+import { transferTo } from './serving.ts';
+
+const retryTicks = 10;
+
+export function askForState(replica: Replica, recoveryId: string): ReplicaStep {
+  const { self: source, setting } = replica;
+  const request = send({ type: 'Recover', source, dest: setting.coordinator, recoveryId });
+  return { state: replica, effects: [request, setTimer('recover', retryTicks)] };
+}
+
+/** A former primary must not answer: its log may lack what the lost disk had confirmed. */
+export function sendState(
+  replica: Replica,
+  { epoch, replica: dest, recoveryId }: MessageOf<'SendState'>,
+): ReplicaStep | undefined {
+  if (replica.serving === null || epoch !== replica.epoch) return undefined;
+  const serving = transferTo(replica.serving, dest);
+  if (serving === undefined) return undefined;
+  const [source, piece] = [replica.self, pieceOf(replica.log, 0)];
+  return {
+    state: { ...replica, serving },
+    effects: [send({ type: 'State', source, dest, epoch, recoveryId, ...piece })],
+  };
+}
+
+/** Epoch and log are one record: a disk with only one of them would pass for a recovered one. */
+export function receiveState(
+  { recoveryId, ...replica }: Replica,
+  message: MessageOf<'State'>,
+): ReplicaStep | undefined {
+  if (message.recoveryId !== recoveryId) return undefined;
+  const { self, setting, log } = replica;
+  const { epoch, position, after, store, entries } = message;
+  const piece = { position, after, store, entries };
+  return {
+    state: { ...replica, epoch, log: shortened(joined(log, piece), setting.logMax) },
+    effects: [
+      persist({ type: 'recovered', epoch, ...piece } as const),
+      { kind: 'cancelTimer', timer: 'recover' },
+      send({
+        type: 'Have',
+        source: self,
+        dest: message.source,
+        epoch,
+        length: position + entries.length,
+      }),
+    ],
+  };
+}

@@ -1,0 +1,89 @@
+/**
+ * Replacing a replica, as an operator does it: the new one starts with an empty disk and a new `recoveryId`. The records of the
+ * lost disk stay in the world, before a marker. The code never sees them, but the mapping needs them as history.
+ */
+import {
+  type Effect,
+  type Event,
+  input,
+  type NodeId,
+  type Protocol,
+  type TimedProperty,
+} from 'lockstep/model';
+import { endOf, isBehind } from '../../impl/primary-backup/log.ts';
+import {
+  type PrimaryBackupOptions,
+  primaryBackup,
+} from '../../impl/primary-backup/primary-backup.ts';
+import type { Replica } from '../../impl/primary-backup/replica.ts';
+
+/** The input that replaces a replica, and the marker in its records. */
+export interface DiskLost {
+  readonly type: 'disk lost';
+}
+
+type Program = ReturnType<Protocol['program']>;
+
+const diskLost: DiskLost = { type: 'disk lost' };
+const isMarker = (value: unknown): boolean => (value as DiskLost)?.type === diskLost.type;
+
+export const loseDisk = (replica: NodeId): Event => input(replica, diskLost);
+
+/** The protocol, with replicas that accept `loseDisk`. */
+export function replaceable(options: PrimaryBackupOptions): Protocol {
+  const protocol = primaryBackup(options);
+  const programAfter = (self: NodeId, losses: number): Program =>
+    (losses === 0 ? protocol : primaryBackup({ ...options, recoveryId: `disk ${losses}` })).program(
+      self,
+    );
+  const currentDisk = (records: readonly unknown[]) =>
+    records.slice(records.findLastIndex(isMarker) + 1);
+  const start = (self: NodeId, losses: number, records: readonly unknown[]) => {
+    const { state, effects } = programAfter(self, losses).start(self, records, new Map());
+    return { state: { ...state, losses }, effects };
+  };
+  const program = protocol.program(options.replicas[0] as NodeId);
+  const replica: Program = {
+    ...program,
+    start: (self, records) => start(self, records.filter(isMarker).length, currentDisk(records)),
+    compacted: (self, records) => [
+      ...records.filter(isMarker),
+      ...(program.compacted?.(self, currentDisk(records)) ?? []),
+    ],
+    input({ self, losses }) {
+      const { state, effects } = start(self, losses + 1, []);
+      const stop: readonly Effect[] = [
+        { kind: 'persist', record: diskLost },
+        { kind: 'cancelTimer', timer: 'beat' },
+      ];
+      return { state, effects: [...stop, ...effects] };
+    },
+  };
+  return {
+    ...protocol,
+    program: (node) => (options.replicas.includes(node) ? replica : protocol.program(node)),
+    validateInput: (given, node) =>
+      isMarker(given) ? undefined : protocol.validateInput?.(given, node),
+  };
+}
+
+/** Quorums overlap only if a replica remembers its promises and its confirmed entries. */
+export const nothingIsForgotten: TimedProperty = {
+  name: 'a replica never takes part with an older epoch or log than before, even with a new disk',
+  observe() {
+    const last = new Map<NodeId, Replica>();
+    return {
+      advance: () => undefined,
+      step({ node, after }) {
+        const replica = after as Replica | undefined;
+        if (replica?.log === undefined || replica.recoveryId !== undefined) return undefined;
+        const before = last.get(node) ?? replica;
+        last.set(node, replica);
+        if (replica.epoch < before.epoch) return `${node} went back to epoch ${replica.epoch}`;
+        return isBehind(endOf(replica.log), endOf(before.log))
+          ? `${node} has lost entries`
+          : undefined;
+      },
+    };
+  },
+};

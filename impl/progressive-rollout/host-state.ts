@@ -25,6 +25,11 @@ export interface Host {
 
 export type HostStep = Step<Host, RolloutEffect> | undefined;
 
+/** One restart may have any cause. More of them are blamed on the version. */
+const restartsMax = 1;
+
+export const isCrashing = ({ restarts = 0 }: Memory): boolean => restarts > restartsMax;
+
 export const isOnItsWay = ({ memory }: Host): boolean => memory.told.number !== memory.runs.number;
 
 export function isServing(state: Host): boolean {

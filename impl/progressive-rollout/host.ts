@@ -5,7 +5,7 @@ import { timerParts } from '../lib/timer-name.ts';
 import { asText } from '../lib/validation/shape.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import { merged } from './flag.ts';
-import { type Host, type HostStep, isOnItsWay, isServing } from './host-state.ts';
+import { type Host, type HostStep, isCrashing, isOnItsWay, isServing } from './host-state.ts';
 import {
   lastOne,
   type Memory,
@@ -36,7 +36,8 @@ function whenIdle(state: Host): readonly RolloutEffect[] {
 /** @spec Rollout!Install */
 export function install(state: Host): HostStep {
   if (!isOnItsWay(state)) return undefined;
-  const memory = { ...state.memory, runs: state.memory.told };
+  const { restarts: _, ...kept } = state.memory;
+  const memory = { ...kept, runs: kept.told };
   const next = { ...state, memory, served: 0, failed: 0 };
   return { state: next, effects: [persist(memory), obeyed(next)] };
 }
@@ -61,9 +62,10 @@ export function report(
   works: boolean,
 ): HostStep {
   const [served, failed] = [state.served + 1, state.failed + (works ? 0 : 1)];
+  const crashes = isCrashing(state.memory) ? ({ isCrashing: true } as const) : {};
   return {
     state,
-    effects: [send({ type: 'Report', source: state.self, dest, step, served, failed })],
+    effects: [send({ type: 'Report', source: state.self, dest, step, served, failed, ...crashes })],
   };
 }
 
@@ -88,6 +90,14 @@ function comeBack(state: Host): Step<Host, RolloutEffect> {
   };
 }
 
+/** A crash wipes the counts of pages and errors, so restarts are counted on disk. */
+function countRestart(step: Step<Host, RolloutEffect>): Step<Host, RolloutEffect> {
+  const { state, effects } = step;
+  if (state.memory.runs.number === 0 || isCrashing(state.memory)) return step;
+  const memory = { ...state.memory, restarts: (state.memory.restarts ?? 0) + 1 };
+  return { state: { ...state, memory }, effects: [...effects, persist(memory)] };
+}
+
 export type HostProgram = Program<Host, Message, Memory, never, never, RolloutEffect>;
 
 export interface HostSetting {
@@ -106,7 +116,7 @@ export function hostProgram({ orchestrator, first, application }: HostSetting): 
       const idle = { self, orchestrator, isBack: false, work: new Map(), served: 0, failed: 0 };
       return memory === undefined
         ? { state: { ...idle, memory: before }, effects: [] }
-        : comeBack({ ...idle, memory });
+        : countRestart(comeBack({ ...idle, memory }));
     },
     compacted: lastOne,
     receive(state, message) {
@@ -119,6 +129,10 @@ export function hostProgram({ orchestrator, first, application }: HostSetting): 
         }
         case 'Board':
           return learn(state, message);
+        case 'Ping': {
+          const pong = send({ type: 'Pong', source: state.self, dest: message.source });
+          return isServing(state) ? { state, effects: [pong] } : undefined;
+        }
         case 'Open':
           return isServing(state) ? begin(state, message) : undefined;
         default:

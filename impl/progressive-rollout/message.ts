@@ -44,7 +44,11 @@ export type Message =
   | Of<'Hello'>
   /** How are you doing? `step` says since when the answer has to be. */
   | Of<'Probe', { step: number }>
-  | Of<'Report', { step: number; served: number; failed: number }>
+  /** `isCrashing`: the host has restarted too often with this version. */
+  | Of<'Report', { step: number; served: number; failed: number; isCrashing?: true }>
+  /** The health check before an upgrade. Only a host that serves answers. */
+  | Of<'Ping'>
+  | Of<'Pong'>
   | Of<'Board', { board: BoardName; count: number; flags: readonly Flag[] }>
   | Of<'Noted', { count: number }>
   | Of<'Open', Operation & { readonly number: number }>
@@ -77,6 +81,8 @@ export interface Memory {
   readonly told: Order;
   readonly share: Table;
   readonly switch: Table;
+  /** Restarts since the last upgrade, up to the first one that is too many. Absent: none. */
+  readonly restarts?: number;
 }
 
 export interface Notice {

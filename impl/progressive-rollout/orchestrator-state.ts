@@ -16,6 +16,8 @@ export interface RolloutSetting {
   readonly patienceTicks: number;
   /** The build that every host has at first. */
   readonly first: string;
+  /** Whether hosts that do not answer a health check count against `spare`; default: true. */
+  readonly checksHealth?: boolean;
 }
 
 export interface Orchestrator {
@@ -25,12 +27,21 @@ export interface Orchestrator {
   readonly done: ReadonlySet<NodeId>;
   /** The hosts that are well, by what they said since the wave has baked. */
   readonly well: ReadonlySet<NodeId>;
+  /** The hosts that have answered a health check, with the number of beats for which that still counts. */
+  readonly serving: ReadonlyMap<NodeId, number>;
 }
 
 export const isForward = ({ phase }: Plan): boolean => phase !== 'steady' && phase !== 'back';
 export const hostsOf = ({ setting }: Orchestrator): readonly NodeId[] => setting.waves.flat();
 export const isBusy = ({ plan, done }: Orchestrator, host: NodeId): boolean =>
   plan.orders.has(host) && !done.has(host);
+
+/** A rollback checks no health: a host that is down must not keep a bad version on the others. */
+export const checksHealth = ({ setting, plan }: Orchestrator): boolean =>
+  setting.checksHealth !== false && plan.phase === 'install';
+
+export const isOutOfService = (state: Orchestrator, host: NodeId): boolean =>
+  isBusy(state, host) || (checksHealth(state) && !state.serving.has(host));
 
 /** The hosts of this wave and of those before it. */
 export function reachedBy({ setting, plan }: Orchestrator): readonly NodeId[] {

@@ -6,6 +6,7 @@
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
+import { andThen } from '../lib/steps.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   lastOne,
@@ -18,10 +19,12 @@ import {
   type Version,
 } from './message.ts';
 import {
+  checksHealth,
   hostsOf,
   isBusy,
   isForward,
   isObeyed,
+  isOutOfService,
   isWell,
   missingAt,
   type Orchestrator,
@@ -36,6 +39,8 @@ export type OrchestratorInput =
 type OrchestratorStep = Step<Orchestrator, RolloutEffect> | undefined;
 
 const beatTicks = 2;
+/** For so many beats a host's answer to a health check counts. */
+const servingBeats = 3;
 const nobody: ReadonlySet<NodeId> = new Set();
 /** @spec Rollout!Release */
 export function release(state: Orchestrator, build: string): OrchestratorStep {
@@ -51,7 +56,7 @@ export function release(state: Orchestrator, build: string): OrchestratorStep {
 export function order(state: Orchestrator, host: NodeId): OrchestratorStep {
   const version = missingAt(state, host);
   if (version === undefined) return undefined;
-  const others = hostsOf(state).filter((other) => other !== host && isBusy(state, other));
+  const others = hostsOf(state).filter((other) => other !== host && isOutOfService(state, other));
   if (others.length >= state.setting.spare) return undefined;
   const next = { number: (state.plan.orders.get(host)?.number ?? 0) + 1, version };
   const orders = withEntry(state.plan.orders, host, next);
@@ -93,7 +98,7 @@ export function rollBack(state: Orchestrator): OrchestratorStep {
 }
 
 /**
- * There is no news for too long, or an operator has seen enough.
+ * There is no news for too long, a host keeps crashing, or an operator has seen enough.
  * @spec Rollout!GiveUp
  */
 export function giveUp(state: Orchestrator): OrchestratorStep {
@@ -112,7 +117,7 @@ function enter(
 ): Step<Orchestrator, RolloutEffect> {
   const { plan } = state;
   const next = { ...plan, ...changes, phase, step: plan.step + 1 };
-  const { state: after, effects } = save({ ...state, well: nobody }, next);
+  const { state: after, effects } = save({ ...state, well: nobody, serving: new Map() }, next);
   return { state: after, effects: [...effects, ...questions(after, hostsOf(after))] };
 }
 
@@ -142,6 +147,26 @@ function beat(state: Orchestrator): OrchestratorStep {
     if (ordered !== undefined) return ordered;
   }
   return bake(state) ?? promote(state) ?? accept(state) ?? end(state) ?? repeat(state);
+}
+
+/** Old answers expire, and all hosts are asked again while an upgrade is still to be ordered. */
+function checkHealth(state: Orchestrator): Step<Orchestrator, RolloutEffect> {
+  const left = [...state.serving].filter(([, beats]) => beats > 1);
+  const serving = new Map(left.map(([host, beats]) => [host, beats - 1]));
+  const hosts = hostsOf(state);
+  const isNeeded =
+    checksHealth(state) && hosts.some((host) => missingAt(state, host) !== undefined);
+  const source = state.setting.orchestrator;
+  const effects = isNeeded ? hosts.map((dest) => send({ type: 'Ping', source, dest })) : [];
+  return { state: { ...state, serving }, effects };
+}
+
+function noteServing(state: Orchestrator, host: NodeId): OrchestratorStep {
+  if (!checksHealth(state)) return undefined;
+  return {
+    state: { ...state, serving: withEntry(state.serving, host, servingBeats) },
+    effects: [],
+  };
 }
 
 /** Orders that were not obeyed, and questions that were not answered. */
@@ -177,6 +202,7 @@ function hear(state: Orchestrator, report: MessageOf<'Report'>): OrchestratorSte
   const { plan, setting, well } = state;
   if (report.step !== plan.step) return undefined;
   if (report.failed * 100 > setting.errorPercentMax * report.served) return rollBack(state);
+  if (report.isCrashing === true) return giveUp(state);
   if (plan.phase !== 'judge') return undefined;
   return { state: { ...state, well: withElement(well, report.source) }, effects: [] };
 }
@@ -212,7 +238,7 @@ export function orchestratorProgram(setting: RolloutSetting): OrchestratorProgra
     start(_self, records) {
       const plan = records.at(-1) ?? before;
       // Hosts will say again what they have obeyed.
-      const state = { setting, plan, done: nobody, well: nobody };
+      const state = { setting, plan, done: nobody, well: nobody, serving: new Map() };
       return { state, effects: timers(state) };
     },
     compacted: lastOne,
@@ -222,13 +248,19 @@ export function orchestratorProgram(setting: RolloutSetting): OrchestratorProgra
           return noteObeyed(state, message);
         case 'Report':
           return hear(state, message);
+        case 'Pong':
+          return noteServing(state, message.source);
         case 'Hello':
           return welcome(state, message.source);
         default:
           return undefined;
       }
     },
-    timeout: (state, timer) => (timer === 'beat' ? beat(state) : (judge(state) ?? giveUp(state))),
+    timeout(state, timer) {
+      if (timer !== 'beat') return judge(state) ?? giveUp(state);
+      const step = beat(state);
+      return step && andThen(step, checkHealth);
+    },
     input: (state, given) =>
       given.type === 'release' ? release(state, given.build) : giveUp(state),
   };

@@ -100,7 +100,8 @@ function decided({ before, event }: MappingContext, plan: Plan): Action {
     if (number !== (last?.orders.get(host)?.number ?? 0)) return ['Order', host];
   const from = last?.phase ?? 'steady';
   if (from === 'steady') return ['Release', new Set(failsAt(plan.newest.build))];
-  return decisions[`${from} ${plan.phase}`] ?? [event.type === 'deliver' ? 'RollBack' : 'GiveUp'];
+  const hasErrors = event.type === 'deliver' && !isWell(event.message as MessageOf<'Report'>);
+  return decisions[`${from} ${plan.phase}`] ?? [hasErrors ? 'RollBack' : 'GiveUp'];
 }
 
 function recordsOf<T>({ nodes }: World, node: NodeId): readonly T[] {
@@ -142,7 +143,9 @@ function reportsIn({ network }: World, plan: Plan | undefined) {
     (message): message is MessageOf<'Report'> =>
       message.type === 'Report' && message.step === plan.step,
   );
-  return new Set(
-    reports.map(({ source, served, failed }) => [source, failed * 100 <= errorPercentMax * served]),
-  );
+  return new Set(reports.map((report) => [report.source, isWell(report)]));
+}
+
+function isWell({ served, failed }: MessageOf<'Report'>): boolean {
+  return failed * 100 <= errorPercentMax * served;
 }

@@ -1,11 +1,13 @@
 /** A progressive rollout: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defineModel, defineSettings, ok, usualFaults } from 'lockstep/model';
+import { progressiveRollout } from '../../impl/progressive-rollout/progressive-rollout.ts';
 import { keptPromises, settled } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedTwo, replayed } from './scopes.ts';
+import { fleet, refined, refinedTwo, replayed } from './scopes.ts';
+import { soak } from './soak.ts';
 import { anything, load, once, releaseAgain } from './workload.ts';
 
 const refine = {
@@ -44,8 +46,16 @@ export const model = defineModel({
     histories: 50,
     eventsMax: 150,
     settled,
+    settings: defineSettings({
+      draw: (fc) => fc.record({ spare: fc.integer({ min: 1, max: 3 }) }),
+      scope: ({ spare }) => ({
+        protocol: progressiveRollout({ ...fleet, spare }),
+        constants: { Spare: spare },
+      }),
+      histories: 24,
+    }),
   },
-  run: { workload: load, operator: releaseAgain },
+  run: { protocol: () => progressiveRollout(fleet), workload: load, operator: releaseAgain },
   refine: { ...refine, config: 'MCRolloutRefine.cfg', protocol: refined, workload: once('fine') },
   refineAlso: [
     { ...refine, config: 'MCRolloutRefineFails.cfg', workload: once('v fails at h1') },
@@ -65,6 +75,7 @@ export const model = defineModel({
     untaken: {},
   },
   scenarios,
+  soak,
   mutants,
   equivalents,
 });

@@ -122,4 +122,19 @@ export const mutants: readonly Mutant[] = [
     source: 'Google Cloud, 12 June 2025: the way out must not lead through what is broken',
     spec: brokenSpec('MCFeatureFlagBrokenOnePath.cfg', 'KillSwitchWorksProp'),
   },
+  {
+    name: 'a build that crashes on every request passes all waves',
+    source: 'a restart wipes the error count, so the gate sees a healthy host',
+    code: [
+      patch(orchestrator, 'hear', 'if (report.isCrashing === true) return giveUp(state);', ''),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a host that is down does not count against `spare`',
+    source:
+      'Kubernetes counts unavailable pods against maxUnavailable; otherwise too few hosts serve',
+    code: [patch(orchestrator, 'order', 'isOutOfService(state, other)', 'isBusy(state, other)')],
+    shownBy: 'soak',
+  },
 ];

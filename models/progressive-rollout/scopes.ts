@@ -25,7 +25,7 @@ const application: Application = ({ build, host, user }) => {
 /** So many of a host's pages may be errors. */
 export const errorPercentMax = 50;
 
-const usual: Omit<Parties, 'waves' | 'spare' | 'clients'> = {
+export const usual: Omit<Parties, 'waves' | 'spare' | 'clients'> = {
   orchestrator: 'orchestrator',
   share: 'share',
   switch: 'switch',
@@ -38,14 +38,12 @@ const usual: Omit<Parties, 'waves' | 'spare' | 'clients'> = {
 
 export const waves = [['h1'], ['h2', 'h3']] as const;
 
-export const replayed = progressiveRollout({
-  ...usual,
-  waves,
-  spare: 1,
-  clients: ['alice', 'bob', 'carol'],
-});
+export const fleet = { ...usual, waves, spare: 1, clients: ['alice', 'bob', 'carol'] };
 
-const alone = { ...usual, spare: 1, clients: [] };
+/** Scenarios and `refine` leave out the health checks. The drawn settings and the soak have them. */
+export const replayed = progressiveRollout({ ...fleet, checksHealth: false });
+
+const alone = { ...usual, spare: 1, clients: [], checksHealth: false };
 
 export const refined = progressiveRollout({ ...alone, waves: [['h1']] });
 /** A host in each of two waves. */

@@ -45,10 +45,11 @@ test.runIf(isWhole)(
   async () => {
     const config = 'MCFeatureFlagReplay.cfg';
     const shares = Array.from({ length: 101 }, (_, percent) => percent);
+    const { settings: _settings, ...fixed } = model.replay;
     const flags: Model = {
       ...model,
       mapping: flagMapping({ users, shares }),
-      replay: { ...model.replay, config, outside: pagesAndFlags },
+      replay: { ...fixed, config, outside: pagesAndFlags },
       evidence: { ...model.evidence, operations: 100 },
       scenarios: flagScenarios,
     };

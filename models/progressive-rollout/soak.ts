@@ -1,0 +1,130 @@
+/** The soak of the rollout: users open pages while good, failing and crashing builds are released, and flags are raised. */
+import {
+  crash,
+  defineSoak,
+  type Event,
+  type NodeId,
+  nodeNames,
+  restart,
+  type SoakView,
+} from 'lockstep/model';
+import type { Host } from '../../impl/progressive-rollout/host-state.ts';
+import type { Plan } from '../../impl/progressive-rollout/message.ts';
+import type { Orchestrator } from '../../impl/progressive-rollout/orchestrator-state.ts';
+import { progressiveRollout } from '../../impl/progressive-rollout/progressive-rollout.ts';
+import { usual } from './scopes.ts';
+import { bakesInFull, keepsCapacity } from './timed.ts';
+import { release, showTo, turnOff } from './workload.ts';
+
+interface Setting {
+  readonly hosts: number;
+  readonly spare: number;
+}
+
+interface Memory {
+  /** The hosts that the crashing build has taken down, with the time of their restart. */
+  readonly restartAt: Map<NodeId, number>;
+  /** For each version, how often it crashed the canary before the end of the first bake. */
+  readonly crashes: Map<number, number>;
+}
+
+type View = SoakView<Setting, Memory>;
+
+const builds = ['fine', 'crashes', 'v fails at h2', 'fine', 'v fails at h1'];
+const flags = ['cart', 'cart.2'];
+const retryTicks = 15;
+const hostsOf = ({ hosts }: Setting): readonly NodeId[] => nodeNames('h', hosts);
+const planOf = ({ state }: View): Plan | undefined => state<Orchestrator>('orchestrator')?.plan;
+
+/** The build `crashes` takes its host down on every request of a user. A supervisor restarts the host. */
+function crashLoop(view: View, host: NodeId): readonly Event[] {
+  const { memory, now, state } = view;
+  if (now >= (memory.restartAt.get(host) ?? Number.POSITIVE_INFINITY)) {
+    memory.restartAt.delete(host);
+    return view.faulty.includes(host) ? [] : [restart(host)];
+  }
+  const running = state<Host>(host);
+  if (running?.memory.runs.version.build !== 'crashes' || running.work.size === 0) return [];
+  if (view.faulty.includes(host)) return [];
+  const [plan, { number }] = [planOf(view), running.memory.runs.version];
+  if (plan?.wave === 1 && plan.phase === 'bake')
+    memory.crashes.set(number, (memory.crashes.get(number) ?? 0) + 1);
+  memory.restartAt.set(host, now + 3);
+  return [crash(host)];
+}
+
+function operator(view: View): readonly Event[] {
+  const { setting, now, isLoaded, random } = view;
+  const events = hostsOf(setting).flatMap((host) => crashLoop(view, host));
+  const plan = planOf(view);
+  if (!isLoaded || now % 10 !== 0) return events;
+  if (plan?.phase === 'steady')
+    events.push(release(builds[plan.newest.number % builds.length] as string));
+  events.push(showTo(Math.min(100, Math.ceil(now / 15)), random.pick(flags)));
+  return now === 700 ? [...events, turnOff()] : events;
+}
+
+/** A client tries one host after another. It may miss each of them once. */
+const roundTicks = ({ hosts }: Setting): number => (hosts + 1) * retryTicks;
+
+export const soak = defineSoak<Setting, Memory>({
+  draw: (fc) => fc.record({ hosts: fc.constantFrom(4, 5), spare: fc.constantFrom(1, 1, 2) }),
+  memory: () => ({ restartAt: new Map(), crashes: new Map() }),
+  cluster(setting) {
+    const hosts = hostsOf(setting);
+    const waves = [hosts.slice(0, 1), hosts.slice(1)];
+    const clients = ['alice', 'bob', 'carol'];
+    return progressiveRollout({ ...usual, waves, spare: setting.spare, clients, bakeTicks: 80 });
+  },
+  servers: hostsOf,
+  load: ({ client, random }) => ({
+    user: random.pick([client, 'dave', '']),
+    flag: random.pick(flags),
+  }),
+  thinkTicks: [0, 6],
+  operator,
+  operatorTicks: 1,
+  survives: [
+    'node down',
+    'node isolated',
+    { name: 'the orchestrator is down', kind: 'node down', among: ['orchestrator'] },
+  ],
+  recoversFrom: ['all down'],
+  runs: 6,
+  ticks: 250,
+  settleTicks: 400,
+  bounds: {
+    // A host that restarts waits up to 20 ticks for the orchestrator.
+    recoveryTicks: (setting) => 20 + roundTicks(setting),
+    failoverTicks: (setting) => 2 * roundTicks(setting),
+    starvationTicks: roundTicks,
+    errorRate: 0,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+  condition: true,
+  timed: [bakesInFull, keepsCapacity],
+  checks: [
+    {
+      name: 'a build that keeps crashing its canary reaches no later wave',
+      at: 'always',
+      holds(view) {
+        const plan = planOf(view);
+        const crashes = view.memory.crashes.get(plan?.newest.number ?? 0) ?? 0;
+        return plan?.wave !== 2 || crashes < 2 || `it crashed ${crashes} times`;
+      },
+    },
+    {
+      name: 'a good build was accepted, and all hosts run the last accepted one',
+      at: 'rest',
+      holds(view) {
+        const { phase, good } = planOf(view) as Plan;
+        const runs = (host: NodeId) => view.state<Host>(host)?.memory.runs.version.number;
+        const isEverywhere = hostsOf(view.setting).every((host) => runs(host) === good.number);
+        return phase === 'steady' && good.number > 0 && isEverywhere;
+      },
+    },
+  ],
+});

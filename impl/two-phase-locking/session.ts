@@ -17,11 +17,11 @@ import {
 
 /** Undefined: no answer now. */
 export function serve(store: Store, request: Request): StoreStep | undefined {
-  if (request.type === 'Begin') return begin(store, request);
   const { source, number } = request;
   const session = store.sessions.get(source);
   if (session?.number === number && session.end === 'committed')
     return answer(store, request, { type: 'committed' });
+  if (request.type === 'Begin') return begin(store, request);
   const tx = meantBy(store, request);
   const transaction = store.transactions.get(tx);
   // Also after a crash of the store: it will never commit what it does not know.

@@ -7,9 +7,12 @@ import { flag, integer, name, oneOf, variants } from '../lib/validation/shape.ts
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 
+/** A program in the store's process does not outlive a restart. */
+type WithoutIncarnation<T> = T extends unknown ? Omit<T, 'incarnation'> : never;
+
 const numbered = { source: name, dest: oneOf([storeName] satisfies NodeId[]), number: integer() };
 
-const request = variants<Request>({
+const request = variants<WithoutIncarnation<Request>>({
   Begin: { ...numbered, readOnly: flag },
   Access: { ...numbered, step: integer(), access },
   Commit: numbered,

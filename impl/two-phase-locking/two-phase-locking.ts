@@ -3,6 +3,7 @@
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
+import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Program, Protocol } from '../protocol.ts';
@@ -22,6 +23,8 @@ export interface TwoPhaseLockingOptions {
    * (impl/lib/client/request-numbers.ts).
    */
   readonly numbersAtOnce?: number;
+  /** Whether the store rejects requests from before its last restart; default: true. Ordered links without duplicates need not. */
+  readonly checksIncarnation?: boolean;
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: store and clients have different states.
@@ -33,7 +36,10 @@ export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyPr
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
   const client = clientProgram({ attemptsMax, numbersAtOnce: blockOf(options.numbersAtOnce) });
-  const store = storeProgram(clients, isolation);
+  const store = withIncarnations(
+    storeProgram(clients, isolation),
+    options.checksIncarnation ?? true,
+  );
   const protocol: Protocol<AnyProgram> = {
     name: 'two-phase-locking',
     nodes: [storeName, ...clients],

@@ -5,7 +5,8 @@ import { isolation } from './isolation.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedLarge, refinedOneKey, replayed } from './scopes.ts';
+import { refined, refinedLarge, refinedOneKey, replayed, unordered } from './scopes.ts';
+import { soak } from './soak.ts';
 import { firstMode, owner, sessions, settled } from './workload.ts';
 
 /** Safety at several bounds, liveness, what snapshot isolation allows, and what must be reachable. */
@@ -93,7 +94,7 @@ export const model = defineModel({
     crashesMax: 1,
     worldsMax: 100_000,
   })),
-  run: { operator: firstMode },
+  run: { protocol: () => unordered, operator: firstMode },
   condition: isolation(),
   evidence: {
     operations: 200,
@@ -101,6 +102,7 @@ export const model = defineModel({
     effectiveFaults: { loss: 7, crash: 7, 'crash in the middle of a step': 5 },
   },
   scenarios,
+  soak,
   mutants,
   equivalents,
 });

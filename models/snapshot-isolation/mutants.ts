@@ -183,4 +183,30 @@ export const mutants: readonly Mutant[] = [
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a restarted client is not told of a commit from before its crash',
   },
+  {
+    name: 'the log is never compacted',
+    source: 'a log without checkpoints fills the disk, and each restart takes longer',
+    code: [
+      patch(
+        'impl/snapshot-isolation/store-program.ts',
+        'storeProgram',
+        '=> compacted(records)',
+        '=> records',
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a late copy of Begin reopens a transaction after a restart',
+    source: 'a delayed duplicate: the client commits without its writes',
+    code: [
+      patch(
+        'impl/lib/transactions/incarnations.ts',
+        'withIncarnations',
+        '!isReopened(state, message)',
+        'true',
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

@@ -53,8 +53,12 @@ const oneKeySetting: Setting = { ...largeSetting, keys: ['x'] };
 
 export const accessesMax = 2;
 
-export const replayed = snapshotIsolation({ clients: sessions, attemptsMax, numbersAtOnce: 2 });
-const bare = snapshotIsolation({ clients: [], attemptsMax: 1 });
+const withSessions = { clients: sessions, attemptsMax, numbersAtOnce: 2 };
+/** On connections, which need no incarnations. */
+export const replayed = snapshotIsolation({ ...withSessions, checksIncarnation: false });
+/** On any network. */
+export const unordered = snapshotIsolation(withSessions);
+const bare = snapshotIsolation({ clients: [], attemptsMax: 1, checksIncarnation: false });
 export const refined = { ...bare, name: 'serializable snapshots' };
 export const refinedOneKey = { ...bare, name: 'one key' };
 export const refinedLarge = { ...bare, name: 'all modes' };

@@ -18,7 +18,7 @@ import {
   type Request,
   storeName,
 } from '../../impl/lib/transactions/message.ts';
-import { sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
+import { numberOf, sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
 import type { Lock, Locks } from '../../impl/two-phase-locking/locks.ts';
 import { meantBy } from '../../impl/two-phase-locking/session.ts';
 import type { LogRecord, Store } from '../../impl/two-phase-locking/store.ts';
@@ -31,7 +31,7 @@ export const mapping = defineMapping({
     const { txs, keys } = settingOf(world);
     const node = storeNode(world);
     const locks = (node.state as Store | undefined)?.locks ?? none;
-    const records = node.records as readonly LogRecord[];
+    const records = (node.records as readonly LogRecord[]).filter((record) => 'tx' in record);
     const locked = (mode: Lock['mode']) =>
       new Map(
         txs.map((tx) => [tx, new Set(keys.filter((key) => lockOn(locks, tx, key) === mode))]),
@@ -90,11 +90,18 @@ function served(context: MappingContext, request: Request): Mapped {
   if (request.type === 'Begin') {
     // A new number of a session ends what it had begun before.
     const older = [...store.transactions.keys()].find((one) => sessionOf(one) === request.source);
-    return older === undefined || older === tx ? stutter : ['Abort', older];
+    return older === undefined || numberOf(older) >= request.number ? stutter : ['Abort', older];
   }
   // It has ended, and its client is told how.
-  if (!store.transactions.has(tx)) return stutter;
+  if (!store.transactions.has(tx) || isRefused(context, tx)) return stutter;
   return request.type === 'Access' ? accessed(context, tx, request.access) : [request.type, tx];
+}
+
+/** A late or repeated request has left the transaction as it was. */
+function isRefused({ before, after }: MappingContext, tx: Tx): boolean {
+  const transactionIn = (world: World) =>
+    (storeNode(world).state as Store | undefined)?.transactions.get(tx);
+  return transactionIn(before) === transactionIn(after);
 }
 
 /** What became of it is seen in the store after it. If that has crashed, the locks are gone anyway. */

@@ -1,11 +1,13 @@
 /** Two-phase locking: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, ok } from 'lockstep/model';
+import { defineModel, defineSettings, ok, usualFaults } from 'lockstep/model';
+import { noStepAcrossRestart } from '../lib/transactions/incarnations.ts';
 import { equivalents } from './equivalents.ts';
 import { isolation } from './isolation.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, replayed } from './scopes.ts';
+import { refined, replayed, unordered } from './scopes.ts';
+import { soak } from './soak.ts';
 import { clients, load, requests, settled } from './workload.ts';
 
 const configs = [
@@ -61,6 +63,17 @@ export const model = defineModel({
     histories: 30,
     eventsMax: 200,
     settled,
+    // Messages are also reordered and duplicated.
+    settings: defineSettings({
+      draw: (fc) => fc.record({ clientsCrash: fc.boolean() }),
+      scope: ({ clientsCrash }) => ({
+        protocol: unordered,
+        options: { network: 'copies' },
+        faults: usualFaults,
+        crashable: clientsCrash ? unordered.nodes : ['store'],
+      }),
+      histories: 24,
+    }),
   },
   refine: {
     config: 'MCTwoPhaseLockingCodeRefine.cfg',
@@ -71,7 +84,8 @@ export const model = defineModel({
     crashesMax: 1,
     worldsMax: 10_000,
   },
-  run: { workload: load },
+  run: { protocol: () => unordered, workload: load },
+  stepProperties: [noStepAcrossRestart],
   condition: isolation(),
   evidence: {
     operations: 150,
@@ -79,6 +93,7 @@ export const model = defineModel({
     effectiveFaults: { loss: 4, crash: 5, 'crash in the middle of a step': 7 },
   },
   scenarios,
+  soak,
   mutants,
   equivalents,
 });

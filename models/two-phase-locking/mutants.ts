@@ -161,4 +161,18 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'the store crashes before it can confirm a commit',
   },
+  {
+    name: 'a late copy of Begin reopens a transaction after a restart',
+    source:
+      'a delayed duplicate, which the three-way handshake of TCP is for: the client commits without its writes',
+    code: [
+      patch(
+        'impl/lib/transactions/incarnations.ts',
+        'withIncarnations',
+        '!isReopened(state, message)',
+        'true',
+      ),
+    ],
+    shownBy: 'soak',
+  },
 ];

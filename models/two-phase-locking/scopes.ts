@@ -37,10 +37,19 @@ const refinedSetting: Setting = {
   ranges: [{ from: 'x', to: 'z' }],
 };
 
+/** On connections, which need no incarnations. */
 export const replayedWith = (isolation: Isolation) =>
-  twoPhaseLocking({ clients: sessions, attemptsMax, isolation, numbersAtOnce: 2 });
+  twoPhaseLocking({
+    clients: sessions,
+    attemptsMax,
+    isolation,
+    numbersAtOnce: 2,
+    checksIncarnation: false,
+  });
+/** On any network. */
+export const unordered = twoPhaseLocking({ clients: sessions, attemptsMax, numbersAtOnce: 2 });
 export const replayed = replayedWith('serializable');
-export const refined = twoPhaseLocking({ clients: [], attemptsMax: 1 });
+export const refined = twoPhaseLocking({ clients: [], attemptsMax: 1, checksIncarnation: false });
 
 export function settingOf({ protocol }: World): Setting {
   return protocol.clients.length === 0 ? refinedSetting : replayedSetting;

@@ -38,6 +38,8 @@ export interface Client extends ClientState<Operation> {
   readonly attempts: number;
   readonly step: StepName;
   readonly outputs: Output;
+  /** The incarnation of the store in which this attempt began, if the store names it. */
+  readonly incarnation: number | undefined;
 }
 
 export interface ClientOptions {
@@ -51,7 +53,7 @@ type ClientStep = Step<Client, ClientEffect> | undefined;
 
 const retryTicks = 30;
 const rules = { retryTicks, request: ask };
-const idle = { attempts: 0, step: 'begin', outputs: [] } as const;
+const idle = { attempts: 0, step: 'begin', outputs: [], incarnation: undefined } as const;
 
 export function clientProgram(
   options: ClientOptions,
@@ -76,7 +78,12 @@ function attempt(
   client: Client,
   operation: Operation,
 ): ClientStep {
-  const state: Client = { ...client, attempts: client.attempts + 1, step: 'begin' };
+  const state: Client = {
+    ...client,
+    attempts: client.attempts + 1,
+    step: 'begin',
+    incarnation: undefined,
+  };
   return beginRequest(state, operation, { ...rules, numbersAtOnce });
 }
 
@@ -84,16 +91,22 @@ function abort({ self: source, number }: Client): ClientEffect {
   return send({ type: 'Abort', source, dest: storeName, number });
 }
 
-function ask({ self: source, number, step }: Client, { accesses }: Operation): Message {
-  const envelope = { source, dest: storeName, number };
+function ask(
+  { self: source, number, step, incarnation }: Client,
+  { accesses }: Operation,
+): Message {
+  const envelope = { source, dest: storeName, number, ...(incarnation && { incarnation }) };
   // A store that knows at the beginning that a transaction only reads need not watch it for as long.
   if (step === 'begin') return { type: 'Begin', ...envelope, readOnly: accesses.every(isReading) };
   if (step === 'end') return { type: 'Commit', ...envelope };
   return { type: 'Access', ...envelope, step, access: accesses[step] as Access };
 }
 
-function hear(options: ClientOptions, client: Client, { number, step, result }: Reply): ClientStep {
+function hear(options: ClientOptions, client: Client, reply: Reply): ClientStep {
+  const { number, step, result, incarnation } = reply;
   if (client.open === undefined || number !== client.number) return undefined;
+  // An earlier incarnation may have ended a transaction under this number.
+  if ((incarnation ?? 0) < (client.incarnation ?? 0)) return undefined;
   if (result.type === 'committed') return end(client, { type: 'ok', output: client.outputs });
   if (result.type === 'rejected' || result.type === 'gone') {
     if (client.attempts < options.attemptsMax) return attempt(options, client, client.open);
@@ -102,7 +115,7 @@ function hear(options: ClientOptions, client: Client, { number, step, result }: 
   if (step !== client.step) return undefined;
   const outputs = result.type === 'begun' ? [] : [...client.outputs, result.value];
   const next = outputs.length < client.open.accesses.length ? outputs.length : 'end';
-  return sendRequest<Client, Message>({ ...client, step: next, outputs }, rules);
+  return sendRequest<Client, Message>({ ...client, step: next, outputs, incarnation }, rules);
 }
 
 /** Only a client that never asked for the commit can say that it has not happened. */

@@ -1,6 +1,6 @@
 /**
- * What clients and the store say to each other, over connections: in order, and at most once; what is under way is lost
- * when a connection breaks. A request has the number of its transaction and its step, from 0; its answer has both.
+ * The messages between clients and the store. They may be lost, and with incarnations.ts also reordered and duplicated.
+ * A request has the number of its transaction and its step, from 0; its answer has both.
  */
 
 import type { Envelope, NamedValues, NodeId } from '../../protocol.ts';
@@ -22,6 +22,8 @@ export function isReading(access: Access): access is Reading {
 
 interface Numbered extends Envelope {
   readonly number: number;
+  /** Of the store, see incarnations.ts: in a reply the current one, in a request the one in which the transaction began. */
+  readonly incarnation?: number;
 }
 
 export type Request =

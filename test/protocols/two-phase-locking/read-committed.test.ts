@@ -60,7 +60,8 @@ describe('generated histories without kept locks', () => {
     const config = 'MCTwoPhaseLockingCodeReadCommitted.cfg';
     const path = locateConfig(`${specFolder(model.name)}/${config}`);
     const spec = await loadSpecFile(rootModule(path), path);
-    const scope = { ...model.replay, config, protocol: replayedWith('read committed') };
+    const { settings: _settings, ...fixed } = model.replay;
+    const scope = { ...fixed, config, protocol: replayedWith('read committed') };
     const { scenarios: _, ...others } = model;
     const looser = { ...others, replay: scope, condition: isolation(level) };
     return replay(looser, spec, { histories, buildsReport: false, shrinkTriesMax: 0 });

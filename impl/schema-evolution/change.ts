@@ -17,7 +17,7 @@ import {
 } from './message.ts';
 import {
   type Batch,
-  entriesOf,
+  firstEntries,
   nextRows,
   rowOf,
   type Schema,
@@ -42,12 +42,10 @@ export function goOn(table: Table, { source, dest }: MessageOf<'Next'>): StoreSt
   const { newest, older, goal, filled } = table.schema;
   if (older !== newest) return undefined;
   if (newest === goal) return undefined;
-  const [left] = entriesOf(table);
   if (goal === 'public' && newest === 'write-only' && !isCopyComplete(filled))
     return scan(table, dest, source);
-  if (goal === 'absent' && newest === 'delete-only' && left !== undefined)
-    return sweep(table, left);
-  return publish(table);
+  const left = goal === 'absent' && newest === 'delete-only' ? firstEntries(table) : [];
+  return left.length > 0 ? sweep(table, left) : publish(table);
 }
 
 /** From here on two versions are in use, until the lease of the older one is over.

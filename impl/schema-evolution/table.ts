@@ -10,6 +10,7 @@ import {
   withValue,
 } from '../lib/collections/large-map.ts';
 import { withEntry } from '../lib/collections/sorted-map.ts';
+import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Entry, type Goal, type Stage, stages, type Value } from './message.ts';
 
@@ -71,13 +72,14 @@ function withRow(rows: Table['rows'], [key, value]: readonly [string, Value]): T
   return value === null ? withoutKey(rows, key) : withValue(rows, key, value);
 }
 
+const noKeys: ReadonlySet<string> = new Set();
+
 function withEntryOf(index: Table['index'], [key, value]: Entry): Table['index'] {
-  return withValue(index, value, new Set(valueAt(index, value)).add(key));
+  return withValue(index, value, withElement(valueAt(index, value) ?? noKeys, key));
 }
 
 function withoutEntryOf(index: Table['index'], [key, value]: Entry): Table['index'] {
-  const keys = new Set(valueAt(index, value));
-  keys.delete(key);
+  const keys = withoutElement(valueAt(index, value) ?? noKeys, key);
   return keys.size === 0 ? withoutKey(index, value) : withValue(index, value, keys);
 }
 
@@ -93,6 +95,11 @@ export function rowsOf(table: Table): readonly Entry[] {
 export function entriesOf({ index }: Table): readonly (readonly Entry[])[] {
   const pieces = [...index.values()].map((piece) => [...piece].flatMap(entriesAt));
   return pieces.filter((entries) => entries.length > 0);
+}
+
+/** The entries of the first piece of the index that has any. */
+export function firstEntries({ index }: Table): readonly Entry[] {
+  return [...([...index.values()].find(({ size }) => size > 0) ?? [])].flatMap(entriesAt);
 }
 
 function entriesAt([value, keys]: readonly [string, ReadonlySet<string>]): readonly Entry[] {

@@ -10,6 +10,7 @@ import { leasesKept } from './leases.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
+import { soak } from './soak.ts';
 import { anything, backAndForth, few, settled } from './workload.ts';
 
 const nodes = { store: 'store', runner: 'runner' };
@@ -105,6 +106,7 @@ export const model = defineModel({
     },
   },
   scenarios,
+  soak,
   mutants,
   equivalents,
 });

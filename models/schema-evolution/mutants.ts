@@ -45,7 +45,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the index is forgotten while it has entries',
     source: 'the next index of that name begins with rows that are long gone',
-    code: [patch(change, 'goOn', 'left !== undefined', 'left === undefined')],
+    code: [patch(change, 'goOn', 'left.length > 0', 'false')],
     shownBy: 'the operator takes the change back in the middle, and nothing is left of it',
     spec: brokenSpec('MCOnlineSchemaChangeBrokenUnswept.cfg', 'RollbackSafeInv'),
   },

@@ -6,6 +6,7 @@ import { mutants } from './mutants.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedPair, replayed, sectorBytes } from './scopes.ts';
+import { soak } from './soak.ts';
 import { atomicMap, owner, sessions, settled } from './workload.ts';
 
 /** Safety at four bounds, liveness, and what must be reachable. */
@@ -109,6 +110,7 @@ export const model = defineModel({
     },
   },
   scenarios,
+  soak,
   mutants,
   equivalents,
 });

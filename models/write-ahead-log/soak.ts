@@ -1,0 +1,74 @@
+/** The soak of the write-ahead log: a small ring is reused many times, through crashes, torn writes and failed syncs. */
+import { defineSoak, nodeNames } from 'lockstep/model';
+import type { Store } from '../../impl/write-ahead-log/store.ts';
+import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
+
+interface Setting {
+  readonly pages: number;
+  readonly segments: number;
+  readonly spareFrames: number;
+}
+
+const clients = ['a', 'b', 'c'];
+/** The most pages in an operation of the load. The final reads have more. */
+const pagesMax = 3;
+const blockBytes = 128;
+const pagesOf = ({ pages }: Setting): readonly string[] => nodeNames('p', pages);
+
+/** The timers of the client and the store, and the longest sync. */
+const [retryTicks, flushTicks, checkpointTicks, syncTicks] = [30, 12, 20, 1];
+
+/** A full log is cut after its pages are flushed and a checkpoint is written. Then a client repeats its request. */
+const cutTicks = ({ pages }: Setting): number =>
+  pages * (flushTicks + syncTicks) + checkpointTicks + 2 * syncTicks + retryTicks;
+
+export const soak = defineSoak<Setting>({
+  draw: (fc) =>
+    fc.record({
+      pages: fc.constantFrom(4, 10),
+      segments: fc.constantFrom(1, 3),
+      spareFrames: fc.constantFrom(8, 24),
+    }),
+  cluster(setting) {
+    const { pages, segments, spareFrames } = setting;
+    const segmentFrames = Math.ceil((2 * pages + spareFrames) / segments);
+    return writeAheadLog({ pages: pagesOf(setting), clients, segments, segmentFrames, blockBytes });
+  },
+  options: { sectorBytes: blockBytes / 2 },
+  load({ setting, random, sequence }) {
+    const pages = Array.from({ length: 1 + random.below(pagesMax) }, () =>
+      random.pick(pagesOf(setting)),
+    );
+    if (random.chance(0.3)) return { type: 'read', pages };
+    const write = (page: string) => [page, random.chance(0.1) ? null : `v${sequence}`];
+    return { type: 'write', values: Object.fromEntries(pages.map(write)) };
+  },
+  thinkTicks: [0, 4],
+  // Under load only commits count: reads still succeed when the log is full.
+  isSuccess: ({ type }, operation) =>
+    type === 'ok' && (operation.type === 'write' || operation.pages.length > pagesMax),
+  finalReads: ({ setting }) => [{ type: 'read', pages: pagesOf(setting) }],
+  faults: { diskFaultsMax: 2 },
+  recoversFrom: [
+    'all down',
+    'network outage',
+    { name: 'a client is down', kind: 'node down', among: clients },
+  ],
+  ticks: 300,
+  bounds: {
+    // Recovery, or the abort of a restarted client's transaction, comes before a cut of the log.
+    recoveryTicks: (setting) => retryTicks + 2 * cutTicks(setting),
+    starvationTicks: { waived: 'an operation that finds a page locked fails at once' },
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: { factor: 1.5, slackBytes: 1000 },
+    diskGrowth: 1.5,
+  },
+  checks: [
+    {
+      name: 'no transaction is left open',
+      at: 'rest',
+      holds: ({ state }) => state<Store>('store')?.st.size === 0,
+    },
+  ],
+});

@@ -231,7 +231,7 @@ test('the parts read nothing that is not looked at', async () => {
   const known = textsOf(name, repository);
   // Imported by the model, and so known to the bundler.
   const isImported = (path: string): boolean =>
-    /^(impl|harness)\//.test(path) || path.startsWith(`models/${name}/`);
+    /^(impl|harness|models\/lib)\//.test(path) || path.startsWith(`models/${name}/`);
   expect(own).toContain(`specs/${name}/TwoPhaseCommit.tla`);
   expect(own.filter((path) => !known.includes(path) && !isImported(path))).toEqual([]);
 });

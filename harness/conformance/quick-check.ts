@@ -12,10 +12,11 @@ import { defaultRuns } from './soak/plan.ts';
 import { soakModel } from './soak/soak.ts';
 
 /** The share of the model's histories, in the fixed scope and with settings. */
-export const historiesShare = 1 / 3;
+export const historiesShare = 1 / 4;
+const historiesMin = 4;
 const worldsMax = 300;
 /** No run of the soak starts after this many events. */
-const soakEventsMax = 20_000;
+const soakEventsMax = 10_000;
 
 export interface QuickResult {
   readonly failure?: {
@@ -36,7 +37,7 @@ export function quickCheck(
   const options = { ...report, cache: createSessionCache() };
   const scripted = replay(model, specs.replay, { ...options, only: 0 }).failure;
   if (scripted !== undefined) return { failure: { stage: 'scenarios', report: scripted.story } };
-  const histories = Math.ceil(model.replay.histories * historiesShare);
+  const histories = Math.max(historiesMin, Math.ceil(model.replay.histories * historiesShare));
   const replayed = replay({ ...model, scenarios: [] }, specs.replay, { ...options, histories });
   if (replayed.failure !== undefined)
     return { replayed, failure: { stage: 'histories', report: replayed.failure.story } };

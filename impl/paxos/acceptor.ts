@@ -64,7 +64,8 @@ export function accept(
   return write(state, { type: 'acceptance', key, ballot, register }, said);
 }
 
-/** All acceptors have accepted that the register is empty. If a higher ballot was joined since, it stays. */
+/** No acceptor holds an older state than this empty one. The cell stays if a higher ballot was promised since.
+ *  @spec Removal!Remove */
 function remove(state: Acceptor, { key, ballot }: MessageOf<'Remove'>): AcceptorStep | undefined {
   const { promised, accepted } = cellOf(state, key);
   if (!isSame(promised, ballot)) return undefined;
@@ -76,12 +77,27 @@ function remove(state: Acceptor, { key, ballot }: MessageOf<'Remove'>): Acceptor
 /** The client learns which round it has to outbid. A copy of what was answered before gets no answer. */
 function refuse(
   state: Acceptor,
-  { key, ballot, source: dest }: MessageOf<'Prepare' | 'Accept'>,
+  message: MessageOf<'Prepare' | 'Accept'>,
 ): AcceptorStep | undefined {
+  const { key, ballot, source: dest } = message;
   const { promised } = cellOf(state, key);
   if (!isBelow(ballot, promised)) return undefined;
   const refused = send({ type: 'Refused', source: state.self, dest, key, ballot, promised });
-  return { state, effects: [refused] };
+  return { state, effects: [refused, ...reportAbsent(state, message)] };
+}
+
+/**
+ * The removal of another register may have overtaken this proposal. The client must not wait for an acceptance then.
+ * @spec Removal!Report
+ */
+function reportAbsent(
+  { self: source, cells }: Acceptor,
+  message: MessageOf<'Prepare' | 'Accept'>,
+): readonly PaxosEffect[] {
+  const { key, ballot, source: dest } = message;
+  if (message.type !== 'Accept' || message.register.value !== null) return [];
+  if (valueAt(cells, key) !== undefined) return [];
+  return [send({ type: 'Absent', source, dest, key, ballot })];
 }
 
 function write(state: Acceptor, record: AcceptorRecord, ...said: PaxosEffect[]): AcceptorStep {

@@ -11,6 +11,8 @@ export interface Ballot {
   readonly client: NodeId;
   /** Of the request. */
   readonly number: number;
+  /** The request has lost to other clients before, so new requests give way to it. This has no effect on the order. */
+  readonly hasPriority?: true;
 }
 
 /** Below all others: nothing was promised, or accepted. */

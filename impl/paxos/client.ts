@@ -4,6 +4,9 @@
  *
  * An attempt that has failed may still succeed: the next proposer takes over what an acceptor has accepted. So only a
  * request that has proposed nothing can fail for certain.
+ *
+ * Backoff alone would starve the loser of a duel, whose round is stale after each wait. So a ballot that is refused after a
+ * wait is followed at once by one with priority, and new requests give way to that.
  */
 
 import { backoffTicks } from '../lib/client/backoff.ts';
@@ -16,6 +19,7 @@ import type { NodeId, Outcome, Program, Step } from '../protocol.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import type { Message, MessageOf, PaxosEffect, Proposal, Setting } from './message.ts';
 import { carryOut } from './register.ts';
+import { beginRemoval, countClear, type Removal } from './removal.ts';
 
 export interface Client {
   readonly setting: Setting;
@@ -25,8 +29,8 @@ export interface Client {
   /** The highest that it has heard of, in any register. */
   readonly round: number;
   readonly attempt: Attempt | undefined;
-  /** The last proposal that a quorum has accepted and that left its register empty. */
-  readonly emptied: Emptied | undefined;
+  /** Its empty registers that some acceptor has yet to confirm, oldest first. */
+  readonly removals: readonly Removal[];
 }
 
 /** The last ballot of the request that is to be answered. */
@@ -35,6 +39,12 @@ export interface Attempt {
   readonly ballot: Ballot;
   /** How many ballots there were, this one included. */
   readonly count: number;
+  /** How often the retry timer has fired. */
+  readonly timeouts: number;
+  /** What began this ballot. */
+  readonly cause: 'call' | 'timeout' | 'refusal';
+  /** Whether an acceptor has refused this ballot. */
+  readonly isRefused: boolean;
   /** The first ballot in which something was proposed. */
   readonly first: Ballot | undefined;
   readonly phase: Preparing | Accepting;
@@ -52,31 +62,31 @@ interface Accepting {
   readonly answer: Answer;
   readonly isEmpty: boolean;
   readonly acceptances: ReadonlyMap<NodeId, true>;
-}
-
-interface Emptied {
-  readonly key: string;
-  readonly ballot: Ballot;
-  readonly acceptances: ReadonlyMap<NodeId, true>;
+  /** The acceptors that have answered `Absent`. */
+  readonly absent: ReadonlyMap<NodeId, true>;
 }
 
 export type ClientStep = Step<Client, PaxosEffect>;
 
-/** Phase 1a, in a round above all that it knows.
- *  @spec CasPaxos!Begin */
-export function begin(
-  state: Client,
-  { operation, count, first }: Pick<Attempt, 'operation' | 'count' | 'first'>,
-): ClientStep {
+type Beginning = Pick<Attempt, 'operation' | 'count' | 'timeouts' | 'cause' | 'first'>;
+
+/**
+ * Phase 1a, in a round above all that the client knows. A ballot with priority skips the rounds that a rival may have used
+ * while the refusal was on its way.
+ * @spec CasPaxos!Begin
+ */
+export function begin(state: Client, beginning: Beginning): ClientStep {
   const { self: source, setting, number } = state;
+  const { operation, timeouts, cause } = beginning;
   const { key } = operation;
-  const round = state.round + 1;
-  const ballot: Ballot = { round, client: source, number };
+  const hasPriority = cause === 'refusal' && timeouts > 0;
+  const round = state.round + (hasPriority ? retryTicks(timeouts) : 1);
+  const ballot: Ballot = { round, client: source, number, ...(hasPriority && { hasPriority }) };
   const phase: Preparing = { type: 'preparing', promises: new Map() };
   return {
-    state: { ...state, round, attempt: { operation, ballot, count, first, phase } },
+    state: { ...state, round, attempt: { ...beginning, ballot, isRefused: false, phase } },
     effects: [
-      tryAgainLater(count),
+      setTimer('retry', retryTicks(timeouts)),
       ...setting.acceptors.map((dest) => send({ type: 'Prepare', source, dest, key, ballot })),
     ],
   };
@@ -117,7 +127,13 @@ export function propose(
     return finish(state, { type: 'info', reason: 'the register has forgotten the first attempt' });
   const { register, answer } = done;
   const isEmpty = register.value === null;
-  const phase: Accepting = { type: 'accepting', answer, isEmpty, acceptances: new Map() };
+  const phase: Accepting = {
+    type: 'accepting',
+    answer,
+    isEmpty,
+    acceptances: new Map(),
+    absent: new Map(),
+  };
   return {
     state: { ...state, attempt: { ...attempt, first, phase } },
     effects: setting.acceptors.map((dest) =>
@@ -133,50 +149,53 @@ function countAcceptance(
   { source, key, ballot }: MessageOf<'Accepted'>,
 ): ClientStep | undefined {
   if (attempt.phase.type !== 'accepting') return undefined;
-  const { answer, isEmpty } = attempt.phase;
+  const { answer, isEmpty, absent } = attempt.phase;
   const acceptances = withEntry(attempt.phase.acceptances, source, true);
   if (acceptances.size < state.setting.acceptQuorum) {
     const phase: Accepting = { ...attempt.phase, acceptances };
     return { state: { ...state, attempt: { ...attempt, phase } }, effects: [] };
   }
   const answered = finish(state, { type: 'ok', output: answer });
-  return isEmpty
-    ? andThen(answered, (next) => tidyUp(next, { key, ballot, acceptances }))
-    : answered;
+  if (!isEmpty) return answered;
+  const waiting = state.setting.acceptors.filter((a) => !acceptances.has(a) && !absent.has(a));
+  return andThen(answered, (next) => beginRemoval(next, { key, ballot, waiting }));
 }
 
-/** After the answer. An acceptor that has not accepted may hold an older value, so the others must not forget before. */
-function tidyUp(state: Client, emptied: Emptied): ClientStep {
-  const { self: source, setting } = state;
-  const { key, ballot, acceptances } = emptied;
-  const next: Client = { ...state, emptied };
-  if (acceptances.size < setting.acceptors.length) return { state: next, effects: [] };
-  return {
-    state: next,
-    effects: setting.acceptors.map((dest) => send({ type: 'Remove', source, dest, key, ballot })),
-  };
+function countAbsent(
+  state: Client,
+  attempt: Attempt,
+  { source }: MessageOf<'Absent'>,
+): ClientStep | undefined {
+  if (attempt.phase.type !== 'accepting') return undefined;
+  const phase = { ...attempt.phase, absent: withEntry(attempt.phase.absent, source, true) };
+  return { state: { ...state, attempt: { ...attempt, phase } }, effects: [] };
 }
 
 /**
- * Another client has a higher ballot. A new client knows no rounds, so it begins again at once. It does so only the first time:
- * two clients that never wait could outbid each other for ever.
+ * Another client has a higher ballot. A client that was idle or has waited knows no current round, so it begins again at
+ * once. It never does so twice in a row: two clients that never wait could outbid each other for ever.
  */
 function catchUp(
   state: Client,
-  { count, phase }: Attempt,
+  attempt: Attempt,
   { promised }: MessageOf<'Refused'>,
 ): ClientStep | undefined {
-  const next: Client = { ...state, round: Math.max(state.round, promised.round) };
-  if (count === 1 && phase.type === 'preparing') return tryAgain(next);
+  const { cause, phase } = attempt;
+  const round = Math.max(state.round, promised.round);
+  const next: Client = { ...state, round, attempt: { ...attempt, isRefused: true } };
+  const mayOutbid = cause === 'timeout' || (cause === 'call' && !promised.hasPriority);
+  if (mayOutbid && phase.type === 'preparing') return tryAgain(next, 'refusal');
   return { state: next, effects: [] };
 }
 
-function tryAgain(state: Client): ClientStep | undefined {
+function tryAgain(state: Client, cause: 'timeout' | 'refusal'): ClientStep | undefined {
   const { attempt, setting } = state;
   if (attempt === undefined) return undefined;
-  const { operation, count, first } = attempt;
-  if (count < setting.attemptsMax) return begin(state, { operation, count: count + 1, first });
-  const reason = 'no quorum has answered';
+  const { operation, count, first, isRefused } = attempt;
+  const timeouts = attempt.timeouts + (cause === 'timeout' ? 1 : 0);
+  if (count < setting.attemptsMax)
+    return begin(state, { operation, count: count + 1, timeouts, cause, first });
+  const reason = isRefused ? 'another client has a higher ballot' : 'no quorum has answered';
   return finish(state, { type: first === undefined ? 'fail' : 'info', reason });
 }
 
@@ -187,24 +206,23 @@ function finish(state: Client, outcome: Outcome<Answer>): ClientStep {
   };
 }
 
-/** Each time twice as long, up to a bound. Timers are never exact, so in the end one of two rivals finishes before the other. */
-function tryAgainLater(count: number): PaxosEffect {
-  return setTimer('retry', backoffTicks({ retryTicks: 5, retryTicksMax: 80 }, count));
+/** The wait doubles with each timeout, up to a bound. */
+function retryTicks(timeouts: number): number {
+  return backoffTicks({ retryTicks: 10, retryTicksMax: 80 }, timeouts);
 }
 
 /** Only answers to the present ballot count. Those to an earlier one are votes for another proposal. */
 function hear(state: Client, message: Message): ClientStep | undefined {
-  const { attempt, emptied } = state;
-  if (message.type === 'Accepted' && emptied && isSame(message.ballot, emptied.ballot)) {
-    const acceptances = withEntry(emptied.acceptances, message.source, true);
-    return tidyUp(state, { ...emptied, acceptances });
-  }
-  if (attempt === undefined || !isSame(message.ballot, attempt.ballot)) return undefined;
+  const { attempt } = state;
+  if (attempt === undefined || !isSame(message.ballot, attempt.ballot))
+    return countClear(state, message);
   switch (message.type) {
     case 'Promise':
       return countPromise(state, attempt, message);
     case 'Accepted':
       return countAcceptance(state, attempt, message);
+    case 'Absent':
+      return countAbsent(state, attempt, message);
     case 'Refused':
       return catchUp(state, attempt, message);
     default:
@@ -214,7 +232,10 @@ function hear(state: Client, message: Message): ClientStep | undefined {
 
 function call(state: Client, operation: Operation): ClientStep {
   const number = state.number + 1;
-  const step = begin({ ...state, number }, { operation, count: 1, first: undefined });
+  const step = begin(
+    { ...state, number },
+    { operation, count: 1, timeouts: 0, cause: 'call', first: undefined },
+  );
   return { ...step, effects: [...takeBlock(number), ...step.effects] };
 }
 
@@ -229,12 +250,12 @@ export function clientProgram(setting: Setting): ClientProgram {
         number: lastNumber(records),
         round: 0,
         attempt: undefined,
-        emptied: undefined,
+        removals: [],
       },
       effects: [],
     }),
     call,
     receive: hear,
-    timeout: tryAgain,
+    timeout: (state) => tryAgain(state, 'timeout'),
   };
 }

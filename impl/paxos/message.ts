@@ -36,7 +36,9 @@ export type Message =
   | Of<'Accepted', unknown>
   /** The acceptor has joined a higher ballot. */
   | Of<'Refused', { promised: Ballot }>
-  /** All acceptors have accepted this ballot, and its register is empty. */
+  /** The acceptor has refused an empty register, but holds nothing for the key and will accept no lower ballot. */
+  | Of<'Absent', unknown>
+  /** The register is empty in this ballot, and no acceptor holds an older state. */
   | Of<'Remove', unknown>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;

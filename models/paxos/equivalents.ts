@@ -2,6 +2,7 @@
 
 const size = 'a register may remember any number of requests';
 const tries = 'a client may try any number of times';
+const tracked = 'a client may track any large number of removals';
 const same = 'if one ballot is the same as another, the other is the same as the one';
 const different = 'the two are not the same here';
 
@@ -19,7 +20,9 @@ export const equivalents: Readonly<Record<string, string>> = {
   "acceptor.ts acceptorProgram.compacted: { type: 'formatted', removed }, ...registers.flatMap(([key, { promised, accepted }]): read...92ee2b3a => ...registers.flatMap(([key, { promised, accepted }]): readonly AcceptorRecord[] => [ { typ...b580b57e":
     'the first record says nothing of those registers that have records of their own',
   'client.ts hear: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
-  'client.ts hear: message.ballot, emptied.ballot => emptied.ballot, message.ballot': same,
+  'removal.ts countClear: message.ballot, ballot => ballot, message.ballot': same,
+  'removal.ts removalsMax: 256 => 257': tracked,
+  'removal.ts removalsMax: 256 => 255': tracked,
   'acceptor.ts accept: ballot, state.removed => state.removed, ballot': same,
   'acceptor.ts remove: accepted.ballot, ballot => ballot, accepted.ballot': same,
   'acceptor.ts remove: promised, ballot => ballot, promised': same,

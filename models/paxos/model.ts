@@ -1,11 +1,15 @@
 /** Paxos, and a store of registers on it: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
+import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
+import { removalMapping } from './removal-mapping.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 import { strictlyLinearizable } from './strict-linearizability.ts';
 import { anything, each, settled } from './workload.ts';
 
@@ -35,16 +39,25 @@ export const model = defineModel({
     { file: 'MCCasPaxosDebugHelp.cfg', expect: { violation: 'DebugNoHelp', states: 11 } },
     { file: 'MCPaxosBrokenNoQuorum.cfg', expect: { violation: 'TerminationProp' } },
     { file: 'MCPaxosBrokenOutbid.cfg', expect: { violation: 'TerminationProp' } },
+    { file: 'MCRemoval.cfg', expect: ok(982, 5_598, 13) },
+    { file: 'MCRemovalDebugAbsent.cfg', expect: { violation: 'DebugNeverAbsent', states: 6 } },
   ],
   mapping,
+  mappings: [{ mapping: removalMapping, config: 'MCRemovalReplay.cfg' }],
+  invariants,
+  stepProperties,
+  timed,
   replay: {
     config: 'MCCasPaxosReplay.cfg',
     protocol: paxos({ acceptors, clients: ['alice', 'bob', 'carol'], remembered, attemptsMax: 6 }),
     options: { network: 'copies' },
     workload: anything(remembered),
-    faults: [...usualFaults, 'disk loss'],
+    faults: [...usualFaults, 'disk loss', 'pause'],
+    clock: { share: 0.25, pause: 30 },
+    settings,
+    survives: minoritiesOf(acceptors),
     crashesMax: 5,
-    histories: 50,
+    histories: 28,
     eventsMax: 180,
     settled,
   },
@@ -73,6 +86,7 @@ export const model = defineModel({
     },
   ],
   run,
+  soak,
   object: kv,
   condition: strictlyLinearizable,
   evidence: {

@@ -3,6 +3,7 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const acceptor = 'impl/paxos/acceptor.ts';
 const client = 'impl/paxos/client.ts';
+const removal = 'impl/paxos/removal.ts';
 const register = 'impl/paxos/register.ts';
 const rystsov = 'Rystsov, CASPaxos, 2018, section 3.1';
 const simple = 'Lamport, Paxos Made Simple, 2001, section 2.2';
@@ -97,7 +98,7 @@ export const mutants: readonly Mutant[] = [
         client,
         'propose',
         'const phase: Accepting',
-        `if (request.operation.type === 'get' && [...promises.values()].every(
+        `if (operation.type === 'get' && [...promises.values()].every(
           (one) => isSame(one.ballot, latest(promises).ballot)))
           return finish(state, { type: 'ok', output: answer });
         const phase: Accepting`,
@@ -140,9 +141,10 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a deleted register is removed before all acceptors know',
     source: `${rystsov}: a majority is enough to delete, and not to remove`,
-    code: [patch(client, 'tidyUp', 'setting.acceptors.length', 'setting.acceptQuorum')],
+    code: [patch(removal, 'beginRemoval', 'waiting.length > 0', 'waiting.length > 1')],
     shownBy:
       'one acceptor has not heard that Bob deletes the value of Alice, and the others must not forget it',
+    spec: brokenSpec('MCRemovalBrokenMajority.cfg', 'NoResurrectionInv'),
   },
   {
     name: 'an acceptor forgets with a register which ballot it has joined',
@@ -157,5 +159,30 @@ export const mutants: readonly Mutant[] = [
     code: [patch(acceptor, 'cellOf', 'emptyRegister(removed)', 'emptyRegister(noBallot)')],
     shownBy:
       'Alice tries again after her value was read and deleted, and does not write it once more',
+  },
+  {
+    name: 'phase 2 waits for the quorum of phase 1',
+    source:
+      'Howard, Malkhi and Spiegelman 2016: with unequal quorums, an acknowledged write is lost',
+    code: [patch(client, 'countAcceptance', 'setting.acceptQuorum', 'setting.prepareQuorum')],
+    shownBy: 28,
+  },
+  {
+    name: 'a client waits after a refusal, and retries with a round that is stale by then',
+    source:
+      'Lamport, Paxos Made Simple, 2001, section 2.4: backoff alone starves the loser of a duel',
+    code: [patch(client, 'catchUp', `cause === 'timeout' ||`, '')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a client tracks only its last empty register',
+    source: `${rystsov}: with one slow acceptor, every read of an absent key leaks a register`,
+    code: [patch(removal, 'beginRemoval', '-removalsMax', '-1')],
+  },
+  {
+    name: 'an acceptor does not report that it holds nothing for a register',
+    source: `${rystsov}: a removal overtakes the proposal for another key, whose register leaks`,
+    code: [patch(acceptor, 'refuse', ', ...reportAbsent(state, message)', '')],
+    shownBy: 'soak',
   },
 ];

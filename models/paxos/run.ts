@@ -29,6 +29,17 @@ function formatAll(world: World): readonly Event[] {
   return acceptors.filter((_, index) => states[index]?.formatted === false).map(format);
 }
 
+/**
+ * With acceptors on other machines, only the operator knows that the cluster is new, and gives the command `format`. The
+ * time is 0 for `lockstep call`, and before the first call of a test drive. So no test drive formats a lost disk.
+ */
+function formatCommands(world: World): readonly Event[] {
+  const stateOf = (node: NodeId) => world.nodes.get(node)?.state as Acceptor | undefined;
+  const acceptors = acceptorsOf(world);
+  if (world.time > 0 || acceptors.every((node) => stateOf(node) !== undefined)) return [];
+  return acceptors.filter((node) => stateOf(node)?.formatted === false).map(format);
+}
+
 /** Every value is written once, and each key is used for a while. */
 function operations(client: NodeId, calls: number): readonly Operation[] {
   const key = `${calls % 3 === 2 ? 'y' : 'x'}${Math.floor(calls / 40)}`;
@@ -46,11 +57,12 @@ export const run: RunScopeDefinition = {
   operator: formatAll,
   workload(world) {
     if (formatAll(world).length > 0) return [];
-    return world.protocol.clients
+    const calls = world.protocol.clients
       .filter((client) => openOperation(world, client) === undefined)
       .flatMap((client) =>
         operations(client, callsOf(world, client)).map((operation) => call(client, operation)),
       );
+    return [...calls, ...formatCommands(world)];
   },
   status(state: Acceptor | Client) {
     if (!('cells' in state)) return 'is a client';

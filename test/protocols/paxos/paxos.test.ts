@@ -6,6 +6,7 @@ import type { Acceptor } from '../../../impl/paxos/acceptor.ts';
 import { type PaxosOptions, paxos } from '../../../impl/paxos/paxos.ts';
 import { mapping } from '../../../models/paxos/mapping.ts';
 import { cas, get, put, registersOf } from '../../../models/paxos/moves.ts';
+import { run } from '../../../models/paxos/run.ts';
 import { format } from '../../../models/paxos/workload.ts';
 import { PlainStage } from '../../stage.ts';
 
@@ -67,4 +68,16 @@ test('a register that was deleted takes no memory, also where all acceptors must
   stage.settle();
   for (const acceptor of acceptors)
     expect(registersOf(stage.world.nodes.get(acceptor)?.state as Acceptor)).toBe(0);
+});
+
+test('with acceptors on other machines, the operator is offered the command format', () => {
+  const world = createWorld(paxos(nodes));
+  const remote = { ...world.nodes.get('a3')!, up: false, state: undefined };
+  const spread = { ...world, nodes: new Map(world.nodes).set('a3', remote) };
+  const inputs = (time: number) =>
+    run.workload?.({ ...spread, time }).filter(({ type }) => type === 'input');
+  expect(run.operator?.(spread)).toEqual([]);
+  expect(inputs(0)).toEqual([format('a1'), format('a2')]);
+  // Later in a test drive, a disk without a format is a lost one.
+  expect(inputs(1)).toEqual([]);
 });

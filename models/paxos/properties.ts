@@ -1,0 +1,278 @@
+/** Properties of what CasPaxos.tla leaves out: answers, retries, the memory of registers, and all keys but one. */
+import {
+  type Effect,
+  type NodeStep,
+  nodeInvariant,
+  notBefore,
+  sameData,
+  stepProperty,
+  within,
+} from 'lockstep/model';
+import { valueAt } from '../../impl/lib/collections/large-map.ts';
+import type { Acceptor } from '../../impl/paxos/acceptor.ts';
+import { type Ballot, isBelow, isSame } from '../../impl/paxos/ballot.ts';
+import type { Client } from '../../impl/paxos/client.ts';
+import type { Message, MessageOf, Proposal } from '../../impl/paxos/message.ts';
+import type { Register } from '../../impl/paxos/register.ts';
+
+type WithEffects = { readonly effects: readonly Effect[] };
+
+const isClient = (state: object): boolean => 'setting' in state;
+
+function sent<Type extends Message['type']>({ effects }: WithEffects, type: Type) {
+  return effects.flatMap((effect) =>
+    effect.kind === 'send' && effect.message.type === type
+      ? [effect.message as MessageOf<Type>]
+      : [],
+  );
+}
+
+const sends = (type: Message['type']) => (step: WithEffects) => sent(step, type).length > 0;
+
+function received({ event }: Pick<NodeStep, 'event'>): Message | undefined {
+  return event.type === 'deliver' ? (event.message as Message) : undefined;
+}
+
+function outcomeOf({ effects }: WithEffects) {
+  return effects.find((effect) => effect.kind === 'complete')?.outcome;
+}
+
+/** The replies of one phase to the client's ballot, with the one of this step. */
+function repliers(step: NodeStep<Client>, type: 'Promise' | 'Accepted'): number {
+  const { attempt } = step.before;
+  const message = received(step);
+  if (!attempt || message?.type !== type || !isSame(message.ballot, attempt.ballot)) return 0;
+  const { phase } = attempt;
+  if ((phase.type === 'preparing') !== (type === 'Promise')) return 0;
+  const earlier = phase.type === 'preparing' ? phase.promises : phase.acceptances;
+  return new Set([...earlier.keys(), message.source]).size;
+}
+
+/** The reported states with the highest ballot. */
+function latestReported(step: NodeStep<Client>): readonly Register[] {
+  const phase = step.before.attempt?.phase;
+  const { last } = received(step) as MessageOf<'Promise'>;
+  const all: Proposal[] = [...(phase?.type === 'preparing' ? phase.promises.values() : []), last];
+  return all
+    .filter(({ ballot }) => !all.some((other) => isBelow(ballot, other.ballot)))
+    .map(({ register }) => register);
+}
+
+/** Whether the proposed state is the found one after this request, carried out exactly once. */
+function follows(found: Register, proposed: Register, { attempt, setting }: Client): boolean {
+  if (attempt?.first === undefined) return false;
+  const { operation, ballot, first } = attempt;
+  const isOwn = (its: Ballot) => its.client === ballot.client && its.number === ballot.number;
+  if (found.recent.some((done) => isOwn(done.ballot))) return sameData(found, proposed);
+  const tookPlace = operation.type !== 'cas' || operation.from === found.value;
+  const all = [...found.recent, { ballot, tookPlace }];
+  const written =
+    'to' in operation ? operation.to : 'value' in operation ? operation.value : found.value;
+  return (
+    isBelow(found.forgotten, first) &&
+    sameData(proposed, {
+      value: tookPlace ? written : found.value,
+      recent: all.slice(-setting.remembered),
+      forgotten: all.at(-setting.remembered - 1)?.ballot ?? found.forgotten,
+    })
+  );
+}
+
+/** The key whose register this step has chosen to be empty. */
+function emptied(step: NodeStep<Client>): string | undefined {
+  const { operation, phase } = step.before.attempt ?? {};
+  const isEmpty = phase?.type === 'accepting' && phase.isEmpty;
+  return isEmpty && outcomeOf(step)?.type === 'ok' ? operation?.key : undefined;
+}
+
+/** Without a cell, the highest removed ballot stands for the promise. */
+function promiseFor({ cells, removed }: Acceptor, key: string): Ballot {
+  return valueAt(cells, key)?.promised ?? removed;
+}
+
+const isAcceptorStep = (step: NodeStep<Acceptor>): boolean =>
+  !isClient(step.before) && received(step) !== undefined;
+
+export const invariants = [
+  nodeInvariant<Client>(
+    'a request begins at most attemptsMax ballots',
+    isClient,
+    ({ attempt, setting }) => (attempt?.count ?? 0) <= setting.attemptsMax,
+  ),
+  nodeInvariant<Client>(
+    'a client tracks at most one unfinished removal for each key',
+    isClient,
+    ({ removals }) =>
+      new Set(removals.map(({ key }) => key)).size === removals.length &&
+      removals.every(({ waiting }) => waiting.length > 0),
+  ),
+];
+
+const ofClients = [
+  stepProperty<Client>(
+    'a client proposes exactly when it has the promises of a phase 1 quorum',
+    (step) => isClient(step.before) && (sends('Accept')(step) || repliers(step, 'Promise') > 0),
+    (step) =>
+      (repliers(step, 'Promise') === step.before.setting.prepareQuorum) ===
+      (sends('Accept')(step) || outcomeOf(step)?.type === 'info'),
+  ),
+  stepProperty<Client>(
+    'a client answers ok exactly when a phase 2 quorum has accepted its ballot',
+    (step) =>
+      isClient(step.before) && (outcomeOf(step)?.type === 'ok' || repliers(step, 'Accepted') > 0),
+    (step) =>
+      (repliers(step, 'Accepted') === step.before.setting.acceptQuorum) ===
+      (outcomeOf(step)?.type === 'ok'),
+  ),
+  stepProperty<Client>(
+    'a proposal is the latest reported state, with the request carried out once',
+    sends('Accept'),
+    (step) =>
+      sent(step, 'Accept').every(({ register }) =>
+        latestReported(step).some((found) => follows(found, register, step.after)),
+      ),
+  ),
+  stepProperty<Client>(
+    'a request remembers the first ballot that it proposed in',
+    ({ before, after }) => before.attempt !== undefined && after.attempt !== undefined,
+    (step) =>
+      sameData(
+        step.after.attempt?.first,
+        step.before.attempt?.first ?? sent(step, 'Accept')[0]?.ballot,
+      ),
+  ),
+  stepProperty<Client>(
+    'a request gives up after attemptsMax ballots, and fails only if it has proposed nothing',
+    (step) => (outcomeOf(step)?.type ?? 'ok') !== 'ok' && received(step)?.type !== 'Promise',
+    (step) =>
+      step.before.attempt?.count === step.before.setting.attemptsMax &&
+      (outcomeOf(step)?.type === 'fail') === (step.before.attempt.first === undefined),
+  ),
+  stepProperty<Client>(
+    'a new ballot is above every round that the client has seen, and counts as an attempt',
+    sends('Prepare'),
+    (step) => {
+      const { before, after } = step;
+      const message = received(step);
+      const seen = Math.max(before.round, message?.type === 'Refused' ? message.promised.round : 0);
+      return (
+        sent(step, 'Prepare').every(
+          ({ ballot }) => seen < ballot.round && ballot.round === after.round,
+        ) &&
+        after.attempt?.count === (before.attempt?.count ?? 0) + 1 &&
+        after.attempt.timeouts ===
+          (before.attempt?.timeouts ?? 0) + Number(step.event.type === 'timer')
+      );
+    },
+  ),
+  stepProperty<Client>(
+    'a refusal begins a new ballot only in phase 1, and never twice in a row',
+    (step) => received(step)?.type === 'Refused' && sends('Prepare')(step),
+    ({ before: { attempt }, after }) =>
+      attempt?.phase.type === 'preparing' &&
+      attempt.cause !== 'refusal' &&
+      after.attempt?.cause === 'refusal',
+  ),
+  stepProperty<Client>(
+    'a new request gives way to a ballot with priority',
+    (step) => {
+      const message = received(step);
+      const isNew = step.before.attempt?.count === 1;
+      return isNew && message?.type === 'Refused' && message.promised.hasPriority === true;
+    },
+    (step) => !sends('Prepare')(step),
+  ),
+  stepProperty<Client>(
+    'a client sends each message to all acceptors',
+    ({ before, effects }) => isClient(before) && effects.some(({ kind }) => kind === 'send'),
+    ({ before, effects }) =>
+      sameData(
+        effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message.dest] : [])),
+        before.setting.acceptors,
+      ),
+  ),
+  stepProperty<Client>(
+    'only a register that was chosen to be empty is removed',
+    sends('Remove'),
+    (step) => {
+      const { attempt, removals } = step.before;
+      const [{ ballot }] = sent(step, 'Remove') as [MessageOf<'Remove'>];
+      if (removals.some((removal) => isSame(removal.ballot, ballot))) return true;
+      return attempt?.phase.type === 'accepting' && attempt.phase.isEmpty;
+    },
+  ),
+  stepProperty<Client>(
+    'a removal is tracked until it is sent or replaced, up to 256 of them',
+    (step) =>
+      isClient(step.before) && (step.before.removals.length > 0 || emptied(step) !== undefined),
+    (step) => {
+      const { before, after } = step;
+      const keys = [...before.removals.map(({ key }) => key), emptied(step) ?? []].flat();
+      const due = new Set(keys.filter((key) => key !== sent(step, 'Remove')[0]?.key));
+      return after.removals.length === Math.min(due.size, 256);
+    },
+  ),
+];
+
+const ofAcceptors = [
+  stepProperty<Acceptor>('a promise is never taken back, for any key', isAcceptorStep, (step) => {
+    const { before, after } = step;
+    const { key } = received(step) as Message;
+    const isKept = !isBelow(promiseFor(after, key), promiseFor(before, key));
+    return isKept && !isBelow(after.removed, before.removed);
+  }),
+  stepProperty<Acceptor>(
+    'an acceptor writes a change of its state before it replies',
+    (step) => isAcceptorStep(step) && step.before !== step.after,
+    ({ effects }) => effects[0]?.kind === 'persist',
+  ),
+  stepProperty<Acceptor>(
+    'an acceptor answers every ballot other than the one that it has promised',
+    (step) => isAcceptorStep(step) && step.before.formatted && received(step)?.type !== 'Remove',
+    (step) => {
+      const { type, key, ballot } = received(step) as Message;
+      const promised = promiseFor(step.before, key);
+      if (isSame(ballot, promised)) return true;
+      if (isBelow(ballot, promised)) return sends('Refused')(step);
+      return sends(type === 'Prepare' ? 'Promise' : 'Accepted')(step);
+    },
+  ),
+  stepProperty<Acceptor>(
+    'a dropped cell held no value',
+    (step) =>
+      isAcceptorStep(step) && received(step)?.type === 'Remove' && step.before !== step.after,
+    (step) =>
+      valueAt(step.before.cells, (received(step) as Message).key)?.accepted.register.value === null,
+  ),
+  stepProperty<Acceptor>(
+    'a register without a cell is reported to have forgotten all that was removed',
+    (step) => sent(step, 'Promise').some(({ key }) => !valueAt(step.before.cells, key)),
+    (step) =>
+      sent(step, 'Promise').every(
+        ({ last }) => !isBelow(last.register.forgotten, step.before.removed),
+      ),
+  ),
+];
+
+export const stepProperties = [...ofClients, ...ofAcceptors];
+
+const ballotKey = ({ attempt }: Client): string | undefined =>
+  attempt && `${attempt.ballot.number} ${attempt.ballot.round}`;
+
+/** 10 ticks, doubled with each timeout up to 80. */
+const timeoutTicks = ({ attempt }: Client): number =>
+  Math.min(10 * 2 ** (attempt?.timeouts ?? 0), 80);
+
+export const timed = [
+  within<Client>('a ballot ends or is replaced within its timeout', {
+    appliesTo: isClient,
+    pending: ballotKey,
+    ticks: timeoutTicks,
+  }),
+  notBefore<Client>('a ballot does not time out early', {
+    appliesTo: isClient,
+    opens: (step) => sends('Prepare')(step) && step.after && ballotKey(step.after),
+    forbids: ({ event, before }) => event.type === 'timer' && before && ballotKey(before),
+    ticks: timeoutTicks,
+  }),
+];

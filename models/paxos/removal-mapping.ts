@@ -1,0 +1,94 @@
+/** The mapping to specs/paxos/Removal.tla, for the one register on which the workload has no limit. */
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  type NodeId,
+  stutter,
+  type World,
+} from 'lockstep/model';
+import { blockSize } from '../../impl/lib/client/request-numbers.ts';
+import { valueAt } from '../../impl/lib/collections/large-map.ts';
+import { type Acceptor, acceptorProgram } from '../../impl/paxos/acceptor.ts';
+import { type Ballot, noBallot } from '../../impl/paxos/ballot.ts';
+import type { AcceptorRecord, Message } from '../../impl/paxos/message.ts';
+import { acceptorsOf } from './mapping.ts';
+import { otherKey as key } from './workload.ts';
+
+const spec = defineSignature({
+  module: 'Removal',
+  variables: ['promised', 'accepted', 'floor', 'lost', 'reported', 'announced'],
+  actions: {
+    Promise: ['a', 'b'],
+    Accept: ['a', 'b'],
+    Report: ['a', 'b'],
+    Announce: ['b'],
+    Remove: ['a', 'b'],
+    RaiseFloor: ['a', 'b'],
+    LoseDisk: ['a'],
+  },
+});
+type SpecAction = ActionOf<typeof spec>;
+
+export const removalMapping = spec.mapping({
+  abstraction(world) {
+    const acceptors = acceptorsOf(world);
+    const ballots = (pick: (state: Acceptor) => Ballot | undefined) =>
+      new Map(acceptors.map((a) => [a, numberOf(world, pick(stateOf(world, a)) ?? noBallot)]));
+    const sent = (...types: readonly Message['type'][]) =>
+      (world.network.everSent as readonly Message[]).filter(
+        (message) => message.key === key && types.includes(message.type),
+      );
+    return {
+      promised: ballots(({ cells }) => valueAt(cells, key)?.promised),
+      accepted: ballots(({ cells }) => valueAt(cells, key)?.accepted.ballot),
+      floor: ballots(({ removed }) => removed),
+      lost: new Set(acceptors.filter((a) => !stateOf(world, a).formatted && hasSpoken(world, a))),
+      reported: new Set(
+        sent('Accepted', 'Absent').map(({ source, ballot }) => [source, numberOf(world, ballot)]),
+      ),
+      announced: new Set(sent('Remove').map(({ ballot }) => numberOf(world, ballot))),
+    };
+  },
+  actions: { deliver: delivered, loseDisk: ({ node }) => ['LoseDisk', node], crash: stutter },
+});
+
+function delivered({ before, node, effects }: MappingContext): readonly SpecAction[] {
+  const actions = effects.flatMap((effect): readonly SpecAction[] => {
+    if (effect.kind === 'persist') return written(before, node, effect.record as AcceptorRecord);
+    const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
+    if (message?.key !== key) return [];
+    const ballot = numberOf(before, message.ballot);
+    if (message.type === 'Remove') return [['Announce', ballot]];
+    return message.type === 'Accepted' || message.type === 'Absent'
+      ? [['Report', node, ballot]]
+      : [];
+  });
+  return actions[0]?.[0] === 'Announce' ? actions.slice(0, 1) : actions;
+}
+
+function written(world: World, node: NodeId, record: AcceptorRecord): readonly SpecAction[] {
+  if (record.type === 'formatted') return [];
+  const ballot = numberOf(world, record.ballot);
+  if (record.key !== key) return record.type === 'removal' ? [['RaiseFloor', node, ballot]] : [];
+  if (record.type === 'removal') return [['Remove', node, ballot]];
+  return [[record.type === 'promise' ? 'Promise' : 'Accept', node, ballot]];
+}
+
+/** An acceptor that is down has the state that it will start with. */
+function stateOf({ nodes }: World, name: NodeId): Acceptor {
+  const { state, records = [] } = nodes.get(name) ?? {};
+  const durable = records as readonly AcceptorRecord[];
+  return (state as Acceptor | undefined) ?? acceptorProgram.start(name, durable, new Map()).state;
+}
+
+function hasSpoken({ network }: World, node: NodeId): boolean {
+  return network.everSent.some(({ source }) => source === node);
+}
+
+/** Keeps the order of ballots, for up to 4 clients with fewer than 16 restarts and 32 requests between two of them. */
+function numberOf({ protocol: { clients } }: World, { round, client, number }: Ballot): number {
+  if (round === 0) return 0;
+  const request = 32 * Math.floor(number / blockSize) + (number % blockSize);
+  return (4 * round + clients.indexOf(client)) * 512 + request;
+}

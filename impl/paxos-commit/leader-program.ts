@@ -23,6 +23,8 @@ export type LeaderProgram = Program<Leader, Message, LeaderRecord, never, TakeOv
 export function leaderProgram(transaction: Transaction): LeaderProgram {
   return {
     start: (self, records) => recover(transaction, self, records),
+    // Without a majority, a leader begins ballots for ever. Only the last one for each participant matters.
+    compacted: (_, records) => [...new Map(records.map((record) => [record.rm, record])).values()],
     receive(state, message) {
       switch (message.type) {
         case 'Request':

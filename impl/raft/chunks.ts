@@ -5,6 +5,7 @@
  */
 import { type Data, decodeJson, encodeJson } from '../lib/codec/cbor.ts';
 import { sortedMap } from '../lib/collections/sorted-map.ts';
+import type { Bytes } from '../protocol.ts';
 import { machineOfData, plain } from './codec.ts';
 import type { Machine } from './machine.ts';
 import type { Chunk } from './message.ts';
@@ -19,16 +20,35 @@ export function chunkAt(
   offset: number,
   { chunkBytes, pieceBytes }: { readonly chunkBytes: number; readonly pieceBytes: number },
 ): { readonly chunk: Chunk; readonly isLast: boolean } {
+  if (chunkBytes === 0) return { chunk: { bytes: '' }, isLast: false };
   const { store } = machine;
-  const keys = weighsMore(store, pairWeight, pieceBytes) ? store.size : 0;
+  const { keys, rest } = layoutOf(machine, pieceBytes);
   if (offset < keys) {
-    if (chunkBytes === 0) return { chunk: { bytes: '' }, isLast: false };
     const pairs = firstWithin(skipping(store, offset), pairWeight, pieceBytes);
     return { chunk: { bytes: '', pairs }, isLast: false };
   }
-  const rest = encodeJson(plain(keys === 0 ? machine : { ...machine, store: {} }));
   const end = offset - keys + chunkBytes;
   return { chunk: { bytes: rest.slice(offset - keys, end) }, isLast: end >= rest.length };
+}
+
+/** How many keys travel as pairs, and the encoding of all the rest. */
+interface Layout {
+  readonly pieceBytes: number;
+  readonly keys: number;
+  readonly rest: Bytes;
+}
+
+const layouts = new WeakMap<Machine, Layout>();
+
+/** A snapshot is weighed and encoded once for all its chunks. Machines are immutable, so the cache changes no result. */
+function layoutOf(machine: Machine, pieceBytes: number): Layout {
+  const known = layouts.get(machine);
+  if (known?.pieceBytes === pieceBytes) return known;
+  const keys = weighsMore(machine.store, pairWeight, pieceBytes) ? machine.store.size : 0;
+  const rest = encodeJson(plain(keys === 0 ? machine : { ...machine, store: {} }));
+  const layout = { pieceBytes, keys, rest };
+  layouts.set(machine, layout);
+  return layout;
 }
 
 function skipping<T>(

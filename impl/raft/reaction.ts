@@ -102,6 +102,9 @@ function handle(options: ReactionOptions, server: Server, message: Message): rea
     case 'SnapshotChunk':
       return named(null, receiveChunk(server, message));
     case 'SnapshotChunkResponse':
+      // The specification has no such message, so the leader learns the later term in the next election.
+      if (message.term > server.currentTerm)
+        return named(['StepDown', server.self], stepDown(server));
       return named(null, receiveChunkResponse(server, message));
     case 'ClientRequest':
       return serve(options, server, message);

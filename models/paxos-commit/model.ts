@@ -7,6 +7,9 @@ import { equivalents } from './equivalents.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
+import { dispensable, settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { timed } from './timed.ts';
 import { everything, settledAs, workload } from './workload.ts';
 
 const replayed: Transaction = {
@@ -63,9 +66,11 @@ export const model = defineModel({
     workload: workload(replayed),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 60,
+    histories: 40,
     eventsMax: 250,
     settled: settledAs(replayed),
+    settings,
+    survives: dispensable(replayed),
   },
   refine: {
     config: 'MCPaxosCommitRefine.cfg',
@@ -89,6 +94,8 @@ export const model = defineModel({
       worldsMax: 100_000,
     },
   ],
+  timed,
+  soak,
   object: decision,
   evidence: {
     operations: 200,

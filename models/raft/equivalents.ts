@@ -25,8 +25,7 @@ const neverFalse = {
     oneLeader,
   'snapshots.ts takeSnapshot: snapshot.index > server.applied => false':
     'its own snapshot is of what it has applied',
-  "snapshots.ts receiveChunk: message.term !== server.currentTerm || server.role === 'Leader' => message.term !== server.currentTerm":
-    oneLeader,
+  "snapshots.ts receiveChunk: server.role === 'Leader' => false": oneLeader,
   'snapshots.ts sendChunk: piece === undefined || piece.isLast => piece === undefined':
     'installSnapshot has sent the last one before',
   "service.ts clientRequest: server.role !== 'Leader' => false": asked,

@@ -1,11 +1,16 @@
 /** Raft: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
+import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { propertiesOf } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, replayed, sectorBytes } from './scopes.ts';
+import { refined, replayed, replayedRaft, sectorBytes } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { timedOf } from './timed.ts';
+import { transferMapping } from './transfer-mapping.ts';
 import { anything, settled, transfers, workload } from './workload.ts';
 
 const servers = ['s1', 's2', 's3'];
@@ -37,6 +42,7 @@ const holding = [
   { file: 'MCRaftLeadership.cfg', expect: ok(264, 936, 3) },
   { file: 'MCRaftLeadershipPartial.cfg', expect: ok(260, 760, 3) },
   { file: 'MCRaftLeadershipOneWay.cfg', expect: ok(256, 666, 3) },
+  { file: 'MCSnapshotTransfer.cfg', expect: ok(272, 2_841, 10) },
 ] as const;
 
 /** CI, `check` and `verify --thorough` run these. No planted bug breaks some of their properties, such as LogMatchingInv. */
@@ -107,16 +113,23 @@ export const model = defineModel({
   ],
   configs: [...holding, ...failing.map((config) => ({ ...config, thoroughOnly: true }))],
   mapping,
+  mappings: [{ mapping: transferMapping, config: 'MCSnapshotTransferReplay.cfg' }],
+  ...propertiesOf(replayedRaft),
+  timed: timedOf(replayedRaft),
+  fairness: { retransmits: true },
   replay: {
     config: 'MCRaftReplay.cfg',
     protocol: replayed,
     options: { network: 'copies', sectorBytes },
     workload: (world) => [...calls(world), ...transfers(world)],
-    faults: [...usualFaults, 'torn write', 'failed sync'],
+    faults: [...usualFaults, 'torn write', 'failed sync', 'pause'],
+    clock: { share: 0.2, pause: 50 },
+    settings,
+    survives: minoritiesOf(servers),
     crashesMax: 4,
     crashable: [...servers, ...replayed.clients],
     diskFaultsMax: 2,
-    histories: 30,
+    histories: 16,
     eventsMax: 300,
     settled,
   },
@@ -139,6 +152,7 @@ export const model = defineModel({
     },
   },
   run,
+  soak,
   object: kv,
   evidence: {
     operations: 120,

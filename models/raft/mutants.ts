@@ -7,6 +7,7 @@ const server = 'impl/raft/server.ts';
 const service = 'impl/raft/service.ts';
 const transfer = 'impl/raft/transfer.ts';
 const machine = 'impl/raft/machine.ts';
+const snapshots = 'impl/raft/snapshots.ts';
 const codec = 'impl/raft/codec.ts';
 const node = 'impl/raft/node.ts';
 const startup = 'impl/raft/startup.ts';
@@ -221,5 +222,47 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'a server without the committed entries is never elected',
     spec: brokenSpec('MCRaftLeadershipBrokenNoPreVote.cfg', 'EventuallyLeaderProp'),
+  },
+  {
+    name: 'a follower mixes the chunks of two snapshots',
+    source: 'Ongaro and Ousterhout 2014, figure 13: a new snapshot begins a new file',
+    code: [patch(snapshots, 'heldOf', 'receiving?.index === index', 'receiving')],
+    shownBy: 'soak',
+    spec: brokenSpec('MCSnapshotTransferBrokenMixed.cfg', 'OneSnapshotInv'),
+  },
+  {
+    name: 'a follower ignores the chunks of a term that it has not seen',
+    source: 'found by the soak: a server that misses an election and a snapshot never rejoins',
+    code: [
+      patch(
+        snapshots,
+        'receiveChunk',
+        `server.role === 'Leader'`,
+        `server.role === 'Leader' || message.term > server.currentTerm`,
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a follower commits up to the end of its own log',
+    source:
+      'Ongaro and Ousterhout 2014, figure 2, AppendEntries 5: the index of the last new entry',
+    code: [
+      patch(
+        replication,
+        'handleAppendEntriesRequest',
+        'Math.min(leaderCommit, last)',
+        'Math.min(leaderCommit, lastIndex({ ...server, log: merged(server, message) }))',
+      ),
+    ],
+    shownBy: 0,
+  },
+  {
+    name: 'a server forgets its vote when it installs a snapshot',
+    source: 'Ongaro and Ousterhout 2014, figure 2: after a restart it could vote twice in a term',
+    code: [
+      patch(node, 'install', 'currentTerm, votedFor, log,', 'currentTerm, votedFor: null, log,'),
+    ],
+    shownBy: 'soak',
   },
 ];

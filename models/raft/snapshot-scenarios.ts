@@ -266,7 +266,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       saying(
         'c1 null, c2 null, c1 null, c3 null',
-        'rename 7, sync 44, write 33, election timer 36, PreVote 6:3, RequestVote 4:3, heartbeat timer 4, quorum timer 3, AppendEntries 29:20, Client 4:4, retry timer 4, SnapshotChunk 2:2, InstallSnapshot 2:2',
+        'rename 7, sync 44, write 33, election timer 36, PreVote 6:3, RequestVote 4:3, heartbeat timer 4, quorum timer 3, AppendEntries 29:20, Client 4:4, retry timer 4, SnapshotChunk 2:3, InstallSnapshot 2:2',
         's1 Leader 2, 3 + 1 1 2 (6); s2 Follower 2, 3 + 1 1 2 (6); s3 Follower 2, 3 + 1 1 2 (6)',
       ),
     ),

@@ -5,6 +5,7 @@
 import {
   callsOf,
   type Event,
+  type FinishedRun,
   type KvInput,
   type NodeId,
   openOperation,
@@ -57,9 +58,27 @@ export function anything(client: NodeId, calls: number): readonly KvInput[] {
   ];
 }
 
+/** The same on two other keys, and deletes. */
+export function withDeletes(keys: readonly string[]): typeof anything {
+  return (client, calls) => {
+    const all: readonly KvInput[] = [
+      ...anything(client, calls),
+      { type: 'put', key: 'x', value: null },
+    ];
+    return all.map((operation) => ({ ...operation, key: keys[operation.key === 'x' ? 0 : 1]! }));
+  };
+}
+
+/** A node that is kept down while the run settles. One that halts is restarted again and again instead. */
+function staysDown({ world, steps }: FinishedRun, name: NodeId): boolean {
+  if (world.nodes.get(name)?.up !== false) return false;
+  const { event, effects } = steps.findLast(({ node }) => node === name) ?? {};
+  return event?.type !== 'restart' || !effects?.some(({ kind }) => kind === 'halt');
+}
+
 /** One leader whom all follow, no client that waits, and everything replicated and applied everywhere. */
-export function settled(world: World): string | undefined {
-  const { servers } = settingOf(world);
+export function settled(world: World, run: FinishedRun): string | undefined {
+  const servers = settingOf(world).servers.filter((name) => !staysDown(run, name));
   const nodes = servers.map((name) => world.nodes.get(name)?.state as Node | undefined);
   const down = servers.find((_, i) => nodes[i]?.mode !== 'running');
   if (down !== undefined) return `${down} does not run`;

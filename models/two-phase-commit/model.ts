@@ -12,7 +12,10 @@ import { equivalents } from './equivalents.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
-import { decision, settledAs, workload } from './workload.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { timed } from './timed.ts';
+import { decision, replayedBounds, settledAs, workload } from './workload.ts';
 
 function transactionOf(
   participants: readonly NodeId[],
@@ -115,18 +118,13 @@ export const model = defineModel({
     config: 'MCTwoPhaseCommitReplay.cfg',
     protocol: twoPhaseCommit(replayed),
     options: { network: 'copies' },
-    workload: workload(replayed, {
-      commits: 2,
-      queries: 2,
-      reads: 2,
-      givesUp: true,
-      refusals: 'for a reason',
-    }),
+    workload: workload(replayed, replayedBounds),
     faults: usualFaults,
     crashesMax: 8,
     histories: 70,
     eventsMax: 200,
     settled: settledAs(replayed),
+    settings,
   },
   refine: compared('Participant', refinedAlone, ['rm1', 'tm']),
   refineAlso: [
@@ -135,6 +133,15 @@ export const model = defineModel({
     compared('Reader', refinedReader),
     compared('ReaderLarge', refinedReader, ['rm2', 'tm']),
   ],
+  timed,
+  fairness: {
+    waived: {
+      DecideAbort:
+        'a deadline is an input from outside, and the workload gives none to a transaction that nobody has asked to commit',
+      Refuse: 'the same for a participant that is never asked for its vote',
+    },
+  },
+  soak,
   object: decision,
   evidence: {
     operations: 300,

@@ -27,7 +27,10 @@ import { loadSpecFile } from '../../../scripts/engine/engine.ts';
 import { PlainStage } from '../../stage.ts';
 
 const folder = `${import.meta.dirname}/../../../specs/raft`;
-const specification = loadSpecFile(`${folder}/MCRaft.tla`, `${folder}/configs/MCRaftReplay.cfg`);
+const specification = loadSpecFile(
+  `${folder}/MCRaftReplay.tla`,
+  `${folder}/configs/MCRaftReplay.cfg`,
+);
 
 export class Stage extends PlainStage {
   readonly #first: World;

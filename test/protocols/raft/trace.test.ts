@@ -8,7 +8,7 @@ import { loadSpecFile } from '../../../scripts/engine/engine.ts';
 import { cases, isWhole } from '../../effort.ts';
 
 const folder = `${import.meta.dirname}/../../../specs/raft`;
-const spec = await loadSpecFile(`${folder}/MCRaft.tla`, `${folder}/configs/MCRaftReplay.cfg`);
+const spec = await loadSpecFile(`${folder}/MCRaftReplay.tla`, `${folder}/configs/MCRaftReplay.cfg`);
 const recorded = (seed: number, hidden: readonly string[] = []) =>
   recordHistory(model, spec, { seed, eventsMax: 80, hidden });
 

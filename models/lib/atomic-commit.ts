@@ -1,0 +1,75 @@
+/** What the soaks of the commit protocols share: a client that commits one transaction after another, and the checks. */
+import type { Event, NodeId, Outcome, SoakCheck, SoakClientView, SoakView } from 'lockstep/model';
+import type { Instances, Numbered } from './many-instances.ts';
+
+export interface Progress {
+  /** The transaction that the client has last asked to commit. */
+  current: number;
+}
+
+type Operation = Numbered & { readonly type: 'commit' | 'query' | 'read' };
+type View = SoakView<unknown, Progress>;
+
+/** After a crash, the client asks how its transaction has ended. Participants read the last two transactions. */
+export function commitLoad({
+  client,
+  memory,
+  last,
+  random,
+}: SoakClientView<unknown, Progress>): Operation {
+  if (client !== 'client')
+    return { type: 'read', instance: Math.max(1, memory.current - random.below(2)) };
+  if (last !== undefined && last.outcome?.type !== 'ok')
+    return { type: 'query', instance: memory.current };
+  memory.current += 1;
+  return { type: 'commit', instance: memory.current };
+}
+
+/** Only a commit counts as service, so a protocol that always aborts fails. */
+export function isCommit(outcome: Outcome): boolean {
+  return outcome.type === 'ok' && outcome.output === 'committed';
+}
+
+/** The participant refuses some transactions, at most every fifth, before it is asked for its vote. */
+export function refusals({ memory, isLoaded }: View, node: NodeId): readonly Event[] {
+  const instance = memory.current + 1;
+  if (!isLoaded || instance % 5 !== 0) return [];
+  return [{ type: 'input', node, input: { type: 'refuse', instance } }];
+}
+
+/** The phase of each transaction at a node. Empty while the node is down. */
+export function phasesAt(
+  { state }: Pick<View, 'state'>,
+  node: NodeId,
+): ReadonlyMap<number, string> {
+  const instances = state<Instances<{ readonly phase: string }>>(node)?.instances ?? [];
+  return new Map([...instances].map(([instance, { phase }]) => [instance, phase]));
+}
+
+/** The clients of the cluster must be `client` and the participants that write. */
+export const allAgree: SoakCheck = {
+  name: 'no participant is in doubt, and each has committed exactly what the client knows to be committed',
+  at: 'rest',
+  holds(view) {
+    const told = phasesAt(view, 'client');
+    for (const node of view.protocol.clients) {
+      const phases = phasesAt(view, node);
+      for (const instance of new Set([...told.keys(), ...phases.keys()])) {
+        const [phase, answer] = [phases.get(instance), told.get(instance)];
+        const isOpen = answer === 'waiting' && instance === view.memory.current;
+        if (
+          phase === 'prepared' ||
+          (!isOpen && (phase === 'committed') !== (answer === 'committed'))
+        )
+          return `transaction ${instance} is ${phase} at ${node}, and ${answer} at the client`;
+      }
+    }
+    return true;
+  },
+};
+
+export const keepsEveryInstance = {
+  waived: 'the protocol is one transaction, and the wrapper of the soak keeps every instance',
+};
+
+export const oneClientCommits = { waived: 'only one client commits' };

@@ -1,0 +1,66 @@
+/** The settings of generated histories and of the soak: cluster sizes, small limits, and the paths of large data. */
+import {
+  defineSettings,
+  type FastCheck,
+  minoritiesOf,
+  nodeNames,
+  similarNames,
+} from 'lockstep/model';
+import { propertiesOf } from './properties.ts';
+import { configured, replayedRaft, type Setting } from './scopes.ts';
+import { timedOf } from './timed.ts';
+import { transfers, withDeletes, workload } from './workload.ts';
+
+export interface Drawn {
+  readonly servers: number;
+  readonly batchMax: number;
+  readonly inFlightMax: number;
+  readonly snapshotEntries: number;
+  readonly keptEntries: number;
+  readonly chunkBytes: number;
+  /** Records span frames, the store is in snapshot files, and it travels as keys and values. */
+  readonly isLarge: boolean;
+}
+
+export const limits = (fc: FastCheck) => ({
+  servers: fc.constantFrom(3, 3, 4, 5),
+  batchMax: fc.constantFrom(1, 2, 4),
+  inFlightMax: fc.constantFrom(1, 3, 256),
+  snapshotEntries: fc.constantFrom(1, 2, 4),
+  keptEntries: fc.constantFrom(1, 2),
+  chunkBytes: fc.constantFrom(30, 60, 262_144),
+  isLarge: fc.boolean(),
+});
+
+/** Servers start as they do by default: they record their ring. */
+export function settingFor({ servers, isLarge, ...rest }: Drawn): Setting {
+  const { recordsRingAtStart: _, ...base } = replayedRaft;
+  const large = isLarge ? { frameBytes: 64, segmentFrames: 12, pieceBytes: 8 } : {};
+  return { ...base, ...large, ...rest, servers: nodeNames('s', servers) };
+}
+
+export const settings = defineSettings({
+  histories: 10,
+  draw: (fc) =>
+    fc.record({ ...limits(fc), keys: similarNames(fc, 2, { stem: 'k', separators: '' }) }),
+  scope({ keys, ...drawn }) {
+    const setting = { ...settingFor(drawn), keys };
+    const { servers, clients } = setting;
+    const calls = workload(withDeletes(keys), 5);
+    return {
+      protocol: configured(setting),
+      workload: (world) => [...calls(world), ...transfers(world)],
+      crashable: [...servers, ...clients],
+      survives: minoritiesOf(servers),
+      eventsMax: 130 * servers.length,
+      ...propertiesOf(setting),
+      timed: timedOf(setting),
+      constants: {
+        Server: new Set(servers),
+        Torn: new Set(servers),
+        Crashable: new Set([...servers, ...clients]),
+        Key: new Set(keys),
+      },
+    };
+  },
+});

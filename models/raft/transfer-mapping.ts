@@ -1,0 +1,74 @@
+/** The mapping to specs/raft/SnapshotTransfer.tla. A unit of data is a byte, or the hash of a key with its value. */
+import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
+import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
+import type { Message, Pair, SnapshotChunk } from '../../impl/raft/message.ts';
+import type { Node } from '../../impl/raft/node-state.ts';
+import { settingOf } from './scopes.ts';
+
+const spec = defineSignature({
+  module: 'SnapshotTransfer',
+  variables: ['chunks', 'held'],
+  actions: { SendChunk: ['c'], ReceiveChunk: ['s', 'c'], Discard: ['s'] },
+});
+type SpecAction = ActionOf<typeof spec>;
+
+export const transferMapping = spec.mapping({
+  abstraction: (world) => ({
+    chunks: new Set((world.network.everSent as readonly Message[]).filter(isChunk).map(chunkOf)),
+    held: new Map(settingOf(world).servers.map((name) => [name, heldBy(world, name)])),
+  }),
+  actions: {
+    deliver(context) {
+      const message = context.event.message as Message;
+      if (!isChunk(message)) return sent(context);
+      return [['ReceiveChunk', context.node, chunkOf(message)], ...sent(context)];
+    },
+    timer: sent,
+    input: sent,
+    sync(context) {
+      const { before, after, node } = context;
+      const isDiscarded = heldBy(before, node) !== nothing && heldBy(after, node) === nothing;
+      return isDiscarded ? [...sent(context), ['Discard', node]] : sent(context);
+    },
+    crash: ({ before, node }) => (before.protocol.clients.includes(node) ? [] : ['Discard', node]),
+  },
+});
+
+const nothing = { index: 0, data: [] };
+
+function isChunk(message: Message): message is SnapshotChunk {
+  return message.type === 'SnapshotChunk';
+}
+
+function sent({ effects }: MappingContext): readonly SpecAction[] {
+  return effects
+    .flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []))
+    .filter(isChunk)
+    .map((message) => ['SendChunk', chunkOf(message)]);
+}
+
+function heldBy({ nodes }: World, name: string): object {
+  const receiving = (nodes.get(name)?.state as Node | undefined)?.server.receiving;
+  if (!receiving) return nothing;
+  const { index, pages, bytes } = receiving;
+  return once(receiving, () => ({ index, data: unitsOf(pages.flat(), bytes) }));
+}
+
+function chunkOf(message: SnapshotChunk): object {
+  const { lastIncludedIndex: index, offset, pairs = [], bytes } = message;
+  return once(message, () => ({ index, offset, data: unitsOf(pairs, bytes) }));
+}
+
+function unitsOf(pairs: readonly Pair[], bytes: string): readonly number[] {
+  const hashes = pairs.map((pair) => murmur3(JSON.stringify(pair), 0) >>> 8);
+  return [...hashes, ...Array.from(bytes, (byte) => byte.charCodeAt(0))];
+}
+
+const images = new WeakMap<object, object>();
+
+/** The engine converts only objects that it has not seen before. */
+function once(original: object, convert: () => object): object {
+  const image = images.get(original) ?? convert();
+  images.set(original, image);
+  return image;
+}

@@ -1,0 +1,81 @@
+/** The soak of two-phase commit: one transaction after another, each an instance of the protocol. */
+import { defineSoak, type Event, nodeNames } from 'lockstep/model';
+import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
+import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
+import {
+  allAgree,
+  commitLoad,
+  isCommit,
+  keepsEveryInstance,
+  oneClientCommits,
+  phasesAt,
+  refusals,
+} from '../lib/atomic-commit.ts';
+import { manyInstances, perInstance } from '../lib/many-instances.ts';
+import { drawTransaction, transactionFor } from './settings.ts';
+import { decision } from './workload.ts';
+
+const resendTicks = 10;
+/** The operator aborts a transaction that is undecided for this long. It looks every 5 ticks. */
+const deadlineTicks = 40;
+/** Four messages in a row, and the client's pause. */
+const transactionTicks = 4 + 2;
+
+const servers = ({ coordinator, participants }: Transaction) => [coordinator, ...participants];
+
+export const soak = defineSoak({
+  draw: drawTransaction,
+  memory: () => ({ current: 0, undecidedSince: new Map<number, number>() }),
+  cluster(setting) {
+    const transaction = transactionFor(setting);
+    return manyInstances(twoPhaseCommit(transaction), [
+      'client',
+      ...nodeNames('rm', setting.writers),
+    ]);
+  },
+  servers: (setting) => servers(transactionFor(setting)),
+  object: perInstance(decision),
+  timed: [],
+  load: commitLoad,
+  thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
+  isSuccess: isCommit,
+  operator(view) {
+    const { memory, now } = view;
+    const withdrawals = [...phasesAt(view, 'tm')].flatMap(([instance, phase]): readonly Event[] => {
+      if (phase !== 'working' && phase !== 'collecting') return [];
+      const since = memory.undecidedSince.get(instance) ?? now;
+      memory.undecidedSince.set(instance, since);
+      return now - since < deadlineTicks
+        ? []
+        : [{ type: 'input', node: 'tm', input: { type: 'withdraw', instance } }];
+    });
+    return [...withdrawals, ...refusals(view, 'rm1')];
+  },
+  // Two-phase commit needs every node.
+  survives: ['packet loss'],
+  recoversFrom: ['node down', 'node isolated', 'all down'],
+  settleTicks: 200,
+  bounds: {
+    // One resend, the deadline of the open transaction, one that is refused, and one that commits.
+    recoveryTicks: resendTicks + deadlineTicks + 5 + 3 * transactionTicks,
+    // Two transactions that reach their deadline.
+    failoverTicks: 2 * (resendTicks + deadlineTicks + 5) + 2 * transactionTicks,
+    starvationTicks: oneClientCommits,
+    // Four messages for each participant and three for the client. Every fifth transaction may be refused.
+    messagesPerOperation: ({ writers, readers }) => 1.25 * (4 * (writers + readers) + 3) + 1,
+    // Each node repeats one message and may get an answer, for the open transaction and for the one before it.
+    messagesPerTickInOutage: ({ writers, readers }) => (4 * (writers + readers + 1)) / resendTicks,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: keepsEveryInstance,
+    diskGrowth: keepsEveryInstance,
+  },
+  checks: [
+    allAgree,
+    {
+      name: 'the coordinator has forgotten every transaction',
+      at: 'rest',
+      holds: (view) => [...phasesAt(view, 'tm').values()].every((phase) => phase === 'forgotten'),
+    },
+  ],
+});

@@ -1,0 +1,23 @@
+---------------------------- MODULE MCRaftReplay ----------------------------
+(***************************************************************************)
+(* For MCRaftReplay.cfg, against which generated histories are checked.    *)
+(* It is never searched.                                                   *)
+(***************************************************************************)
+EXTENDS MCRaft
+
+\* What models/raft/workload.ts asks for. To write Nil is to delete.
+WithDeletes ==
+  [client \in Client |->
+    Everything[client] \cup [type : {"put"}, key : Key, value : {Nil}]]
+
+\* What a server must not leave undone when the code comes to rest.
+Fairness ==
+  \A s \in Server :
+    /\ WF_vars(StartElection(s) \/ BecomeLeader(s))
+    /\ WF_vars(AdvanceCommit(s) \/ Apply(s))
+    /\ WF_vars(\E r \in reads[s] : AnswerRead(s, r))
+    /\ \A p \in Server :
+         WF_vars(AppendEntries(s, p, LastIndex(s)) \/ InstallSnapshot(s, p))
+
+FairSpec == Spec /\ Fairness
+=============================================================================

@@ -65,7 +65,7 @@ export function accept(
 }
 
 /** No acceptor holds an older state than this empty one. The cell stays if a higher ballot was promised since.
- *  @spec Removal!Remove */
+ * This is Remove of Removal.tla. */
 function remove(state: Acceptor, { key, ballot }: MessageOf<'Remove'>): AcceptorStep | undefined {
   const { promised, accepted } = cellOf(state, key);
   if (!isSame(promised, ballot)) return undefined;
@@ -83,14 +83,14 @@ function refuse(
   const { promised } = cellOf(state, key);
   if (!isBelow(ballot, promised)) return undefined;
   const refused = send({ type: 'Refused', source: state.self, dest, key, ballot, promised });
-  return { state, effects: [refused, ...reportAbsent(state, message)] };
+  return { state, effects: [refused, ...report(state, message)] };
 }
 
 /**
  * The removal of another register may have overtaken this proposal. The client must not wait for an acceptance then.
- * @spec Removal!Report
+ * This is Report of Removal.tla.
  */
-function reportAbsent(
+function report(
   { self: source, cells }: Acceptor,
   message: MessageOf<'Prepare' | 'Accept'>,
 ): readonly PaxosEffect[] {

@@ -19,7 +19,7 @@ import type { NodeId, Outcome, Program, Step } from '../protocol.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import type { Message, MessageOf, PaxosEffect, Proposal, Setting } from './message.ts';
 import { carryOut } from './register.ts';
-import { beginRemoval, countClear, type Removal } from './removal.ts';
+import { announce, countClear, type Removal } from './removal.ts';
 
 export interface Client {
   readonly setting: Setting;
@@ -158,7 +158,7 @@ function countAcceptance(
   const answered = finish(state, { type: 'ok', output: answer });
   if (!isEmpty) return answered;
   const waiting = state.setting.acceptors.filter((a) => !acceptances.has(a) && !absent.has(a));
-  return andThen(answered, (next) => beginRemoval(next, { key, ballot, waiting }));
+  return andThen(answered, (next) => announce(next, { key, ballot, waiting }));
 }
 
 function countAbsent(

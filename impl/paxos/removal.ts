@@ -24,9 +24,9 @@ interface Remover {
 /** Bounds a client's memory while an acceptor is down. The register of a dropped removal stays until its key is used again. */
 const removalsMax = 256;
 
-/** Replaces an earlier removal of the key.
- *  @spec Removal!Announce */
-export function beginRemoval<State extends Remover>(
+/** Sends `Remove` if no acceptor is awaited, and otherwise tracks the removal in place of an earlier one of its key.
+ * This is Announce of Removal.tla. */
+export function announce<State extends Remover>(
   state: State,
   removal: Removal,
 ): Step<State, PaxosEffect> {
@@ -50,5 +50,5 @@ export function countClear<State extends Remover>(
   const removal = state.removals.find(({ ballot }) => isSame(message.ballot, ballot));
   if (removal === undefined) return undefined;
   const waiting = removal.waiting.filter((acceptor) => acceptor !== message.source);
-  return beginRemoval(state, { ...removal, waiting });
+  return announce(state, { ...removal, waiting });
 }

@@ -141,7 +141,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a deleted register is removed before all acceptors know',
     source: `${rystsov}: a majority is enough to delete, and not to remove`,
-    code: [patch(removal, 'beginRemoval', 'waiting.length > 0', 'waiting.length > 1')],
+    code: [patch(removal, 'announce', 'waiting.length > 0', 'waiting.length > 1')],
     shownBy:
       'one acceptor has not heard that Bob deletes the value of Alice, and the others must not forget it',
     spec: brokenSpec('MCRemovalBrokenMajority.cfg', 'NoResurrectionInv'),
@@ -177,12 +177,12 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a client tracks only its last empty register',
     source: `${rystsov}: with one slow acceptor, every read of an absent key leaks a register`,
-    code: [patch(removal, 'beginRemoval', '-removalsMax', '-1')],
+    code: [patch(removal, 'announce', '-removalsMax', '-1')],
   },
   {
     name: 'an acceptor does not report that it holds nothing for a register',
     source: `${rystsov}: a removal overtakes the proposal for another key, whose register leaks`,
-    code: [patch(acceptor, 'refuse', ', ...reportAbsent(state, message)', '')],
+    code: [patch(acceptor, 'refuse', ', ...report(state, message)', '')],
     shownBy: 'soak',
   },
 ];

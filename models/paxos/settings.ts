@@ -32,6 +32,7 @@ export const settings = defineSettings({
     return {
       protocol: paxos({ acceptors, clients, prepareQuorum, acceptQuorum, remembered, attemptsMax }),
       workload: anything(remembered, keys.filter((name) => name !== key).slice(0, 1)),
+      clock: { share: 0.4 },
       survives: spare > 0 ? subsets(acceptors, spare) : [],
       constants: {
         Acceptor: new Set(acceptors),

@@ -51,6 +51,7 @@ export const settings = defineSettings({
       protocol: configured(setting),
       workload: (world) => [...calls(world), ...transfers(world)],
       crashable: [...servers, ...clients],
+      clock: { share: 0.4 },
       survives: minoritiesOf(servers),
       eventsMax: 130 * servers.length,
       ...propertiesOf(setting),

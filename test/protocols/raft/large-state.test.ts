@@ -57,7 +57,8 @@ test('runs with tiny frames and pieces are behaviours of the specification', asy
   const reached = new Set<string>();
   watch(protocol, reached);
   const model = await locateModel('raft');
-  const replay = { ...model.replay, protocol, outside: workload(anything, 5), eventsMax: 500 };
+  const { settings: _, survives: __, ...fixed } = model.replay;
+  const replay = { ...fixed, protocol, outside: workload(anything, 5), eventsMax: 500 };
   const histories = cases(16, 3);
   const result = await runReplay({ ...model, replay, scenarios: [] }, { histories, seed: 1 });
   expect(result.failure, partLines('replay', result).join('\n')).toBe(undefined);

@@ -10,7 +10,7 @@ import { cases, isWhole } from '../../effort.ts';
 const folder = `${import.meta.dirname}/../../../specs/raft`;
 const spec = await loadSpecFile(`${folder}/MCRaftReplay.tla`, `${folder}/configs/MCRaftReplay.cfg`);
 const recorded = (seed: number, hidden: readonly string[] = []) =>
-  recordHistory(model, spec, { seed, eventsMax: 80, hidden });
+  recordHistory({ ...model, mappings: [] }, spec, { seed, eventsMax: 80, hidden });
 
 describe('a recorded run', () => {
   test.each([1, 2, 3].slice(0, cases(3, 1)))('%d is a behaviour of the specification', (seed) => {

@@ -80,7 +80,7 @@ export function begin(state: Client, beginning: Beginning): ClientStep {
   const { operation, timeouts, cause } = beginning;
   const { key } = operation;
   const hasPriority = cause === 'refusal' && timeouts > 0;
-  const round = state.round + (hasPriority ? retryTicks(timeouts) : 1);
+  const round = state.round + (hasPriority ? 2 ** Math.min(timeouts + 1, 4) : 1);
   const ballot: Ballot = { round, client: source, number, ...(hasPriority && { hasPriority }) };
   const phase: Preparing = { type: 'preparing', promises: new Map() };
   return {

@@ -36,6 +36,7 @@ export const settings = defineSettings({
       survives: spare > 0 ? subsets(acceptors, spare) : [],
       constants: {
         Acceptor: new Set(acceptors),
+        'CasPaxos!MaxBallot': 240_000,
         PrepareQuorum: quorumsOf(prepareQuorum),
         AcceptQuorum: quorumsOf(acceptQuorum),
       },

@@ -60,7 +60,7 @@ export const soak = defineSoak({
   delayTicks({ source, dest }, { distance, isLate }) {
     if (source === 'a3' && isLate) return [4, 8];
     const factor = source === 'carol' || dest === 'carol' ? distance : 1;
-    return [0.5 * factor, factor];
+    return [0.3 * factor, 0.6 * factor];
   },
   thinkTicks: ({ client }) => (readers.includes(client) ? [2, 12] : 0),
   load,

@@ -163,5 +163,6 @@ export const mutants: readonly Mutant[] = [
         'state.kept.flat().slice(0, state.setting.window))',
       ),
     ],
+    shownBy: 42,
   },
 ];

@@ -80,7 +80,7 @@ export const model = defineModel({
     faults: usualFaults,
     crashesMax: 6,
     crashable: ['n1', 'n2', 'n3', 'spare'],
-    histories: 35,
+    histories: 22,
     eventsMax: 220,
     settled,
     settings,

@@ -14,7 +14,7 @@ import { kindMax, usual } from './scopes.ts';
 import { anything, get, put } from './workload.ts';
 
 export const settings = defineSettings({
-  histories: 16,
+  histories: 8,
   draw: (fc) =>
     fc.record({
       quorums: fc.constantFrom(

@@ -1,0 +1,51 @@
+/** The input and the output of one step, for step properties and timed properties. */
+import type { Effect, Event, NodeStep, Outcome } from 'lockstep/model';
+
+interface StepIo {
+  readonly event: Event;
+  readonly effects: readonly Effect[];
+}
+
+type Typed = { readonly type: string };
+type OfType<Message, Type> = Extract<Message, { readonly type: Type }>;
+
+export interface MessageReaders<Message extends Typed> {
+  /** The message that the step delivers, if it has this type. */
+  received<Type extends Message['type']>(
+    step: StepIo,
+    type: Type,
+  ): OfType<Message, Type> | undefined;
+  /** The messages of these types that the step sends. */
+  sent<Type extends Message['type']>(step: StepIo, ...types: Type[]): OfType<Message, Type>[];
+}
+
+/** Typed readers for the messages of one protocol. */
+export function messageReaders<Message extends Typed>(): MessageReaders<Message> {
+  const isOf = (message: unknown, types: readonly string[]): boolean =>
+    types.includes((message as Typed).type);
+  return {
+    received: ({ event }, type) =>
+      event.type === 'deliver' && isOf(event.message, [type])
+        ? (event.message as never)
+        : undefined,
+    sent: ({ effects }, ...types) =>
+      effects.flatMap((effect) =>
+        effect.kind === 'send' && isOf(effect.message, types) ? [effect.message as never] : [],
+      ),
+  };
+}
+
+/** The outcome with which the step completes a client's operation. */
+export function outcomeIn({ effects }: StepIo): Outcome<unknown> | undefined {
+  return effects.find((effect) => effect.kind === 'complete')?.outcome;
+}
+
+/** Whether the step is the firing of a timer whose name begins with this text. */
+export function isTimer({ event }: StepIo, prefix: string): boolean {
+  return event.type === 'timer' && event.timer.startsWith(prefix);
+}
+
+/** Whether the step writes a record, and does so before it sends anything. */
+export function persistsFirst({ effects }: Pick<NodeStep, 'effects'>): boolean {
+  return effects.find(({ kind }) => kind === 'persist' || kind === 'send')?.kind === 'persist';
+}

@@ -8,6 +8,7 @@ import {
 } from 'lockstep/model';
 import type { Cache, Entry } from '../../impl/lease-cache/cache.ts';
 import type { LogRecord, Message, MessageOf, Value } from '../../impl/lease-cache/message.ts';
+import { keysOf } from './settings.ts';
 
 const spec = defineSignature({
   module: 'LeaseCache',
@@ -26,7 +27,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 
 /** The key that the specification looks at. */
-export const watched = 'x';
+const watched = (world: World): string => keysOf(world)[0] as string;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
@@ -63,7 +64,7 @@ export const mapping = spec.mapping({
 function received(context: MappingContext, message: Message): Mapped {
   const { effects, after } = context;
   // Another key may have taken the place of this one. If the step ends in a crash, the crash has.
-  if (message.key !== watched) return cacheOf(after) === undefined ? stutter : lost(context);
+  if (message.key !== watched(after)) return cacheOf(after) === undefined ? stutter : lost(context);
   const said = saidBy(context);
   switch (message.type) {
     case 'Get':
@@ -93,11 +94,11 @@ function lost(context: MappingContext): Mapped {
 }
 
 /** The types of the messages about the key that the step has sent. */
-function saidBy({ effects }: MappingContext): readonly string[] {
+function saidBy({ effects, after }: MappingContext): readonly string[] {
   return effects.flatMap((effect) => {
     if (effect.kind !== 'send') return [];
     const message = effect.message as Message;
-    return message.key === watched ? [message.type] : [];
+    return message.key === watched(after) ? [message.type] : [];
   });
 }
 
@@ -112,16 +113,16 @@ export function cacheOf({ nodes }: World): Cache | undefined {
 }
 
 function entryOf(world: World): Entry | undefined {
-  return cacheOf(world)?.entries.get(watched);
+  return cacheOf(world)?.entries.get(watched(world));
 }
 
 type Committed = Extract<LogRecord, { type: 'committed' }>;
 
 /** The writes of the key in the database, in order. */
-function writesOf({ nodes }: World): readonly Committed[] {
-  const records = (nodes.get('database')?.records ?? []) as readonly LogRecord[];
+export function writesOf(world: World, key = watched(world)): readonly Committed[] {
+  const records = (world.nodes.get('database')?.records ?? []) as readonly LogRecord[];
   return records.filter(
-    (record): record is Committed => record.type === 'committed' && record.key === watched,
+    (record): record is Committed => record.type === 'committed' && record.key === key,
   );
 }
 
@@ -131,15 +132,19 @@ function versionOf(world: World, value: Value): number {
   return writesOf(world).findIndex((write) => write.value === value) + 1 || -1;
 }
 
-function positionOf(world: World, { writer, number }: MessageOf<'Invalidate' | 'Invalidated'>) {
+export function positionOf(
+  world: World,
+  { key, writer, number }: MessageOf<'Invalidate' | 'Invalidated'>,
+) {
   const isNamed = (write: Committed) => write.writer === writer && write.number === number;
-  return writesOf(world).findIndex(isNamed) + 1;
+  return writesOf(world, key).findIndex(isNamed) + 1;
 }
 
-function sent<Type extends Message['type']>({ network }: World, type: Type) {
-  const messages = network.everSent as readonly Message[];
+function sent<Type extends Message['type']>(world: World, type: Type) {
+  const key = watched(world);
+  const messages = world.network.everSent as readonly Message[];
   return messages.filter(
-    (message): message is MessageOf<Type> => message.type === type && message.key === watched,
+    (message): message is MessageOf<Type> => message.type === type && message.key === key,
   );
 }
 

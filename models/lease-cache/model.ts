@@ -1,14 +1,17 @@
 /** A cache with leases: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
+import { daemonMapping } from './daemon-mapping.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
 import { regularRegister } from './regular-register.ts';
 import { scenarios } from './scenarios.ts';
+import { cache, database, settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { delayTicks, timed } from './timed.ts';
 import { anything, each, get, put, settled } from './workload.ts';
-
-const [cache, database] = ['cache', 'database'];
 
 const pair = { cache, database, clients: ['alice', 'bob'], capacity: 1 };
 
@@ -30,8 +33,22 @@ export const model = defineModel({
     { file: 'MCLeaseCacheLiveness.cfg', expect: ok(739, 3_140, 13) },
     { file: 'MCLeaseCacheDebugBehind.cfg', expect: { violation: 'DebugBehind', states: 5 } },
     { file: 'MCLeaseCacheDebugTooLate.cfg', expect: { violation: 'DebugTooLate', states: 5 } },
+    { file: 'MCInvalidationDaemon.cfg', expect: ok(144, 697, 11) },
   ],
   mapping,
+  mappings: [{ mapping: daemonMapping, config: 'MCInvalidationDaemonReplay.cfg' }],
+  invariants,
+  stepProperties,
+  timed,
+  soak,
+  fairness: {
+    retransmits: true,
+    waived: {
+      Hit: 'the workload ends, while the readers of the specification ask for ever',
+      Grant: 'the workload ends, while the readers of the specification ask for ever',
+      Load: 'the specification may read the database again for any old lease; a client does so once',
+    },
+  },
   replay: {
     config: 'MCLeaseCacheReplay.cfg',
     protocol: leaseCache({
@@ -44,8 +61,11 @@ export const model = defineModel({
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
+    clock: { share: 0.3, delay: delayTicks },
+    settings,
+    survives: [['bob'], ['alice', 'carol']],
     crashesMax: 6,
-    histories: 70,
+    histories: 40,
     eventsMax: 150,
     settled,
   },

@@ -35,7 +35,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'after a restart of the cache an old token fits a new lease',
     source: 'tokens counted in memory: a restart begins with the first one again',
-    code: [patch(cache, 'start', 'starts: records.length', 'starts: 0')],
+    code: [patch(cache, 'start', 'starts: startsIn(records)', 'starts: 0')],
     shownBy: 'a cache that has lost its memory takes nothing for a lease from before',
     spec: brokenSpec('MCLeaseCacheBrokenOldToken.cfg', 'BoundedStaleInv'),
   },
@@ -106,7 +106,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an invalidation dies with its writer',
     source: `${paper} 4.1: why the daemon reads the commit log`,
-    code: [patch(database, 'write', ', wakeDaemon]', ']')],
+    code: [patch(database, 'write', ', ...timer]', ']')],
     shownBy: 'Bob dies when he has written, and the daemon invalidates in his place',
     spec: brokenSpec('MCLeaseCacheBrokenByWriter.cfg', 'InvalidationDeliveredProp'),
   },
@@ -123,5 +123,32 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a write that a later one has overtaken is not confirmed',
+  },
+  {
+    name: 'every write restarts the timer of the daemon',
+    source:
+      'a debounce in place of a period: under steady writes, the key of a dead writer stays stale',
+    code: [patch(database, 'write', 'state.due.size === 0', 'true')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'the confirmation of an earlier write counts for the last one',
+    source: `${paper} 4.1: the last write of a dead writer is never invalidated`,
+    code: [
+      patch(
+        database,
+        'noteInvalidated',
+        'due?.writer !== writer || due.number !== number',
+        'due === undefined',
+      ),
+    ],
+    shownBy: 'that one write is invalidated says nothing of the next',
+    spec: brokenSpec('MCInvalidationDaemonBrokenAnyWrite.cfg', 'NoWriteForgottenInv'),
+  },
+  {
+    name: 'a snapshot leaves out the keys that are due',
+    source: 'compaction keeps the rows and drops the unsent part of the log: a stale value stays',
+    code: [patch(database, 'compacted', 'due: [...due]', 'due: []')],
+    shownBy: 1,
   },
 ];

@@ -17,7 +17,8 @@ import { newerThan, type Server, type ServerStep, withRecord } from './store.ts'
 import { gains, ownersOf, type View } from './view.ts';
 
 /** Views may come late, and some not at all.
- *  @spec ConsistentHashing!Hear */
+ *  @spec ConsistentHashing!Hear
+ *  @spec Streaming!Hear */
 export function hear(state: Server, view: View): ServerStep | undefined {
   if (view.version <= state.view.version) return undefined;
   const record: ServerRecord = { type: 'view', view };
@@ -45,6 +46,7 @@ export function fetchAll(state: Server): readonly RingEffect[] {
   return [...missing(state).map((node) => fetchFrom(state, node)), setTimer('fetch')];
 }
 
+/** @spec Streaming!Ready */
 export function ready({ self: source, setting, view }: Server): RingEffect {
   return send({ type: 'Ready', source, dest: setting.service, view: view.version });
 }
@@ -54,7 +56,8 @@ function fetchFrom(state: Server, dest: NodeId): RingEffect {
   return send({ type: 'Fetch', source, dest, view, piece: copiedFrom(state, dest) });
 }
 
-/** As many pieces as make a batch, and of them what the new owner gets. */
+/** As many pieces as make a batch, and of them what the new owner gets.
+ *  @spec Streaming!SendCopy */
 export function sendCopy(
   { setting, view, entries: all }: Server,
   { source: dest, dest: source, piece }: MessageOf<'Fetch'>,
@@ -67,7 +70,8 @@ export function sendCopy(
   return send({ type: 'Copy', source, dest, view: view.version, piece, next, entries });
 }
 
-/** @spec ConsistentHashing!TakeCopy */
+/** @spec ConsistentHashing!TakeCopy
+ *  @spec Streaming!TakeCopy */
 export function takeCopy(state: Server, message: MessageOf<'Copy'>): ServerStep | undefined {
   const { source: from, view, piece, next } = message;
   if (view !== state.view.version) return undefined;

@@ -24,16 +24,11 @@ export const equivalents: Readonly<Record<string, string>> = {
   'consistent-hashing.ts consistentHashing: 100 => 101': batches,
   'consistent-hashing.ts consistentHashing: 64 => 63': places,
   'consistent-hashing.ts consistentHashing: 64 => 65': places,
-  'client.ts wantedBy: 1 => 2': 'versions may leave out a count',
   'message.ts isNewer: (one[differing] as number) > (other[differing] as number) => (one[differing] as number) >= (other[differing] as number)':
     'these two differ, or there are none',
-  'copy.ts missing: node !== self && !isCopyComplete(copiedFrom(state, node)) => !isCopyComplete(copiedFrom(state, node))':
-    'a node that asks itself as well has nothing for itself',
   'view.ts isQuorum: nodes, owners.old => owners.old, nodes': twoOfThree,
   'view.ts isQuorum: nodes, owners.new => owners.new, nodes': twoOfThree,
   'ring-service.ts join: ...next, node => node, ...next': noOrder,
-  'copy.ts hear: persist(record), ...fetchAll(next) => ...fetchAll(next), persist(record)':
-    'a Fetch promises nothing: a node that forgets the view asks again when it hears of it',
   'ring.ts firstPlace: 0 => 1':
     'keys in front of the first place begin at the second one, for everybody alike',
   'message.ts nothing: 0 => 1 #2': 'nobody writes with the count 0, so the rest is never compared',

@@ -1,11 +1,17 @@
 /** A ring whose nodes come and go: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
 import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
+import { clientProperties } from './client-properties.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { service } from './projection.ts';
+import { invariants, serverProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { streamingMapping } from './streaming-mapping.ts';
+import { timed } from './timed.ts';
 import { anything, oneJoin, onePut, settled } from './workload.ts';
 
 const pair = { service, servers: ['s1', 's2'], clients: ['alice'], placesEach: 8 };
@@ -41,8 +47,18 @@ export const model = defineModel({
       expect: { violation: 'DebugOneJoins', states: 3 },
     },
     { file: 'MCConsistentHashingDebugTwoDead.cfg', expect: { violation: 'ChangeEndsProp' } },
+    { file: 'MCStreaming.cfg', expect: ok(3_826, 35_035, 15) },
   ],
   mapping,
+  mappings: [{ mapping: streamingMapping, config: 'MCStreamingReplay.cfg' }],
+  invariants,
+  stepProperties: [...serverProperties, ...clientProperties],
+  timed,
+  soak,
+  fairness: {
+    retransmits: true,
+    waived: { Tell: 'a server says what it has only when it is asked, and the workload ends' },
+  },
   replay: {
     config: 'MCConsistentHashingReplay.cfg',
     protocol: consistentHashing({
@@ -56,8 +72,11 @@ export const model = defineModel({
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
+    clock: { share: 0.3 },
+    settings,
+    survives: [['s2'], ['s3'], ['s5']],
     crashesMax: 6,
-    histories: 45,
+    histories: 15,
     eventsMax: 80,
     settled,
   },

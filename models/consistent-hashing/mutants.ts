@@ -24,30 +24,35 @@ export const mutants: readonly Mutant[] = [
         'murmur3(key) % members.length',
       ),
     ],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenModulo.cfg', 'MinimalMovementInv'),
   },
   {
     name: 'two places of one node count as two copies',
     source: `${dynamo}: the preference list skips places of nodes that are in it already`,
     code: [patch(ring, 'ownersOnRing', ' && !owners.includes(node)', '')],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenByPlace.cfg', 'ReplicasDistinctInv'),
   },
   {
     name: 'the new owners answer before they have the data',
     source: `${cassandra}: reads go to the old owners while ranges are pending`,
     code: [patch(view, 'isQuorum', 'includesMajority(nodes, owners.old) && ', '')],
+    shownBy: 4,
     spec: brokenSpec('MCConsistentHashingBrokenNewOwners.cfg', 'ReadFindsAckedWriteInv'),
   },
   {
     name: 'only the old owners are asked until the ring has changed',
     source: `${cassandra}: writes go to pending owners too`,
     code: [patch(view, 'isQuorum', ' && includesMajority(nodes, owners.new)', '')],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenOldOwners.cfg', 'RefinesNewestVersion'),
   },
   {
     name: 'the ring changes before the data is there',
     source: cassandra,
     code: [patch(copy, 'isReady', '!gains(state.view, state.self)', 'state.view.version > 0')],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenUnfinished.cfg', 'ReadFindsAckedWriteInv'),
   },
   {
@@ -61,18 +66,21 @@ export const mutants: readonly Mutant[] = [
         '[...state.copied.values()].some(isCopyComplete)',
       ),
     ],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenOneCopy.cfg', 'ReadFindsAckedWriteInv'),
   },
   {
     name: 'what was copied for an earlier change counts for this one',
     source: 'a join that was given up, and is tried again',
     code: [patch(store, 'withRecord', 'copied: new Map()', 'copied: state.copied')],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenEarlierCopy.cfg', 'NoKeyUnownedInv'),
   },
   {
     name: 'two nodes join one range, and the first to be ready commits for both',
     source: `${cassandra}: two bootstraps at once`,
     code: [patch(service, 'hearReady', 'view !== state.view.version', 'view < 0')],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenTwoJoins.cfg', 'ReadFindsAckedWriteInv'),
   },
   {
@@ -87,6 +95,7 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(store, 'tell', 'view: state.view.version', 'view: request.view.version'),
     ],
+    shownBy: 2,
     spec: brokenSpec('MCConsistentHashingBrokenOldView.cfg', 'ReadFindsAckedWriteInv'),
   },
   {
@@ -101,5 +110,24 @@ export const mutants: readonly Mutant[] = [
         'ownersOf(state.setting, state.view, `"${operation.key}"`)',
       ),
     ],
+    shownBy: 2,
+  },
+  {
+    name: 'tombstones are not streamed to a new owner',
+    source: 'a deletion that stays behind: an older replica brings the deleted value back',
+    code: [
+      patch(
+        copy,
+        'sendCopy',
+        'filter: isGained',
+        'filter: (one) => one[1].value !== null && isGained(one)',
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a node is ready as soon as one stream has ended',
+    source: `${cassandra}: the node that was streamed from may not own every key`,
+    spec: brokenSpec('MCStreamingBrokenOneStream.cfg', 'MajorityStreamedInv'),
   },
 ];

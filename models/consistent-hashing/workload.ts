@@ -16,6 +16,8 @@ import type { Command } from '../../impl/consistent-hashing/ring-service.ts';
 import { isChanging, ownersOf } from '../../impl/consistent-hashing/view.ts';
 import type { Value } from '../../impl/lib/key-value.ts';
 import { serverOf, serversOf, service, serviceOf, x } from './projection.ts';
+import { settings } from './settings.ts';
+import { sourcesOf } from './streaming-mapping.ts';
 
 const call = (node: string, operation: Operation): Event => callAny(node, operation);
 export const get = (node: string, key = x) => call(node, { type: 'get', key });
@@ -30,26 +32,32 @@ export const other = 'tua';
 /** As x, but in the last piece. */
 export const last = 'age';
 
+/** In the same piece of a server's map as x. */
+const besideX = 'ld';
+
 export function anything(world: World): readonly Event[] {
   const enough = giveUpAfter(world, 40);
   const all = world.history.length;
   if (all >= 40) return enough;
+  const others = settings.of(world)?.otherKeys ?? [other, last];
+  const second = [...others, besideX][world.time % 3];
+  const value = all % 3 === 2 ? null : `v${all + 1}`;
   const calls = freeClients(world).flatMap((client) =>
-    [x, other].flatMap((key) => [get(client, key), put(client, `v${all + 1}`, key)]),
+    [x, second].flatMap((key) => [get(client, key), put(client, value, key)]),
   );
   return [...calls, ...commands(world), ...enough];
 }
 
-/** Each time another node leaves. */
+/** Each time another node joins or leaves. Most changes wait for some data. */
 function commands(world: World): readonly Event[] {
   if (world.nodes.get(service)?.up !== true) return [];
   const { setting, view } = serviceOf(world);
-  if (view.version > 3) return [];
+  if (view.version > 5 || view.version > world.history.length + 1) return [];
+  const anyOf = (nodes: readonly string[]) => nodes.slice(world.time % nodes.length).slice(0, 1);
   const outside = serversOf(world).filter((node) => !view.new.includes(node));
-  const leaving = view.new.slice(view.version % view.new.length).slice(0, 1);
   return [
-    ...outside.slice(0, 1).map(join),
-    ...(view.new.length > setting.copies ? leaving.map(leave) : []),
+    ...anyOf(outside).map(join),
+    ...(view.new.length > setting.copies ? anyOf(view.new).map(leave) : []),
   ];
 }
 
@@ -68,6 +76,12 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
   const { view } = serviceOf(world);
+  const down = [...world.nodes].filter(([, { up }]) => !up).map(([name]) => name);
+  // A change waits for every node that may gain keys. The service goes on sending its view to a node that is down.
+  if (down.some((name) => serversOf(world).includes(name)))
+    return !isChanging(view) || down.some((name) => sourcesOf(name, view).size > 0)
+      ? undefined
+      : 'the ring changes for ever, although only an old owner is down: ChangeEndsProp';
   if (isChanging(view)) return 'the ring changes for ever: ChangeEndsProp';
   const late = serversOf(world).find((name) => serverOf(world, name).view.version < view.version);
   if (late !== undefined) return `${late} never hears of the last change`;

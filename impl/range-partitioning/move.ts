@@ -1,11 +1,12 @@
 /**
- * How a range moves from one server to another. The old owner keeps a list of the entries that the new owner may lack. At first
- * that is everything, and each write puts its entry back on the list: so the copy and the catch-up are the same code. When the
- * list is empty the old owner fences the range.
+ * How a range moves from one server to another. The old owner keeps a backlog of the entries that the new owner may lack. At first
+ * that is everything, and each write adds its entries: so the copy and the catch-up are the same code. When the backlog is empty,
+ * or does not shrink, the old owner fences the range.
  */
 
 import { valueAt } from '../lib/collections/large-map.ts';
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
+import { acknowledged, type Backlog, backlogOf, fitsBatch, isEmpty, nextBatch } from './backlog.ts';
 import {
   type Entry,
   keyOf,
@@ -27,7 +28,7 @@ export function hear(state: Server, map: ShardMap): ServerStep | undefined {
   return { state: next, effects: [persist(record), ...timerEffects(state, next)] };
 }
 
-/** Each range that moves away has a list of entries to send. It begins with all of them. */
+/** Each range that moves away has a backlog. It begins with all entries. */
 export function withLists(state: Server): Server {
   const leaving = state.map.ranges.filter(({ owner, to }) => owner === state.self && to !== null);
   const lists = leaving.map(
@@ -37,13 +38,13 @@ export function withLists(state: Server): Server {
 }
 
 /** The keys of the range and the whole client table, since a retry may come to the next owner. */
-function versionsFor({ entries, map }: Server, range: Range): ReadonlyMap<string, number> {
+function versionsFor({ entries, map }: Server, range: Range): Backlog {
   const isNeeded = (name: string) => {
     const key = keyOf(name);
     return key === undefined || rangeAt(map, key) === range;
   };
   const all = [...entries.values()].flatMap((piece) => [...piece]);
-  return new Map(all.flatMap(([name, { version }]) => (isNeeded(name) ? [[name, version]] : [])));
+  return backlogOf(all.flatMap(([name, { version }]) => (isNeeded(name) ? [[name, version]] : [])));
 }
 
 /** At most one batch. An empty copy is sent too: its answer says that the next owner knows of the move.
@@ -52,9 +53,9 @@ export function sendCopy(state: Server, epoch: number): ServerStep | undefined {
   const dest = rangeOf(state.map, epoch)?.to;
   const list = state.unsent.get(epoch);
   if (!dest || list === undefined) return undefined;
-  const entries = [...list.keys()]
-    .slice(0, state.setting.batch)
-    .map((name): NamedEntry => [name, valueAt(state.entries, name) as Entry]);
+  const entries = nextBatch(list, state.setting.batch).map(
+    (name): NamedEntry => [name, valueAt(state.entries, name) as Entry],
+  );
   return { state, effects: [send({ type: 'Copy', source: state.self, dest, epoch, entries })] };
 }
 
@@ -71,15 +72,18 @@ export function takeCopy(state: Server, message: MessageOf<'Copy'>): ServerStep 
   return { state: withRecord(state, record), effects: [persist(record), copied] };
 }
 
-/** What was written since the copy was sent stays on the list. */
+/** What was written since the copy was sent stays in the backlog. Progress restarts the retransmission timer. */
 export function crossOff(state: Server, message: MessageOf<'Copied'>): ServerStep | undefined {
   const { epoch, versions } = message;
   const list = state.unsent.get(epoch);
   if (list === undefined) return undefined;
-  const there = new Map(versions);
-  const left = new Map([...list].filter(([name, needed]) => (there.get(name) ?? 0) < needed));
+  const left = acknowledged(list, versions, state.setting.batch);
+  if (left === undefined) return undefined;
   const next = { ...state, unsent: new Map(state.unsent).set(epoch, left) };
-  if (left.size > 0) return sendCopy(next, epoch);
+  if (!isEmpty(left)) {
+    const copy = sendCopy(next, epoch)?.effects ?? [];
+    return { state: next, effects: [...copy, setTimer(`copy ${epoch}`, ticks.copy)] };
+  }
   const { self: source, setting } = state;
   const ready = send({ type: 'Ready', source, dest: setting.service, epoch });
   const closed = fence(next, epoch) ?? { state: next, effects: [] };
@@ -98,12 +102,13 @@ export function fence(state: Server, epoch: number): ServerStep | undefined {
 }
 
 /**
- * A range that is written all the time never has an empty list. So it is closed as soon as the rest fits into one message, and
- * not before: a large range stays open while it is copied.
+ * A range that is written all the time never has an empty backlog. So it is closed when the rest fits into one message, or when
+ * the copy does not catch up, and not before: a large range stays open during its first pass.
  */
 export function fenceInTime(state: Server, timer: string, epoch: number): ServerStep | undefined {
-  const left = state.unsent.get(epoch)?.size ?? 0;
-  if (left <= state.setting.batch) return fence(state, epoch);
+  const left = state.unsent.get(epoch);
+  if (left === undefined) return undefined;
+  if (left.isStalled || fitsBatch(left, state.setting.batch)) return fence(state, epoch);
   return { state, effects: [setTimer(timer, ticks.fence)] };
 }
 

@@ -7,6 +7,7 @@ import { type LargeMap, valueAt, withValue } from '../lib/collections/large-map.
 import { persist, send } from '../lib/effects.ts';
 import type { Answer, Operation } from '../lib/key-value.ts';
 import type { NodeId, Step } from '../protocol.ts';
+import { type Backlog, withWritten } from './backlog.ts';
 import {
   clientName,
   type Entry,
@@ -32,7 +33,7 @@ export interface Server {
    * a crash that is all of them. A client can have a newer version by now, from a write to another range. The move does not wait
    * for that.
    */
-  readonly unsent: ReadonlyMap<number, ReadonlyMap<string, number>>;
+  readonly unsent: ReadonlyMap<number, Backlog>;
 }
 
 export type ServerStep = Step<Server, ShardEffect>;
@@ -119,7 +120,7 @@ function withUnsent({ unsent }: Server, epoch: number, entries: readonly NamedEn
   const others = unsent.get(epoch);
   if (others === undefined) return unsent;
   const versions = entries.map(([name, { version }]) => [name, version] as const);
-  return new Map(unsent).set(epoch, new Map([...others, ...versions]));
+  return new Map(unsent).set(epoch, withWritten(others, versions));
 }
 
 export function versionOf({ entries }: Server, name: string): number {

@@ -9,7 +9,6 @@ const again = 'a node that has the newest map gets it once more, and ignores it'
 const same = 'an entry that is written once more with the same version is the same entry';
 
 export const equivalents: Readonly<Record<string, string>> = {
-  'move.ts fenceInTime: 0 => 1': 'a batch has at least one entry',
   'server.ts goOn: ...copy, look(state) => look(state), ...copy': anyOrder,
   'message.ts ticks: 5 => 4 #2': anyTime,
   'range-partitioning.ts rangePartitioning: 20 => 19': anyTime,
@@ -30,7 +29,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'map-service.ts tell: owner, to => to, owner': anyOrder,
   'map-service.ts decide: ...old.flatMap(forget), ...watch(next, changed) => ...watch(next, changed), ...old.flatMap(forget)':
     'what ends and what begins have timers with different names',
-  'map-service.ts mapServiceProgram.compacted: 1 => 0': newest,
   'map-service.ts mapServiceProgram.compacted: 1 => 2': newest,
   'shards.ts write: number <= versionOf(state, clientName(source)) => number < versionOf(state, clientName(source))':
     'a retry was answered by `read`',

@@ -5,7 +5,10 @@ import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { service } from './projection.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 import { anything, oneMove, settled } from './workload.ts';
 
 const never = Number.POSITIVE_INFINITY;
@@ -43,6 +46,17 @@ export const model = defineModel({
     { file: 'MCSplitMergeDebugOld.cfg', expect: { violation: 'DebugNewestRanges', states: 2 } },
   ],
   mapping,
+  invariants,
+  stepProperties,
+  timed,
+  soak,
+  fairness: {
+    retransmits: true,
+    waived: {
+      Ask: 'the workload ends, while the clients of the specification ask for ever',
+      Hear: 'a server gets a map only if it concerns the server, or when a request shows that its own is old',
+    },
+  },
   replay: {
     config: 'MCRangeMoveReplay.cfg',
     protocol: rangePartitioning({
@@ -54,8 +68,10 @@ export const model = defineModel({
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
+    clock: { share: 0.25 },
+    settings,
     crashesMax: 6,
-    histories: 35,
+    histories: 22,
     eventsMax: 120,
     settled,
   },

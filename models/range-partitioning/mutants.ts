@@ -2,6 +2,7 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const moves = 'impl/range-partitioning/move.ts';
+const backlog = 'impl/range-partitioning/backlog.ts';
 const shards = 'impl/range-partitioning/shards.ts';
 const service = 'impl/range-partitioning/map-service.ts';
 const migration = 'MongoDB, chunk migration: clone, catch up, critical section, commit';
@@ -107,8 +108,8 @@ export const mutants: readonly Mutant[] = [
       patch(
         moves,
         'crossOff',
-        '(there.get(name) ?? 0) < needed',
-        'there.get(name) !== versionOf(state, name) || needed < 0',
+        'acknowledged(list, versions,',
+        'acknowledged(list, versions.filter(([name, version]) => version === versionOf(state, name)),',
       ),
     ],
     shownBy: 'A shard does not wait for a client that writes to another one',
@@ -131,5 +132,24 @@ export const mutants: readonly Mutant[] = [
     code: [patch(service, 'watch', 'setting.giveUpAfter', 'Number.POSITIVE_INFINITY')],
     shownBy: 'The new owner dies during the copy, and the shard stays where it was',
     spec: brokenSpec('MCRangeMoveBrokenForever.cfg', 'MoveCompletesProp'),
+  },
+  {
+    name: 'a duplicate acknowledgement sends another copy',
+    source: "RFC 1123, 4.2.3.1, the Sorcerer's Apprentice bug: the cost of a move is quadratic",
+    code: [
+      patch(
+        moves,
+        'crossOff',
+        'if (left === undefined) return undefined;',
+        'if (left === undefined) return sendCopy(state, epoch);',
+      ),
+    ],
+    shownBy: 12,
+  },
+  {
+    name: 'a range that is written faster than it is copied is never fenced',
+    source: 'a catch-up that does not converge: the busiest range is the one that cannot move',
+    code: [patch(backlog, 'acknowledged', 'isStalled || 2 * written.size > pass.length', 'false')],
+    shownBy: 'soak',
   },
 ];

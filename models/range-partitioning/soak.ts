@@ -1,0 +1,136 @@
+/** The soak: mostly writes, some of them to hot keys, while an operator keeps moving, splitting and merging ranges. */
+import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
+import type { MapService } from '../../impl/range-partitioning/map-service.ts';
+import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
+import { service } from './projection.ts';
+import {
+  copyTicks,
+  fenceTicks,
+  movingEpochs,
+  retryTicks,
+  tellTicks,
+  timedInSoak,
+} from './properties.ts';
+import { servers } from './settings.ts';
+import { merge, move, split } from './workload.ts';
+
+interface Setting {
+  readonly batch: number;
+  /** The number of keys that get most of the writes. */
+  readonly hotKeys: number;
+}
+
+const clients = nodeNames('c', 5);
+const keys = nodeNames('k', 24);
+const [roundTripMin, roundTrip, operatorTicks, lookAfter] = [1, 2, 20, 20];
+
+/** One pass over the largest range and the client table: one round trip for each batch. */
+const passTicks = ({ batch }: Setting): number =>
+  Math.ceil((keys.length + clients.length) / batch) * roundTrip;
+
+/** After the fence, the rest of one pass and one more are copied. Then the service commits. */
+const closedTicks = (setting: Setting): number => 2 * passTicks(setting) + roundTrip;
+
+/** Passes that halve add up to two, and to a last batch of each. The first that does not halve leads to the fence. */
+function moveTicks(setting: Setting): number {
+  const lastBatches = Math.ceil(Math.log2(keys.length + clients.length)) * roundTrip;
+  const openTicks = tellTicks + copyTicks + 2 * passTicks(setting) + lastBatches + fenceTicks;
+  return openTicks + closedTicks(setting);
+}
+
+/** A client pauses and waits for a closed range. It is then refused, gets the map and asks again, twice if the map changes. */
+const waitTicks = (setting: Setting): number =>
+  2 + closedTicks(setting) + 2 * (retryTicks + 3 * roundTrip);
+
+/** One move at a time. */
+function operator({ isLoaded, state, random }: SoakView): readonly Event[] {
+  const current = state<MapService>(service);
+  if (!isLoaded || current === undefined || movingEpochs(current).length > 0) return [];
+  const { ranges } = current.map;
+  const cuts = ranges.slice(1).filter(({ owner }, at) => owner === ranges[at]?.owner);
+  if (cuts.length > 0 && random.chance(0.5)) return [merge(random.pick(cuts).from)];
+  const at = random.pick(keys);
+  if (ranges.length < 3 && ranges.every(({ from }) => from !== at) && random.chance(0.3))
+    return [split(at)];
+  const { from, owner } = random.pick(ranges);
+  return [move(random.pick(servers.filter((server) => server !== owner)), from)];
+}
+
+/** Each server has one Copy in flight, and repeats it when its timer fires. */
+function isStopAndWait({ sent, now, memory }: SoakView<Setting, { now: number; copies: number }>) {
+  const [ticks, copies] = [now - memory.now + 1, sent('Copy') - memory.copies];
+  Object.assign(memory, { now, copies: sent('Copy') });
+  const limit = ticks / roundTripMin + servers.length * (1 + ticks / copyTicks);
+  return copies <= limit || `${copies} copies were sent in ${ticks} ticks`;
+}
+
+/** In each retry period a client may be refused and ask for the map. A move sends a message a tick in each direction. */
+const messagesPerTick = clients.length * (2 / roundTripMin) + 2 / roundTripMin + 1;
+
+const sameSizes = { waived: 'a message has one operation, one batch or one map' };
+const noFailover = { waived: 'a range has one server, and does not answer while that is away' };
+
+export const soak = defineSoak({
+  draw: (fc) => fc.record({ batch: fc.constantFrom(1, 2, 4), hotKeys: fc.constantFrom(2, 6, 24) }),
+  memory: () => ({ now: 0, copies: 0 }),
+  cluster: (setting) =>
+    rangePartitioning({
+      service,
+      servers,
+      clients,
+      batch: setting.batch,
+      lookAfter,
+      giveUpAfter: moveTicks(setting) + tellTicks,
+    }),
+  load({ setting, random, sequence, last }) {
+    const value = `v${sequence}`;
+    const key =
+      keys[sequence] ?? random.pick(random.chance(0.8) ? keys.slice(0, setting.hotKeys) : keys);
+    const previous = last?.operation as { type: string; key: string } | undefined;
+    if (sequence < keys.length) return { type: 'put', key, value };
+    if (previous?.type === 'get' && last?.outcome?.type === 'ok')
+      return { type: 'cas', key: previous.key, from: last.outcome.output, to: value };
+    if (random.chance(0.2)) return { type: 'get', key };
+    return { type: 'put', key, value: random.chance(0.1) ? null : value };
+  },
+  operator,
+  operatorTicks,
+  finalReads: ({ client }) => (client === 'c1' ? keys.map((key) => ({ type: 'get', key })) : []),
+  recoversFrom: [
+    'node down',
+    'slow node',
+    // Long enough for a move to be given up.
+    { kind: 'network outage', ticks: moveTicks({ batch: 1, hotKeys: 0 }) + 2 * operatorTicks },
+    'packet loss',
+  ],
+  runs: 5,
+  ticks: 100,
+  settleTicks: moveTicks,
+  timed: (setting) => [
+    ...timedInSoak,
+    within<MapService>('a move ends in time, however busy its range is', {
+      appliesTo: (_, node) => node === service,
+      pending: movingEpochs,
+      ticks: moveTicks(setting),
+      needsNetwork: true,
+    }),
+  ],
+  bounds: {
+    starvationTicks: waitTicks,
+    recoveryTicks: (setting) => tellTicks + copyTicks + lookAfter + waitTicks(setting),
+    failoverTicks: noFailover,
+    errorRate: 0,
+    errorRateWithFault: noFailover,
+    // A request and its answer; a write's two entries, each copied and acknowledged; a refusal, and asking for the map.
+    messagesPerOperation: ({ batch }) => 2 + 4 / batch + 4,
+    messagesPerOperationWithFault: noFailover,
+    bytesPerOperation: sameSizes,
+    bytesPerOperationWithFault: sameSizes,
+    messagesPerTickInOutage: messagesPerTick,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+  checks: [{ name: 'a copy is stop-and-wait', at: 'always', holds: isStopAndWait }],
+});

@@ -6,14 +6,25 @@
 
 import { isNextBatch, readBatch } from '../lib/batch-copier.ts';
 import { persist, send } from '../lib/effects.ts';
-import type { MessageOf, MigrationEffect, StoreRecord } from './message.ts';
+import type { Change, MessageOf, MigrationEffect, StoreRecord } from './message.ts';
 import { isClosed, type Phase, stepOf } from './phase.ts';
-import { type Store, type StoreStep, sideOf, withRecord } from './store.ts';
+import {
+  type Store,
+  type StoreStep,
+  serves,
+  sideOf,
+  withoutChangesUpTo,
+  withRecord,
+} from './store.ts';
 
-/** From here on the store serves, or it does not: the fence is this record.
- *  @spec OrderedMigration!Hear */
+/**
+ * From here on the store serves, or it does not: the fence is this record. The service waits from the fence until the follower
+ * has the whole log, so a store goes on serving while the follower is far behind. The migrator sends the phase again.
+ * @spec OrderedMigration!Hear
+ */
 export function hear(state: Store, phase: Phase): StoreStep | undefined {
   if (phase.number <= state.phase.number) return undefined;
+  if (isClosed(phase) && serves(state) && state.log.size > state.setting.lagMax) return undefined;
   const record: StoreRecord = { type: 'heard', phase };
   const next = withRecord(state, record);
   return { state: next, effects: [persist(record), ...progress(next)] };
@@ -65,10 +76,10 @@ export function sendLog(state: Store, request: MessageOf<'ReadLog'>): StoreStep 
   const { copy, after } = request;
   if (copy !== phase.copy) return undefined;
   if (follows(state)) return undefined;
-  const log = state.log.filter(({ at }) => at > after);
-  const changes = log.slice(0, setting.batch);
+  const next = withoutChangesUpTo(state, after);
+  const changes: Change[] = [];
+  for (const change of next.log.values()) if (changes.push(change) === setting.batch) break;
   const closed = isClosed(phase) ? phase.number : null;
-  const next = { ...state, log };
   if (changes.length === 0 && closed === null) return { state: next, effects: [] };
   return {
     state: next,

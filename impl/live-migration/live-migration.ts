@@ -19,6 +19,8 @@ export interface LiveMigrationOptions extends Pick<Setting, 'x' | 'y' | 'migrato
   readonly batch?: number;
   /** Default 100. */
   readonly giveUpAfter?: number;
+  /** Default: four batches, which is about what a follower that keeps up lacks between two polls. */
+  readonly lagMax?: number;
   /** Default `off`. */
   readonly first?: 'off' | 'ready';
 }
@@ -30,7 +32,9 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
   if (!Number.isSafeInteger(batch) || batch < 1)
     throw new RangeError('batch must be a whole number, and at least 1');
-  const setting: Setting = { x, y, migrator, batch, giveUpAfter, first: firstPhase(first) };
+  const { lagMax = 4 * batch } = options;
+  if (!(lagMax >= 0)) throw new RangeError('lagMax must be at least 0');
+  const setting: Setting = { x, y, migrator, batch, lagMax, giveUpAfter, first: firstPhase(first) };
   const [store, instance] = [storeProgram(setting), instanceProgram(setting)];
   const carrier = migratorProgram(setting);
   const protocol: Protocol<MigrationProgram> = {

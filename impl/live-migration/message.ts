@@ -54,7 +54,8 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 
 export type StoreRecord =
   | { readonly type: 'heard'; readonly phase: Phase }
-  | { readonly type: 'written'; readonly change: Change }
+  /** `acknowledged`: the other store is known to have the changes up to this one, so a restart leaves them out of the log. */
+  | { readonly type: 'written'; readonly change: Change; readonly acknowledged?: number }
   | { readonly type: 'followed'; readonly changes: readonly Change[] }
   | { readonly type: 'copied'; readonly copy: Copy }
   | { readonly type: 'meddled'; readonly row: Row }
@@ -79,6 +80,8 @@ export interface Setting {
   readonly migrator: NodeId;
   /** About so many rows, and at most so many changes, travel in one message. */
   readonly batch: number;
+  /** A store closes for a switch only when the other one lacks at most so many changes. */
+  readonly lagMax: number;
   /** After so many ticks with both stores closed the migrator goes back. */
   readonly giveUpAfter: number;
   /** With `ready` nothing is copied: both stores are empty, or a backup of X was loaded into Y while nobody wrote. */

@@ -87,7 +87,11 @@ function receive(state: Migrator, message: Message): MigratorStep {
         after: message.last,
       });
     case 'Log':
-      if (message.changes.length > 0) return pass({ ...message, source, dest: follower });
+      if (message.changes.length > 0) {
+        // While the other store still serves, a switch costs nothing, and may wait for a follower that is catching up.
+        const wait = message.closed === null ? watch(state) : [];
+        return { state, effects: [send({ ...message, source, dest: follower }), ...wait] };
+      }
       // The other store has closed for this phase, and nothing is left in its log.
       return message.closed === phase.number ? forward(state) : undefined;
     default:

@@ -17,7 +17,7 @@ export type StoreProgram = Program<Store, Message, StoreRecord, never, Row, Migr
 
 export function storeProgram(setting: Setting): StoreProgram {
   const recover = (self: NodeId, records: readonly StoreRecord[]): Store => {
-    const empty = { rows: new Map(), last: 0, log: [], copied: 0, changed: new Map() };
+    const empty = { rows: new Map(), last: 0, log: new Map(), copied: 0, changed: new Map() };
     return records.reduce(withRecord, { setting, self, phase: setting.first, ...empty });
   };
   return {
@@ -25,7 +25,7 @@ export function storeProgram(setting: Setting): StoreProgram {
     compacted(self, records) {
       const { phase, rows, last, log, copied, changed } = recover(self, records);
       const all = { rows: entriesOf(rows), changed: entriesOf(changed) };
-      return [{ type: 'snapshot', phase, last, log, copied, ...all }];
+      return [{ type: 'snapshot', phase, last, log: [...log.values()], copied, ...all }];
     },
     receive(state, message) {
       switch (message.type) {

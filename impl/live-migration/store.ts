@@ -4,6 +4,7 @@
  */
 
 import { type LargeMap, valueAt, withoutKey, withValue } from '../lib/collections/large-map.ts';
+import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { persist, send } from '../lib/effects.ts';
 import type { Value } from '../lib/key-value.ts';
 import type { NodeId, Step } from '../protocol.ts';
@@ -26,8 +27,8 @@ export interface Store {
   readonly rows: LargeMap<Value>;
   /** So many changes it has, its own and those of the other store. */
   readonly last: number;
-  /** Changes that the other store may lack. */
-  readonly log: readonly Change[];
+  /** Changes that the other store may lack, by their place in the log. The last one is `last`. */
+  readonly log: ReadonlyMap<number, Change>;
   /** So many pieces of the table were copied in this phase. */
   readonly copied: number;
   /**
@@ -49,7 +50,7 @@ export function withRecord(state: Store, record: StoreRecord): Store {
     case 'heard':
       return withPhase(state, record.phase);
     case 'written':
-      return withWrite(state, record.change);
+      return withWrite(withoutChangesUpTo(state, record.acknowledged ?? 0), record.change);
     case 'followed':
       return record.changes.reduce(withChange, state);
     case 'copied':
@@ -57,7 +58,8 @@ export function withRecord(state: Store, record: StoreRecord): Store {
     case 'meddled':
       return { ...state, rows: withRow(state.rows, record.row) };
     case 'snapshot': {
-      const { phase, last, log, copied } = record;
+      const { phase, last, copied } = record;
+      const log = sortedMap(record.log.map((change) => [change.at, change] as const));
       const [rows, changed] = [largeMap(record.rows), largeMap(record.changed)];
       return { ...state, phase, rows, last, log, copied, changed };
     }
@@ -82,7 +84,7 @@ function withPhase(state: Store, phase: Phase): Store {
     ...state,
     phase,
     last: isNew ? 0 : state.last,
-    log: keepsLog ? state.log : [],
+    log: keepsLog ? state.log : new Map(),
     copied: copiesRows ? 0 : state.copied,
     changed: new Map(),
   };
@@ -92,7 +94,16 @@ function withPhase(state: Store, phase: Phase): Store {
 function withWrite(state: Store, change: Change): Store {
   const rows = change.rows.reduce(withRow, state.rows);
   if (change.at === 0) return { ...state, rows };
-  return { ...state, rows, last: change.at, log: [...state.log, change] };
+  return { ...state, rows, last: change.at, log: withEntry(state.log, change.at, change) };
+}
+
+export function withoutChangesUpTo(state: Store, acknowledged: number): Store {
+  let { log } = state;
+  for (const at of state.log.keys()) {
+    if (at > acknowledged) break;
+    log = without(log, at);
+  }
+  return { ...state, log };
 }
 
 function withChange(state: Store, { at, rows }: Change): Store {
@@ -113,7 +124,7 @@ function withCopy(state: Store, { from, to, at, rows }: Copy): Store {
   return { ...state, rows: copied.reduce(withRow, new Map(kept)), copied: to };
 }
 
-function serves(state: Store): boolean {
+export function serves(state: Store): boolean {
   return stepOf(state.phase).serves === sideOf(state);
 }
 
@@ -137,7 +148,8 @@ export function write(state: Store, request: MessageOf<'Request'>): StoreStep | 
     [clientName(source), number],
   ];
   const at = stepOf(state.phase).follows === undefined ? 0 : state.last + 1;
-  const record: StoreRecord = { type: 'written', change: { at, rows } };
+  const acknowledged = state.last - state.log.size;
+  const record: StoreRecord = { type: 'written', change: { at, rows }, acknowledged };
   return {
     state: withRecord(state, record),
     effects: [persist(record), answer(request)],

@@ -3,8 +3,10 @@ import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { bounded, replayed } from './scopes.ts';
+import { soak } from './soak.ts';
 import { anything, calls, restless, settled, small } from './workload.ts';
 
 const refine = {
@@ -39,14 +41,18 @@ export const model = defineModel({
     },
   ],
   mapping,
+  stepProperties,
+  timed,
+  soak,
   replay: {
     config: 'MCOrderedMigrationReplay.cfg',
     protocol: replayed,
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
+    clock: { share: 0.25 },
     crashesMax: 6,
-    histories: 35,
+    histories: 30,
     eventsMax: 200,
     settled,
   },

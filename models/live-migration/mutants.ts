@@ -137,7 +137,15 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the log is cut where it was sent, and not where it was taken',
     source: 'a replication slot that is advanced too early',
-    code: [patch(following, 'sendLog', '{ ...state, log };', '{ ...state, log: log.slice(1) };')],
+    code: [
+      patch(
+        following,
+        'sendLog',
+        'const closed =',
+        'Object.assign(next, withoutChangesUpTo(next, after + 1)); const closed =',
+      ),
+    ],
+    shownBy: 'soak',
   },
   {
     name: 'the new store does not know what instances have done',
@@ -162,5 +170,25 @@ export const mutants: readonly Mutant[] = [
     name: 'a migrator that dies begins again with the first row',
     source: 'the progress of the copy is kept in the memory of the migrator',
     spec: brokenSpec('MCOrderedMigrationBrokenForgetful.cfg', 'MigrationCompletesProp'),
+  },
+  {
+    name: 'a store closes for the switch however far the follower lags',
+    source:
+      'a cutover without a check of the replication lag: the service waits for the whole catch-up',
+    code: [
+      patch(
+        'impl/live-migration/following.ts',
+        'hear',
+        'state.log.size > state.setting.lagMax',
+        'false',
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'the log is cut only in memory',
+    source: 'a restart brings back every change since the copy, and compaction keeps them all',
+    code: [patch('impl/live-migration/store.ts', 'write', 'state.last - state.log.size', '0')],
+    shownBy: 'soak',
   },
 ];

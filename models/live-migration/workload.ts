@@ -74,7 +74,7 @@ export function settled(world: World): string | undefined {
   if (phase === undefined) return 'there is no migrator';
   const { copiesRows, follows } = stepOf(phase);
   if (copiesRows || isClosed(phase)) return `${phase.name} does not end: MigrationCompletesProp`;
-  const idle = ['x', 'y'].find((name) => storeOf(world, name).log.length > 0);
+  const idle = ['x', 'y'].find((name) => storeOf(world, name).log.size > 0);
   if (idle !== undefined) return `${idle} keeps a log that nobody needs`;
   const [x, y] = ['x', 'y'].map((name) => tableOf(world, name));
   if (follows === undefined || x === y) return undefined;

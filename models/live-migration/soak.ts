@@ -1,0 +1,99 @@
+/** The soak: reads, writes and deletes, while an operator migrates back and forth, or lets the new store follow for good. */
+import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
+import { liveMigration } from '../../impl/live-migration/live-migration.ts';
+import type { Migrator } from '../../impl/live-migration/migrator.ts';
+import { isClosed, type PhaseName, stepOf } from '../../impl/live-migration/phase.ts';
+import type { Store } from '../../impl/live-migration/store.ts';
+import { retryTicks, tellTicks, timedInSoak } from './properties.ts';
+import { goTo, settled } from './workload.ts';
+
+const instances = nodeNames('i', 3);
+const keys = nodeNames('k', 12);
+
+/** A batch takes four messages: the follower's position and the batch both pass through the migrator. */
+const batchTicks = 4;
+/** A store closes with at most 4 batches in its log. An empty one ends the switch, and the other store hears of it. */
+const closedTicks = tellTicks + (4 + 2) * batchTicks + 1;
+/** An instance pauses, waits for a switch, and may try the wrong store first. */
+const waitTicks = 2 + closedTicks + 2 * retryTicks + 2;
+
+/** The commands of each operator, by the current phase. */
+const operators: readonly Partial<Record<PhaseName, readonly PhaseName[]>>[] = [
+  { off: ['copy'], ready: ['cutover', 'cutover', 'off'], reverse: ['rollback'] },
+  { off: ['copy'], ready: ['cutover'], reverse: ['rollback'] },
+  { off: ['copy'] },
+];
+
+/** Commands come at once after a fault, when the follower is furthest behind. */
+function operator({ isLoaded, state, random, faulty, setting, phase }: SoakView): readonly Event[] {
+  const name = state<Migrator>('migrator')?.phase.name;
+  if (phase === 'rest' && name === 'reverse') return [goTo('done')];
+  const commands = name && operators[setting.operator]?.[name];
+  return isLoaded && faulty.length === 0 && commands ? [goTo(random.pick(commands))] : [];
+}
+
+const sameSizes = { waived: 'a message has one operation or one batch' };
+const noFailover = { waived: 'one store serves, and a switch needs both stores and the migrator' };
+
+export const soak = defineSoak({
+  // The follower takes a batch in 4 ticks, in which the instances write 3 changes on average.
+  draw: (fc) => fc.record({ operator: fc.constantFrom(0, 1, 2), batch: fc.constantFrom(4, 8) }),
+  cluster: ({ batch }) => liveMigration({ x: 'x', y: 'y', migrator: 'migrator', instances, batch }),
+  load({ random, sequence }) {
+    const key = keys[sequence] ?? random.pick(keys);
+    if (sequence >= keys.length && random.chance(0.5)) return { type: 'get', key };
+    return { type: 'put', key, value: random.chance(0.15) ? null : `v${sequence}` };
+  },
+  operator,
+  operatorTicks: waitTicks,
+  finalReads: () => keys.map((key) => ({ type: 'get', key })),
+  recoversFrom: [
+    {
+      name: 'follower isolated',
+      kind: 'node isolated',
+      among: ({ state }) => [stepOf((state('migrator') as Migrator).phase).follows ?? 'y'],
+    },
+    'node down',
+    'network outage',
+    'packet loss',
+  ],
+  runs: 9,
+  timed: [
+    ...timedInSoak,
+    within<Store>('a store that closes for a switch hears of its end in time', {
+      appliesTo: (_, node) => node === 'x' || node === 'y',
+      opens: ({ node, before, after }) =>
+        before && stepOf(before.phase).serves === node && after && isClosed(after.phase),
+      closes: ({ after }) => after && !isClosed(after.phase),
+      ticks: closedTicks,
+      needsNetwork: true,
+    }),
+  ],
+  bounds: {
+    starvationTicks: waitTicks,
+    // A switch that the fault has interrupted ends, and the operator may begin the next.
+    recoveryTicks: 2 * waitTicks,
+    failoverTicks: noFailover,
+    errorRate: 0,
+    errorRateWithFault: noFailover,
+    // A request and its answer, at worst a batch for each write, and in each period a poll of the follower.
+    messagesPerOperation: 2 + 4 / 2 + 2,
+    messagesPerOperationWithFault: noFailover,
+    bytesPerOperation: sameSizes,
+    bytesPerOperationWithFault: sameSizes,
+    // A message takes at least half a tick: so much for each instance, and for the two streams.
+    messagesPerTickInOutage: 2 * (instances.length + 2),
+    // The phase goes to both stores, and the follower asks for the log. One more period may begin in the measured time.
+    messagesPerTickAtRest: (4 + 1) / tellTicks,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+  checks: [
+    {
+      name: 'no phase hangs, and the stores agree',
+      at: 'end',
+      holds: ({ world }) => settled(world) ?? true,
+    },
+  ],
+});

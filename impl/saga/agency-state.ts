@@ -4,7 +4,7 @@
  */
 
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import type { AgencyRecord, Asker, Ending, Setting, Trip } from './message.ts';
 
 export interface Saga {
@@ -36,6 +36,12 @@ export interface Agency {
   readonly requests: RequestTable<Request>;
 }
 
+/** Replaces all records of the agency before it. */
+export interface AgencySnapshot extends Pick<Agency, 'last' | 'sagas'> {
+  readonly type: 'snapshot';
+  readonly requests: readonly (readonly [client: string, request: Request])[];
+}
+
 export function isAtPivot({ asked, trip }: Saga): boolean {
   return asked === trip.length;
 }
@@ -58,7 +64,14 @@ export function withSaga(state: Agency, saga: Saga): Agency {
 }
 
 /** What a record means: also how the state is found again after a crash. */
-export function withRecord(state: Agency, record: AgencyRecord): Agency {
+export function withRecord(state: Agency, record: AgencyRecord | AgencySnapshot): Agency {
+  if (record.type === 'snapshot')
+    return {
+      ...state,
+      last: record.last,
+      sagas: record.sagas,
+      requests: sortedMap(record.requests),
+    };
   if (record.type === 'begun') return withNew(state, record);
   const saga = sagaOf(state, record.saga);
   if (saga === undefined) return state;

@@ -9,6 +9,7 @@ import { timerParts } from '../lib/timer-name.ts';
 import type { Program, Step } from '../protocol.ts';
 import {
   type Agency,
+  type AgencySnapshot,
   isAtPivot,
   mayGiveUp,
   oldestOf,
@@ -50,8 +51,8 @@ export function decide(state: Agency, saga: Saga): AgencyStep {
 }
 
 /** @spec Saga!TurnBack */
-export function turnBack(state: Agency, saga: Saga): AgencyStep {
-  return move(state, { type: 'turned back', saga: saga.number, result: 'refused' });
+export function turnBack(state: Agency, saga: Saga, result: 'refused' | 'conflict'): AgencyStep {
+  return move(state, { type: 'turned back', saga: saga.number, result });
 }
 
 /**
@@ -122,11 +123,11 @@ function command(state: Agency, saga: Saga, step: number): readonly SagaEffect[]
 /** A company has done what it was asked for last, or refused it. What it says of earlier steps is old. */
 function hear(
   state: Agency,
-  { type, saga: number, step }: MessageOf<'Taken' | 'Refused'>,
+  { type, saga: number, step }: MessageOf<'Taken' | 'Refused' | 'Conflict'>,
 ): AgencyStep {
   const saga = sagaOf(state, number);
   if (saga?.phase !== 'forward' || saga.asked !== step) return undefined;
-  if (type === 'Refused') return turnBack(state, saga);
+  if (type !== 'Taken') return turnBack(state, saga, type === 'Refused' ? 'refused' : 'conflict');
   return advance(state, saga) ?? decide(state, saga);
 }
 
@@ -161,14 +162,25 @@ function fire(state: Agency, timer: string): AgencyStep {
   return due === 'patience' ? giveUp(state, saga) : { state, effects: ask(state, saga) };
 }
 
-export type AgencyProgram = Program<Agency, Message, AgencyRecord, never, never, SagaEffect>;
+export type AgencyProgram = Program<
+  Agency,
+  Message,
+  AgencyRecord | AgencySnapshot,
+  never,
+  never,
+  SagaEffect
+>;
 
 export function agencyProgram(setting: Setting): AgencyProgram {
+  const empty: Agency = { setting, last: 0, sagas: [], requests: new Map() };
   return {
     start(_self, records) {
-      const empty: Agency = { setting, last: 0, sagas: [], requests: new Map() };
       const state = records.reduce(withRecord, empty);
       return { state, effects: state.sagas.flatMap((saga) => work(state, saga)) };
+    },
+    compacted(_self, records) {
+      const { last, sagas, requests } = records.reduce(withRecord, empty);
+      return [{ type: 'snapshot', last, sagas, requests: [...requests] }];
     },
     receive(state, message) {
       switch (message.type) {
@@ -176,6 +188,7 @@ export function agencyProgram(setting: Setting): AgencyProgram {
           return serve(state, message);
         case 'Taken':
         case 'Refused':
+        case 'Conflict':
           return hear(state, message);
         case 'Closed':
           return close(state, message);

@@ -9,6 +9,7 @@ import type { NodeId, Program, Step } from '../protocol.ts';
 import type {
   Availability,
   CompanyRecord,
+  CompanySnapshot,
   Mark,
   Message,
   MessageOf,
@@ -37,15 +38,36 @@ export function take(state: Company, command: MessageOf<'Take'>): CompanyStep {
 }
 
 /**
- * What others hold may come back, so the step gets no answer, and comes again. Only the pivot does not wait: it cannot give up.
+ * What other sagas hold may come back, so a step that needs it gets no answer, and comes again.
  * @spec Saga!Refuse
  */
 export function refuse(state: Company, command: MessageOf<'Take'>): CompanyStep {
-  const { item, amount, isPivot } = command;
   if (markOf(state, command) !== undefined) return undefined;
-  const { free, held } = availabilityOf(state, item);
-  if (amount <= (isPivot ? free : free + held)) return undefined;
+  if (command.amount <= obtainable(state, command, (saga) => saga !== command.saga))
+    return undefined;
   return write(state, command, 'refused');
+}
+
+/**
+ * A pivot cannot time out. So it waits only for older sagas, and two pivots never wait for each other.
+ * @spec Saga!Conflict
+ */
+export function conflict(state: Company, command: MessageOf<'Take'>): CompanyStep {
+  if (!command.isPivot) return undefined;
+  if (markOf(state, command) !== undefined) return undefined;
+  if (command.amount <= obtainable(state, command, (saga) => saga < command.saga)) return undefined;
+  return write(state, command, 'conflict');
+}
+
+/** How many of the item are free if these sagas give back what they hold. */
+function obtainable(
+  state: Company,
+  { item }: Command,
+  givesBack: (saga: number) => boolean,
+): number {
+  return state.steps
+    .filter((step) => step.item === item && step.mark === 'held' && givesBack(step.saga))
+    .reduce((sum, { amount }) => sum + amount, availabilityOf(state, item).free);
 }
 
 /**
@@ -71,12 +93,19 @@ function write(state: Company, command: Command, mark: Mark): CompanyStep {
   return { state: next, effects: [persist(record), ...answer(next, command)] };
 }
 
-const closed = { returned: 'Closed', void: 'Closed', refused: 'Closed' } as const;
+const closed = {
+  returned: 'Closed',
+  void: 'Closed',
+  refused: 'Closed',
+  conflict: 'Closed',
+} as const;
 const answers: {
-  readonly [Type in Command['type']]: { readonly [M in Mark]?: 'Taken' | 'Refused' | 'Closed' };
+  readonly [Type in Command['type']]: {
+    readonly [M in Mark]?: 'Taken' | 'Refused' | 'Conflict' | 'Closed';
+  };
 } = {
   // Who has compensated a step does not wait for it any more.
-  Take: { held: 'Taken', final: 'Taken', refused: 'Refused' },
+  Take: { held: 'Taken', final: 'Taken', refused: 'Refused', conflict: 'Conflict' },
   GiveBack: closed,
   Confirm: { final: 'Closed' },
 };
@@ -121,6 +150,14 @@ function withRecord(before: Company, record: CompanyRecord): Company {
   };
 }
 
+function withSnapshot(empty: Company, { taken, steps, oldest }: CompanySnapshot): Company {
+  const shelf = taken.reduce((all, [item, held, sold]) => {
+    const free = availabilityOf(empty, item).free - held - sold;
+    return withEntry(all, item, { free, held, sold });
+  }, empty.shelf);
+  return { ...empty, shelf, steps, oldest };
+}
+
 /** What has ended is forgotten: the counts know all that matters of it, and late commands are known by their number. */
 function forget(state: Company, { oldest }: Pick<Command, 'oldest'>): Company {
   if (oldest <= state.oldest) return state;
@@ -136,7 +173,7 @@ function obey(before: Company, command: Command): CompanyStep {
 function carryOut(state: Company, command: Command): CompanyStep {
   switch (command.type) {
     case 'Take':
-      return take(state, command) ?? refuse(state, command);
+      return take(state, command) ?? refuse(state, command) ?? conflict(state, command);
     case 'GiveBack':
       return giveBack(state, command);
     case 'Confirm':
@@ -150,15 +187,35 @@ function show(state: Company, { source: dest, request, item }: MessageOf<'Look'>
   return { state, effects: [send({ type: 'Seen', source: state.self, dest, request, seen })] };
 }
 
-export type CompanyProgram = Program<Company, Message, CompanyRecord, never, never, SagaEffect>;
+export type CompanyProgram = Program<
+  Company,
+  Message,
+  CompanyRecord | CompanySnapshot,
+  never,
+  never,
+  SagaEffect
+>;
 
 export function companyProgram(stock: ReadonlyMap<string, number>): CompanyProgram {
   const shelf = mapValues(stock, (free) => ({ ...nothing, free }));
+  const recover = (
+    self: NodeId,
+    records: readonly (CompanyRecord | CompanySnapshot)[],
+  ): Company => {
+    const empty: Company = { self, shelf, steps: [], oldest: 0 };
+    return records.reduce(
+      (state, record) =>
+        'mark' in record ? withRecord(state, record) : withSnapshot(empty, record),
+      empty,
+    );
+  };
   return {
-    start: (self, records) => ({
-      state: records.reduce(withRecord, { self, shelf, steps: [], oldest: 0 }),
-      effects: [],
-    }),
+    start: (self, records) => ({ state: recover(self, records), effects: [] }),
+    compacted(self, records) {
+      const { shelf: counts, steps, oldest } = recover(self, records);
+      const taken = [...counts].map(([item, { held, sold }]) => [item, held, sold] as const);
+      return [{ type: 'snapshot', taken, steps, oldest }];
+    },
     receive(state, message) {
       switch (message.type) {
         case 'Take':

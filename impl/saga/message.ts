@@ -19,9 +19,12 @@ export type Operation =
   | { readonly type: 'book'; readonly trip: Trip }
   | { readonly type: 'look'; readonly company: NodeId; readonly item: string };
 
-/** How a saga ended, and how many of its steps were asked for: the last of them was refused, or too slow. */
+/**
+ * How a saga ended, and how many of its steps were asked for. `refused`: the item of the last of them is sold out. `too slow`: that
+ * step timed out. `conflict`: the pivot needed what a younger saga holds. After these two, the same trip may succeed later.
+ */
 export interface Ending {
-  readonly result: 'booked' | 'refused' | 'too slow';
+  readonly result: 'booked' | 'refused' | 'too slow' | 'conflict';
   readonly steps: number;
 }
 
@@ -62,6 +65,8 @@ export type Message =
   | Of<'Take', Command & { readonly isPivot: boolean }>
   | Of<'Taken', StepId>
   | Of<'Refused', StepId>
+  /** The pivot was not done, because waiting for the item could be a deadlock. */
+  | Of<'Conflict', StepId>
   /** The compensation. */
   | Of<'GiveBack', Command>
   /** The trip is paid: the company sends the ticket. */
@@ -89,11 +94,15 @@ export type AgencyRecord =
   | { readonly type: 'advanced'; readonly saga: number }
   /** The pivot is done. */
   | { readonly type: 'decided'; readonly saga: number }
-  | { readonly type: 'turned back'; readonly saga: number; readonly result: 'refused' | 'too slow' }
+  | {
+      readonly type: 'turned back';
+      readonly saga: number;
+      readonly result: Exclude<Ending['result'], 'booked'>;
+    }
   | { readonly type: 'ended'; readonly saga: number };
 
 /** `held` is the semantic lock. `void`: compensated before it was done. */
-export type Mark = 'held' | 'final' | 'refused' | 'returned' | 'void';
+export type Mark = 'held' | 'final' | 'refused' | 'conflict' | 'returned' | 'void';
 
 /** A transaction of a company: the step has this mark now, and the item's count is changed with it. */
 export interface CompanyRecord extends StepId {
@@ -101,6 +110,14 @@ export interface CompanyRecord extends StepId {
   readonly item: string;
   readonly amount: number;
   /** As the company knew it by then: what it had forgotten stays forgotten after a crash. */
+  readonly oldest: number;
+}
+
+/** Replaces all records of a company before it. The free count follows from the configured stock. */
+export interface CompanySnapshot {
+  readonly type: 'snapshot';
+  readonly taken: readonly (readonly [item: string, held: number, sold: number])[];
+  readonly steps: readonly CompanyRecord[];
   readonly oldest: number;
 }
 

@@ -1,6 +1,7 @@
 /** An agency that books trips, and the companies at which it does, configured. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AgencyProgram, agencyProgram } from './agency.ts';
@@ -22,5 +23,5 @@ export function saga({ clients, ...setting }: Parties): Protocol<SagaProgram> {
     ...[...setting.companies].map(([name, stock]) => [name, companyProgram(stock)] as const),
     ...clients.map((client) => [client, clientProgram(setting)] as const),
   ]);
-  return validated(protocolOf('saga', programs, clients), sagaShapes);
+  return inPieces(validated(protocolOf('saga', programs, clients), sagaShapes));
 }

@@ -95,6 +95,11 @@ function untrue(history: readonly RecordedOperation[], { item, from, until, seen
   return ['all or nothing', `${seen.sold} of ${item} are sold, and trips need ${least} to ${most}`];
 }
 
+/** Describes how an item's count at the end of a run contradicts the trips that were booked. */
+export function soldWrongly(world: World, item: string, seen: Availability): string | undefined {
+  return untrue(world.history, { item, from: Infinity, until: Infinity, seen })?.[1];
+}
+
 function wantedIn(operation: Operation, item: string): number {
   if (operation.type !== 'book') return 0;
   return operation.trip
@@ -111,14 +116,15 @@ function takenBack(sights: readonly Sight[], { item, from, seen }: Sight): Wrong
   );
 }
 
-/** What is sold stays sold. So at the end there must still be too little for a client that was refused, but at the pivot. */
+/** What is sold stays sold. So at the end there must still be too little for the steps that a refused trip had asked for. */
 function refusedTooSoon(world: World, { operation, outcome }: RecordedOperation): Wrong {
   const asked = operation as Operation;
   if (asked.type !== 'book' || outcome?.type !== 'ok') return undefined;
   const { result, steps } = outcome.output as Ending;
   const wanted = asked.trip[steps - 1];
-  if (result !== 'refused' || wanted === undefined || steps === asked.trip.length) return undefined;
-  const { item, amount } = wanted;
+  if (result !== 'refused' || wanted === undefined) return undefined;
+  const { item } = wanted;
+  const amount = wantedIn({ ...asked, trip: asked.trip.slice(0, steps) }, item);
   const left = stockOf(world, item) - takenIn(world, item).sold * amountOf(item);
   if (left < amount) return undefined;
   return ['no dirty refusals', `somebody was told that there is no ${item}, and there is`];

@@ -3,7 +3,7 @@
 const noOrder = 'a list that is only asked whether something is in it';
 
 export const equivalents: Readonly<Record<string, string>> = {
-  'company.ts companyProgram.start: 0 => 1': 'the first saga has number 1',
+  'company.ts companyProgram.recover: 0 => 1': 'the first saga has number 1',
   'company.ts forget: oldest <= state.oldest => oldest < state.oldest':
     'what is older is forgotten already',
   'agency-state.ts oldestOf: 1 => 2':

@@ -32,6 +32,7 @@ const spec = defineSignature({
     End: ['g'],
     Take: ['g', 'k'],
     Refuse: ['g', 'k'],
+    Conflict: ['g', 'k'],
     GiveBack: ['g', 'k'],
     Confirm: ['g', 'k'],
   },
@@ -89,7 +90,7 @@ function actionOfAgency(record: AgencyRecord): Action {
     case 'decided':
       return ['Decide', saga];
     case 'turned back':
-      return [record.result === 'refused' ? 'TurnBack' : 'GiveUp', saga];
+      return [record.result === 'too slow' ? 'GiveUp' : 'TurnBack', saga];
     case 'ended':
       return ['End', saga];
   }
@@ -97,6 +98,7 @@ function actionOfAgency(record: AgencyRecord): Action {
 
 function actionOfCompany({ mark }: CompanyRecord, asked: Message['type']) {
   if (asked === 'GiveBack' || asked === 'Confirm') return asked;
+  if (mark === 'conflict') return 'Conflict';
   return mark === 'refused' ? 'Refuse' : 'Take';
 }
 

@@ -4,6 +4,7 @@ import { settled, wholeTrips } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import {
   refined,
@@ -13,6 +14,8 @@ import {
   replayed,
   running,
 } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
 import { anything, once } from './workload.ts';
 
 const refine = {
@@ -33,21 +36,29 @@ export const model = defineModel({
   ],
   configs: [
     { file: 'MCSaga.cfg', expect: ok(2163, 4467, 19) },
+    { file: 'MCSagaPivots.cfg', expect: ok(653, 1_249, 15) },
     { file: 'MCSagaLarge.cfg', expect: ok(16_929, 56_005, 29) },
     { file: 'MCSagaDebugLateCommand.cfg', expect: { violation: 'DebugLateCommand', states: 4 } },
     { file: 'MCSagaDebugHalfATrip.cfg', expect: { violation: 'DebugHalfATrip', states: 5 } },
   ],
   mapping,
+  invariants,
+  stepProperties,
+  timed,
+  soak,
+  fairness: { retransmits: true },
   replay: {
     config: 'MCSagaReplay.cfg',
     protocol: replayed.protocol,
     options: { network: 'copies' },
     workload: anything(6),
     faults: usualFaults,
+    clock: { share: 0.25 },
     crashesMax: 6,
-    histories: 45,
+    histories: 28,
     eventsMax: 150,
     settled,
+    settings,
   },
   run: { protocol: () => running.protocol, workload: anything(300) },
   refine: {

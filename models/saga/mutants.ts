@@ -48,7 +48,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'Bob is refused for a seat that is given back',
     source: `${book} 4.3.1: somebody acts on what is not final`,
-    code: [patch(company, 'refuse', 'isPivot ? free : free + held', 'free')],
+    code: [patch(company, 'refuse', 'saga !== command.saga', 'false')],
     shownBy: 'Bob wants the seat that Alice may give back: he waits, and gets it',
     spec: brokenSpec('MCSagaBrokenDirtyRefusal.cfg', 'NoDirtyReadUnderSemanticLockInv'),
   },
@@ -101,5 +101,46 @@ export const mutants: readonly Mutant[] = [
       patch(agency, 'serve', 'if (isNewRequest(state.requests, client, request))', 'if (true)'),
     ],
     shownBy: 'a client that was not answered asks again, and one trip is booked',
+  },
+  {
+    name: 'a pivot is refused for a seat that is only held',
+    source: `${book} 4.3.1: the client is told that a seat is sold out, and then it is free`,
+    code: [
+      patch(
+        company,
+        'refuse',
+        'saga !== command.saga',
+        '!command.isPivot && saga !== command.saga',
+      ),
+    ],
+    shownBy: 16,
+  },
+  {
+    name: 'two pivots wait for each other',
+    source:
+      'Rosenkrantz, Stearns and Lewis 1978: waiting is free of deadlocks only in one order of age',
+    code: [patch(company, 'conflict', 'saga < command.saga', 'saga !== command.saga')],
+    shownBy: 'two pivots want what the other trip holds, and the older trip turns back',
+    spec: brokenSpec('MCSagaBrokenPivotsWait.cfg', 'EverySagaEndsProp'),
+  },
+  {
+    name: 'a step is known by its saga and its item',
+    source:
+      'an idempotency key that is too coarse: a trip with two seats gets one, and is told it has both',
+    code: [
+      patch(
+        company,
+        'markOf',
+        '{ saga, step }: StepId',
+        '{ saga, item }: StepId & { item: string }',
+      ),
+      patch(
+        company,
+        'markOf',
+        'find((one) => one.saga === saga && one.step === step)',
+        'findLast((one) => one.saga === saga && one.item === item)',
+      ),
+    ],
+    shownBy: 1,
   },
 ];

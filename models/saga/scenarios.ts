@@ -111,12 +111,26 @@ export const scenarios: readonly Scenario[] = [
       summary,
       'carol booked 2, alice too slow 1, bob booked 2; flight 2, gold 1, silver 1; 28 sent, 22 written',
     ),
-  scenario('a free seat is the pivot, and nobody waits at the pivot for what others hold')
-    .from('a saga that waits there could not give up')
-    .play(lastSeat, book('bob', 'flight'), arrive('Book bob', 'Take airline'), goOn)
+  scenario('a seat is the pivot, and Bob waits for the older trip that gives it back')
+    .from('a pivot that is refused at once tells its client of a seat that is not sold')
+    .play(lastSeat, book('bob', 'flight'), arrive('Book bob', 'Take airline'))
+    .play(giveUp(2), goOn, timer('agency', 'retry 3'), goOn)
     .expect(
       summary,
-      'carol booked 2, alice booked 3, bob refused 1; flight 2, room 1, gold 1, silver 1; 30 sent, 24 written',
+      'carol booked 2, alice too slow 1, bob booked 1; flight 2, gold 1; 23 sent, 19 written',
+    ),
+  scenario('two pivots want what the other trip holds, and the older trip turns back')
+    .from('Rosenkrantz, Stearns and Lewis 1978: transactions wait in one order of age')
+    .play(
+      book('carol', 'flight room'),
+      goOn,
+      book('alice', 'flight room'),
+      book('bob', 'room flight'),
+    )
+    .play(goOn, 'settle')
+    .expect(
+      summary,
+      'carol booked 2, alice conflict 2, bob booked 2; flight 2, room 2; 32 sent, 24 written',
     ),
   scenario('Bob looks at a flight whose last seat is neither free nor sold')
     .from(`${book4} 4.3.1: dirty reads`)

@@ -47,6 +47,14 @@ export const replayed = {
   sagas: 18,
 };
 
+function scarceWith(sagasMax: number): typeof replayed {
+  const { clients } = replayed.protocol;
+  return { ...replayed, ...scope(replayed.items.join(' '), 1, { clients, sagasMax }) };
+}
+
+/** One of each item, by `sagasMax`. */
+export const scarce = { 2: scarceWith(2), 3: scarceWith(3) };
+
 /** Enough for a cluster that runs for a while. */
 export const running = {
   ...scope('flight room car gold silver', 500, {
@@ -68,7 +76,15 @@ export const refinedPayments = { ...scope('gold', 1, together), sagas: 2 };
 /** Two trips, and one seat. */
 export const refinedTwo = { ...scope('flight gold', 1, together), sagas: 2 };
 
-const others = [running, refined, refinedSoldOut, refinedPayments, refinedTwo];
+const others = [
+  running,
+  scarce[2],
+  scarce[3],
+  refined,
+  refinedSoldOut,
+  refinedPayments,
+  refinedTwo,
+];
 
 export function boundsOf({ protocol }: World): Bounds {
   return others.find((one) => one.protocol === protocol) ?? replayed;

@@ -14,7 +14,9 @@ export function look(client: string, wanted: string): Event {
 /** As in MCSaga.tla. */
 const parts = ['', 'flight', 'room', 'car', 'flight room', 'room flight', 'flight room car'];
 const paid = parts.flatMap((part) => [`${part} gold`.trim(), `${part} silver`.trim()]);
-const trips = [...paid, 'flight'];
+/** Their pivot may want what a saga holds, or they have an item twice. */
+const contended = ['flight', 'flight room', 'room flight', 'flight flight', 'flight flight gold'];
+const trips = [...paid, ...contended, ...contended];
 
 export function anything(callsMax: number) {
   return (world: World): readonly Event[] => [
@@ -24,6 +26,13 @@ export function anything(callsMax: number) {
     ]),
     ...giveUpAfter(world, 60),
   ];
+}
+
+/** The first two trips want the same items in opposite orders. */
+export function contending(world: World): readonly Event[] {
+  const trip = ['flight room', 'room flight'][world.history.length];
+  if (trip === undefined) return anything(4)(world);
+  return freeClients(world).map((client) => book(client, trip));
 }
 
 /** Each client books this trip, once. */

@@ -12,12 +12,15 @@ FlightOnly == {<<flight, gold>>}
 PaymentOnly == {<<gold>>}
 \* Each holds what the other one wants.
 BothWays == {<<flight, room, gold>>, <<room, flight, gold>>}
-\* Of some parts, in some order, with one of two cards; or a free seat.
+\* The pivot of each wants what the other one holds.
+CrossedPivots == {<<flight, room>>, <<room, flight>>}
+\* Of some parts, in some order, with one of two cards; or free seats and rooms.
 AnyTrip ==
     LET Parts == {<<>>, <<flight>>, <<room>>, <<car>>, <<flight, room>>,
                   <<room, flight>>, <<flight, room, car>>}
     IN  {Append(parts, card) : parts \in Parts, card \in {gold, silver}}
-        \cup {<<flight>>}
+        \cup {<<flight>>, <<flight, room>>, <<room, flight>>}
+        \cup {<<flight, flight>>, <<flight, flight, gold>>}
 
 ----------------------------------------------------------------------------
 \* The company does not know a command that comes again.
@@ -54,6 +57,9 @@ RefuseAtOnce(g, k) ==
     /\ free[plan[g][k]] = 0
     /\ did' = [did EXCEPT ![g][k] = "refused"]
     /\ UNCHANGED <<plan, phase, asked, free>>
+
+\* A pivot waits for any saga.
+NeverConflict(g, k) == FALSE
 
 \* A timeout is taken for a failure: the last step was not done, it seems.
 EndTooSoon(g) ==

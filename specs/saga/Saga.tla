@@ -39,8 +39,8 @@ vars == <<plan, phase, asked, did, free>>
 Saga == 1..Sagas
 Phase == {"new", "forward", "back", "cancelled", "paid", "booked"}
 \* "held" is the semantic lock: the step is done, and may be taken back.
-\* "void" was compensated before it was done.
-Mark == {"nothing", "held", "final", "refused", "returned", "void"}
+\* "void" was compensated before it was done.  "conflict": see Conflict.
+Mark == {"nothing", "held", "final", "refused", "conflict", "returned", "void"}
 
 Pivot(g) == Len(plan[g])
 
@@ -95,7 +95,7 @@ Decide(g) ==
 
 TurnBack(g) ==
     /\ phase[g] = "forward"
-    /\ did[g][asked[g]] = "refused"
+    /\ did[g][asked[g]] \in {"refused", "conflict"}
     /\ phase' = [phase EXCEPT ![g] = "back"]
     /\ UNCHANGED <<plan, asked, did, free>>
 
@@ -128,14 +128,29 @@ Take(g, k) ==
     /\ free' = [free EXCEPT ![plan[g][k]] = @ - 1]
     /\ UNCHANGED <<plan, phase, asked>>
 
-\* What others hold may come back, so the step waits for it.  Only the pivot
-\* does not wait, since it could not give up.
+\* The other sagas that hold what step k of g wants.
+Holders(g, k) ==
+    {other \in Saga \ {g} : \E j \in DOMAIN plan[other] :
+        plan[other][j] = plan[g][k] /\ did[other][j] = "held"}
+
+\* What others hold may come back, so the step waits for it.
 Refuse(g, k) ==
     /\ k \in 1..asked[g]
     /\ did[g][k] = "nothing"
     /\ free[plan[g][k]] = 0
-    /\ k = Pivot(g) \/ Count(plan[g][k], {"held"}) = 0
+    /\ Holders(g, k) = {}
     /\ did' = [did EXCEPT ![g][k] = "refused"]
+    /\ UNCHANGED <<plan, phase, asked, free>>
+
+\* A pivot cannot give up.  So it waits only for older sagas, and two pivots
+\* never wait for each other.  Its client is not told that the item is sold.
+Conflict(g, k) ==
+    /\ k = asked[g] /\ k = Pivot(g)
+    /\ did[g][k] = "nothing"
+    /\ free[plan[g][k]] = 0
+    /\ Holders(g, k) # {}
+    /\ \A other \in Holders(g, k) : other > g
+    /\ did' = [did EXCEPT ![g][k] = "conflict"]
     /\ UNCHANGED <<plan, phase, asked, free>>
 
 \* The compensation.  It leaves a mark also where there is nothing to undo.
@@ -164,14 +179,16 @@ Next ==
         \/ \E wanted \in Plan : Begin(g, wanted)
         \/ Advance(g) \/ Decide(g) \/ TurnBack(g) \/ GiveUp(g) \/ End(g)
         \/ \E k \in DOMAIN plan[g] :
-            Take(g, k) \/ Refuse(g, k) \/ GiveBack(g, k) \/ Confirm(g, k)
+            \/ Take(g, k) \/ Refuse(g, k) \/ Conflict(g, k)
+            \/ GiveBack(g, k) \/ Confirm(g, k)
 
 Spec == Init /\ [][Next]_vars
 
 \* Commands are repeated until they are answered.
 CompanyFairness ==
     \A g \in Saga :
-        /\ WF_vars(\E k \in DOMAIN plan[g] : Take(g, k) \/ Refuse(g, k))
+        /\ WF_vars(\E k \in DOMAIN plan[g] :
+            Take(g, k) \/ Refuse(g, k) \/ Conflict(g, k))
         /\ WF_vars(\E k \in DOMAIN plan[g] : GiveBack(g, k) \/ Confirm(g, k))
 
 AgencyFairness ==
@@ -209,9 +226,11 @@ AfterPivotNoCompensationInv ==
 \* Who is told of final bookings is told of trips that were paid, and who is
 \* refused would have been refused whatever becomes of the others.
 NoDirtyReadUnderSemanticLockInv ==
-    \A g \in Saga : \A k \in 1..(Pivot(g) - 1) :
-        /\ did[g][k] = "final" => did[g][Pivot(g)] = "final"
-        /\ did[g][k] = "refused" => Count(plan[g][k], {"final"}) = Stock
+    \A g \in Saga : \A k \in 1..Pivot(g) :
+        LET wanted == Cardinality({j \in 1..k : plan[g][j] = plan[g][k]})
+        IN  /\ did[g][k] = "final" => did[g][Pivot(g)] = "final"
+            /\ did[g][k] = "refused" =>
+                Count(plan[g][k], {"final"}) + wanted > Stock
 
 \* Also when two sagas wait for what the other one holds.
 EverySagaEndsProp ==

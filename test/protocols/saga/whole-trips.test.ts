@@ -119,13 +119,12 @@ test('a ticket that is promised and not sent is noticed', () => {
 test('who is refused for what others hold was refused too soon', () => {
   const stage = withAirline((state, message) => {
     if (message.type !== 'Take') return seats.receive(state, message);
-    const shelf = new Map([...state.shelf].map(([item, seen]) => [item, { ...seen, held: 0 }]));
-    const step = seats.receive({ ...state, shelf }, message);
+    const step = seats.receive({ ...state, steps: [] }, message);
     const isRefused = step?.effects.some(
       (effect) => effect.kind === 'send' && effect.message.type === 'Refused',
     );
     return isRefused
-      ? step && { ...step, state: { ...step.state, shelf: state.shelf } }
+      ? step && { ...step, state: { ...step.state, steps: [...state.steps, ...step.state.steps] } }
       : seats.receive(state, message);
   });
   const hold = (client: string) => [

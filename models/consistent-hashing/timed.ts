@@ -36,7 +36,9 @@ export const timedInSoak: readonly TimedProperty[] = [
       opens: ({ event, after }) =>
         event.type === 'restart' && after && after.view.version > 1 && after.setting.servers,
       closes: (step) =>
-        received(step, 'Ready')?.source ?? sent(step, 'View').map(({ dest }) => dest),
+        sent(step, 'View')
+          .map(({ dest }) => dest)
+          .concat(received(step, 'Ready')?.source ?? []),
       ticks: tellTicks,
     },
   ),

@@ -178,6 +178,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a client tracks only its last empty register',
     source: `${rystsov}: with one slow acceptor, every read of an absent key leaks a register`,
     code: [patch(removal, 'announce', '-removalsMax', '-1')],
+    shownBy: 16,
   },
   {
     name: 'an acceptor does not report that it holds nothing for a register',

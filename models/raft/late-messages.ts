@@ -3,6 +3,7 @@
  * message stands for its neighbours too, which are given to the handler in the same state.
  */
 import { sameData, stepProperty } from 'lockstep/model';
+import { heldLength } from '../../impl/raft/chunks.ts';
 import { handlePreVoteRequest, handleRequestVoteRequest } from '../../impl/raft/election.ts';
 import type { AppendEntriesRequest, RequestVoteRequest } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
@@ -121,7 +122,32 @@ function answersChunk(server: Server, message: MessageOf<'SnapshotChunk'>): bool
   );
 }
 
+/** Chunks of an older and a newer snapshot, at the start and at the offset that the follower has reached. */
+function otherChunks({ receiving }: Server, message: MessageOf<'SnapshotChunk'>) {
+  if (receiving === null) return [];
+  return [receiving.index - 1, receiving.index + 1].flatMap((lastIncludedIndex) =>
+    [0, heldLength(receiving)].map((offset) => ({ ...message, lastIncludedIndex, offset })),
+  );
+}
+
+function startsAnew(server: Server, message: MessageOf<'SnapshotChunk'>): boolean {
+  const { offset, bytes, pairs = [] } = message;
+  const receiving = receiveChunk(server, message)?.state.receiving;
+  return !!receiving && heldLength(receiving) === (offset === 0 ? bytes.length + pairs.length : 0);
+}
+
 export const lateMessages = [
+  stepProperty<Node>(
+    'a chunk of another snapshot starts a new transfer',
+    (step) =>
+      received(step, 'SnapshotChunk') !== undefined &&
+      step.after.server.receiving !== step.before.server.receiving,
+    (step) => {
+      const { server } = step.after;
+      const message = received(step, 'SnapshotChunk') as MessageOf<'SnapshotChunk'>;
+      return firstProblem(otherChunks(server, message), (chunk) => startsAnew(server, chunk));
+    },
+  ),
   stepProperty<Node>(
     'a follower answers a chunk of any term, and ignores the data of an earlier term',
     (step) => received(step, 'SnapshotChunk') !== undefined && !leads(step.after),

@@ -12,6 +12,7 @@ import {
   type BalancerEffect,
   type Caller,
   type ChangeHeard,
+  ejectionsMax,
   leaves,
   type Message,
   type MessageOf,
@@ -95,7 +96,8 @@ function learn(state: Balancer, message: MessageOf<'Response'>, setting: Setting
   // A backend that is late may still have done it. If it has not, the next one is at work already.
   if (open === undefined || (result !== 'done' && open.tried.at(-1) !== source)) return undefined;
   const errors = result === 'failed' ? (state.views.get(source) as View).errors + 1 : 0;
-  const seen = eject(withView(state, source, { load, errors }), source, setting);
+  const recovered = result === 'done' ? { ejections: 0 } : {};
+  const seen = eject(withView(state, source, { load, errors, ...recovered }), source, setting);
   return andThen(seen, (next) =>
     result === 'done'
       ? close(next, open, { type: 'done', backend: source })
@@ -118,12 +120,13 @@ export function eject(
   backend: NodeId,
   { errorsMax, ejectedMax }: Setting,
 ): Step<Balancer, BalancerEffect> {
-  const { errors, ejected, change } = state.views.get(backend) as View;
+  const { errors, ejected, ejections: before, change } = state.views.get(backend) as View;
   const isFull = [...state.views.values()].filter((view) => view.ejected).length >= ejectedMax;
   if (errors < errorsMax || ejected || isFull || leaves(change)) return { state, effects: [] };
+  const ejections = Math.min(before + 1, ejectionsMax);
   return {
-    state: withView(state, backend, { ejected: true }),
-    effects: [setTimer(`readmit ${backend}`, ticks.ejected)],
+    state: withView(state, backend, { ejected: true, ejections }),
+    effects: [setTimer(`readmit ${backend}`, ejections * ticks.ejected)],
   };
 }
 
@@ -186,7 +189,7 @@ export function hear(
   };
 }
 
-const fresh = { misses: 0, errors: 0, ejected: false, load: 0, cold: 0 };
+const fresh = { misses: 0, errors: 0, ejected: false, ejections: 0, load: 0, cold: 0 };
 
 export type BalancerProgram = Program<Balancer, Message, ChangeHeard, never, never, BalancerEffect>;
 

@@ -101,3 +101,6 @@ export interface Setting extends Limits {
 
 /** A client waits longer than a balancer needs to try two backends. */
 export const ticks = { work: 4, tryout: 100, client: 250, ejected: 300 } as const;
+
+/** The longest ejection, as a multiple of `ticks.ejected`. */
+export const ejectionsMax = 10;

@@ -15,6 +15,8 @@ export interface View {
   /** Requests in a row that have failed or timed out. */
   readonly errors: number;
   readonly ejected: boolean;
+  /** Ejections since the last request that succeeded. Each lasts longer than the one before. */
+  readonly ejections: number;
   /** It was away: so many requests it seems to have beside its load, one less with each check that it passes. */
   readonly cold: number;
   /** What the backend said last, and what was sent since. */

@@ -6,11 +6,12 @@ import {
   type NodeId,
   nodeNames,
   type SoakView,
+  stepProperty,
 } from 'lockstep/model';
 import type { Backend, Health } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
-import { leaves, type Request, ticks } from '../../impl/load-balancer/message.ts';
+import { ejectionsMax, leaves, type Request, ticks } from '../../impl/load-balancer/message.ts';
 import { comeBack, deregister, fails, leave } from './workload.ts';
 
 const clients = ['alice', 'bob', 'carol'];
@@ -118,6 +119,19 @@ export const soak = defineSoak<Setting, Memory>({
   ],
   recoversFrom: ['network outage'],
   runs: 7,
+  settleTicks: ejectionsMax * ticks.ejected,
+  stepProperties: [
+    stepProperty<Balancer>(
+      'each ejection without a success in between lasts one period longer',
+      ({ node }) => balancers.includes(node),
+      ({ before, effects }) =>
+        effects.every((effect) => {
+          if (effect.kind !== 'setTimer' || !effect.timer.startsWith('readmit ')) return true;
+          const earlier = before.views.get(effect.timer.slice('readmit '.length))?.ejections ?? 0;
+          return effect.ticks === Math.min(earlier + 1, ejectionsMax) * ticks.ejected;
+        }),
+    ),
+  ],
   checks: [
     {
       name: 'a removal ends, also while a deregistered balancer is down',

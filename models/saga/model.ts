@@ -16,7 +16,7 @@ import {
 } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, once } from './workload.ts';
+import { anything, contending, once } from './workload.ts';
 
 const refine = {
   options: { network: 'set' },
@@ -51,7 +51,7 @@ export const model = defineModel({
     config: 'MCSagaReplay.cfg',
     protocol: replayed.protocol,
     options: { network: 'copies' },
-    workload: anything(6),
+    workload: contending,
     faults: usualFaults,
     clock: { share: 0.25 },
     crashesMax: 6,

@@ -2,6 +2,7 @@
 import { call, type Event, freeClients, giveUpAfter, isFree, type World } from 'lockstep/model';
 import type { Operation } from '../../impl/saga/message.ts';
 import { tripOf } from './scopes.ts';
+import { settings } from './settings.ts';
 
 export const book = (client: string, trip: string): Event =>
   call(client, { type: 'book', trip: tripOf(trip) } satisfies Operation);
@@ -28,8 +29,9 @@ export function anything(callsMax: number) {
   ];
 }
 
-/** The first two trips want the same items in opposite orders. */
+/** Where items are scarce, the first two trips want the same items in opposite orders. */
 export function contending(world: World): readonly Event[] {
+  if (settings.of(world) === undefined) return anything(6)(world);
   const trip = ['flight room', 'room flight'][world.history.length];
   if (trip === undefined) return anything(4)(world);
   return freeClients(world).map((client) => book(client, trip));

@@ -61,7 +61,9 @@ const statesOf = ({ nodes }: World) =>
 test.each(['two-phase-commit', 'saga', 'idempotency-keys'])('%s', async (name) => {
   const located = await locateModel(name);
   const faults = ['crash', 'crash in the middle of a step', 'reordering'] as const;
-  const model = { ...located, replay: { ...located.replay, faults } };
+  // A journal has no events of a simulated clock, and a real cluster runs the fixed scope.
+  const { clock: _clock, settings: _settings, ...fixed } = located.replay;
+  const model = { ...located, replay: { ...fixed, faults } };
   const spec = await loadFor(model.home, model.replay.config);
   const { protocol, options } = model.replay;
   const crashes = { idle: 0, cut: 0 };

@@ -9,7 +9,6 @@ import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { dispensable, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timed } from './timed.ts';
 import { everything, settledAs, workload } from './workload.ts';
 
 const replayed: Transaction = {
@@ -94,7 +93,6 @@ export const model = defineModel({
       worldsMax: 100_000,
     },
   ],
-  timed,
   soak,
   object: decision,
   evidence: {

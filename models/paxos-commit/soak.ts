@@ -40,7 +40,6 @@ export const soak = defineSoak({
     return manyInstances(paxosCommit(transaction), ['client', ...transaction.participants]);
   },
   object: perInstance(decision),
-  timed: [],
   load: commitLoad,
   thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
   isSuccess: isCommit,

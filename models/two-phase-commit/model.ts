@@ -14,7 +14,6 @@ import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timed } from './timed.ts';
 import { decision, replayedBounds, settledAs, workload } from './workload.ts';
 
 function transactionOf(
@@ -133,7 +132,6 @@ export const model = defineModel({
     compared('Reader', refinedReader),
     compared('ReaderLarge', refinedReader, ['rm2', 'tm']),
   ],
-  timed,
   fairness: {
     waived: {
       DecideAbort:

@@ -3,6 +3,7 @@ import { defineSettings, type FastCheck, nodeNames } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
 import { mappingFor } from './mapping.ts';
+import { timed } from './timed.ts';
 import { replayedBounds, settledAs, workload } from './workload.ts';
 
 interface Setting {
@@ -41,6 +42,7 @@ export const settings = defineSettings({
       workload: workload(transaction, replayedBounds),
       settled: settledAs(transaction),
       clock: { share: 0.6 },
+      timed,
       constants: {
         RM: new Set(transaction.participants),
         Reader: new Set(transaction.readers),

@@ -35,7 +35,6 @@ export const soak = defineSoak({
   },
   servers: (setting) => servers(transactionFor(setting)),
   object: perInstance(decision),
-  timed: [],
   load: commitLoad,
   thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
   isSuccess: isCommit,

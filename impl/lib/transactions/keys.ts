@@ -16,9 +16,12 @@ export function isIn({ from, to }: Range, key: Key): boolean {
   return from <= key && key < to;
 }
 
-/** The list with one more element. A value that is not a list, such as a written string, becomes the first element. */
+/**
+ * The list with one more element. A string counts as the list of its characters. Any other value that is no list, which a
+ * record from before operations were validated may hold, becomes the first element.
+ */
 export function appended(before: Value | null | undefined, element: string): Value {
-  return [before ?? [], element].flat();
+  return typeof before === 'string' ? [...before, element] : [before ?? [], element].flat();
 }
 
 /** The entries of a sorted map in a range. Entries outside the range are not visited. */

@@ -15,16 +15,6 @@ import { disksIn, type Fixture, restoredValues, summaryOf, unpack } from './fixt
 const recorded = join(import.meta.dirname, 'recorded');
 const names = readdirSync(recorded).map((file) => basename(file, '.json'));
 
-/** The release split a written string into its characters when a transaction appended to it, so lists are compared as joined text. */
-function comparable(name: string, answers: unknown): unknown {
-  if (!['snapshot-isolation', 'two-phase-locking'].includes(name)) return answers;
-  const isTexts = (value: unknown): value is string[] =>
-    Array.isArray(value) && value.every((element) => typeof element === 'string');
-  return JSON.parse(JSON.stringify(answers), (_, value) =>
-    isTexts(value) ? [value.join('')] : value,
-  );
-}
-
 test('there is a fixture for each of the 35 protocols that accepted --data', () => {
   expect(names).toHaveLength(35);
 });
@@ -48,11 +38,10 @@ test.each(names)(
         operation,
         run.call(node, operation),
       ]);
-      return comparable(name, JSON.parse(JSON.stringify(answers)));
+      return JSON.parse(JSON.stringify(answers));
     };
-    const recordedAnswers = comparable(name, fixture.answers);
-    expect(answersOf(new CalmRun(model, protocol, disks))).toEqual(recordedAnswers);
+    expect(answersOf(new CalmRun(model, protocol, disks))).toEqual(fixture.answers);
     if (fixture.answersShowData)
-      expect(answersOf(new CalmRun(model, protocol, new Map()))).not.toEqual(recordedAnswers);
+      expect(answersOf(new CalmRun(model, protocol, new Map()))).not.toEqual(fixture.answers);
   },
 );

@@ -138,7 +138,7 @@ export function createCodeMutantChecker(
     ...neverAccepted(offers).map((text) => text.replace(/\d+/, 'many')),
     ...untakenActions(model, actions),
   ];
-  const byHistories = (mutated: Model): MutantOutcome | undefined => {
+  const byHistories = (mutated: Model, install: () => unknown): MutantOutcome | undefined => {
     const result = replay(mutated, specs.replay, replayOptions);
     if (result.failure !== undefined) return kill(result.failure, 'replay');
     const missed = missedIn(result);
@@ -146,7 +146,12 @@ export function createCodeMutantChecker(
     baseline.install();
     unmutated ??= replay(model, specs.replay, replayOptions);
     const alike = missedIn(unmutated);
-    const [own] = missed.filter((text) => !alike.includes(text));
+    if (missed.every((text) => alike.includes(text))) return undefined;
+    // A harmless mutant may only have changed these few histories, so the model's own number decides.
+    install();
+    const all = replay(mutated, specs.replay, { ...replayOptions, histories: model.replay.histories });
+    if (all.failure !== undefined) return kill(all.failure, 'replay');
+    const own = missedIn(all).find((text) => !alike.includes(text));
     return own === undefined ? undefined : { status: 'killed', killedBy: `vacuous: ${own}` };
   };
 
@@ -158,7 +163,7 @@ export function createCodeMutantChecker(
       const isTimed = infection.kind === 'durations' && (model.timed ?? []).length > 0;
       if (!varies(model) && !isTimed) return undefined;
       baseline.install(protocols);
-      return byHistories(model);
+      return byHistories(model, () => baseline.install(protocols));
     };
     if (infection.kind === 'durations') {
       const why =
@@ -186,7 +191,7 @@ export function createCodeMutantChecker(
     install();
     // If the unmutated code failed as well, another run may still tell the two apart.
     const why = 'it behaves differently, but no check fails';
-    return byHistories(mutated) ?? found ?? scripted ?? { status: 'survived', why };
+    return byHistories(mutated, install) ?? found ?? scripted ?? { status: 'survived', why };
   };
   return {
     check(protocols) {

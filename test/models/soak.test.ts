@@ -1,4 +1,4 @@
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { soakModel } from '../../harness/conformance/soak/soak.ts';
 import { reproduceSoak } from '../../scripts/soak/soak-report.ts';
 import { isWhole } from '../effort.ts';
@@ -12,3 +12,7 @@ for (const model of models)
       expectNothingToReproduce('soak', result, reproduceSoak(model.name, result));
     },
   );
+
+test('every bundled model has a soak', () => {
+  expect(models.filter(({ soak }) => soak === undefined).map(({ name }) => name)).toEqual([]);
+});

@@ -16,6 +16,7 @@ import {
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { build } from 'esbuild';
 import { bundle, bundleAddress } from './bundle.js';
 import { studyFiles } from './study.js';
 
@@ -32,8 +33,13 @@ execFileSync(process.execPath, [compiler, '-p', 'tsconfig.build.json'], {
   stdio: 'inherit',
 });
 
-writeFileSync(join(dist, 'lockstep.d.cts'), await typesForRequire('lockstep', 'model-api'));
-writeFileSync(join(dist, 'model.d.cts'), await typesForRequire('model-api'));
+writeFileSync(
+  join(dist, 'lockstep.d.cts'),
+  await typesForRequire('harness/lockstep', 'harness/model-api'),
+);
+writeFileSync(join(dist, 'model.d.cts'), await typesForRequire('harness/model-api'));
+writeFileSync(join(dist, 'concurrent.d.cts'), await typesForRequire('concurrent/concurrent'));
+await bundleConcurrent();
 
 // `lockstep/protocols/<name>`. Other folders of impl/, such as the runtime, are no protocols.
 mkdirSync(join(dist, 'protocols'));
@@ -65,10 +71,9 @@ writeFileSync(join(dist, 'package.json'), `${JSON.stringify(scope, undefined, 2)
  * modules that the entry re-exports whole.
  */
 async function typesForRequire(entry, ...included) {
-  const folder = join(dist, 'harness');
-  const exported = await import(pathToFileURL(join(folder, `${entry}.js`)).href);
+  const exported = await import(pathToFileURL(join(dist, `${entry}.js`)).href);
   const texts = [entry, ...included].map((name) =>
-    readFileSync(join(folder, `${name}.d.ts`), 'utf8'),
+    readFileSync(join(dist, `${name}.d.ts`), 'utf8'),
   );
   const lists = [...texts.join('\n').matchAll(/^export (?:type )?\{([^}]*)\}/gm)];
   // The last word of each item: `type Home as ProjectPaths`.
@@ -78,11 +83,38 @@ async function typesForRequire(entry, ...included) {
     `export declare const ${name}: typeof lockstep.${name};`,
     ...(/^class\b/.test(String(value)) ? [`export type ${name} = lockstep.${name};`] : []),
   ]);
-  const from = `from './harness/${entry}.js' with { 'resolution-mode': 'import' };`;
+  const from = `from './${entry}.js' with { 'resolution-mode': 'import' };`;
   const lines = [
     `import type * as lockstep ${from}`,
     ...values,
     `export type { ${types.join(', ')} } ${from}`,
   ];
   return `${lines.join('\n')}\n`;
+}
+
+/**
+ * `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module. The TLA+ engine is not bundled. It is
+ * loaded on demand by Node's own `require`, which can.
+ */
+async function bundleConcurrent() {
+  const contents = `
+    import { realProcess } from '../control/globals.ts';
+    export async function loadTla() {
+      return realProcess.getBuiltinModule('node:module').createRequire(__filename)('./concurrent/oracles/tla.js');
+    }`;
+  const setup = ({ onLoad }) => onLoad({ filter: /load-tla\.ts$/ }, () => ({ contents }));
+  await build({
+    absWorkingDir: root,
+    entryPoints: {
+      concurrent: 'concurrent/concurrent.ts',
+      'concurrent-setup': 'concurrent/setup.ts',
+    },
+    outdir: dist,
+    outExtension: { '.js': '.cjs' },
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    target: 'node20',
+    plugins: [{ name: 'load-tla', setup }],
+  });
 }

@@ -27,7 +27,7 @@ test('what Node cannot read is noticed', () => {
   expect(flawOf('class A { private introduce(): void {} }')).toBeUndefined();
 });
 
-test.runIf(isWhole).each(['scripts', 'harness', 'impl', 'models'])(
+test.runIf(isWhole).each(['scripts', 'harness', 'concurrent', 'impl', 'models'])(
   'Node reads the files of %s',
   (folder) => {
     const flaws = filesBelow(join(root, folder), '.ts').map(

@@ -64,6 +64,10 @@ function allows(from: string, to: string): boolean {
   if (closedRooms.includes(room)) return other === room;
   if (room === 'harness/conformance') return other.startsWith('harness/');
   if (room === 'harness') return other.startsWith('harness');
+  // `lockstep/concurrent` needs `node:` modules, so it is outside the harness. It builds on the harness, never the reverse.
+  if (room === 'concurrent') return other === room || other.startsWith('harness');
+  if (from === 'examples/api.ts') return to === 'concurrent/concurrent.ts';
+  if (room === 'examples') return other === room;
   if (from === 'models/api.ts') return to === 'harness/model-api.ts';
   // Bundled models are examples to copy, so they reach the harness only as `lockstep/model`.
   if (room === 'models') return /^(models|impl)/.test(other) && other !== 'impl/runtime';

@@ -12,7 +12,7 @@ export function fileSizes(tree: Tree): readonly Finding[] {
 }
 
 export function fileNames(tree: Tree): readonly Finding[] {
-  return filesLike(tree, /^(impl|harness|models|scripts|study|test)\/.*\.ts$/)
+  return filesLike(tree, /^(impl|harness|concurrent|examples|models|scripts|study|test)\/.*\.ts$/)
     .filter(
       ([path]) =>
         !/^([a-z0-9]+(-[a-z0-9]+)*\/)*[a-z0-9]+(-[a-z0-9]+)*(\.(test|worker|d))?\.ts$/.test(path),
@@ -21,7 +21,7 @@ export function fileNames(tree: Tree): readonly Finding[] {
 }
 
 export function openings(tree: Tree): readonly Finding[] {
-  return filesLike(tree, /^(impl|harness|models|scripts|study)\/.*\.ts$/)
+  return filesLike(tree, /^(impl|harness|concurrent|examples|models|scripts|study)\/.*\.ts$/)
     .filter(([, text]) => !/^(#!.*\n)?\s*\/[/*]/.test(text))
     .map(([path]) => ({ path, message: 'opens without a comment that says its idea' }));
 }
@@ -53,7 +53,13 @@ export function oneReader(tree: Tree): readonly Finding[] {
 }
 
 /** Only the package's entry points re-export. */
-const entryPoints = ['harness/lockstep.ts', 'harness/model-api.ts', 'models/api.ts'];
+const entryPoints = [
+  'harness/lockstep.ts',
+  'harness/model-api.ts',
+  'models/api.ts',
+  'concurrent/concurrent.ts',
+  'examples/api.ts',
+];
 
 /** To parse every file takes seconds: only these can offend. */
 const mayOffend = /\bexport\s*(?:default\b|=|(?:type\s*)?[*{])/;

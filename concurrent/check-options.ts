@@ -1,0 +1,123 @@
+/** Validates options. A misspelt or mistyped option would silently check less, so each one is refused by name. */
+import { types } from 'node:util';
+import { show } from './data.ts';
+import type { Fault, Test, WrapOptions } from './options.ts';
+
+export type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+const isString = (value: unknown): boolean => typeof value === 'string';
+const aFunction: Rule = ['a function', (value) => typeof value === 'function'];
+const aBoolean: Rule = ['true or false', (value) => typeof value === 'boolean'];
+const aPattern: Rule = ['a regular expression', types.isRegExp];
+
+export const atLeast = (least: number): Rule => [
+  `a whole number of at least ${least}`,
+  (value) => Number.isSafeInteger(value) && (value as number) >= least,
+];
+
+export const oneOf = (...choices: readonly string[]): Rule => [
+  choices.map(show).join(' or '),
+  (value) => choices.includes(value as string),
+];
+
+const listOf =
+  (accepts: (item: unknown) => boolean) =>
+  (value: unknown): boolean =>
+    Array.isArray(value) && value.every(accepts);
+
+const testRules: Readonly<Record<keyof Test, Rule>> = {
+  create: aFunction,
+  cleanup: aFunction,
+  calls: ['an object with a method', (value) => isObject(value) && Object.keys(value).length > 0],
+  scenario: [
+    'a list of clients, each a list of { type, ...arguments }',
+    listOf(listOf((call) => isObject(call) && 'type' in call && isString(call.type))),
+  ],
+  object: [
+    'a sequential object, a class, or the path of a .tla file',
+    (value) =>
+      isString(value) || typeof value === 'function' || (isObject(value) && 'key' in value),
+  ],
+  spec: ['{ file }', (value) => isObject(value) && 'file' in value],
+  always: aFunction,
+  atEnd: aFunction,
+  refusals: aPattern,
+  indeterminate: aPattern,
+  clients: atLeast(1),
+  callsMax: atLeast(1),
+  runs: atLeast(1),
+  millisMax: atLeast(1),
+  seed: ['a whole number', Number.isSafeInteger],
+  faultsMax: atLeast(0),
+  earlyTimersMax: atLeast(0),
+  stepsMax: atLeast(100),
+  timeoutMillis: atLeast(1),
+  microtasks: aBoolean,
+  strategy: oneOf('ranks', 'uniform'),
+  shrink: aBoolean,
+  replay: ['a token', isString],
+};
+
+export const allFaults: readonly Fault[] = [
+  'error before effect',
+  'error after effect',
+  'effect after error',
+  'no answer',
+];
+
+const [faultNames, isFault] = oneOf(...allFaults);
+
+const wrapRules: Readonly<Record<keyof WrapOptions, Rule>> = {
+  faults: [`a list of ${faultNames}`, listOf(isFault)],
+  error: aFunction,
+  ordered: aBoolean,
+  real: aBoolean,
+  isBlocked: aFunction,
+};
+
+/** Throws TypeError for an unknown option or a wrong value. An option that is `undefined` counts as absent. */
+export function checkOptions(options: object, rules: Readonly<Record<string, Rule>>): void {
+  for (const [name, value] of Object.entries(options)) {
+    const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
+    if (rule === undefined)
+      throw new TypeError(
+        `unknown option ${name}; the options are ${Object.keys(rules).join(', ')}`,
+      );
+    if (value !== undefined && !rule[1](value))
+      throw new TypeError(`${name} must be ${rule[0]}, not ${show(value)}`);
+  }
+}
+
+export function checkWrapOptions(options: WrapOptions): void {
+  checkOptions(options, wrapRules);
+  if (options.isBlocked !== undefined && options.real !== true)
+    throw new TypeError('isBlocked needs real: true');
+}
+
+export function checkTest(test: Test): void {
+  checkOptions(test, testRules);
+  if (test.create === undefined) throw new TypeError('the option create is missing');
+  if ((test.calls === undefined) === (test.scenario === undefined))
+    throw new TypeError('give either calls or scenario');
+  if (test.spec !== undefined) {
+    checkOptions(test.spec, {
+      file: ['a path', isString],
+      unlogged: ['a list of action names', listOf(isString)],
+    });
+  }
+  for (const [method, args] of Object.entries(test.calls ?? {})) {
+    if (!isObject(args) || 'generate' in args)
+      throw new TypeError(
+        `calls.${method} must list the arguments, as in { key: fc.string() } or {}`,
+      );
+    for (const [name, generator] of Object.entries(args)) {
+      if (name === 'type')
+        throw new TypeError(`calls.${method}: rename the argument "type", which holds the method`);
+      if (typeof generator?.generate !== 'function')
+        throw new TypeError(
+          `calls.${method}.${name} must be a fast-check arbitrary, such as fc.constant(...)`,
+        );
+    }
+  }
+}

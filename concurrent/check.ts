@@ -1,0 +1,298 @@
+/**
+ * A whole check: search for a failing run, confirm that it repeats, shrink it, and report it. A failure that does not
+ * repeat is `unknown`, because the run then depends on something other than its calls and its schedule.
+ */
+import { contentKey } from '../harness/consistency/plain.ts';
+import { seededRandom } from '../harness/tla/modules/host.ts';
+import { checkTest } from './check-options.ts';
+import { type Control, withControl } from './control/control.ts';
+import { type Finding, unknown } from './finding.ts';
+import type { Options, Test } from './options.ts';
+import { type Oracles, openOracles } from './oracles/oracles.ts';
+import type { Program } from './run/events.ts';
+import type { Recording } from './run/recording.ts';
+import { type RunSetting, runOnce } from './run/run.ts';
+import { AllSchedules, planChooser, randomChooser } from './search/choosers.ts';
+import { randomPrograms, scenarioProgram } from './search/programs.ts';
+import { shrink } from './search/shrink.ts';
+import { fromToken, toToken } from './search/token.ts';
+import { type Attempt, planOf, type Trial } from './search/trial.ts';
+import { table } from './table.ts';
+
+/** The result of a check. */
+export interface Result {
+  /** `vacuous`: the runs tested too little. `unknown`: something was not under control, or a limit was reached. */
+  readonly verdict: 'ok' | 'violation' | 'vacuous' | 'unknown';
+  /** The runs of the search, and their steps. Shrinking and confirmation are not counted. */
+  readonly runs: number;
+  readonly steps: number;
+  /** For a scenario: whether every schedule was run. */
+  readonly isComplete?: boolean;
+  /** The report, unless the verdict is `ok`. */
+  readonly story?: string;
+  /** The kind of failure, such as `hang` or `not linearizable`. */
+  readonly kind?: string;
+  /** For a violation: the value for the option `replay`. */
+  readonly token?: string;
+  /** For a violation: the runs spent on shrinking, and the calls and table rows that remain. */
+  readonly shrinkRuns?: number;
+  readonly calls?: number;
+  readonly rows?: number;
+}
+
+/**
+ * Runs concurrent calls on an object under many schedules, and returns the verdict.
+ *
+ * @throws TypeError for a mistake in the options, and whatever `create` throws.
+ * @example
+ * const { verdict, story } = await checkConcurrent({
+ *   create: (env) => new Cache(env.wrap('db', new MemoryStore())),
+ *   calls: { get: { key }, put: { key, value: unique } },
+ *   object: kv,
+ * });
+ */
+export async function checkConcurrent<T>(options: Options<T>): Promise<Result> {
+  const test = options as Test;
+  checkTest(test);
+  const oracles = await openOracles(test);
+  return withControl((control) => new Check(test, control, oracles).result());
+}
+
+/**
+ * Like `checkConcurrent`, but throws an error with the report unless the verdict is `ok`.
+ *
+ * @example
+ * test('the cache is linearizable', () => assertConcurrent({ create, calls, object: kv }));
+ */
+export async function assertConcurrent<T>(options: Options<T>): Promise<Result> {
+  const result = await checkConcurrent(options);
+  if (result.verdict === 'ok') return result;
+  throw new Error(
+    `[${result.verdict}] after ${result.runs} ${result.runs === 1 ? 'run' : 'runs'}\n\n${result.story}`,
+  );
+}
+
+/** How many of the first runs are repeated later, to detect state that survives from run to run. */
+const witnessesMax = 5;
+
+/** How often a failure is repeated after some other run, for the same purpose, and the limit on the steps of that. */
+const [leakRounds, leakStepsMax] = [12, 10_000];
+
+const leakQuestion = 'Is state kept outside of create, such as in a module or on a server?';
+const notRepeatable = unknown(
+  'not repeatable',
+  `The same calls and schedule gave a different run. ${leakQuestion}`,
+);
+
+/** False for an object literal that has only methods. */
+function mayHaveState(object: unknown): boolean {
+  const members = Object.values(Object(object));
+  return members.length === 0 || members.some((member) => typeof member !== 'function');
+}
+
+const sharedTurnAdvice =
+  'This run has steps that share a turn. If your check only holds once all microtasks have run, set microtasks: false.';
+
+/** Everything that two runs of the same calls and plan must agree on. */
+function fingerprint({ recording: { steps, history }, finding }: Trial): string {
+  return contentKey([
+    finding?.kind,
+    steps,
+    history.map(({ outcome, output }) => [outcome, output]),
+  ]);
+}
+
+class Check {
+  readonly #test: Test;
+  readonly #attempt: Attempt;
+  readonly #witnesses: Trial[] = [];
+  readonly #evidence = { race: false, success: false, step: false, end: false };
+  readonly #counts: { runs: number; steps: number; isComplete?: boolean } = { runs: 0, steps: 0 };
+  #attempts = 0;
+
+  constructor(test: Test, control: Control, oracles: Oracles) {
+    this.#test = test;
+    const describe = (program: Program, recording: Recording) =>
+      `${table(recording.rows)}\n\nreplay: '${toToken(program, planOf(recording))}'`;
+    const setting: RunSetting = { test, control, mayWait: oracles.mayWait, describe };
+    this.#attempt = async (program, chooser, isDetailed) => {
+      this.#attempts++;
+      const recording = await runOnce(setting, program, chooser, isDetailed);
+      return { program, recording, finding: oracles.check(recording) };
+    };
+  }
+
+  async result(): Promise<Result> {
+    const { replay, scenario } = this.#test;
+    const found = await (replay !== undefined
+      ? this.#replay(replay)
+      : scenario
+        ? this.#enumerate()
+        : this.#sample());
+    if (found?.finding?.verdict === 'violation') return this.#confirm(found);
+    if (found?.finding !== undefined) return this.#undecided(found.finding, found);
+    if (replay !== undefined) return { verdict: 'ok', ...this.#counts };
+    if (!(await this.#doWitnessesRepeat())) return this.#undecided(notRepeatable);
+    if (this.#counts.isComplete === false) {
+      const text = `The scenario has more than ${this.#counts.runs} schedules. Raise runs or millisMax, or remove a call.`;
+      return this.#undecided(unknown('limit', text));
+    }
+    const story = this.#missingEvidence();
+    return story === undefined
+      ? { verdict: 'ok', ...this.#counts }
+      : { verdict: 'vacuous', ...this.#counts, story };
+  }
+
+  /** Counts a run of the search, and returns whether it failed. */
+  #count(trial: Trial): boolean {
+    const { steps, hasRace, hasEnded, history, trace } = trial.recording;
+    const evidence = this.#evidence;
+    this.#counts.runs++;
+    this.#counts.steps += steps.length;
+    evidence.race ||= hasRace;
+    evidence.success ||= history.some(({ outcome }) => outcome === 'ok');
+    evidence.step ||= trace.length > 0;
+    evidence.end ||= hasEnded;
+    if (trial.finding === undefined && this.#witnesses.length < witnessesMax)
+      this.#witnesses.push(trial);
+    return trial.finding !== undefined;
+  }
+
+  /** Returns a function that says whether the search may make another run. */
+  #budget(defaultRuns: number): () => boolean {
+    const { millisMax, runs = millisMax === undefined ? defaultRuns : Infinity } = this.#test;
+    const deadline = performance.now() + (millisMax ?? Infinity);
+    return () => this.#counts.runs < runs && performance.now() < deadline;
+  }
+
+  async #replay(token: string): Promise<Trial> {
+    const { program, plan } = fromToken(this.#test, token);
+    const trial = await this.#attempt(program, planChooser(plan));
+    this.#count(trial);
+    return trial;
+  }
+
+  async #sample(): Promise<Trial | undefined> {
+    const random = seededRandom(this.#test.seed ?? 1);
+    const programs = randomPrograms(this.#test, random);
+    const mayContinue = this.#budget(2000);
+    do {
+      const trial = await this.#attempt(programs.next().value, randomChooser(random, this.#test));
+      if (this.#count(trial)) return trial;
+    } while (mayContinue());
+    return undefined;
+  }
+
+  async #enumerate(): Promise<Trial | undefined> {
+    const program = scenarioProgram(this.#test);
+    const schedules = new AllSchedules(this.#test);
+    const mayContinue = this.#budget(200_000);
+    this.#counts.isComplete = false;
+    do {
+      const trial = await this.#attempt(program, schedules.chooser());
+      if (this.#count(trial)) return trial;
+      const hasMore = schedules.advance();
+      if (schedules.hasDiverged) return { ...trial, finding: notRepeatable };
+      this.#counts.isComplete = !hasMore;
+    } while (!this.#counts.isComplete && mayContinue());
+    return undefined;
+  }
+
+  #repeat({ program, recording }: Trial, isDetailed = false): Promise<Trial> {
+    return this.#attempt(program, planChooser(planOf(recording)), isDetailed);
+  }
+
+  async #doWitnessesRepeat(): Promise<boolean> {
+    for (const witness of this.#witnesses)
+      if (fingerprint(await this.#repeat(witness)) !== fingerprint(witness)) return false;
+    return true;
+  }
+
+  async #confirm(first: Trial): Promise<Result> {
+    const { replay, shrink: shrinks = true } = this.#test;
+    // The other runs come first, so that state which survives them has changed.
+    const isIsolated = await this.#doWitnessesRepeat();
+    if (!isIsolated || fingerprint(await this.#repeat(first)) !== fingerprint(first))
+      return this.#undecided(notRepeatable, first);
+    const before = this.#attempts;
+    const smallest =
+      shrinks && replay === undefined ? await shrink(this.#test, first, this.#attempt) : first;
+    const shrinkRuns = this.#attempts - before;
+    const last = await this.#repeat(smallest, true);
+    const { program, recording, finding } = last;
+    if (finding?.verdict === 'unknown') return this.#undecided(finding, last);
+    if (finding === undefined || fingerprint(last) !== fingerprint(smallest))
+      return this.#undecided(notRepeatable, first);
+    const doubt = await this.#findLeak(last, first);
+    if (doubt !== undefined) return this.#undecided(doubt, last);
+    const token = toToken(program, planOf(recording));
+    const rows = table(recording.rows);
+    const isOwnCheck = finding.kind.startsWith('assert');
+    const advice =
+      isOwnCheck && recording.steps.some(({ gap }) => gap !== undefined) ? [sharedTurnAdvice] : [];
+    return {
+      verdict: 'violation',
+      ...this.#counts,
+      story: [
+        rows,
+        finding.explain(),
+        ...advice,
+        `To repeat this run, add the option\nreplay: '${token}'`,
+      ].join('\n\n'),
+      kind: finding.kind,
+      token,
+      shrinkRuns,
+      calls: program.clients.flat().length,
+      rows: rows.split('\n').length - 1,
+    };
+  }
+
+  /** A run that only reads what earlier runs left behind repeats exactly, so it takes more to tell it from a bug. */
+  async #findLeak(failure: Trial, earlier: Trial): Promise<Finding | undefined> {
+    const test = this.#test;
+    const shared = [...failure.recording.objects].find(([object]) =>
+      earlier.recording.objects.has(object),
+    );
+    if (
+      shared !== undefined &&
+      failure.program.clients.filter(({ length }) => length > 0).length === 1 &&
+      mayHaveState(shared[0])
+    ) {
+      const text = `${shared[1]} is the same object in every run, and one client is enough to fail. ${leakQuestion}`;
+      return unknown(notRepeatable.kind, text);
+    }
+    if (test.replay !== undefined) return undefined;
+    const random = seededRandom(0);
+    const programs = test.scenario === undefined ? randomPrograms(test, random) : undefined;
+    for (let round = 0, steps = 0; round < leakRounds && steps < leakStepsMax; round++) {
+      const other = await this.#attempt(
+        programs?.next().value ?? earlier.program,
+        randomChooser(random, test),
+      );
+      if (other.finding?.verdict === 'unknown') break;
+      if (fingerprint(await this.#repeat(failure)) !== fingerprint(failure)) return notRepeatable;
+      steps += other.recording.steps.length + failure.recording.steps.length;
+    }
+    return undefined;
+  }
+
+  #undecided(reason: Finding, trial?: Trial): Result {
+    const parts = [reason.explain()];
+    if (trial !== undefined && trial.recording.rows.length > 0)
+      parts.push(table(trial.recording.rows));
+    if (trial?.finding?.verdict === 'violation') parts.push(trial.finding.explain());
+    return { verdict: 'unknown', ...this.#counts, story: parts.join('\n\n'), kind: reason.kind };
+  }
+
+  #missingEvidence(): string | undefined {
+    const { race, success, step, end } = this.#evidence;
+    if (!race)
+      return 'No two calls ever overlapped, and no fault was injected. Wrap a dependency, or add a client.';
+    if (!success) return 'No call ever succeeded.';
+    if (this.#test.spec !== undefined && !step)
+      return 'spec is given, but env.step was never called.';
+    if (this.#test.atEnd !== undefined && !end)
+      return 'atEnd never ran, because a call was left waiting in every run.';
+    return undefined;
+  }
+}

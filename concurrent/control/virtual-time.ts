@@ -1,0 +1,154 @@
+/** Node's timers and clocks on a virtual clock. Time advances only when the scheduler fires a timer. */
+import { AsyncResource } from 'node:async_hooks';
+import { EventEmitter, on } from 'node:events';
+import FakeTimers from '@sinonjs/fake-timers';
+import type { AnyFunction } from './globals.ts';
+
+const epoch = Date.UTC(2030, 0, 1);
+/** Monotonic clocks do not start at 0, which some libraries take for "not set". */
+const uptimeAtStart = 1000;
+const delayMax = 2 ** 31 - 1;
+/** The library numbers its timers from here, far above Node's own ids. */
+const firstTimerId = 1e12;
+/** After this many immediates a millisecond passes. Otherwise a loop of immediates would starve every timeout. */
+const immediatesPerMillisecond = 10;
+
+type TimerKind = 'setTimeout' | 'setInterval' | 'setImmediate';
+
+interface PromiseOptions {
+  readonly signal?: AbortSignal;
+}
+
+export class VirtualTime {
+  readonly #clock = FakeTimers.createClock(epoch);
+  #immediates = 0;
+  /** Called when a timer is set. The function that it returns is called when the timer fires, in the timer's context. */
+  observe: (() => () => void) | undefined;
+
+  /** The virtual milliseconds since the start of the run. */
+  get elapsed(): number {
+    return this.#clock.now - epoch;
+  }
+
+  /** The milliseconds until the next timer, or `Infinity` if there is none. */
+  get untilNext(): number {
+    return (this.#clock.timerHeap?.peek()?.callAt ?? Infinity) - this.#clock.now;
+  }
+
+  reset(): void {
+    this.#clock.reset();
+    this.#immediates = 0;
+    this.observe = undefined;
+  }
+
+  fireNext(): void {
+    this.#clock.next();
+  }
+
+  /** Advances the clock at once. Each timer that becomes due fires one time. */
+  jump(millis: number): void {
+    this.#clock.jump(millis);
+  }
+
+  isVirtual(timer: unknown): boolean {
+    return Number(timer) >= firstTimerId;
+  }
+
+  /** The substitutes, by the names of globals.ts. */
+  substitutes(): Readonly<Record<string, AnyFunction>> {
+    const uptime = () => this.elapsed + uptimeAtStart;
+    const clear = (timer: unknown) => this.#clear(timer);
+    return {
+      setTimeout: (callback, delay, ...args) => this.#set('setTimeout', callback, delay, args),
+      setInterval: (callback, delay, ...args) => this.#set('setInterval', callback, delay, args),
+      setImmediate: (callback, ...args) => this.#set('setImmediate', callback, 0, args),
+      clearTimeout: clear,
+      clearInterval: clear,
+      clearImmediate: clear,
+      'promises.setTimeout': (delay, value, options) =>
+        this.#wait('setTimeout', delay, options, value),
+      'promises.setImmediate': (value, options) => this.#wait('setImmediate', 0, options, value),
+      'promises.setInterval': (delay, value, options) => this.#repeat(delay, value, options),
+      'scheduler.wait': (delay, options) => this.#wait('setTimeout', delay, options),
+      'scheduler.yield': () => this.#wait('setImmediate', 0),
+      'AbortSignal.timeout': (delay) => {
+        const controller = new AbortController();
+        const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+        this.#set('setTimeout', () => controller.abort(reason), delay);
+        return controller.signal;
+      },
+      'Date.now': () => this.#clock.now,
+      'performance.now': uptime,
+      uptime: () => uptime() / 1000,
+      'hrtime.bigint': () => BigInt(uptime()) * 1_000_000n,
+      hrtime: ([seconds, nanos] = [0, 0]) => {
+        const millis = uptime() - seconds * 1000 - nanos / 1e6;
+        return [Math.floor(millis / 1000), (millis % 1000) * 1e6];
+      },
+    };
+  }
+
+  #set(kind: TimerKind, callback: AnyFunction, delay: unknown, args: unknown[] = []): object {
+    if (typeof callback !== 'function')
+      throw new TypeError('The "callback" argument must be of type function');
+    // The resource carries every AsyncLocalStorage into the callback, as a real timer does.
+    const context = new AsyncResource('VirtualTimer');
+    const onFire = this.observe?.();
+    const fire = () =>
+      context.runInAsyncScope(() => {
+        onFire?.();
+        callback.apply(timer, args);
+      });
+    // Node's rule for delays that are out of range.
+    const millis = Number(delay) >= 1 && Number(delay) <= delayMax ? Number(delay) : 1;
+    const isImmediate =
+      kind === 'setImmediate' && ++this.#immediates % immediatesPerMillisecond !== 0;
+    const set = kind === 'setInterval' ? this.#clock.setInterval : this.#clock.setTimeout;
+    const timer = set(fire, isImmediate ? 0 : millis) as object;
+    const close = () => this.#clear(timer);
+    return Object.assign(timer, { close, [Symbol.dispose]: close });
+  }
+
+  #clear(timer: unknown): void {
+    this.#clock.clearTimeout(Number(timer));
+  }
+
+  #wait(
+    kind: TimerKind,
+    delay: unknown,
+    { signal }: PromiseOptions = {},
+    value?: unknown,
+  ): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const abort = () => {
+        const error = new Error('The operation was aborted', { cause: signal?.reason });
+        reject(Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }));
+      };
+      if (signal?.aborted) return abort();
+      const cancel = () => {
+        this.#clear(timer);
+        abort();
+      };
+      const finish = () => {
+        signal?.removeEventListener('abort', cancel);
+        resolve(value);
+      };
+      const timer = this.#set(kind, finish, delay);
+      signal?.addEventListener('abort', cancel, { once: true });
+    });
+  }
+
+  async *#repeat(
+    delay: unknown,
+    value: unknown,
+    options: PromiseOptions = {},
+  ): AsyncGenerator<unknown> {
+    const ticks = new EventEmitter();
+    const timer = this.#set('setInterval', () => ticks.emit('tick'), delay);
+    try {
+      for await (const _ of on(ticks, 'tick', options)) yield value;
+    } finally {
+      this.#clear(timer);
+    }
+  }
+}

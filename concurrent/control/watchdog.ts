@@ -1,0 +1,65 @@
+/**
+ * Reports a turn that never ends: a synchronous loop, or an endless chain of microtasks. Nothing else on the main thread
+ * runs then, not even the test runner's timeout. A second thread counts the processor time of the current turn, and
+ * interrupts the main thread through the inspector. The loop cannot be unwound safely, so the process ends.
+ */
+import { writeSync } from 'node:fs';
+import { isMainThread, Worker } from 'node:worker_threads';
+import { realProcess } from './globals.ts';
+import { sourceLine } from './source-line.ts';
+
+const reportKey = 'lockstep.concurrent.endlessTurn';
+
+/** The cells of the shared memory. A limit of 0 means that no run is in progress. */
+const [turnCell, limitCell] = [0, 1];
+
+const program = `
+const { workerData: cells } = require('node:worker_threads');
+const used = () => { const { user, system } = process.cpuUsage(); return (user + system) / 1000; };
+let turn, since;
+const poll = setInterval(() => {
+  const [current, limit] = [Atomics.load(cells, ${turnCell}), Atomics.load(cells, ${limitCell})];
+  if (current !== turn || limit === 0) [turn, since] = [current, used()];
+  if (limit === 0 || used() - since < limit) return;
+  since = Infinity;
+  const session = new (require('node:inspector').Session)();
+  session.connectToMainThread();
+  session.post('Runtime.evaluate', { expression: "process[Symbol.for('${reportKey}')]()" });
+}, 250);
+`;
+
+const cells = new Int32Array(new SharedArrayBuffer(8));
+let isStarted = false;
+
+/** Starts the thread, once for the process. It cannot interrupt a test that itself runs in a worker thread. */
+function start(): void {
+  if (isStarted || !isMainThread) return;
+  isStarted = true;
+  const options = { eval: true, workerData: cells, execArgv: [], env: {} };
+  // A process that may not start threads runs without the watchdog.
+  try {
+    new Worker(program, options).on('error', () => {}).unref();
+  } catch {}
+}
+
+export function countTurn(): void {
+  cells[turnCell]!++;
+}
+
+/** Watches turns until the returned function is called. `describe` gives the steps so far. */
+export function watchTurns(millisMax: number, describe: () => string): () => void {
+  start();
+  Reflect.set(realProcess, Symbol.for(reportKey), () => {
+    const headline = `[unknown] One turn has used ${millisMax} ms of processor time, and is at ${sourceLine() ?? 'an unknown line'}.`;
+    const advice =
+      'The process ends, because a loop cannot be stopped. If the code is only slow, raise timeoutMillis.';
+    writeSync(2, `${headline}\n${advice}\n\n${describe()}\n`);
+    // Test runners replace `process.exit`.
+    realProcess.kill(realProcess.pid, 'SIGKILL');
+  });
+  countTurn();
+  cells[limitCell] = Math.min(millisMax, 2 ** 31 - 1);
+  return () => {
+    cells[limitCell] = 0;
+  };
+}

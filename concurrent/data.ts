@@ -1,0 +1,86 @@
+/**
+ * Copies, normalises and prints the values of the code under test. Types are recognised without `instanceof`, because
+ * under Jest the values come from several realms.
+ */
+import { inspect, types } from 'node:util';
+import { contentKey } from '../harness/consistency/plain.ts';
+
+export function isThenable(value: unknown): value is PromiseLike<unknown> {
+  return typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
+}
+
+function isPlainObject(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+/** Copies arrays, plain objects, Maps and Sets at every depth. Other values go through `leaf`. */
+export function copy(
+  value: unknown,
+  leaf: (value: unknown) => unknown = (same) => same,
+  copies?: Map<object, unknown>,
+): unknown {
+  if (typeof value !== 'object' || value === null) return leaf(value);
+  const known = copies ?? new Map<object, unknown>();
+  if (known.has(value)) return known.get(value);
+  const inner = (part: unknown) => copy(part, leaf, known);
+  if (types.isMap(value) && value.constructor.name === 'Map') {
+    const map = new Map();
+    known.set(value, map);
+    for (const [key, image] of value) map.set(key, inner(image));
+    return map;
+  }
+  if (types.isSet(value) && value.constructor.name === 'Set') return new Set(value);
+  if (!Array.isArray(value) && !isPlainObject(value)) return leaf(value);
+  const result = Array.isArray(value) ? value.slice() : { ...value };
+  known.set(value, result);
+  for (const [key, part] of Object.entries(value)) Reflect.set(result, key, inner(part));
+  return result;
+}
+
+/**
+ * A snapshot as the plain data that the history checkers compare. A Set becomes a sorted array and a Map an object, as
+ * they do in a TLA+ object. An instance of a class becomes its `toJSON()`, or else its public fields.
+ */
+export function toData(value: unknown, ancestors: readonly object[] = []): unknown {
+  if (typeof value === 'function') return '[function]';
+  if (typeof value === 'symbol') return String(value);
+  if (typeof value !== 'object' || value === null) return value;
+  if (ancestors.includes(value)) return '[circular]';
+  const path = [...ancestors, value];
+  const inner = (part: unknown) => toData(part, path);
+  if (Array.isArray(value) || types.isTypedArray(value)) return [...value].map(inner);
+  if (types.isAnyArrayBuffer(value)) return [...new Uint8Array(value)];
+  if (types.isSet(value))
+    return [...value].map(inner).sort((a, b) => (contentKey(a) < contentKey(b) ? -1 : 1));
+  if (types.isNativeError(value) || types.isRegExp(value)) return String(value);
+  if ('toJSON' in value && typeof value.toJSON === 'function') return inner(value.toJSON());
+  const entries = types.isMap(value) ? [...value] : Object.entries(value);
+  const name = (key: unknown) => (typeof key === 'string' ? key : contentKey(inner(key)));
+  return Object.fromEntries(entries.map(([key, part]) => [name(key), inner(part)]));
+}
+
+const charactersMax = 60;
+
+/** A value on one short line. */
+export function show(value: unknown): string {
+  const text =
+    typeof value === 'string'
+      ? JSON.stringify(value)
+      : types.isNativeError(value)
+        ? errorText(value)
+        : inspect(value, { breakLength: Infinity, compact: true, depth: 2 });
+  const line = text.replace(/\s*\n\s*/g, ' ');
+  return line.length <= charactersMax ? line : `${line.slice(0, charactersMax - 3)}...`;
+}
+
+export function showCall(name: string, args: readonly unknown[]): string {
+  return `${name}(${args.map(show).join(', ')})`;
+}
+
+/** `TypeError: x is not a function`, or any other thrown value as text. */
+export function errorText(error: unknown): string {
+  if (typeof error === 'string') return error;
+  const { name = 'Error', message } = (error ?? {}) as Partial<Error>;
+  return typeof message === 'string' ? `${name}: ${message}` : inspect(error);
+}

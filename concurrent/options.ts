@@ -1,0 +1,120 @@
+/** The options of a concurrency test, and the environment that the test gives to the code. */
+import type { Arbitrary } from 'fast-check';
+import type { AnyObject } from '../harness/consistency/linearizability/steps.ts';
+
+/** A way in which one request to a wrapped dependency can fail. */
+export type Fault =
+  | 'error before effect'
+  | 'error after effect'
+  | 'effect after error'
+  | 'no answer';
+
+/** The options of `env.wrap`. */
+export interface WrapOptions {
+  /** The faults to inject. Default: none. */
+  readonly faults?: readonly Fault[];
+  /** Creates an injected error, for code that examines its class or `code`. */
+  readonly error?: () => unknown;
+  /** Requests take effect and are answered in the order in which they were sent, as on one connection. */
+  readonly ordered?: boolean;
+  /** The target does real I/O. Nothing else is scheduled until it has answered. */
+  readonly real?: boolean;
+  /** With `real`: asks the server whether the target waits for a lock, in which case the run continues. */
+  readonly isBlocked?: () => Promise<boolean>;
+}
+
+/** The scheduler's side of a test. Each run has its own. */
+export interface Env {
+  /**
+   * Puts a function, or the methods of an object, under the scheduler's control. Each call returns a promise. It takes
+   * effect at one step, and is answered at a later one.
+   */
+  wrap<T extends object>(name: string, target: T, options?: WrapOptions): T;
+  /** Work of any duration. `caller` is a value of `client`, and selects the column in the report. */
+  work(name?: string, caller?: string): Promise<void>;
+  /** Reports a violation unless the condition holds. It does not throw, so no `catch` can hide the violation. */
+  assert(condition: unknown, message: string): void;
+  /** Records that an action of the specification in `spec` has happened. */
+  step(action: string, ...args: unknown[]): void;
+}
+
+type ArgumentsOf<Parameters extends readonly unknown[]> =
+  | { readonly [At in keyof Parameters]: Arbitrary<Parameters[At]> }
+  | Readonly<Record<string, Arbitrary<Parameters[number]>>>;
+
+type MethodOf<T> = {
+  [Name in keyof T]-?: T[Name] extends (...args: never[]) => unknown ? Name : never;
+}[keyof T];
+
+/** The methods to call, each with generators for its arguments, in order: by name, or as an array. */
+export type Calls<T> = 0 extends 1 & T
+  ? Readonly<Record<string, ArgumentsOf<unknown[]>>>
+  : {
+      readonly [Name in MethodOf<T>]?: T[Name] extends (...args: infer Parameters) => unknown
+        ? ArgumentsOf<Parameters>
+        : never;
+    } & ('sleep' extends keyof T ? unknown : { readonly sleep?: ArgumentsOf<[ms: number]> });
+
+/** One call of a scenario: the method, and then its arguments in order. */
+interface ScenarioCall<T> {
+  readonly type: (0 extends 1 & T ? string : MethodOf<T>) | 'sleep';
+  readonly [argument: string]: unknown;
+}
+
+/** A concurrency test of an object of type `T`, the subject. It needs `create`, and either `calls` or `scenario`. */
+export interface Options<T> {
+  /** Creates the subject and all of its state, once for each run. */
+  create(env: Env): T | PromiseLike<T>;
+  /** Called after each run, including a failed one. */
+  cleanup?(subject: NoInfer<T>, env: Env): unknown;
+  /** The calls from which random runs are generated. */
+  readonly calls?: Calls<NoInfer<T>>;
+  /** The calls of each client. They are run under every schedule. */
+  readonly scenario?: readonly (readonly ScenarioCall<NoInfer<T>>[])[];
+
+  /** The sequential specification: a bundled object, a class with the same methods, or the path of a TLA+ object. */
+  readonly object?: AnyObject | (new () => object) | string;
+  /** The actions recorded by `env.step` must be a behaviour of this specification. */
+  readonly spec?: { readonly file: string; readonly unlogged?: readonly string[] };
+  /** A synchronous check after every turn of the event loop. It fails by throwing or by returning `false`. */
+  always?(subject: NoInfer<T>, env: Env): unknown;
+  /** A check when all calls have returned and no request is in flight. It fails like `always`, and may make calls. */
+  atEnd?(subject: NoInfer<T>, env: Env): unknown;
+  /** Errors that mean that the call did not take effect. Matched against `name: message`. */
+  readonly refusals?: RegExp;
+  /** Errors after which the call may or may not take effect, such as timeouts. */
+  readonly indeterminate?: RegExp;
+
+  /** The most clients in a run. Default: 3. */
+  readonly clients?: number;
+  /** The most calls of one client. Default: 3. */
+  readonly callsMax?: number;
+  /** The number of runs. Default: 2,000; for a scenario at most 200,000; with `millisMax` no limit. */
+  readonly runs?: number;
+  /** The time for the search, in real milliseconds. Shrinking is not counted. */
+  readonly millisMax?: number;
+  /** Default: 1. */
+  readonly seed?: number;
+  /** The most faults in a run. Default: 2; for a scenario 1. */
+  readonly faultsMax?: number;
+  /** How often in a run a timer may fire although something else could happen. Default: 8; for a scenario 2. */
+  readonly earlyTimersMax?: number;
+  /** A call hangs if no call starts or returns in this many steps. Default: 5,000. */
+  readonly stepsMax?: number;
+  /** The real time to wait for a real client, and the processor time that one turn may take. Default: 10,000. */
+  readonly timeoutMillis?: number;
+  /** Whether calls and answers may share a turn, a few microtasks apart. Default: true. Scenarios never share turns. */
+  readonly microtasks?: boolean;
+  /** `ranks` gives each event one random priority; `uniform` draws again at each step. Default: both, in turn. */
+  readonly strategy?: 'ranks' | 'uniform';
+  /** Default: true. */
+  readonly shrink?: boolean;
+  /** The token of a failure. Only that run is made. */
+  readonly replay?: string;
+}
+
+/** The options as the scheduler sees them, without the subject's type. */
+export interface Test extends Omit<Options<unknown>, 'calls' | 'scenario'> {
+  readonly calls?: Readonly<Record<string, Readonly<Record<string, Arbitrary<unknown>>>>>;
+  readonly scenario?: readonly (readonly { readonly type: string }[])[];
+}

@@ -1,0 +1,119 @@
+/**
+ * The oracles that need the TLA+ engine. Under Jest this module runs outside the sandbox of the test, so data from the
+ * test is cloned into this realm first.
+ */
+import { basename, dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { tlaObject } from '../../harness/conformance/tla-object.ts';
+import { readTrace } from '../../harness/conformance/trace/trace.ts';
+import { validate } from '../../harness/conformance/trace/validate.ts';
+import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
+import { readSource } from '../../harness/files.ts';
+import { loadFor } from '../../harness/home.ts';
+import type { Spec, State } from '../../harness/tla/spec.ts';
+import { toPlain } from '../../harness/tla/values/convert.ts';
+import { show } from '../../harness/tla/values/print.ts';
+import { type Finding, unknown, violation } from '../finding.ts';
+
+/** `file` is a module with a .cfg of the same name, or a .cfg. It may be a path or a `file:` URL. */
+function openSpec(file: string): Promise<Spec> {
+  const path = file.startsWith('file:') ? fileURLToPath(file) : resolve(file);
+  readSource(path);
+  return loadFor({ specs: dirname(path) }, basename(path).replace(/\.tla$/, '.cfg'));
+}
+
+export async function openObject(file: string): Promise<AnyObject> {
+  const object = tlaObject(await openSpec(file));
+  return { ...object, apply: (state, input) => object.apply(state, structuredClone(input)) };
+}
+
+/** The limit on accepted traces that are remembered. Many schedules give the same trace. */
+const acceptedMax = 10_000;
+
+/** Returns a function that validates the lines of a trace. */
+export async function openTraceChecker(
+  file: string,
+  unlogged: readonly string[] = [],
+): Promise<(lines: readonly string[]) => Finding | undefined> {
+  const spec = await openSpec(file);
+  const header = JSON.stringify({ trace: 'lockstep', version: 1, unlogged });
+  const accepted = new Set<string>();
+  return (lines) => {
+    const text = [header, ...lines].join('\n');
+    if (accepted.has(text)) return undefined;
+    const { failure, error } = validate(spec, readTrace(text, spec, 'steps'));
+    if (error !== undefined) return unknown('spec', error);
+    if (failure !== undefined)
+      return (failure.kind === 'evaluation' ? unknown : violation)('spec', failure.story);
+    if (accepted.size < acceptedMax) accepted.add(text);
+    return undefined;
+  };
+}
+
+/** An action with its arguments, and all states that it may lead to. */
+export interface Move {
+  readonly action: string;
+  readonly args: readonly unknown[];
+  readonly text: string;
+  readonly states: readonly State[];
+}
+
+/** A specification as `driveBySpec` needs it. The code is in one of several states if it hides a variable. */
+export interface Behaviours {
+  readonly module: string;
+  readonly initial: readonly State[];
+  key(states: readonly State[]): string;
+  /** The moves that are enabled in all of these states. */
+  moves(states: readonly State[]): readonly Move[];
+  /** How the values of the code differ from a state: one line for each variable. */
+  differences(state: State, values: Readonly<Record<string, unknown>>): readonly string[];
+}
+
+export async function openBehaviours(file: string): Promise<Behaviours> {
+  const spec = await openSpec(file);
+  const keyOf = (state: State) => state.map(show).join(' ');
+  const movesOf = (state: State) => {
+    const moves = new Map<string, Move>();
+    for (const { action, args, state: next } of spec.successors(state)) {
+      const text = args.length === 0 ? action : `${action}(${args.map(show).join(', ')})`;
+      moves.set(text, {
+        action,
+        args: args.map(toPlain),
+        text,
+        states: [...(moves.get(text)?.states ?? []), next],
+      });
+    }
+    return moves;
+  };
+  return {
+    module: spec.module,
+    initial: spec.initialStates(),
+    key: (states) => states.map(keyOf).sort().join('\n'),
+    moves(states) {
+      if (!states.every((state) => spec.withinConstraints(state))) return [];
+      const all = states.map(movesOf);
+      const common = [...(all[0]?.values() ?? [])].filter(({ text }) =>
+        all.every((moves) => moves.has(text)),
+      );
+      return common.map((move) => {
+        const next = all.flatMap((moves) => moves.get(move.text)!.states);
+        return {
+          ...move,
+          states: [...new Map(next.map((state) => [keyOf(state), state])).values()],
+        };
+      });
+    },
+    differences: (state, values) =>
+      Object.entries(values).flatMap(([name, plain]) => {
+        const wanted = state[spec.variables.indexOf(name)];
+        if (wanted === undefined)
+          throw new TypeError(
+            `${spec.module} has no variable ${name}; it has ${spec.variables.join(', ')}`,
+          );
+        const actual = spec.toValue(structuredClone(plain));
+        return actual === wanted
+          ? []
+          : [`${name}: ${show(wanted)} in ${spec.module}, ${show(actual)} in the code`];
+      }),
+  };
+}

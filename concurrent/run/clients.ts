@@ -1,0 +1,201 @@
+/** The clients of a run. Each makes its calls one after another, and the calls are recorded as a history. */
+import type { Operation, OutcomeType } from '../../harness/consistency/history.ts';
+import { lineOfError } from '../control/source-line.ts';
+import { copy, errorText, isThenable, show, showCall, toData } from '../data.ts';
+import type { Test } from '../options.ts';
+import type { Call } from './events.ts';
+import type { Input } from './recording.ts';
+import type { Requests, RunParts } from './requests.ts';
+
+/** Placeholders in arguments. They are replaced when the call starts, so numbers and clients appear in order. */
+export const placeholders = { unique: '$unique', client: '$client' } as const;
+
+/** Errors that the JavaScript engine throws for a programming mistake. */
+const mistakes = /^(TypeError|ReferenceError|RangeError|SyntaxError|AssertionError)\b/;
+
+/** A call that has started. A sleep has no operation. */
+interface Started {
+  readonly calls: readonly Call[];
+  readonly index: number;
+  readonly call: Call;
+  readonly column: number;
+  readonly operation: Operation<Input> | undefined;
+}
+
+export class Clients {
+  /** The calls that have started and not ended, including sleeps. */
+  running = 0;
+  /** The calls that have ended, even after the recording was closed. */
+  ended = 0;
+  readonly #parts: RunParts;
+  readonly #test: Test;
+  readonly #requests: Requests;
+  readonly #subject: object;
+  readonly #columns = new Map<readonly Call[], number>();
+  #position = 0;
+  #uniques = 0;
+
+  constructor(parts: RunParts, test: Test, requests: Requests, subject: unknown) {
+    this.#parts = parts;
+    this.#test = test;
+    this.#requests = requests;
+    this.#subject = Object(subject);
+  }
+
+  begin(clients: readonly (readonly Call[])[]): void {
+    for (const calls of clients) {
+      // The clients of a scenario keep the numbers that the test gave them.
+      if (this.#test.scenario !== undefined) this.#columns.set(calls, this.#columns.size);
+      const missing = calls.find(({ type }) => type !== 'sleep' && !this.#hasMethod(type));
+      if (missing !== undefined)
+        throw new TypeError(`the result of create has no method ${missing.type}`);
+      this.#offer(calls, 0);
+    }
+  }
+
+  #hasMethod(name: string): boolean {
+    return typeof Reflect.get(this.#subject, name) === 'function';
+  }
+
+  #offer(calls: readonly Call[], index: number): void {
+    const call = calls[index];
+    if (call === undefined) return;
+    this.#parts.scheduler.offer('start', `s${call.id}`, () => this.#start(calls, index));
+  }
+
+  #start(calls: readonly Call[], index: number): void {
+    const { control, recording, scheduler } = this.#parts;
+    const call = calls[index]!;
+    const column = this.#columns.get(calls) ?? this.#columns.size;
+    this.#columns.set(calls, column);
+    const process = `c${column + 1}`;
+    const args = Object.values(call.args).map(({ value }) =>
+      copy(value, (leaf) => this.#fill(leaf, process)),
+    );
+    const operation = this.#hasMethod(call.type) ? this.#invoke(call, args, process) : undefined;
+    recording.add(column, () => showCall(call.type, args));
+    this.running++;
+    scheduler.noteProgress();
+    control.enter({ call: call.id, column }, () =>
+      this.#apply({ calls, index, call, column, operation }, args),
+    );
+  }
+
+  #apply(started: Started, args: readonly unknown[]): void {
+    try {
+      const result =
+        started.operation === undefined
+          ? new Promise((resolve) => setTimeout(resolve, args[0] as number))
+          : Reflect.get(this.#subject, started.call.type).apply(
+              this.#subject,
+              args.map((arg) => copy(arg)),
+            );
+      if (isThenable(result)) {
+        Promise.resolve(result).then(
+          (value) => this.#succeed(started, value, this.#snapshot(value)),
+          (error) => this.#fail(started, error),
+        );
+      } else {
+        const output = this.#snapshot(result);
+        queueMicrotask(() => this.#succeed(started, result, output));
+      }
+    } catch (error) {
+      this.#fail(started, error);
+    }
+  }
+
+  #succeed(started: Started, value: unknown, output: unknown): void {
+    const { column, call } = started;
+    this.#parts.recording.add(
+      column,
+      () => `${call.type} returns${value === undefined ? '' : ` ${show(value)}`}`,
+    );
+    this.#end(started, 'ok', output);
+  }
+
+  #fail(started: Started, error: unknown): void {
+    const { column, call } = started;
+    this.#parts.recording.add(column, () => `${call.type} throws ${show(error)}`);
+    this.#end(started, this.#outcomeOf(error, call), undefined);
+  }
+
+  #end({ calls, index, operation }: Started, outcome: OutcomeType, output: unknown): void {
+    const { recording, scheduler } = this.#parts;
+    this.running--;
+    this.ended++;
+    if (recording.isClosed) return;
+    scheduler.noteProgress();
+    if (operation !== undefined) {
+      const { process, input, invoke } = operation;
+      const returned = outcome === 'info' ? Infinity : this.#position++;
+      recording.open.delete(operation);
+      recording.history.push({ process, input, invoke, return: returned, outcome, output });
+    }
+    this.#offer(calls, index + 1);
+  }
+
+  /** Outputs are only needed for comparison with a sequential object. */
+  #snapshot(value: unknown): unknown {
+    return this.#test.object === undefined ? undefined : toData(value);
+  }
+
+  #fill(value: unknown, process: string): unknown {
+    if (typeof value !== 'string' || !value.includes('$')) return value;
+    if (value === placeholders.unique) return ++this.#uniques;
+    return value
+      .replaceAll(placeholders.unique, () => String(++this.#uniques))
+      .replaceAll(placeholders.client, process);
+  }
+
+  #invoke(call: Call, args: readonly unknown[], process: string): Operation<Input> {
+    const { recording, scheduler } = this.#parts;
+    const input: { type: string; [name: string]: unknown } = { type: call.type };
+    for (const [at, name] of Object.keys(call.args).entries())
+      input[name] = this.#snapshot(args[at]);
+    recording.argumentsOf.set(input, args);
+    recording.hasRace ||=
+      recording.open.size > 0 || scheduler.pending.some(({ kind }) => kind !== 'start');
+    const operation = {
+      process,
+      input,
+      invoke: this.#position++,
+      return: Infinity,
+      outcome: 'info',
+    } as const;
+    recording.open.add(operation);
+    return operation;
+  }
+
+  #outcomeOf(error: unknown, call: Call): OutcomeType {
+    const text = errorText(error);
+    const matches = (pattern: RegExp | undefined) =>
+      pattern !== undefined && text.search(pattern) >= 0;
+    // An injected error is indeterminate even if it matches `refusals`, because its request may have taken effect.
+    if (this.#isInjected(error, new Set()) || matches(this.#test.indeterminate)) return 'info';
+    if (matches(this.#test.refusals)) return 'fail';
+    // Code often replaces a dependency's error with its own.
+    if (this.#requests.faultedCalls.has(call.id) && !mistakes.test(text)) return 'info';
+    const explain = () => {
+      const where = lineOfError(error);
+      const advice =
+        'If this error is expected, match it with refusals (the call had no effect) or indeterminate (it may have had one).';
+      return `Unexpected error from ${call.type}${where ? `, at ${where}` : ''}: ${text}\n${advice}`;
+    };
+    this.#parts.recording.fail({ verdict: 'violation', kind: 'unexpected error', explain });
+    return 'info';
+  }
+
+  /** Whether the error is an injected one, or has one as its cause or in its message. */
+  #isInjected(error: unknown, seen: Set<unknown>): boolean {
+    const { injected } = this.#requests;
+    if (injected.has(error)) return true;
+    if (injected.size === 0 || error === undefined || seen.has(error)) return false;
+    seen.add(error);
+    const { cause, errors } = Object(error) as Partial<AggregateError>;
+    const inner = [cause, ...(Array.isArray(errors) ? errors : [])];
+    return (
+      errorText(error).includes('injected error') ||
+      inner.some((one) => this.#isInjected(one, seen))
+    );
+  }
+}

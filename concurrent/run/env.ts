@@ -1,0 +1,50 @@
+/** The `env` of one run, through which a test wraps dependencies, asserts, and records the actions of a specification. */
+import { types } from 'node:util';
+import { sourceLine } from '../control/source-line.ts';
+import { isThenable, showCall } from '../data.ts';
+import { violation } from '../finding.ts';
+import type { Env, Test } from '../options.ts';
+import type { Requests, RunParts } from './requests.ts';
+
+/** Sets and Maps in the encoding of traces (harness/conformance/trace/json.ts). */
+function traceJson(_: string, value: unknown): unknown {
+  if (types.isSet(value)) return { '#set': [...value] };
+  if (types.isMap(value)) return { '#map': [...value] };
+  return typeof value === 'bigint' ? { '#bigint': String(value) } : value;
+}
+
+export function createEnv({ control, recording }: RunParts, test: Test, requests: Requests): Env {
+  const note = (text: () => string) =>
+    recording.add(control.owner?.column, text, recording.isDetailed ? sourceLine() : undefined);
+  return {
+    wrap: (name, target, options) => requests.wrap(name, target, options),
+    work(name = 'work', caller) {
+      const number = /^c([1-9]\d?)$/.exec(caller ?? '')?.[1];
+      return requests.work(name, number === undefined ? undefined : Number(number) - 1);
+    },
+    assert(condition, message = 'an assertion failed') {
+      if (isThenable(condition) || typeof condition === 'function') {
+        const text = `env.assert at ${sourceLine()} was given a promise or a function, which is always true`;
+        return recording.refuse(new TypeError(text));
+      }
+      if (condition) return;
+      note(() => `  FAILED: ${message}`);
+      // Shrinking changes the numbers in a message.
+      recording.fail(
+        violation(`assert ${message.replace(/\d+/g, '')}`, `Assertion failed: ${message}`),
+      );
+    },
+    step(action, ...args) {
+      if (recording.isClosed) return;
+      // Line 1 of a trace is its header.
+      const line =
+        test.spec === undefined
+          ? undefined
+          : recording.trace.push(JSON.stringify({ action, args }, traceJson)) + 1;
+      note(
+        () =>
+          `  ${line === undefined ? '' : `[steps:${line}] `}${args.length > 0 ? showCall(action, args) : action}`,
+      );
+    },
+  };
+}

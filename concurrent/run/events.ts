@@ -1,0 +1,70 @@
+/** The terms of a run: the calls to make, the events that can happen next, and the steps that were taken. */
+import type { Fault } from '../options.ts';
+
+export interface Argument {
+  readonly value: unknown;
+  /** Where the value came from, so that a replay token can name a value that JSON cannot hold (programs.ts). */
+  readonly origin?: readonly [number, number];
+}
+
+export interface Call {
+  /** From 1. It does not change when other calls are removed. */
+  readonly id: number;
+  readonly type: string;
+  readonly args: Readonly<Record<string, Argument>>;
+}
+
+/** Everything that determines a run, except its schedule. */
+export interface Program {
+  readonly clients: readonly (readonly Call[])[];
+  /** The seed of the random numbers that the code draws. */
+  readonly seed: number;
+}
+
+/** Something that the scheduler can make happen next. */
+export interface Event {
+  /**
+   * `s3`: call 3 starts. `e3.1` and `a3.1`: its first request takes effect, and is answered. `t`: the next timer fires.
+   * Labels contain no arguments, so they stay the same if arguments are random or are shrunk.
+   */
+  readonly label: string;
+  readonly kind: 'start' | 'effect' | 'answer' | 'timer';
+  readonly faults?: readonly Fault[] | undefined;
+  /** Events of one kind in one lane happen in the order of their creation. */
+  readonly lane?: object | undefined;
+  /** The number of steps that preceded its creation. */
+  readonly born: number;
+  /** A priority, which a chooser may assign. */
+  rank: number | undefined;
+  fire(fault?: Fault): void;
+}
+
+export interface Step {
+  readonly label: string;
+  readonly fault?: Fault | undefined;
+  /** The step shares the turn of the previous one, and follows it by this many microtasks. */
+  readonly gap?: number | undefined;
+}
+
+export interface Choice {
+  readonly event: Event;
+  readonly fault?: Fault | undefined;
+}
+
+/** Decides the schedule of one run. */
+export interface Chooser {
+  /** The gap before the next step, or `undefined` to end the turn first. */
+  gap(): number | undefined;
+  /** `enabled` is never empty. Within a turn, the result may be `undefined`, which ends the turn. */
+  pick(enabled: readonly Event[], isWithinTurn: boolean): Choice | undefined;
+}
+
+/** The simplest schedule: finish what has begun, then start a call, and only then let time pass. */
+export function defaultEvent(enabled: readonly Event[]): Event {
+  return enabled.find(({ kind }) => kind === 'effect' || kind === 'answer') ?? enabled[0]!;
+}
+
+export const defaultChooser: Chooser = {
+  gap: () => undefined,
+  pick: (enabled) => ({ event: defaultEvent(enabled) }),
+};

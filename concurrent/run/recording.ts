@@ -1,0 +1,77 @@
+/** What happened in one run: its steps, its history, the rows of its report, and the first thing that went wrong. */
+import type { Operation } from '../../harness/consistency/history.ts';
+import type { Finding } from '../finding.ts';
+import type { Step } from './events.ts';
+
+export interface Input {
+  readonly type: string;
+  readonly [argument: string]: unknown;
+}
+
+export interface Row {
+  readonly column: number | undefined;
+  /** A function, because only the last run of a failure is printed. */
+  text(): string;
+  readonly where?: string | undefined;
+  /** Adjacent rows of one request or one timer are printed as the last of them. */
+  readonly group?: object | undefined;
+  readonly gap?: number | undefined;
+}
+
+export class Recording {
+  readonly steps: Step[] = [];
+  /** The number of leading steps that a replay needs. The default schedule yields the rest. */
+  decisive = 0;
+  readonly rows: Row[] = [];
+  /** The calls that have ended. */
+  readonly history: Operation<Input>[] = [];
+  /** The calls that have not ended, as indeterminate operations. */
+  readonly open = new Set<Operation<Input>>();
+  /** The arguments of each input, before they were reduced to plain data. */
+  readonly argumentsOf = new Map<Input, readonly unknown[]>();
+  /** The actions from `env.step`, as lines of a trace. */
+  readonly trace: string[] = [];
+  /** The subject, and the wrapped objects that stand in for something real, with their names. */
+  readonly objects = new Map<unknown, string>();
+  /** Whether a call overlapped with other work, or a fault was injected. */
+  hasRace = false;
+  hasEnded = false;
+  finding: Finding | undefined;
+  /** A mistake in the test itself, which the check throws. */
+  misuse: { readonly error: unknown } | undefined;
+  /** Once the run is decided, the code may continue for a moment, but nothing more is recorded. */
+  isClosed = false;
+  /** Whether rows have source lines, which cost a stack trace each. */
+  readonly isDetailed: boolean;
+  /** The gap of the current step, until its first row has been added. */
+  gap: number | undefined;
+
+  constructor(isDetailed: boolean) {
+    this.isDetailed = isDetailed;
+  }
+
+  add(column: number | undefined, describe: () => string, where?: string, group?: object): void {
+    if (this.isClosed) return;
+    // The values may change later.
+    const text = this.isDetailed ? describe() : undefined;
+    this.rows.push({
+      column,
+      text: text === undefined ? describe : () => text,
+      where,
+      group,
+      gap: this.gap,
+    });
+    this.gap = undefined;
+  }
+
+  fail(finding: Finding): void {
+    if (this.isClosed) return;
+    this.finding = finding;
+    this.isClosed = true;
+  }
+
+  refuse(error: unknown): void {
+    this.misuse ??= { error };
+    this.isClosed = true;
+  }
+}

@@ -1,0 +1,156 @@
+/**
+ * Shrinks a failing run. Each candidate is run, and is kept only if it fails in the same way and is smaller. fast-check
+ * cannot do this for us, because removing one call changes the meaning of all later random choices.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { seededRandom } from '../../harness/tla/modules/host.ts';
+import type { Test } from '../options.ts';
+import type { Call, Chooser, Program, Step } from '../run/events.ts';
+import { planChooser, randomChooser } from './choosers.ts';
+import { simplerValues } from './programs.ts';
+import { isJson } from './token.ts';
+import { type Attempt, planOf, type Trial } from './trial.ts';
+
+const runsMax = 3000;
+const stepsMax = 100_000;
+/** How many random schedules are tried for each call that might be removed. */
+const reschedules = 25;
+
+interface Candidate {
+  readonly program: Program;
+  readonly chooser: Chooser;
+  /** The candidate has simpler values, so it need not have fewer calls or steps. */
+  readonly isSimpler?: boolean;
+}
+
+/** The id of the call that a step belongs to, or NaN for a timer. */
+const callOf = ({ label }: Step): number => Number.parseInt(label.slice(1), 10);
+
+/** Calls, faults, shared turns, clients, steps, and switches between calls, in order of importance. */
+function sizeOf({ program, recording: { steps } }: Trial): readonly number[] {
+  const count = (counts: (step: Step, at: number) => boolean) => steps.filter(counts).length;
+  return [
+    program.clients.flat().length,
+    count(({ fault }) => fault !== undefined),
+    count(({ gap }) => gap !== undefined),
+    program.clients.length,
+    steps.length,
+    count((step, at) => at > 0 && callOf(step) !== callOf(steps[at - 1]!)),
+  ];
+}
+
+function compare(a: Trial, b: Trial): number {
+  const other = sizeOf(b);
+  return sizeOf(a).reduce((order, size, at) => order || size - other[at]!, 0);
+}
+
+export async function shrink(test: Test, first: Trial, attempt: Attempt): Promise<Trial> {
+  let [best, runs, steps] = [first, 0, 0];
+  search: for (;;) {
+    for (const { program, chooser, isSimpler } of candidates(test, best)) {
+      if (runs++ >= runsMax || steps >= stepsMax) return best;
+      const trial = await attempt(program, chooser);
+      steps += trial.recording.steps.length;
+      if (trial.finding?.verdict !== 'violation' || trial.finding.kind !== first.finding?.kind)
+        continue;
+      if (compare(trial, best) >= (isSimpler ? 1 : 0)) continue;
+      best = trial;
+      continue search;
+    }
+    return best;
+  }
+}
+
+function* candidates(test: Test, { program, recording }: Trial): Generator<Candidate> {
+  const plan = planOf(recording);
+  const ids = program.clients.flat().map(({ id }) => id);
+  const without = (...removed: readonly number[]): Program => {
+    const clients = program.clients.map((calls) => calls.filter(({ id }) => !removed.includes(id)));
+    return {
+      ...program,
+      clients: clients.filter(({ length }) => length > 0 || test.scenario !== undefined),
+    };
+  };
+  for (const id of ids) yield { program: without(id), chooser: planChooser(plan) };
+  for (const a of ids)
+    for (const b of ids) if (a < b) yield { program: without(a, b), chooser: planChooser(plan) };
+  for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
+  if (test.scenario === undefined)
+    for (const merged of fewerClients(program, recording.steps))
+      yield { program: merged, chooser: planChooser(plan) };
+  for (const simpler of simplerArguments(test, program))
+    yield { program: simpler, chooser: planChooser(plan), isSimpler: true };
+  // Fewer calls, or whole turns, may fail under a schedule that is unlike this one.
+  const random = seededRandom(1);
+  const wholeTurns = {
+    ...test,
+    microtasks: false,
+    faultsMax: plan.filter(({ fault }) => fault).length,
+  };
+  const hasGaps = plan.some(({ gap }) => gap !== undefined);
+  for (let round = 0; round < reschedules; round++) {
+    for (const id of ids)
+      yield {
+        program: without(id),
+        chooser: randomChooser(random, { ...wholeTurns, microtasks: hasGaps }),
+      };
+    for (let more = hasGaps ? 4 : 1; more > 0; more--)
+      yield { program, chooser: randomChooser(random, wholeTurns) };
+  }
+}
+
+function* simplerPlans(plan: readonly Step[]): Generator<readonly Step[]> {
+  for (let length = 0; length < plan.length; length = 2 * length + 1) yield plan.slice(0, length);
+  if (plan.some(({ gap }) => gap !== undefined))
+    yield plan.map((step) => ({ ...step, gap: undefined }));
+  for (const [at, step] of plan.entries()) {
+    if (step.fault !== undefined) yield plan.with(at, { ...step, fault: undefined });
+    if (step.gap !== undefined) yield plan.with(at, { ...step, gap: undefined });
+    if (step.label === 't') yield plan.toSpliced(at, 1);
+    // Bring two steps of one call together, by moving either of them.
+    const before = plan.findLastIndex(
+      (other, index) => index < at && callOf(other) === callOf(step),
+    );
+    if (before < 0 || before === at - 1) continue;
+    yield plan.toSpliced(at, 1).toSpliced(before + 1, 0, step);
+    yield plan.toSpliced(before, 1).toSpliced(at - 1, 0, plan[before]!);
+  }
+}
+
+/** One client makes the calls of two, in the order in which they started. */
+function* fewerClients(program: Program, steps: readonly Step[]): Generator<Program> {
+  const startOf = ({ id }: Call) => steps.findIndex(({ label }) => label === `s${id}`);
+  for (const [at, calls] of program.clients.entries()) {
+    for (const [earlier, others] of program.clients.slice(0, at).entries()) {
+      const merged = [...others, ...calls].sort((a, b) => startOf(a) - startOf(b));
+      yield { ...program, clients: program.clients.with(earlier, merged).toSpliced(at, 1) };
+    }
+  }
+}
+
+function* simplerArguments(test: Test, program: Program): Generator<Program> {
+  if (program.seed !== 0) yield { ...program, seed: 0 };
+  for (const call of program.clients.flat()) {
+    for (const [name, { value: old }] of Object.entries(call.args)) {
+      for (const value of simplerValues(test, call, name)) {
+        // The token could not name a value that has no origin.
+        if (!isJson(value)) continue;
+        const replaced = (isChanged: (other: Call) => boolean): Program => ({
+          ...program,
+          clients: program.clients.map((calls) =>
+            calls.map((other) =>
+              isChanged(other) ? { ...other, args: { ...other.args, [name]: { value } } } : other,
+            ),
+          ),
+        });
+        // A key usually has to change in all calls at once. The new value must be one that each generator can yield.
+        yield replaced(
+          ({ type, args }) =>
+            isDeepStrictEqual(args[name]?.value, old) &&
+            test.calls?.[type]?.[name]?.canShrinkWithoutContext(value) === true,
+        );
+        yield replaced((other) => other === call);
+      }
+    }
+  }
+}

@@ -1,0 +1,92 @@
+/** The replay token of a run: its calls and its plan, as compressed JSON. */
+import { isDeepStrictEqual } from 'node:util';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { allFaults } from '../check-options.ts';
+import { copy } from '../data.ts';
+import type { Test } from '../options.ts';
+import type { Argument, Call, Program, Step } from '../run/events.ts';
+import { signaturesOf, valueAt } from './programs.ts';
+
+const version = 1;
+const bytesMax = 1 << 24;
+
+/** The id, the method, the arguments that JSON can hold, and the origins of the others. */
+type StoredCall = [
+  id: number,
+  type: string,
+  values: unknown[],
+  origins?: Record<number, [number, number]>,
+];
+
+/** Whether the value survives JSON unchanged. */
+export function isJson(value: unknown): boolean {
+  try {
+    return isDeepStrictEqual(copy(JSON.parse(JSON.stringify(value))), copy(value));
+  } catch {
+    return false;
+  }
+}
+
+function storeCall({ id, type, args }: Call): unknown[] {
+  const list = Object.values(args);
+  const origins = list.flatMap(({ value, origin }, at) => (isJson(value) ? [] : [[at, origin]]));
+  const values = list.map(({ value }) => (isJson(value) ? value : 0));
+  return [id, type, values, ...(origins.length > 0 ? [Object.fromEntries(origins)] : [])];
+}
+
+/** `e3.1!2` has the third fault, and `a3.1+4` a gap of 4. */
+function storeStep({ label, fault, gap }: Step): string {
+  return `${label}${fault === undefined ? '' : `!${allFaults.indexOf(fault)}`}${gap === undefined ? '' : `+${gap}`}`;
+}
+
+export function toToken({ clients, seed }: Program, plan: readonly Step[]): string {
+  const stored = [
+    version,
+    seed,
+    clients.map((calls) => calls.map(storeCall)),
+    plan.map(storeStep).join(''),
+  ];
+  return deflateRawSync(JSON.stringify(stored)).toString('base64url');
+}
+
+function readCall(test: Test, [id, type, values, origins = {}]: StoredCall): Call {
+  const { names } =
+    signaturesOf(test).find((one) => one.type === type && one.names.length === values.length) ?? {};
+  if (names === undefined)
+    throw new Error(`the test does not call ${type} with ${values.length} arguments`);
+  const args = names.map((name, at): [string, Argument] => {
+    const origin = origins[at];
+    return [
+      name,
+      origin === undefined
+        ? { value: values[at] }
+        : { value: valueAt(test, type, name, origin), origin },
+    ];
+  });
+  return { id, type, args: Object.fromEntries(args) };
+}
+
+/** Throws TypeError if the token is damaged, or belongs to another test. */
+export function fromToken(test: Test, token: string): { program: Program; plan: readonly Step[] } {
+  try {
+    const text = inflateRawSync(Buffer.from(token, 'base64url'), {
+      maxOutputLength: bytesMax,
+    }).toString();
+    const [given, seed, clients, steps]: [number, number, StoredCall[][], string] =
+      JSON.parse(text);
+    if (given !== version) throw new Error('it has another version');
+    const plan = [...steps.matchAll(/([a-z][\d.]*)(?:!(\d))?(?:\+(\d))?/g)].map(
+      ([, label = '', fault, gap]) => ({
+        label,
+        fault: allFaults[Number(fault)],
+        gap: gap === undefined ? undefined : Number(gap),
+      }),
+    );
+    return {
+      program: { seed, clients: clients.map((calls) => calls.map((call) => readCall(test, call))) },
+      plan,
+    };
+  } catch (error) {
+    throw new TypeError(`replay is not a token of this test: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,48 @@
+/** Prints a run as a table, with one column for each client and the source line of each step. */
+import type { Row } from './run/recording.ts';
+
+/** A longer table shows only its first and last rows. */
+const [headRows, tailRows] = [60, 15];
+
+/** A request that is sent, takes effect and is answered without interruption is one row, and so is a repeating timer. */
+function merged(rows: readonly Row[]): readonly Row[] {
+  return rows.filter(({ group, gap }, at) => {
+    const next = rows[at + 1];
+    return (
+      group === undefined || next?.group !== group || gap !== undefined || next.gap !== undefined
+    );
+  });
+}
+
+function noteOf({ column, text, where, gap }: Row): string {
+  const sharedTurn =
+    gap === undefined ? '' : `(same turn, ${gap} ${gap === 1 ? 'microtask' : 'microtasks'} later)`;
+  return [column === undefined ? text().trim() : '', where, sharedTurn].filter(Boolean).join('  ');
+}
+
+export function table(allRows: readonly Row[]): string {
+  const all = merged(allRows);
+  const omitted = all.length - headRows - tailRows;
+  const ellipsis: Row = { column: undefined, text: () => `... ${omitted} more rows ...` };
+  const rows = omitted > 1 ? all.toSpliced(headRows, omitted, ellipsis) : all;
+  const columns = Array.from(
+    { length: Math.max(0, ...rows.map(({ column = 0 }) => column)) + 1 },
+    (_, at) => at,
+  );
+  const lines = [
+    [...columns.map((column) => `c${column + 1}`), ''],
+    ...rows.map((row) => [
+      ...columns.map((column) => (row.column === column ? row.text() : '')),
+      noteOf(row),
+    ]),
+  ];
+  const widths = columns.map((column) => Math.max(...lines.map((cells) => cells[column]!.length)));
+  return lines
+    .map((cells) =>
+      cells
+        .map((cell, at) => cell.padEnd(widths[at] ?? 0))
+        .join(' | ')
+        .trimEnd(),
+    )
+    .join('\n');
+}

@@ -1,0 +1,48 @@
+/** Each example's bug is found, shrunk and explained, and its fix passes. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { assertConcurrent, checkConcurrent, type Options } from '../../concurrent/concurrent.ts';
+import { Cache, FixedCache } from '../../examples/concurrent/cache.ts';
+import { FixedLock, Lock } from '../../examples/concurrent/lock.ts';
+import { Checkout, FixedCheckout } from '../../examples/concurrent/payment.ts';
+import { FixedPool, Pool } from '../../examples/concurrent/pool.ts';
+import { cacheTest, lockTest, paymentTest, poolTest } from '../../examples/concurrent/tests.ts';
+import { cases } from '../effort.ts';
+import { summary } from './support.ts';
+
+test.each<[string, Options<unknown>, Options<unknown>, number, RegExp]>([
+  ['cache', cacheTest(Cache), cacheTest(FixedCache), 3, /get x -> null \(c\d\) is stale/],
+  ['lock', lockTest(Lock), lockTest(FixedLock), 3, /same turn.*two tasks hold the lock/s],
+  ['pool', poolTest(Pool), poolTest(FixedPool), 2, /is sent.*FAULT.*Hang: query\(\) of c2/s],
+  [
+    'payment',
+    paymentTest(Checkout),
+    paymentTest(FixedCheckout),
+    1,
+    /FAULT.*a timer fires.*payment\.ts:20.*charged twice/s,
+  ],
+])('the %s has a bug, which its fix removes', async (_, buggy, fixed, calls, report) => {
+  for (let seed = 1; seed <= cases(5, 1); seed++) {
+    const result = await checkConcurrent({ ...buggy, seed });
+    expect(result).toMatchObject({
+      verdict: 'violation',
+      calls,
+      story: expect.stringMatching(report),
+    });
+    const replay = result.token ?? '';
+    expect(replay.length).toBeLessThan(130);
+    expect(await checkConcurrent({ ...buggy, replay })).toMatchObject({
+      runs: 1,
+      story: result.story,
+    });
+    expect(summary(await checkConcurrent({ ...fixed, replay }))).toBe('[ok]');
+  }
+  await assertConcurrent({ ...fixed, runs: cases(1000, 200) });
+});
+
+test('assertConcurrent throws the report that the manual shows, except for its line numbers', async () => {
+  const page = readFileSync(new URL('../../docs/concurrent.md', import.meta.url), 'utf8');
+  const error = await assertConcurrent(cacheTest(Cache)).catch((thrown) => thrown);
+  const withoutLines = (text: string) => text.replace(/cache\.\w+:\d+/g, 'cache');
+  expect(withoutLines(page)).toContain(withoutLines(error.message));
+});

@@ -1,0 +1,67 @@
+/** What can only be seen in a new process: the loaded modules, the setup entry, and a loop that never ends. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { buildSync } from 'esbuild';
+import { afterAll, expect, test } from 'vitest';
+import { root } from '../../scripts/repository.ts';
+import { isWhole } from '../effort.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-concurrent-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const address = (path: string) => pathToFileURL(join(root, path)).href;
+
+function runScript(...lines: readonly string[]) {
+  writeFileSync(join(folder, 'script.mjs'), lines.join('\n'));
+  const args = ['--import', address('test/read-typescript.js'), join(folder, 'script.mjs')];
+  return spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 120_000 });
+}
+
+test('the entry does not import the TLA+ engine statically', () => {
+  const { metafile } = buildSync({
+    absWorkingDir: root,
+    entryPoints: ['concurrent/concurrent.ts'],
+    external: ['./tla.ts'],
+    packages: 'external',
+    platform: 'node',
+    bundle: true,
+    write: false,
+    metafile: true,
+  });
+  const heavy = Object.keys(metafile.inputs).filter((path) =>
+    /^harness\/(tla|conformance|simulation)/.test(path),
+  );
+  // That file has the seeded generator, and imports nothing.
+  expect(heavy).toEqual(['harness/tla/modules/host.ts']);
+});
+
+test('after the setup entry, a timer function and a clock that were saved at import are virtual', () => {
+  const { stdout } = runScript(
+    `import '${address('concurrent/setup.ts')}';`,
+    `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,
+    'const [saved, now] = [setTimeout, Date.now];',
+    'const wait = (millis) => new Promise((resolve) => saved(resolve, millis));',
+    'const create = (env) => ({ act(start = now()) { return wait(1e7).then(() => env.assert(now() - start === 1e7)); } });',
+    'await wait(1);',
+    'console.log((await checkConcurrent({ create, calls: { act: {} }, runs: 20 })).verdict);',
+  );
+  expect(stdout).toBe('ok\n');
+});
+
+test.each([
+  ['a synchronous loop', 'for (;;);'],
+  ...(isWhole ? [['a loop of microtasks', 'for (;;) await null;']] : []),
+])('%s ends the process with its line and the steps so far', (_, loop) => {
+  const { stderr, signal } = runScript(
+    `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,
+    "const create = (env) => ({ async act() { await env.work('load');",
+    `${loop} } });`,
+    'await checkConcurrent({ create, calls: { act: {} }, timeoutMillis: 300 });',
+  );
+  expect(signal).toBe('SIGKILL');
+  expect(stderr).toMatch(/^\[unknown] One turn .*act\(\).*load ends.*replay: '/s);
+  if (!loop.includes('await')) expect(stderr).toContain('is at script.mjs:3.');
+});

@@ -90,8 +90,16 @@ function mayHaveState(object: unknown): boolean {
   return members.length === 0 || members.some((member) => typeof member !== 'function');
 }
 
-const sharedTurnAdvice =
-  'This run has steps that share a turn. If your check only holds once all microtasks have run, set microtasks: false.';
+/** The ways in which the test, and not the code, may have caused this violation. */
+function adviceFor({ program, recording, finding }: Trial): readonly string[] {
+  if (finding?.kind.startsWith('assert') && recording.steps.some(({ gap }) => gap !== undefined))
+    return [
+      'This run has steps that share a turn. If your check only holds once all microtasks have run, set microtasks: false.',
+    ];
+  if (recording.hasRealTarget && program.clients.flat().length === 1)
+    return ['A single call fails. Does create reset the data on the server?'];
+  return [];
+}
 
 /** Everything that two runs of the same calls and plan must agree on. */
 function fingerprint({ recording: { steps, history }, finding }: Trial): string {
@@ -227,16 +235,13 @@ class Check {
     if (doubt !== undefined) return this.#undecided(doubt, last);
     const token = toToken(program, planOf(recording));
     const rows = table(recording.rows);
-    const isOwnCheck = finding.kind.startsWith('assert');
-    const advice =
-      isOwnCheck && recording.steps.some(({ gap }) => gap !== undefined) ? [sharedTurnAdvice] : [];
     return {
       verdict: 'violation',
       ...this.#counts,
       story: [
         rows,
         finding.explain(),
-        ...advice,
+        ...adviceFor(last),
         `To repeat this run, add the option\nreplay: '${token}'`,
       ].join('\n\n'),
       kind: finding.kind,

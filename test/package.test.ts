@@ -106,6 +106,56 @@ describe.runIf(isWhole).each(['tarball', 'git'])('installed from %s', (way) => {
     expect(answers).toEqual(['ok\n', 'ok\n', 'ok\n', 'function\n']);
   });
 
+  test('lockstep/concurrent works under node:test, imported and required, and has types', () => {
+    const body = `
+      const create = (env) => ({ act: () => env.work().then(() => env.step('Collect')) });
+      const options = { create, calls: { act: {} }, runs: 20 };
+      test('passes', () => assertConcurrent(options));
+      test('fails', () => rejects(assertConcurrent({ ...options, spec: { file: 'Coin.tla' } }), /c.test..js:\\d+.*steps:3/s));
+      const throws = () => ({ act: async () => process.nextTick(() => JSON.parse('')) });
+      test('survives', () => rejects(assertConcurrent({ ...options, create: throws }), /Uncaught exception/));`;
+    const modules = {
+      '{ test }': 'node:test',
+      '{ rejects }': 'node:assert',
+      '{}': 'lockstep/concurrent/setup',
+      '{ assertConcurrent }': 'lockstep/concurrent',
+    };
+    const header = (line: (names: string, from: string) => string) =>
+      Object.entries(modules)
+        .map(([names, from]) => line(names, from))
+        .join('\n');
+    const typed = [
+      "import { assertConcurrent, blocked, type Env, kv, unique } from 'lockstep/concurrent';",
+      'const create = async (env: Env) => ({ put: (key: string) => env.work(key), add: (n: number) => n || blocked });',
+      'assertConcurrent({ create, calls: { add: [unique] }, object: kv });',
+      '// @ts-expect-error: the key is a string.',
+      'assertConcurrent({ create, calls: { put: { key: unique } } });',
+    ].join('\n');
+    const coin = (ending: string) =>
+      readFileSync(join(root, `test/concurrent/specs/Coin.${ending}`), 'utf8');
+    write(folder(), {
+      'c.test.mjs': header((names, from) => `import ${names} from '${from}';`) + body,
+      'c.test.cjs': header((names, from) => `const ${names} = require('${from}');`) + body,
+      'Coin.tla': coin('tla'),
+      'Coin.cfg': coin('cfg'),
+      'calls.mts': typed,
+      'calls.cts': typed,
+    });
+    // Like Jest's, this `require` cannot load an ES module.
+    const light = [
+      '--no-experimental-require-module',
+      '--print',
+      "require('lockstep/concurrent').kv.name",
+    ];
+    expect(succeed(folder(), process.execPath, ...light)).toBe('kv\n');
+    for (const file of ['c.test.mjs', 'c.test.cjs'])
+      expect(succeed(folder(), process.execPath, '--test-reporter=tap', file)).toContain(
+        '# pass 3',
+      );
+    const options = ['--noEmit', '--strict', '--target', 'es2022', '--module', 'nodenext'];
+    expect(tsc(folder(), ...options, 'calls.mts', 'calls.cts')).toBe('');
+  });
+
   test('every protocol can be imported, and has types', () => {
     const imports = protocolNames().map(
       (name, n) => `import * as p${n} from 'lockstep/protocols/${name}';`,

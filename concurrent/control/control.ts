@@ -134,7 +134,11 @@ export class Control {
   #catch(event: string, kind: string): () => void {
     const emitter: NodeJS.EventEmitter = realProcess;
     const others = emitter.rawListeners(event) as (() => void)[];
-    const listener = (error: unknown) => this.#listener?.onUncaught(kind, error);
+    const listener = (error: unknown) => {
+      this.#listener?.onUncaught(kind, error);
+      // After an exception Node needs one more immediate to resume its queues. The one that it sets itself is virtual.
+      this.outside(() => this.#setImmediate(() => {}));
+    };
     emitter.removeAllListeners(event).on(event, listener);
     return () => {
       emitter.off(event, listener);

@@ -51,13 +51,17 @@ function describe(type: string, frames: readonly string[]): string {
 
 /** Starts watching, and returns a function that stops. */
 export function watchEscapes({ isUnderTest, outside, onEscape }: EscapeObserver): () => void {
+  const timers: NodeJS.Timeout[] = [];
   const hook = createHook({
     init(id, type, _, resource) {
       if (type === 'PROMISE' || harmless.has(type)) return;
       if (resource instanceof AsyncResource || !isUnderTest()) return;
       const frames = outside(stackFrames);
       if (isSynchronous(frames)) return;
-      const isRequest = /REQ|CONNECT|^Timeout$|^Immediate$/.test(type);
+      if (type === 'Timeout') timers.push(resource as NodeJS.Timeout);
+      // An unreferenced timer, such as the idle timer of a socket, belongs to a connection.
+      const isRequest =
+        type === 'Timeout' ? timers.at(-1)!.hasRef() : /REQ|CONNECT|^Immediate$/.test(type);
       onEscape({ type, text: describe(type, frames), ...(isRequest ? { requestId: id } : {}) });
     },
   }).enable();
@@ -86,6 +90,8 @@ export function watchEscapes({ isUnderTest, outside, onEscape }: EscapeObserver)
   ];
   return () => {
     hook.disable();
+    // A long real timer of an abandoned run would keep the test process alive.
+    for (const timer of timers) timer.unref();
     for (const restore of restorers) restore();
   };
 }

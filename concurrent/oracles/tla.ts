@@ -1,10 +1,11 @@
 /**
- * The oracles that need the TLA+ engine. Under Jest this module runs outside the sandbox of the test, so data from the
- * test is cloned into this realm first.
+ * The oracles that need the TLA+ engine. Under Jest, data from the test may belong to another realm than this module, so
+ * it is rebuilt here first.
  */
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { tlaObject } from '../../harness/conformance/tla-object.ts';
+import { types } from 'node:util';
+import { type TlaInput, tlaObject } from '../../harness/conformance/tla-object.ts';
 import { readTrace } from '../../harness/conformance/trace/trace.ts';
 import { validate } from '../../harness/conformance/trace/validate.ts';
 import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
@@ -15,6 +16,14 @@ import { toPlain } from '../../harness/tla/values/convert.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import { type Finding, unknown, violation } from '../finding.ts';
 
+function inThisRealm(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return Array.from(value, inThisRealm);
+  if (types.isSet(value)) return new Set(Array.from(value, inThisRealm));
+  if (types.isMap(value)) return new Map(inThisRealm([...value]) as [unknown, unknown][]);
+  return Object.fromEntries(inThisRealm(Object.entries(value)) as [string, unknown][]);
+}
+
 /** `file` is a module with a .cfg of the same name, or a .cfg. It may be a path or a `file:` URL. */
 function openSpec(file: string): Promise<Spec> {
   const path = file.startsWith('file:') ? fileURLToPath(file) : resolve(file);
@@ -24,7 +33,10 @@ function openSpec(file: string): Promise<Spec> {
 
 export async function openObject(file: string): Promise<AnyObject> {
   const object = tlaObject(await openSpec(file));
-  return { ...object, apply: (state, input) => object.apply(state, structuredClone(input)) };
+  return {
+    ...object,
+    apply: (state, input) => object.apply(state, inThisRealm(input) as TlaInput),
+  };
 }
 
 /** The limit on accepted traces that are remembered. Many schedules give the same trace. */
@@ -110,7 +122,7 @@ export async function openBehaviours(file: string): Promise<Behaviours> {
           throw new TypeError(
             `${spec.module} has no variable ${name}; it has ${spec.variables.join(', ')}`,
           );
-        const actual = spec.toValue(structuredClone(plain));
+        const actual = spec.toValue(inThisRealm(plain));
         return actual === wanted
           ? []
           : [`${name}: ${show(wanted)} in ${spec.module}, ${show(actual)} in the code`];

@@ -35,6 +35,8 @@ export class Recording {
   readonly objects = new Map<unknown, string>();
   /** Whether a call overlapped with other work, or a fault was injected. */
   hasRace = false;
+  hasRealTarget = false;
+  /** Whether all calls returned, so that the checks at rest were made. */
   hasEnded = false;
   finding: Finding | undefined;
   /** A mistake in the test itself, which the check throws. */

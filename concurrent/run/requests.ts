@@ -67,6 +67,7 @@ export class Requests {
     checkWrapOptions(given);
     // The copy also identifies the lane of an ordered target.
     const options = { ...given };
+    this.#parts.recording.hasRealTarget ||= options.real === true;
     const send = this.#send.bind(this);
     if (typeof target === 'function') {
       return function (this: unknown, ...args: unknown[]) {

@@ -41,13 +41,13 @@ export function signaturesOf({
 /** The origin of an argument is its client and its position. */
 export function scenarioProgram({ scenario = [], seed = 1 }: Test): Program {
   let id = 0;
-  const valueOf = (value: unknown) =>
+  const marked = (value: unknown) =>
     value === unique ? placeholders.unique : value === client ? placeholders.client : value;
   const clients = scenario.map((calls, column) =>
     calls.map(({ type, ...given }, at): Call => {
       const args = Object.entries(given).map(([name, value]) => [
         name,
-        { value: valueOf(value), origin: [column, at] },
+        { value: marked(value), origin: [column, at] },
       ]);
       return { id: ++id, type, args: Object.fromEntries(args) };
     }),

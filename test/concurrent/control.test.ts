@@ -76,7 +76,10 @@ describe('what escapes control gives unknown', () => {
   test('real I/O that create does not await, although it may await some', async () => {
     const calls = { act: {} };
     const subject = (env: Env) => ({ act: () => env.work() });
-    const starts = (env: Env) => void stat(thisFile) ?? subject(env);
+    const starts = (env: Env) => {
+      stat(thisFile);
+      return subject(env);
+    };
     expect(summary(await check({ calls, create: starts }))).toMatch(at('FSREQPROMISE'));
     expect(summary(await check({ calls, create: async (env) => starts(env) }))).toMatch(
       at('FSREQPROMISE'),
@@ -140,7 +143,7 @@ describe('time is virtual', () => {
   const hour = 3_600_000;
   const clocks = () => [
     Date.now(),
-    new Date().getTime(),
+    Date.parse(new Date().toISOString()),
     savedPerformance.now(),
     process.uptime() * 1000,
     process.hrtime()[0] * 1000,

@@ -7,10 +7,14 @@ import { FixedLock, Lock } from '../../examples/concurrent/lock.ts';
 import { Checkout, FixedCheckout } from '../../examples/concurrent/payment.ts';
 import { FixedPool, Pool } from '../../examples/concurrent/pool.ts';
 import { cacheTest, lockTest, paymentTest, poolTest } from '../../examples/concurrent/tests.ts';
+import { exportsOf } from '../api-exports.ts';
 import { cases } from '../effort.ts';
 import { summary } from './support.ts';
 
-test.each<[string, Options<unknown>, Options<unknown>, number, RegExp]>([
+const page = readFileSync(new URL('../../docs/concurrent.md', import.meta.url), 'utf8');
+
+// biome-ignore lint/suspicious/noExplicitAny: the subjects have different types.
+test.each<[string, Options<any>, Options<any>, number, RegExp]>([
   ['cache', cacheTest(Cache), cacheTest(FixedCache), 3, /get x -> null \(c\d\) is stale/],
   ['lock', lockTest(Lock), lockTest(FixedLock), 3, /same turn.*two tasks hold the lock/s],
   ['pool', poolTest(Pool), poolTest(FixedPool), 2, /is sent.*FAULT.*Hang: query\(\) of c2/s],
@@ -41,8 +45,15 @@ test.each<[string, Options<unknown>, Options<unknown>, number, RegExp]>([
 });
 
 test('assertConcurrent throws the report that the manual shows, except for its line numbers', async () => {
-  const page = readFileSync(new URL('../../docs/concurrent.md', import.meta.url), 'utf8');
   const error = await assertConcurrent(cacheTest(Cache)).catch((thrown) => thrown);
   const withoutLines = (text: string) => text.replace(/cache\.\w+:\d+/g, 'cache');
   expect(withoutLines(page)).toContain(withoutLines(error.message));
+});
+
+test('the manual lists exactly the exports of the entry, and each has a doc comment', () => {
+  const exported = exportsOf('concurrent/concurrent.ts');
+  const cells = page.split('## Exports')[1]?.match(/^\| `[^|]*/gm) ?? [];
+  const listed = cells.flatMap((cell) => cell.match(/(?<=(?:^\||,) `)\w+/g) ?? []);
+  expect(listed.toSorted()).toEqual(exported.map(({ name }) => name).toSorted());
+  expect(exported.filter(({ comment }) => comment === '')).toEqual([]);
 });

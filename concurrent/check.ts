@@ -161,7 +161,11 @@ class Check {
     evidence.success ||= history.some(({ outcome }) => outcome === 'ok');
     evidence.step ||= trace.length > 0;
     evidence.end ||= hasEnded;
-    if (trial.finding === undefined && this.#witnesses.length < witnessesMax)
+    if (
+      trial.finding === undefined &&
+      !trial.recording.hasBlocked &&
+      this.#witnesses.length < witnessesMax
+    )
       this.#witnesses.push(trial);
     return trial.finding !== undefined;
   }

@@ -28,13 +28,22 @@ const poll = setInterval(() => {
 }, 250);
 `;
 
-const cells = new Int32Array(new SharedArrayBuffer(8));
-let isStarted = false;
+/** Jest loads this module again for each test file, and all copies share one thread. */
+const sharedKey = Symbol.for('lockstep.concurrent.watchdog');
+const shared: { readonly cells: Int32Array; isStarted: boolean } = Reflect.get(
+  realProcess,
+  sharedKey,
+) ?? {
+  cells: new Int32Array(new SharedArrayBuffer(8)),
+  isStarted: false,
+};
+Object.defineProperty(realProcess, sharedKey, { value: shared });
+const { cells } = shared;
 
 /** Starts the thread, once for the process. It cannot interrupt a test that itself runs in a worker thread. */
 function start(): void {
-  if (isStarted || !isMainThread) return;
-  isStarted = true;
+  if (shared.isStarted || !isMainThread) return;
+  shared.isStarted = true;
   const options = { eval: true, workerData: cells, execArgv: [], env: {} };
   // A process that may not start threads runs without the watchdog.
   try {

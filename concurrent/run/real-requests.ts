@@ -25,6 +25,8 @@ const askAfterMillis = 2;
 export class RealRequests {
   /** Whether a request was sent since the last `settle`. */
   hasNews = false;
+  /** Whether a request has waited for a lock. The server then decides which waiter goes first. */
+  hasBlocked = false;
   #entries: Entry[] = [];
   readonly #control: Control;
   readonly #timeoutMillis: number;
@@ -61,6 +63,7 @@ export class RealRequests {
     }
     const entries = this.#entries;
     this.#entries = this.#open();
+    this.hasBlocked ||= this.isInFlight;
     for (const { request, outcome } of entries)
       if (outcome !== undefined) request.deliver(...outcome);
   }
@@ -82,9 +85,14 @@ export class RealRequests {
   async #areBlocked(deadline: number): Promise<boolean> {
     const open = this.#open();
     let answer: boolean | undefined;
-    Promise.all(open.map(async ({ request }) => request.isBlocked?.())).then(
-      (answers) => {
-        answer = answers.every(Boolean);
+    // The questions are asked one at a time, because they usually share a connection.
+    const ask = async () => {
+      for (const { request } of open) if (!(await request.isBlocked?.())) return false;
+      return true;
+    };
+    ask().then(
+      (areBlocked) => {
+        answer = areBlocked;
       },
       (error) => {
         answer = true;

@@ -36,6 +36,8 @@ export class Recording {
   /** Whether a call overlapped with other work, or a fault was injected. */
   hasRace = false;
   hasRealTarget = false;
+  /** Whether a request waited for a lock on a real server, in which case the run need not repeat. */
+  hasBlocked = false;
   /** Whether all calls returned, so that the checks at rest were made. */
   hasEnded = false;
   finding: Finding | undefined;

@@ -119,6 +119,7 @@ class Run {
       if (!recording.isClosed && clients.running === 0) await this.#finish();
     } finally {
       recording.isClosed = true;
+      recording.hasBlocked = this.#parts.real.hasBlocked;
       if (this.#test.cleanup !== undefined) await this.#cleanUp();
     }
   }

@@ -12,6 +12,7 @@ import { scriptCommand } from '../../command/script-command.ts';
 import { protocolNames, root } from '../../repository.ts';
 import { findJar } from '../../tlc/jar.ts';
 import { findJava } from '../../tlc/java.ts';
+import { benchConcurrent } from './concurrent.ts';
 import { type ConsistencyRow, consistencyCases, measureConsistency } from './consistency.ts';
 import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth.ts';
 import { exerciseLargeStore } from './large-store.ts';
@@ -249,6 +250,9 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   durability: benchLargeStore,
   growth: benchGrowth,
   histories: benchHistories,
+  concurrent: async (selected) => {
+    if (selected('concurrent')) await benchConcurrent(options.runs);
+  },
   soak: benchSoak,
 };
 

@@ -10,7 +10,7 @@ import { type Finding, unknown } from './finding.ts';
 import type { Options, Test } from './options.ts';
 import { type Oracles, openOracles } from './oracles/oracles.ts';
 import type { Program } from './run/events.ts';
-import type { Recording } from './run/recording.ts';
+import type { Recording, Row } from './run/recording.ts';
 import { type RunSetting, runOnce } from './run/run.ts';
 import { AllSchedules, planChooser, randomChooser } from './search/choosers.ts';
 import { randomPrograms, scenarioProgram } from './search/programs.ts';
@@ -99,6 +99,17 @@ function adviceFor({ program, recording, finding }: Trial): readonly string[] {
   if (recording.hasRealTarget && program.clients.flat().length === 1)
     return ['A single call fails. Does create reset the data on the server?'];
   return [];
+}
+
+/** The oracles judge a run after its end, so the run goes on beyond the step that is at fault. */
+function relevantRows(
+  { rows, rowsByLine, rowsOfCalls, open }: Recording,
+  { kind, line }: Finding,
+): readonly Row[] {
+  return rows.slice(
+    0,
+    kind === 'not linearizable' && open.size === 0 ? rowsOfCalls : rowsByLine.get(line),
+  );
 }
 
 /** Everything that two runs of the same calls and plan must agree on. */
@@ -238,7 +249,7 @@ class Check {
     const doubt = await this.#findLeak(last, first);
     if (doubt !== undefined) return this.#undecided(doubt, last);
     const token = toToken(program, planOf(recording));
-    const rows = table(recording.rows);
+    const rows = table(relevantRows(recording, finding));
     return {
       verdict: 'violation',
       ...this.#counts,

@@ -55,8 +55,8 @@ export async function openTraceChecker(
     if (accepted.has(text)) return undefined;
     const { failure, error } = validate(spec, readTrace(text, spec, 'steps'));
     if (error !== undefined) return unknown('spec', error);
-    if (failure !== undefined)
-      return (failure.kind === 'evaluation' ? unknown : violation)('spec', failure.story);
+    if (failure?.kind === 'evaluation') return unknown('spec', failure.story);
+    if (failure !== undefined) return { ...violation('spec', failure.story), line: failure.line };
     if (accepted.size < acceptedMax) accepted.add(text);
     return undefined;
   };

@@ -124,6 +124,7 @@ export class Clients {
     this.running--;
     this.ended++;
     if (recording.isClosed) return;
+    recording.rowsOfCalls = recording.rows.length;
     scheduler.noteProgress();
     if (operation !== undefined) {
       const { process, input, invoke } = operation;

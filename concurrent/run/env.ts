@@ -45,6 +45,7 @@ export function createEnv({ control, recording }: RunParts, test: Test, requests
         () =>
           `  ${line === undefined ? '' : `[steps:${line}] `}${args.length > 0 ? showCall(action, args) : action}`,
       );
+      if (line !== undefined) recording.rowsByLine.set(line, recording.rows.length);
     },
   };
 }

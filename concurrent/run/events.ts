@@ -24,7 +24,8 @@ export interface Program {
 /** Something that the scheduler can make happen next. */
 export interface Event {
   /**
-   * `s3`: call 3 starts. `e3.1` and `a3.1`: its first request takes effect, and is answered. `t`: the next timer fires.
+   * `s3`: call 3 starts. `e3.1` and `a3.1`: its first request takes effect, and is answered. `l3.1`: it takes effect
+   * after its error. `t`: the next timer fires.
    * Labels contain no arguments, so they stay the same if arguments are random or are shrunk.
    */
   readonly label: string;

@@ -31,6 +31,10 @@ export class Recording {
   readonly argumentsOf = new Map<Input, readonly unknown[]>();
   /** The actions from `env.step`, as lines of a trace. */
   readonly trace: string[] = [];
+  /** The number of rows up to each line of the trace. */
+  readonly rowsByLine = new Map<number | undefined, number>();
+  /** The number of rows when the last call ended. */
+  rowsOfCalls = 0;
   /** The subject, and the wrapped objects that stand in for something real, with their names. */
   readonly objects = new Map<unknown, string>();
   /** Whether a call overlapped with other work, or a fault was injected. */

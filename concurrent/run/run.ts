@@ -223,7 +223,8 @@ class Run {
     else if (!isDone) recording.fail(unknown('create', 'create never returned.'));
     else if (unfinished !== undefined) this.#onEscape(unfinished);
     // The steps that `create` awaited are the same in every run, and are left out of the report.
-    if (!recording.isClosed && this.#parts.scheduler.steps > 0) recording.rows.length = 0;
+    if (!recording.isClosed && this.#parts.scheduler.steps > 0 && recording.trace.length === 0)
+      recording.rows.length = 0;
     return isDone && failure === undefined;
   }
 

@@ -4,6 +4,8 @@ import { type Choice, type Chooser, defaultEvent, type Step } from '../run/event
 import { among } from './programs.ts';
 
 const gapMax = 9;
+/** An effect after an error only does harm if it comes after later calls, so its rank is lowered. */
+const lateEffectWeight = 0.2;
 
 /**
  * With ranks, an event draws one priority and keeps it, so one answer can be late for many steps. This is the idea of
@@ -22,7 +24,8 @@ export function randomChooser(
     pick(enabled) {
       let event = enabled[0]!;
       for (const other of enabled) {
-        if (!keepsRanks || other.rank === undefined) other.rank = random();
+        if (!keepsRanks || other.rank === undefined)
+          other.rank = random() * (other.label.startsWith('l') ? lateEffectWeight : 1);
         if (other.rank > event.rank!) event = other;
       }
       if (!event.faults?.length || faultsLeft === 0 || random() >= faultRate) return { event };

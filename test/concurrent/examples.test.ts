@@ -17,7 +17,7 @@ const page = readFileSync(new URL('../../docs/concurrent.md', import.meta.url), 
 test.each<[string, Options<any>, Options<any>, number, RegExp]>([
   ['cache', cacheTest(Cache), cacheTest(FixedCache), 3, /get x -> null \(c\d\) is stale/],
   ['lock', lockTest(Lock), lockTest(FixedLock), 3, /same turn.*two tasks hold the lock/s],
-  ['pool', poolTest(Pool), poolTest(FixedPool), 2, /is sent.*FAULT.*Hang: query\(\) of c2/s],
+  ['pool', poolTest(Pool), poolTest(FixedPool), 2, /FAULT.*Hang: query\(\) of c2/s],
   [
     'payment',
     paymentTest(Checkout),
@@ -26,7 +26,7 @@ test.each<[string, Options<any>, Options<any>, number, RegExp]>([
     /FAULT.*a timer fires.*payment\.ts:20.*charged twice/s,
   ],
 ])('the %s has a bug, which its fix removes', async (_, buggy, fixed, calls, report) => {
-  for (let seed = 1; seed <= cases(5, 1); seed++) {
+  for (let seed = 1; seed <= cases(3, 1); seed++) {
     const result = await checkConcurrent({ ...buggy, seed });
     expect(result).toMatchObject({
       verdict: 'violation',

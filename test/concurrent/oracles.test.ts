@@ -110,7 +110,9 @@ test('steps are validated against a specification, which may have unlogged actio
   const file = specFile('Coin');
   const result = await check({ ...options, spec: { file } });
   expect(result).toMatchObject({ kind: 'spec', calls: 2 });
-  expect(result.story).toMatch(/\[steps:3] Collect.*explains steps:3, Collect/s);
+  expect(result.story).toMatch(
+    /\[steps:3] Collect.*\n\nno behaviour of Coin explains steps:3, Collect/,
+  );
   expect(summary(await check({ ...options, spec: { file, unlogged: ['Toss'] } }))).toBe('[ok]');
 });
 

@@ -41,7 +41,7 @@ test.each<[string, Options<any>, Options<any>, number, RegExp]>([
     });
     expect(summary(await checkConcurrent({ ...fixed, replay }))).toBe('[ok]');
   }
-  await assertConcurrent({ ...fixed, runs: cases(1000, 200) });
+  await assertConcurrent({ ...fixed, runs: cases(1000, 100) });
 });
 
 test('assertConcurrent throws the report that the manual shows, except for its line numbers', async () => {

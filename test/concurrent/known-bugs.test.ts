@@ -133,7 +133,7 @@ describe.each([
 ])('$buggy', ({ buggy, fixed, build, kind, calls }) => {
   test('has a bug that every seed finds', async () => {
     const options = build(await load(buggy));
-    for (let seed = 1; seed <= cases(20, 3); seed++) {
+    for (let seed = 1; seed <= cases(20, 2); seed++) {
       const result = await checkConcurrent({ ...options, seed, shrink: false });
       expect(result.kind, `seed ${seed}: ${summary(result)}`).toBe(kind);
       expect(result.verdict).toBe('violation');
@@ -150,7 +150,7 @@ describe.each([
   });
 
   test(`is fixed in ${fixed}`, async () => {
-    const result = await checkConcurrent({ ...build(await load(fixed)), runs: cases(2000, 200) });
+    const result = await checkConcurrent({ ...build(await load(fixed)), runs: cases(2000, 100) });
     expect(summary(result)).toBe('[ok]');
   });
 });

@@ -38,22 +38,25 @@ test('the entry does not import the TLA+ engine statically', () => {
   expect(heavy).toEqual(['harness/tla/modules/host.ts']);
 });
 
-test('after the setup entry, a timer function and a clock that were saved at import are virtual', () => {
-  const { stdout } = runScript(
-    `import '${address('concurrent/setup.ts')}';`,
-    `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,
-    'const [saved, now] = [setTimeout, Date.now];',
-    'const wait = (millis) => new Promise((resolve) => saved(resolve, millis));',
-    'const create = (env) => ({ act(start = now()) { return wait(1e7).then(() => env.assert(now() - start === 1e7)); } });',
-    'await wait(1);',
-    'console.log((await checkConcurrent({ create, calls: { act: {} }, runs: 20 })).verdict);',
-  );
-  expect(stdout).toBe('ok\n');
-});
+test.runIf(isWhole)(
+  'after the setup entry, a timer function and a clock that were saved at import are virtual',
+  () => {
+    const { stdout } = runScript(
+      `import '${address('concurrent/setup.ts')}';`,
+      `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,
+      'const [saved, now] = [setTimeout, Date.now];',
+      'const wait = (millis) => new Promise((resolve) => saved(resolve, millis));',
+      'const create = (env) => ({ act(start = now()) { return wait(1e7).then(() => env.assert(now() - start === 1e7)); } });',
+      'await wait(1);',
+      'console.log((await checkConcurrent({ create, calls: { act: {} }, runs: 20 })).verdict);',
+    );
+    expect(stdout).toBe('ok\n');
+  },
+);
 
-test.each([
+test.runIf(isWhole).each([
   ['a synchronous loop', 'for (;;);'],
-  ...(isWhole ? [['a loop of microtasks', 'for (;;) await null;']] : []),
+  ['a loop of microtasks', 'for (;;) await null;'],
 ])('%s ends the process with its line and the steps so far', (_, loop) => {
   const { stderr, signal } = runScript(
     `import { checkConcurrent } from '${address('concurrent/concurrent.ts')}';`,

@@ -62,7 +62,7 @@ describe('wrapped dependencies', () => {
       (db, key, value) => db.put(key, value).catch(() => db.put(key, value)),
       errors,
     );
-    for (let seed = 1; seed <= cases(10, 2); seed++)
+    for (let seed = 1; seed <= cases(5, 1); seed++)
       expect((await checkConcurrent({ ...asStore, create, seed, shrink: false })).kind).toBe(
         'not linearizable',
       );

@@ -4,6 +4,7 @@
  * contain it. `--write` updates the table in docs/figures.md. Only benchmarks measure time; tests
  * never do.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { positive } from '../../command/option-values.ts';
@@ -18,6 +19,7 @@ import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth
 import { exerciseLargeStore } from './large-store.ts';
 import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
+import { measureQuickCheck } from './quick-mutants.ts';
 import { measureSoaks } from './soak.ts';
 import { measureStores } from './store.ts';
 import { median } from './timed.ts';
@@ -254,6 +256,11 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
     if (selected('concurrent')) await benchConcurrent(options.runs);
   },
   soak: benchSoak,
+  quick: async (selected) => {
+    if (!selected('quick')) return;
+    const named = names.filter((name) => protocolNames().includes(name));
+    await measureQuickCheck(named.length > 0 ? named : protocolNames());
+  },
 };
 
 for (const [suite, run] of Object.entries(suites)) {

@@ -1,8 +1,7 @@
 /**
  * `npm run bench -- quick [protocol...]`: how many named mutants of the code the quick check of `npm test` detects,
- * without their hints. The target is three quarters. It also runs alone: `npx tsx scripts/dev/bench/quick-mutants.ts raft`.
+ * without their hints. The target is three quarters.
  */
-import { fileURLToPath } from 'node:url';
 import { MappingError } from '../../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../../harness/conformance/model.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
@@ -13,7 +12,6 @@ import { loadFor } from '../../../harness/home.ts';
 import { ProgramError } from '../../../harness/simulation/program-error.ts';
 import { duration, fraction, print } from '../../command/output.ts';
 import { locateModel } from '../../models/located-model.ts';
-import { protocolNames } from '../../repository.ts';
 
 type Specs = Parameters<typeof quickCheck>[1];
 
@@ -67,9 +65,4 @@ function summaryOf(stages: readonly (string | undefined)[]): string {
     (stage) => `${stage} ${found.filter((each) => each === stage).length}`,
   );
   return `${fraction(found.length, stages.length)} (${counts.join(', ')})`;
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const named = process.argv.slice(2);
-  await measureQuickCheck(named.length > 0 ? named : protocolNames());
 }

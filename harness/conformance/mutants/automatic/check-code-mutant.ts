@@ -149,7 +149,10 @@ export function createCodeMutantChecker(
     if (missed.every((text) => alike.includes(text))) return undefined;
     // A harmless mutant may only have changed these few histories, so the model's own number decides.
     install();
-    const all = replay(mutated, specs.replay, { ...replayOptions, histories: model.replay.histories });
+    const all = replay(mutated, specs.replay, {
+      ...replayOptions,
+      histories: model.replay.histories,
+    });
     if (all.failure !== undefined) return kill(all.failure, 'replay');
     const own = missedIn(all).find((text) => !alike.includes(text));
     return own === undefined ? undefined : { status: 'killed', killedBy: `vacuous: ${own}` };

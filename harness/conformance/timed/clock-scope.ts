@@ -4,7 +4,7 @@ import type { Fault } from '../../simulation/fault.ts';
 import type { WorldOptions } from '../../simulation/world.ts';
 
 /**
- * Lets random histories run on a clock. Each bound belongs to a fault, which the scope's `faults` must list too.
+ * Lets random histories run on a clock. Each bound belongs to a fault, and has no effect unless the scope's `faults` list it.
  *
  * @example
  * const clock: ClockScope = { share: 0.3, delay: 2, drift: 0.05, pause: 40 };
@@ -42,8 +42,8 @@ export function clockProblem({ clock, faults, options }: ScopeWithClock): string
   if (![delay + 1, jump, pause].every((ticks) => Number.isSafeInteger(ticks) && ticks > 0))
     return 'clock.delay, clock.jump and clock.pause must be whole ticks, and the last two positive';
   for (const bound of ['drift', 'jump', 'pause'] as const)
-    if (faults.includes(faultOfBound[bound]) !== (clock[bound] !== undefined))
-      return `clock.${bound} and the fault '${faultOfBound[bound]}' must be given together`;
+    if (faults.includes(faultOfBound[bound]) && clock[bound] === undefined)
+      return `the fault '${faultOfBound[bound]}' needs a bound in clock.${bound}`;
   return undefined;
 }
 

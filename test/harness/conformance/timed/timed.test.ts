@@ -233,7 +233,7 @@ describe('a retransmitter', () => {
 
   test('is refused if a fault of clocks has no bound', () => {
     expect(() => check(model(retransmitter(), [], { faults: ['pause'] }))).toThrow(
-      "clock.pause and the fault 'pause' must be given together",
+      "the fault 'pause' needs a bound in clock.pause",
     );
   });
 });

@@ -54,7 +54,7 @@ export const model = defineModel({
     workload: anything(40),
     faults: usualFaults,
     crashesMax: 4,
-    histories: 40,
+    histories: 80,
     eventsMax: 120,
     settled,
   },

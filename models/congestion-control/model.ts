@@ -64,7 +64,7 @@ export const model = defineModel({
     ],
     crashesMax: 2,
     crashable: ['alice', 'bob'],
-    histories: 24,
+    histories: 48,
     settings,
     eventsMax: 150,
     settled,

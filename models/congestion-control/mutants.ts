@@ -105,7 +105,7 @@ export const mutants: readonly Mutant[] = [
     name: 'the sender does not ask whether the receiver has room',
     source: 'RFC 5681, section 3.1: the smaller of both windows',
     code: [patch(sender, 'send', 'acked + windowMax, ', '')],
-    shownBy: 33,
+    shownBy: 57,
     spec: brokenSpec('MCCongestionControlBrokenNoRoom.cfg', 'BoundedMemoryInv'),
   },
   {

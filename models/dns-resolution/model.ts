@@ -60,7 +60,7 @@ export const model = defineModel({
     workload: anything(12),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 60,
+    histories: 120,
     eventsMax: 150,
     settled,
   },

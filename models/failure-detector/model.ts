@@ -65,7 +65,7 @@ export const model = defineModel({
     workload: anything,
     faults: usualFaults,
     crashesMax: 4,
-    histories: 28,
+    histories: 56,
     eventsMax: 500,
     settled,
   },

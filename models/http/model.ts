@@ -54,7 +54,7 @@ export const model = defineModel({
     isRare: (timer) => timer === 'patience' || timer.startsWith('limit '),
     faults: ['partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 5,
-    histories: 45,
+    histories: 90,
     eventsMax: 240,
     settled,
   },

@@ -65,7 +65,7 @@ export const model = defineModel({
     settings,
     survives: [['bob'], ['alice', 'carol']],
     crashesMax: 6,
-    histories: 40,
+    histories: 80,
     eventsMax: 150,
     settled,
   },

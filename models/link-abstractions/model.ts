@@ -44,7 +44,7 @@ export const model = defineModel({
     ...replayed,
     faults: usualFaults,
     crashesMax: 4,
-    histories: 45,
+    histories: 90,
     eventsMax: 95,
     settled,
     settings,

@@ -52,7 +52,7 @@ export const model = defineModel({
     faults: usualFaults,
     clock: { share: 0.25 },
     crashesMax: 6,
-    histories: 30,
+    histories: 60,
     eventsMax: 200,
     settled,
   },

@@ -58,7 +58,7 @@ export const model = defineModel({
     workload: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 35,
+    histories: 70,
     eventsMax: 150,
     settled,
   },

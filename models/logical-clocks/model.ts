@@ -50,7 +50,7 @@ export const model = defineModel({
     workload: anything,
     faults: usualFaults,
     crashesMax: 4,
-    histories: 35,
+    histories: 70,
     eventsMax: 120,
     settled,
     settings,

@@ -54,7 +54,7 @@ export const model = defineModel({
     workload: anything(8),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 30,
+    histories: 60,
     eventsMax: 150,
     settled,
   },

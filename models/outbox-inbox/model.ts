@@ -47,7 +47,7 @@ export const model = defineModel({
     workload: anything(5),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 40,
+    histories: 80,
     eventsMax: 200,
     settled,
     settings,

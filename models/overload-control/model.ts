@@ -48,7 +48,7 @@ export const model = defineModel({
     workload: asking,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 4,
-    histories: 75,
+    histories: 150,
     eventsMax: 120,
     settled,
   },

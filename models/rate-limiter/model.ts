@@ -69,7 +69,7 @@ export const model = defineModel({
     workload: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 60,
+    histories: 120,
     eventsMax: 120,
     settled,
   },

@@ -60,7 +60,7 @@ export const model = defineModel({
     workload: asks(100, 100, 40),
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 6,
-    histories: 40,
+    histories: 80,
     eventsMax: 120,
     settled,
   },

@@ -55,7 +55,7 @@ export const model = defineModel({
     faults: usualFaults,
     clock: { share: 0.25 },
     crashesMax: 6,
-    histories: 28,
+    histories: 56,
     eventsMax: 150,
     settled,
     settings,

@@ -54,7 +54,7 @@ export const model = defineModel({
     workload: anything(),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 50,
+    histories: 100,
     eventsMax: 150,
     settled,
   },

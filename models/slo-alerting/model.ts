@@ -39,7 +39,7 @@ export const model = defineModel({
     workload: anything,
     faults: usualFaults,
     crashesMax: 5,
-    histories: 40,
+    histories: 80,
     eventsMax: 120,
     settled,
   },

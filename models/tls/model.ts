@@ -45,7 +45,7 @@ export const model = defineModel({
     ...replayed,
     faults: usualFaults,
     crashesMax: 3,
-    histories: 35,
+    histories: 70,
     eventsMax: 150,
     settled,
   },

@@ -142,7 +142,7 @@ function workOf({ check, replay, refine, soak }: ProtocolResult): Readonly<Recor
   const generated = check.reduce((sum, result) => sum + result.generated, 0);
   return {
     check: { done: generated, unit: 'states', budget: 120_000 },
-    replay: { done: replay.events, unit: 'events', budget: 9_000 },
+    replay: { done: replay.events, unit: 'events', budget: 15_000 },
     refine: { done: refine.worlds, unit: 'states', budget: 4_000 },
     ...(soak && { soak: { done: soak.events, unit: 'events', budget: 90_000 } }),
   };

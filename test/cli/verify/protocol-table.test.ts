@@ -49,7 +49,7 @@ test('the slowest parts of all protocols', () => {
   const replay = { ...lamp.replay, seconds: 9 };
   const rows = slowestParts([lamp, { ...lamp, name: 'torch', replay }], 2).split('\n');
   expect(rows.slice(1).map((row) => row.split(/ {2,}/))).toEqual([
-    ['torch', 'replay', '9.00 s', '61,204 events', '9,000'],
+    ['torch', 'replay', '9.00 s', '61,204 events', '15,000'],
     ['lamp', 'mutants', '3.00 s'],
   ]);
 });

@@ -76,7 +76,7 @@ export const model = defineModel({
     settings,
     survives: [['s2'], ['s3'], ['s5']],
     crashesMax: 6,
-    histories: 15,
+    histories: 45,
     eventsMax: 80,
     settled,
   },

@@ -28,6 +28,7 @@ const rings = [
 ];
 
 export const settings = defineSettings({
+  histories: 30,
   draw: (fc) =>
     fc.record({
       ring: fc.constantFrom(...rings),

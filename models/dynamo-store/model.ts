@@ -80,7 +80,7 @@ export const model = defineModel({
     faults: usualFaults,
     crashesMax: 6,
     crashable: ['n1', 'n2', 'n3', 'spare'],
-    histories: 22,
+    histories: 35,
     eventsMax: 220,
     settled,
     settings,

@@ -65,7 +65,7 @@ export const model = defineModel({
     workload: workload(replayed),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 40,
+    histories: 60,
     eventsMax: 250,
     settled: settledAs(replayed),
     settings,

@@ -56,7 +56,7 @@ export const model = defineModel({
     settings,
     survives: minoritiesOf(acceptors),
     crashesMax: 5,
-    histories: 28,
+    histories: 50,
     eventsMax: 180,
     settled,
   },

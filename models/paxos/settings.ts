@@ -17,6 +17,7 @@ const quorums = [
 ] as const;
 
 export const settings = defineSettings({
+  histories: 30,
   draw: (fc) =>
     fc.record({
       quorums: fc.constantFrom(...quorums),

@@ -128,7 +128,7 @@ export const model = defineModel({
     crashesMax: 4,
     crashable: [...servers, ...replayed.clients],
     diskFaultsMax: 2,
-    histories: 16,
+    histories: 30,
     eventsMax: 300,
     settled,
   },

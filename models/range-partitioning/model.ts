@@ -71,7 +71,7 @@ export const model = defineModel({
     clock: { share: 0.25 },
     settings,
     crashesMax: 6,
-    histories: 22,
+    histories: 35,
     eventsMax: 120,
     settled,
   },

@@ -63,7 +63,7 @@ export const model = defineModel({
     settings,
     survives: [['alice'], ['bob']],
     crashesMax: 2,
-    histories: 20,
+    histories: 40,
     eventsMax: 320,
     settled,
   },

@@ -139,12 +139,12 @@ export const mutants: readonly Mutant[] = [
         'before.acked !== after.acked || before.expected !== after.expected',
       ),
     ],
-    shownBy: 25,
+    shownBy: 45,
   },
   {
     name: 'sequence numbers are compared without wrapping around',
     source: 'RFC 9293, section 3.4: all arithmetic is modulo 2^32',
     code: [patch('impl/tcp/segment.ts', 'laterOf', 'distance(one, other) > 0', 'other > one')],
-    shownBy: 23,
+    shownBy: 43,
   },
 ];

@@ -144,9 +144,12 @@ class Run {
     recording.isClosed = true;
   }
 
-  #call(hook: () => unknown): Task {
+  #call(hook: () => unknown, onEnd?: () => void): Task {
     const task: Task = { isDone: false };
-    const end = (result: Partial<Task>) => void Object.assign(task, result, { isDone: true });
+    const end = (result: Partial<Task>): void => {
+      Object.assign(task, result, { isDone: true });
+      onEnd?.();
+    };
     this.#parts.control.enter(noCall, () => {
       try {
         const result = hook();
@@ -186,7 +189,11 @@ class Run {
       if (found.requestId !== undefined) open.set(found.requestId, found);
       completions.enable();
     };
-    const task = this.#call(hook);
+    // A fast request may complete between the hook's end and the end of its turn. A cleared timer is only known by then.
+    let openAtEnd: Escape | undefined;
+    const task = this.#call(hook, () => {
+      openAtEnd = [...open.values()].find(({ type }) => type.includes('REQ'));
+    });
     const isSynchronous = task.isDone;
     if (!isSynchronous) {
       const stage = this.#calmStage(() => task.isDone);
@@ -197,7 +204,7 @@ class Run {
     }
     if (first !== undefined) completions.disable();
     this.#allowIo = undefined;
-    task.unfinished = isSynchronous ? first : [...open.values()][0];
+    task.unfinished = isSynchronous ? first : (openAtEnd ?? [...open.values()][0]);
     return task;
   }
 

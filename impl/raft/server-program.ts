@@ -15,7 +15,7 @@ export function serverProgram(
   options: NodeOptions,
 ): Program<Node, Message, never, never, Transfer, RaftEffect> {
   const step = (before: Node | undefined, taken: Advance | undefined) =>
-    taken && { state: taken.node, effects: [...taken.effects, ...retime(options, before, taken)] };
+    taken && { state: taken.node, effects: withTimers(options, before, taken) };
   return {
     start: (self: NodeId, _records, files) => {
       const { node, effects } = start(options, self, files);
@@ -32,6 +32,15 @@ export function serverProgram(
       return step(node, advance(options, node, { type: 'synced', tag, outcome }));
     },
   };
+}
+
+/** The effects of a step, and then those that start and stop the timers of the server's role. */
+export function withTimers(
+  options: NodeOptions,
+  before: Node | undefined,
+  taken: Advance,
+): readonly RaftEffect[] {
+  return [...taken.effects, ...retime(options, before, taken)];
 }
 
 function retime(

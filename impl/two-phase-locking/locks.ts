@@ -23,7 +23,19 @@ export interface Locks {
   readonly queue: readonly LockRequest[];
   /** Which locks are kept. Without those to read the store is read committed: degree 2 of Gray et al. 1976. */
   readonly kept: readonly Lock['mode'][];
+  /** Under wound-wait (wound-wait.ts) the priority of each transaction, and the queue is ordered by age. Otherwise empty. */
+  readonly timestamps: ReadonlyMap<Tx, number>;
+  /** Transactions that cannot be wounded. */
+  readonly prepared: ReadonlyMap<Tx, true>;
 }
+
+export const noLocks: Locks = {
+  held: new Map(),
+  queue: [],
+  kept: ['read', 'write'],
+  timestamps: new Map(),
+  prepared: new Map(),
+};
 
 /** No text lies between a key and this key with a NUL behind it. */
 export function only(key: Key): Range {
@@ -53,8 +65,27 @@ export function enqueue(locks: Locks, request: LockRequest): Locks | undefined {
 }
 
 /** The transaction has ended, perhaps while it waited. */
-export function leave({ held, queue, ...rest }: Locks, tx: Tx): Locks {
-  return { ...rest, held: without(held, tx), queue: queue.filter((one) => one.tx !== tx) };
+export function leave(locks: Locks, tx: Tx): Locks {
+  return {
+    ...locks,
+    held: without(locks.held, tx),
+    queue: locks.queue.filter((one) => one.tx !== tx),
+    timestamps: without(locks.timestamps, tx),
+    prepared: without(locks.prepared, tx),
+  };
+}
+
+/** Compares two transactions that have timestamps. Their names break a tie. */
+export function isOlder({ timestamps }: Locks, one: Tx, other: Tx): boolean {
+  const difference = (timestamps.get(one) as number) - (timestamps.get(other) as number);
+  return difference === 0 ? one < other : difference < 0;
+}
+
+/** The other transactions that hold a lock which conflicts with the request. */
+export function conflictingHolders({ held }: Locks, request: LockRequest): readonly Tx[] {
+  return [...held]
+    .filter(([tx, own]) => tx !== request.tx && own.some((one) => conflicts(one, request)))
+    .map(([tx]) => tx);
 }
 
 /**
@@ -62,14 +93,19 @@ export function leave({ held, queue, ...rest }: Locks, tx: Tx): Locks {
  * readers cannot starve a writer: the later ones wait behind it.
  */
 function waitsFor(locks: Locks, request: LockRequest): readonly Tx[] {
-  const holders = [...locks.held]
-    .filter(([tx, held]) => tx !== request.tx && held.some((one) => conflicts(one, request)))
-    .map(([tx]) => tx);
-  const place = locks.queue.findIndex(({ tx }) => tx === request.tx);
-  const isFirst = upgrades(locks, request);
-  const before = isFirst ? [] : locks.queue.slice(0, place < 0 ? undefined : place);
+  const holders = conflictingHolders(locks, request);
+  const before = requestsBefore(locks, request);
   const ahead = before.filter((one) => competes(locks, one, request)).map(({ tx }) => tx);
   return [...holders, ...ahead];
+}
+
+/** Under wound-wait not even an upgrade passes an older request, which would then wait for a younger transaction. */
+function requestsBefore(locks: Locks, request: LockRequest): readonly LockRequest[] {
+  if (locks.timestamps.has(request.tx))
+    return locks.queue.filter(({ tx }) => isOlder(locks, tx, request.tx));
+  const place = locks.queue.findIndex(({ tx }) => tx === request.tx);
+  const isFirst = upgrades(locks, request);
+  return isFirst ? [] : locks.queue.slice(0, place < 0 ? undefined : place);
 }
 
 /** Follows the graph from a request: a new circle must lead through it. */

@@ -11,6 +11,7 @@ import type { Message, Request } from '../lib/transactions/message.ts';
 import { numberOf, sessionOf, type Tx, txOf } from '../lib/transactions/names.ts';
 import type { NodeId, Program } from '../protocol.ts';
 import { expire } from './ends.ts';
+import { noLocks } from './locks.ts';
 import { serve } from './session.ts';
 import type { Isolation, LogRecord, Session, Store, StoreEffect, StoreStep } from './store.ts';
 
@@ -56,7 +57,7 @@ export function restart(records: readonly LogRecord[], isolation: Isolation): St
   ]);
   return {
     data: sortedMap(data),
-    locks: { held: new Map(), queue: [], kept: keptUnder[isolation] },
+    locks: { ...noLocks, kept: keptUnder[isolation] },
     transactions: new Map(),
     sessions: sortedMap(sessions),
   };

@@ -19,7 +19,7 @@ import {
   storeName,
 } from '../../impl/lib/transactions/message.ts';
 import { numberOf, sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
-import type { Lock, Locks } from '../../impl/two-phase-locking/locks.ts';
+import { type Lock, type Locks, noLocks } from '../../impl/two-phase-locking/locks.ts';
 import { meantBy } from '../../impl/two-phase-locking/session.ts';
 import type { LogRecord, Store } from '../../impl/two-phase-locking/store.ts';
 import { settingOf } from './scopes.ts';
@@ -30,7 +30,7 @@ export const mapping = defineMapping({
   abstraction: (world) => {
     const { txs, keys } = settingOf(world);
     const node = storeNode(world);
-    const locks = (node.state as Store | undefined)?.locks ?? none;
+    const locks = (node.state as Store | undefined)?.locks ?? noLocks;
     const records = (node.records as readonly LogRecord[]).filter((record) => 'tx' in record);
     const locked = (mode: Lock['mode']) =>
       new Map(
@@ -65,8 +65,6 @@ export const mapping = defineMapping({
     call: stutter,
   },
 });
-
-const none: Locks = { held: new Map(), queue: [], kept: [] };
 
 /** The strongest lock that the transaction has on the key. */
 function lockOn({ held }: Locks, tx: Tx, key: Key): Lock['mode'] | undefined {

@@ -119,7 +119,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(
         locks,
-        'waitsFor',
+        'requestsBefore',
         'const isFirst = upgrades(locks, request);',
         "const isFirst = (place < 0 && request.mode === 'read') || upgrades(locks, request);",
       ),

@@ -175,7 +175,7 @@ export interface Model {
   readonly stepProperties?: readonly StepProperty[];
   /** What may differ between a start from compacted records and one from all records. Default: nothing. */
   readonly compaction?: CompactionRule;
-  /** If given, even empty, no fair action of the specification may be enabled when the code is at rest. */
+  /** If given, even empty, a fair action that is enabled when the code is at rest is a violation, not a warning. */
   readonly fairness?: FairnessRule;
   /** Bounds on durations, checked in the histories that run on a clock and in the soak. */
   readonly timed?: readonly TimedProperty[];

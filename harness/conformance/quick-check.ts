@@ -7,7 +7,7 @@ import { createSessionCache } from './mapping/session.ts';
 import type { Model } from './model.ts';
 import { refine } from './refine/refine.ts';
 import { replay } from './replay/replay.ts';
-import type { ReplayResult } from './result.ts';
+import type { RefineResult, ReplayResult } from './result.ts';
 import { defaultRuns } from './soak/plan.ts';
 import { soakModel } from './soak/soak.ts';
 
@@ -25,6 +25,8 @@ export interface QuickResult {
   };
   /** The figures of the histories, if they ran. */
   readonly replayed?: ReplayResult;
+  /** Likewise for the start of refine. */
+  readonly refined?: RefineResult;
 }
 
 /** Without `explains`, a failure is neither shrunk nor explained. Throws MappingError and ProgramError, as `replay` does. */
@@ -41,13 +43,13 @@ export function quickCheck(
   const replayed = replay({ ...model, scenarios: [] }, specs.replay, { ...options, histories });
   if (replayed.failure !== undefined)
     return { replayed, failure: { stage: 'histories', report: replayed.failure.story } };
-  const refined = refine(model, specs.refine, { ...report, worldsMax, failFast: true }).failure;
-  if (refined !== undefined)
-    return { replayed, failure: { stage: 'refine', report: refined.story } };
+  const refined = refine(model, specs.refine, { ...report, worldsMax, failFast: true });
+  if (refined.failure !== undefined)
+    return { replayed, refined, failure: { stage: 'refine', report: refined.failure.story } };
   const soaked = soakFailure(model);
   return soaked === undefined
-    ? { replayed }
-    : { replayed, failure: { stage: 'soak', report: soaked } };
+    ? { replayed, refined }
+    : { replayed, refined, failure: { stage: 'soak', report: soaked } };
 }
 
 /** Run 0 has no faults, and every other run has its calm phases, so this starts with run 1. */

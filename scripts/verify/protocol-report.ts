@@ -77,6 +77,7 @@ function cachedNote({ kept = {} }: ProtocolResult): string {
 function isNotable(part: Part, result: ProtocolResult): boolean {
   if (part === 'check') return verdictOfChecks(result.check) !== 'ok';
   if (part === 'unchecked') return false;
+  if (part === 'replay' && result.replay.depth?.warnings !== undefined) return true;
   if (part === 'refine' && result.refine.remarks !== undefined) return true;
   return (result[part]?.verdict ?? 'ok') !== 'ok';
 }

@@ -13,8 +13,10 @@ test.each(checked)('$name: scenarios, histories, refine and soak find no fault',
     replay: await loadFor(model.home, model.replay.config),
     refine: await loadFor(model.home, model.refine.config),
   };
-  const { failure, replayed } = quickCheck(model, specs, { explains: true });
+  const { failure, replayed, refined } = quickCheck(model, specs, { explains: true });
   expect(failure?.report).toBeUndefined();
+  expect(refined?.steps).toBeGreaterThan(0);
+  expect(refined?.explained).toBe(refined?.steps);
   expect(replayed?.operations).toBeGreaterThanOrEqual(
     (model.evidence.operations * historiesShare) / 2,
   );

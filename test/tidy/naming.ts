@@ -78,7 +78,10 @@ export function actionsRealised(tree: Tree): readonly Finding[] {
     const path = `specs/${name}.tla`;
     const text = tree.get(path);
     if (text === undefined) return [];
-    const mapping = tree.get(`models/${protocol}/mapping.ts`) ?? '';
+    const mapping = [...tree]
+      .filter(([file]) => file.startsWith(`models/${protocol}/`) && file.includes('mapping'))
+      .map(([, source]) => source)
+      .join('\n');
     const tagged = tags.filter((tag) => `${tag.protocol}/${tag.module}` === name);
     return actionsOfNext(text)
       .filter((action) => !tagged.some((tag) => tag.action === action))

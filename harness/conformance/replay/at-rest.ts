@@ -1,7 +1,8 @@
 /**
  * Checks that no fair action of the specification is enabled once the code is at rest. A run that rests for ever with
  * such an action enabled is not a behaviour of the specification. Fairness often also covers the environment, and only
- * the model can tell which actions those are, so the check runs only if the model has `fairness`. It leaves out:
+ * the model can tell which actions those are, so the finding fails a run only if the model has `fairness`. Without it,
+ * the finding is a warning (depth.ts). The check leaves out:
  *
  * - worlds with a node down, mappings with hidden variables, and states or successors outside the CONSTRAINTs;
  * - an action that an event of the workload would take, or a message that is delivered once more.
@@ -36,11 +37,11 @@ export function checkWaivers({ fairness }: Model, spec: Spec): void {
 /** Returns `'unchecked'` if the check does not apply to this run. */
 export function checkAtRest(
   session: Session,
-  { fairness }: Model,
+  { fairness = {} }: Model,
   rest: Settled,
 ): Finding | 'unchecked' | undefined {
   const { world } = rest;
-  if (fairness === undefined || session.infers || !isAtRest(session, rest)) return 'unchecked';
+  if (!hasFairness(session.spec) || session.infers || !isAtRest(session, rest)) return 'unchecked';
   const enabled = enabledFairSteps(session, world, fairness.waived ?? {});
   if (enabled === undefined) return 'unchecked';
   if (enabled.length === 0) return undefined;

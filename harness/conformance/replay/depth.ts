@@ -23,9 +23,13 @@ export interface Depth {
   readonly survived?: number;
   /** The number of histories that came to rest and were checked for enabled fair actions. */
   readonly atRest?: number;
+  /** Without `fairness`: for each fair action that was enabled at rest, the first such finding. */
+  readonly warnings?: readonly string[];
 }
 
 const valuesMax = 20;
+/** The number of runs that are checked for warnings. The check enumerates successors, which can be slow. */
+const warnedRunsMax = 40;
 
 export class DepthMeter {
   readonly #model: Model;
@@ -36,10 +40,13 @@ export class DepthMeter {
   #varied = 0;
   #survived = 0;
   #atRest = 0;
+  #runsToWarn: number;
+  readonly #warnings = new Map<string, string>();
 
-  constructor(model: Model) {
+  constructor(model: Model, { warns }: { readonly warns: boolean }) {
     const { invariants = [], stepProperties = [], mappings = [] } = model;
     this.#model = model;
+    this.#runsToWarn = warns ? warnedRunsMax : 0;
     for (const { name } of [...invariants, ...stepProperties]) this.#properties.set(name, 0);
     if (mappings.length > 0) for (const name of moduleNames(model)) this.#modules.set(name, 0);
   }
@@ -53,6 +60,7 @@ export class DepthMeter {
     for (const [index, name] of [...this.#modules.keys()].entries())
       addTo(this.#modules, name, explained[index]?.filter(({ kind }) => kind === 'actions').length);
     if (run.wasAtRest === true) this.#atRest += 1;
+    this.#warn(run);
     const { variation } = model.replay;
     if (variation === undefined) return;
     this.#varied += 1;
@@ -60,6 +68,13 @@ export class DepthMeter {
     if (variation.down?.some((node) => run.world.nodes.get(node)?.up === false))
       this.#survived += 1;
     if (variation.down !== undefined) this.#keptDown = true;
+  }
+
+  #warn({ found, checkAtRest }: Run): void {
+    if (found !== undefined || checkAtRest === undefined || this.#runsToWarn-- <= 0) return;
+    const finding = checkAtRest();
+    if (finding?.kind === 'settled' && !this.#warnings.has(finding.class))
+      this.#warnings.set(finding.class, finding.message);
   }
 
   total(): Depth {
@@ -72,6 +87,7 @@ export class DepthMeter {
       ...(replay.settings === undefined ? {} : { settings: settingsOf(this.#settings) }),
       ...(survives ? { survived: this.#survived } : {}),
       ...(fairness !== undefined ? { atRest: this.#atRest } : {}),
+      ...(this.#warnings.size > 0 ? { warnings: [...this.#warnings.values()] } : {}),
     };
   }
 }
@@ -124,7 +140,7 @@ export function depthShortfalls(depth: Depth): readonly string[] {
 
 /** The lines of a terminal report. With `details`, also the counts of properties and the values of settings. */
 export function depthLines(depth: Depth = {}, details = false): readonly string[] {
-  const { properties, modules, settings, survived, atRest } = depth;
+  const { properties, modules, settings, survived, atRest, warnings = [] } = depth;
   const counts = (of: Readonly<Record<string, number>>) =>
     Object.entries(of).map(([name, count]) => `${name}: ${count.toLocaleString('en')}`);
   const detail = (lines: readonly string[]) => (details ? lines.map((line) => `  ${line}`) : []);
@@ -142,5 +158,8 @@ export function depthLines(depth: Depth = {}, details = false): readonly string[
   if (survived !== undefined) lines.push(`histories that settled with nodes down: ${survived}`);
   if (details && atRest !== undefined)
     lines.push(`histories checked for fairness at rest: ${atRest}`);
+  lines.push(...warnings.map((warning) => `warning: ${warning}`));
+  if (warnings.length > 0)
+    lines.push('  `fairness` in the model makes this a violation, or waives the action');
   return lines;
 }

@@ -57,7 +57,7 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
   const fixed = stageOf(model, spec, cache);
   const { session, checks } = fixed;
   const meter = createMeter(model, session);
-  const depthMeter = new DepthMeter(model);
+  const depthMeter = new DepthMeter(model, { warns: options.buildsReport !== false });
   const onRun: OnRun = (stage, run) => {
     meter.add(run, run.refused, stage.session, stage.checks.model);
     depthMeter.add(run, stage.checks.model);

@@ -90,6 +90,8 @@ export interface Run {
   readonly applied?: ReadonlyMap<string, number>;
   /** Whether the run came to rest and was checked for enabled fair actions. */
   readonly wasAtRest?: boolean;
+  /** For a model without `fairness`: makes that check, which cannot fail the run. */
+  readonly checkAtRest?: () => Finding | undefined;
 }
 
 /** A run in progress, which takes one event at a time. */
@@ -131,7 +133,6 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
   let world = from.at(-1)?.after ?? initial;
   let unjudged: string | undefined;
   let rest: Settled | undefined;
-  let wasAtRest = false;
 
   const byNodes = (step: Applied): Finding | undefined => {
     if (!checks.nodes) return undefined;
@@ -166,11 +167,6 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     });
     found = error ?? found;
   };
-  const byFairness = (settled: Settled): Finding | undefined => {
-    const result = checkAtRest(session, model, settled);
-    wasAtRest = result !== 'unchecked';
-    return result === 'unchecked' ? undefined : result;
-  };
   const finish = (settles: boolean): Run => {
     const chosen = steps.length;
     const down = model.replay.variation?.down;
@@ -184,9 +180,11 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     const settled = settles ? rest : undefined;
     if (settled !== undefined) found ??= checkSettled(checks, { world, steps }, settled.end);
     if (checks.nodes) found ??= orThrown(() => checkCompaction(model, world, world.nodes.keys()));
-    if (settled !== undefined && checks.steps && checks.atRest)
-      found ??= orThrown(() => byFairness(settled));
+    const isDue = found === undefined && checks.steps && checks.atRest;
+    const atRest = settled !== undefined && isDue ? byFairness(session, model, settled) : {};
+    found ??= atRest.found;
     return {
+      ...atRest,
       initial,
       world,
       steps,
@@ -196,7 +194,6 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
       unjudged: unjudged ?? [main, ...further].find(({ lost }) => lost !== undefined)?.lost,
       further,
       applied,
-      wasAtRest,
     };
   };
   const open = {
@@ -211,6 +208,24 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     finish,
   };
   return open;
+}
+
+/** The check of fair actions. If the model has no `fairness`, it is deferred, and yields only a warning. */
+function byFairness(
+  session: Session,
+  model: Model,
+  settled: Settled,
+): Partial<Pick<Run, 'found' | 'wasAtRest' | 'checkAtRest'>> {
+  let wasAtRest = false;
+  const check = (): Finding | undefined =>
+    orThrown(() => {
+      const result = checkAtRest(session, model, settled);
+      wasAtRest = result !== 'unchecked';
+      return result === 'unchecked' ? undefined : result;
+    });
+  if (model.fairness === undefined) return { checkAtRest: check };
+  const found = check();
+  return { found, wasAtRest };
 }
 
 /** The first finding of a further mapping. Its class has the module, because two modules may use the same names. */

@@ -339,9 +339,15 @@ describe('fair actions at rest', () => {
     expect(failure?.summary).toMatch(
       /at rest, but the fair action Finish\(c\d\) of Tally is enabled/,
     );
-    expect(replay(modelWith({}, anyEnd, stuck), fairSpec('Finish(c)')).verdict).toBe('ok');
     const waived = { fairness: { waived: { Finish: 'a test' } } };
     expect(replay(modelWith(waived, anyEnd, stuck), fairSpec('Finish(c)')).verdict).toBe('ok');
+  });
+
+  it('are a warning if the model says nothing', () => {
+    const { verdict, depth } = replay(modelWith({}, anyEnd, stuck), fairSpec('Finish(c)'));
+    expect([verdict, depth?.warnings]).toEqual(['ok', [expect.stringContaining('action Finish(')]]);
+    expect(depthLines(depth)[0]).toMatch(/^warning: the code is at rest/);
+    expect(replay(modelWith({}), fairSpec('Finish(c)')).depth?.warnings).toBeUndefined();
   });
 
   it('include those of the workload only after it has ended', () => {

@@ -1,16 +1,10 @@
-/**
- * `lockstep validate`: checks that a recorded trace is a behaviour of the specification. The
- * trace's header names the configuration and constants.
- */
-
+/** `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a specification. */
 import { mkdirSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import type { ValidateResult } from '../harness/conformance/result.ts';
 import { type Emitted, emitTrace } from '../harness/conformance/trace/emit.ts';
-import { readHeader, TraceError, type TraceHeader } from '../harness/conformance/trace/header.ts';
-import { readTrace } from '../harness/conformance/trace/trace.ts';
+import { TraceError } from '../harness/conformance/trace/header.ts';
 import { validate as validateTrace } from '../harness/conformance/trace/validate.ts';
-import { locateConfig } from '../harness/files.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import {
@@ -25,13 +19,11 @@ import {
   printJson,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { adjustConfig } from './engine/adjusted-config.ts';
-import { loadSpecText } from './engine/engine.ts';
-import { type LocatedModel, locateModel } from './models/located-model.ts';
-import { blamed } from './models/model-error.ts';
-import { readSpecText, readText, rootModule, shortPath, writeText } from './repository.ts';
+import { shortPath, writeText } from './repository.ts';
+import { findSpec } from './validate/spec-source.ts';
+import { type LogOptions, logFlags, openTrace } from './validate/trace-source.ts';
 
-export interface ValidateCommandOptions {
+export interface ValidateCommandOptions extends LogOptions {
   readonly config?: string;
   readonly frontier?: number;
   /** The folder for Trace<Module>.tla. */
@@ -42,72 +34,48 @@ export interface ValidateCommandOptions {
 /** Returns the exit code. */
 export async function validate(
   name: string,
-  file: string,
+  files: readonly string[],
   options: ValidateCommandOptions,
 ): Promise<number> {
   const { json, frontier } = options;
-  const model = await locateModel(name);
-  const text = readText(file);
+  const source = await findSpec(name, options.config);
   const line = progressUnless(json, `validate ${name}`);
   const typed = [
     ...(options.config === undefined ? [] : ['--config', options.config]),
+    ...logFlags(options),
     ...(frontier === undefined ? [] : ['--frontier', String(frontier)]),
   ];
-  const again = command('npx', 'lockstep', 'validate', name, shortPath(file), ...typed);
-  let emitted: string | undefined;
-  const result = await readable(model, async () => {
-    const header = readHeader(text, shortPath(file));
-    const { spec, config } = await specOf(model, header, options.config);
-    const trace = readTrace(text, spec, shortPath(file));
-    if (options.emit !== undefined) {
-      emitted = writeEmitted(emitTrace(spec.specification, trace, config), options.emit);
-    }
-    return validateTrace(spec, trace, {
+  const again = command('npx', 'lockstep', 'validate', name, ...files.map(shortPath), ...typed);
+  const work = async (): Promise<Validated> => {
+    const opened = openTrace(files, options);
+    const { spec, config } = await source.load(opened.header);
+    const { trace, remarks, skipped } = opened.read(spec);
+    const emitted =
+      options.emit === undefined
+        ? {}
+        : { emitted: writeEmitted(emitTrace(spec.specification, trace, config), options.emit) };
+    const checked = validateTrace(spec, trace, {
       onProgress: line.update,
       ...(json === true ? { reproduce: again } : {}),
       ...(frontier === undefined ? {} : { frontierMax: frontier }),
     });
-  });
-  line.clear();
+    return { ...checked, skipped, remarks: [...remarks, ...(checked.remarks ?? [])], ...emitted };
+  };
+  const result = await source.blamed(work).catch(asUsage).finally(line.clear);
   const exitCode = exitCodeOf(result.verdict);
-  if (json === true)
-    printJson({ ...result, exitCode, ...(emitted === undefined ? {} : { emitted }) });
+  if (json === true) printJson({ ...result, exitCode });
   else printResult(result, again);
-  if (json !== true && emitted !== undefined) {
-    print(command('npx', 'lockstep', 'check', emitted));
-    print(command('npx', 'lockstep', 'tlc', emitted));
-  }
   return exitCode;
 }
 
-async function readable<T>(model: LocatedModel, work: () => Promise<T>): Promise<T> {
-  try {
-    return await blamed(model, work);
-  } catch (error) {
-    if (error instanceof TraceError) throw new CommandError(exitCodes.usage, error.message);
-    throw error;
-  }
+interface Validated extends ValidateResult {
+  readonly skipped: number;
+  /** The path of the module for TLC. */
+  readonly emitted?: string;
 }
 
-/** The specification with the constants that the trace's header asks for. */
-async function specOf(model: LocatedModel, header: TraceHeader, named: string | undefined) {
-  if (header.protocol !== undefined && header.protocol !== model.name) {
-    throw new TraceError(`the trace is for ${header.protocol}, not ${model.name}`);
-  }
-  const folder = model.home.specs;
-  const config = locateConfig(
-    join(folder, basename(named ?? header.config ?? model.replay.config)),
-  );
-  const root = rootModule(config);
-  const constants = Object.entries(header.constants ?? {}).map(
-    ([name, value]) => `${name} = ${value}`,
-  );
-  const text = adjustConfig(readSpecText(config), basename(root, '.tla'), {
-    constants,
-    invariants: [],
-  });
-  const file = { text: text.config, file: shortPath(config) };
-  return { spec: await loadSpecText(root, file, folder), config: text.config };
+function asUsage(error: unknown): never {
+  throw error instanceof TraceError ? new CommandError(exitCodes.usage, error.message) : error;
 }
 
 /**
@@ -120,7 +88,7 @@ function writeEmitted({ module, files }: Emitted, folder: string): string {
   return shortPath(join(folder, `${module}.tla`));
 }
 
-function printResult(result: ValidateResult, again: string): void {
+function printResult(result: Validated, again: string): void {
   const { explained, events, states, widest, surviving, unlogged, seconds, failure, error } =
     result;
   const parts = [
@@ -128,11 +96,16 @@ function printResult(result: ValidateResult, again: string): void {
     `${plural(states, 'state')} explored, largest frontier ${count(widest)}`,
     ...(surviving > 0 ? [`${count(surviving)} on matching paths checked`] : []),
     ...(unlogged > 0 ? [plural(unlogged, 'unlogged step')] : []),
+    ...(result.skipped > 0 ? [`${plural(result.skipped, 'line')} skipped`] : []),
     duration(seconds),
   ];
   print(parts.join('  '));
+  for (const remark of result.remarks ?? []) print(colors.yellow(`  ${plain(remark)}`));
   if (error !== undefined) print(colors.yellow(plain(error)));
   if (failure !== undefined) print(plain(failure.story));
   print(bracket(result.verdict));
   if (result.verdict !== 'ok') print(again);
+  if (result.emitted === undefined) return;
+  print(command('npx', 'lockstep', 'check', result.emitted));
+  print(command('npx', 'lockstep', 'tlc', result.emitted));
 }

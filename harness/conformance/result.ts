@@ -308,6 +308,8 @@ export interface ValidateResult {
   readonly invariants: readonly string[];
   /** How often each action is taken in that behaviour. */
   readonly actions: Readonly<Record<string, number>>;
+  /** What may bear on the verdict: skipped lines, time that runs backwards, another order that fails. */
+  readonly remarks?: readonly string[];
   readonly error?: string;
   readonly failure?: TraceFailure;
 }

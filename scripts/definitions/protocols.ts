@@ -2,7 +2,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { natural, positive } from '../command/option-values.ts';
 import { parseShard } from '../verify/shard.ts';
-import { jsonCommand } from './define.ts';
+import { jsonCommand, repeated } from './define.ts';
 
 export function addVerify(program: Command): void {
   jsonCommand(
@@ -108,21 +108,31 @@ export function addConformance(program: Command): void {
     });
   jsonCommand(
     program,
-    'validate <protocol> <trace>',
-    'check that a recorded trace (ndjson) is a behaviour of the specification',
+    'validate <spec> <logs...>',
+    'check that a trace, or the JSON logs of a service, is a behaviour of a .tla file or a protocol',
   )
     .option(
       '--config <file>',
-      'the .cfg file in specs/<protocol>/ (default: the one that the trace names)',
+      'the .cfg file (default: the one that the trace names, or the usual one)',
     )
+    .option(
+      '--event <rule>',
+      "the action of a log message, as 'message=Action(field, ...)' (repeatable)",
+      repeated,
+    )
+    .option('--map <file>', 'a JSON file with such rules, and the names of the fields')
+    .option('--message-field <name>', 'the field with the message (default: msg, message or event)')
+    .option('--time-field <name>', 'the field with the time (default: time, ts or timestamp)')
+    .option('--node-field <name>', "the field with the node (default: node, or the file's name)")
+    .option('--skew <ms>', "the largest difference between two nodes' clocks (default: 0)", natural)
     .option(
       '--emit <folder>',
       'write the trace for TLC into this folder, as Trace<Module>.tla and a .cfg',
     )
     .option('--frontier <n>', 'limit on the candidate states per trace line', natural)
-    .action(async (protocol, trace, options) => {
+    .action(async (spec, logs, options) => {
       const { validate } = await import('../validate.ts');
-      process.exitCode = await validate(protocol, trace, options);
+      process.exitCode = await validate(spec, logs, options);
     });
 }
 

@@ -39,10 +39,7 @@ function blame(error: unknown, { home, word }: LocatedModel): unknown {
     const hint = `${home.specs} has ${configs.join(', ') || 'no .cfg file'}`;
     return new CommandError(exitCodes.noInput, `${error.message}, which ${word} names`, hint);
   }
-  if (error instanceof DiagnosticError) {
-    const code = exitCodeOfDiagnostics(error.diagnostics) as ExitCode;
-    return new CommandError(code, describeDiagnostics(error.diagnostics, textOf));
-  }
+  if (error instanceof DiagnosticError) return unreadableSpec(error);
   if (!(error instanceof Error)) return error;
   const place = ownPlace(error, home.root ?? '.');
   if ([MappingError, PatchError, ProgramError].some((kind) => error instanceof kind)) {
@@ -56,6 +53,11 @@ function blame(error: unknown, { home, word }: LocatedModel): unknown {
     exitCodes.usage,
     `${word} threw ${error.name} at ${place}: ${error.message}`,
   );
+}
+
+export function unreadableSpec({ diagnostics }: DiagnosticError): CommandError {
+  const code = exitCodeOfDiagnostics(diagnostics) as ExitCode;
+  return new CommandError(code, describeDiagnostics(diagnostics, textOf));
 }
 
 /** The specification has no value somewhere, most often because the mapping gives it what it cannot deal with. */

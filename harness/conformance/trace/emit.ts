@@ -32,6 +32,10 @@ export interface Emitted {
 
 /** `config` is the text of the configuration with which `specification` was loaded. Throws TraceError. */
 export function emitTrace(specification: Specification, read: Trace, config: string): Emitted {
+  if (read.sequences !== undefined)
+    throw new TraceError(
+      'a trace for TLC needs one order of events, and the times in these logs allow several',
+    );
   const trace = withOpenStutters(read);
   const module = `Trace${trace.header.module ?? specification.module}`;
   const values = valueTexts(specification);

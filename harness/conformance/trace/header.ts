@@ -66,18 +66,30 @@ export function readHeader(text: string, file = 'the trace'): TraceHeader {
   if (json.trace !== 'lockstep') {
     throw new TraceError(`${at}: the first line must be {"trace": "lockstep", "version": 1, ...}`);
   }
+  return checkedHeader(json, at, 'refused');
+}
+
+/** `others` says what becomes of unknown fields, which a logger adds to every line. Throws TraceError. */
+export function checkedHeader(
+  json: Readonly<Record<string, unknown>>,
+  at: string,
+  others: 'refused' | 'ignored',
+): TraceHeader {
+  const header: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(json)) {
     const fits = Object.hasOwn(kinds, name) ? kinds[name as keyof TraceHeader] : undefined;
     if (fits === undefined) {
+      if (others === 'ignored') continue;
       const known = Object.keys(kinds).join(', ');
       throw new TraceError(
         `${at}: unknown header field ${JSON.stringify(name)}; the fields are ${known}`,
       );
     }
     if (!fits(value)) throw new TraceError(`${at}: ${name} cannot be ${JSON.stringify(value)}`);
+    header[name] = value;
   }
   if (json.version !== 1) throw new TraceError(`${at}: only version 1 is supported`);
-  return json as unknown as TraceHeader;
+  return header as unknown as TraceHeader;
 }
 
 /** Parses one line as a JSON object. Throws TraceError with the location. */

@@ -7,10 +7,11 @@ import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import { whyDisabled } from '../mapping/allowed-steps.ts';
 import { differences } from '../mapping/difference.ts';
+import { nextEvents } from './event-order.ts';
 import { type Mismatch, mismatches, withLogged } from './logged.ts';
-import type { Candidate, Searched } from './search.ts';
+import { type Candidate, pathTo, type Searched } from './search.ts';
 import { take, unknownArguments } from './steps.ts';
-import { type LoggedAction, showLogged, type Trace, type TraceEvent } from './trace.ts';
+import { type LoggedAction, placeOf, showLogged, type Trace, type TraceEvent } from './trace.ts';
 import type { RefusedAction, TraceFailure } from './trace-failure.ts';
 
 /** The limit on frontier states in the result. */
@@ -18,6 +19,8 @@ const statesMax = 20;
 const notInNext = 'Next never takes it';
 /** The limit on frontier states in the text report. */
 const listedMax = 3;
+/** The number of explained events that the report on merged logs shows. */
+const contextMax = 6;
 
 export function reportRejection(
   spec: Spec,
@@ -25,14 +28,15 @@ export function reportRejection(
   searched: Searched,
   reproduce: string | undefined,
 ): TraceFailure {
-  const frontier = searched.layers.at(-1) as readonly Candidate[];
-  const event = trace.events[searched.explained];
-  if (frontier.length === 0 || event === undefined)
+  const layer = searched.layers.at(-1) as readonly Candidate[];
+  const [end] = layer;
+  const refused = end === undefined ? [] : nextEvents(trace, end.cut).map(({ event }) => event);
+  const [event] = refused;
+  if (end === undefined || event === undefined)
     return reportInitialMismatch(spec, trace, reproduce);
-  const line = event.line;
-  const names = event.actions?.map(showLogged).join(', then ');
-  const what = names === undefined ? 'a step' : names === '' ? 'a stutter' : names;
-  const summary = `no behaviour of ${spec.module} explains ${trace.file}:${line}, ${what}`;
+  const frontier = layer.filter((candidate) => candidate.cut.key === end.cut.key);
+  const context = event.file === undefined ? undefined : mergedContext(trace, end, refused);
+  const summary = `no behaviour of ${spec.module} explains ${placeOf(event, trace.file)}, ${describeEvent(event)}`;
   const states = frontier
     .map(({ state }) => ({ state, ...refusals(spec, trace, event, state) }))
     .sort((a, b) => a.distance - b.distance)
@@ -48,11 +52,34 @@ export function reportRejection(
   return {
     kind: 'rejected',
     summary,
-    story: paragraphs([`${summary}.`, head, ...reports, ...more, reproduce]),
-    line,
+    story: paragraphs([`${summary}.`, head, context, ...reports, ...more, reproduce]),
+    ...locationOf(event),
     ...(event.actions?.[0] === undefined ? {} : { name: event.actions[0].name }),
     frontier: states.map(({ state, actions }) => ({ state: stateText(spec, state), actions })),
   };
+}
+
+function describeEvent({ actions }: TraceEvent): string {
+  const names = actions?.map(showLogged).join(', then ');
+  return names === undefined ? 'a step' : names === '' ? 'a stutter' : names;
+}
+
+function locationOf(event: TraceEvent | undefined): Pick<TraceFailure, 'file' | 'line'> {
+  return { line: event?.line ?? 1, ...(event?.file === undefined ? {} : { file: event.file }) };
+}
+
+/** The order in which the lines of several logs were taken, which no single file shows. */
+function mergedContext(trace: Trace, end: Candidate, refused: readonly TraceEvent[]): string {
+  const explained = pathTo(end).flatMap(({ event, isHidden }) => (isHidden ? [] : (event ?? [])));
+  const row = (mark: string) => (event: TraceEvent) =>
+    [mark, placeOf(event), event.time ?? [], cut(describeEvent(event))].flat().join('  ');
+  const title =
+    trace.sequences === undefined
+      ? 'The last events, in order:'
+      : 'The times allow several orders, and none explains more events than this one:';
+  return [title, ...explained.slice(-contextMax).map(row(' ')), ...refused.map(row('>'))].join(
+    '\n',
+  );
 }
 
 function reportInitialMismatch(
@@ -194,21 +221,24 @@ export function reportInvariant(
   about: {
     readonly name: string;
     readonly state: State;
-    readonly position: number;
+    /** The last event before the state. */
+    readonly event: TraceEvent | undefined;
     readonly others: number;
   },
   reproduce: string | undefined,
 ): TraceFailure {
-  const { name, state, position, others } = about;
-  const line = trace.events[position - 1]?.line ?? 1;
-  const where = position === 0 ? 'before the first event' : `after ${trace.file}:${line}`;
+  const { name, state, event, others } = about;
+  const where =
+    event === undefined ? 'before the first event' : `after ${placeOf(event, trace.file)}`;
   const summary = `invariant ${name} is false ${where}, on a behaviour that explains the whole trace`;
   const falsehood = spec.explainInvariant(name, state);
   const { conjunct, at, because } = conjunctOf(falsehood);
   const certainty =
     others === 0
       ? 'It is false in every state that matches the trace at that point.'
-      : `It holds in ${others} other matching states; the trace does not determine which state occurred.`;
+      : trace.sequences === undefined
+        ? `It holds in ${others} other matching states; the trace does not determine which state occurred.`
+        : 'The times allow several orders, and an invariant is false in each.';
   return {
     kind: 'invariant',
     summary,
@@ -219,7 +249,7 @@ export function reportInvariant(
       stateText(spec, state),
       reproduce,
     ]),
-    line,
+    ...locationOf(event),
     name,
   };
 }

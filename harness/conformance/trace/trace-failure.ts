@@ -21,6 +21,8 @@ export interface TraceFailure {
   readonly story: string;
   /** The line of the trace file. For an invariant, the line after which it is false. */
   readonly line: number;
+  /** The file of that line, if the trace was made from logs. */
+  readonly file?: string;
   readonly name?: string;
   /** The candidate states before this line, closest first, each with the reason why every action fails. */
   readonly frontier?: readonly {

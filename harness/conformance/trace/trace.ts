@@ -25,16 +25,28 @@ export interface LoggedAction {
 export interface TraceEvent {
   /** The line of the file. */
   readonly line: number;
+  /** For an event of a service's log: its file, and its time as it was logged. */
+  readonly file?: string;
+  readonly time?: string;
   /** In order; empty: the specification stutters; undefined: any one step, or none. */
   readonly actions: readonly LoggedAction[] | undefined;
   readonly before: readonly Logged[];
   readonly after: readonly Logged[];
 }
 
+/** One node's events. Each happened at or after `earliest` and before `latest`, and neither bound ever decreases. */
+export type TimedSequence = readonly {
+  readonly event: TraceEvent;
+  readonly earliest: bigint;
+  readonly latest: bigint;
+}[];
+
 export interface Trace {
   readonly file: string;
   readonly header: TraceHeader;
   readonly events: readonly TraceEvent[];
+  /** The same events by node, if their times allow more than one order. */
+  readonly sequences?: readonly TimedSequence[];
   /** The known part of the initial state. */
   readonly initial: readonly Logged[];
   /** By position of the variable: whether it is never logged. */
@@ -45,6 +57,27 @@ export interface Trace {
 
 /** The number of errors reported at once. */
 const errorsMax = 10;
+
+/** Collects the errors of several lines, so that one message can report them. */
+export class LineErrors {
+  readonly #messages: string[] = [];
+
+  /** Returns undefined if `read` fails. Throws TraceError once the limit is reached. */
+  attempt<T>(at: string, read: () => T): T | undefined {
+    try {
+      return read();
+    } catch (error) {
+      if (!(error instanceof TypeError || error instanceof TraceError)) throw error;
+      this.#messages.push(error instanceof TraceError ? error.message : `${at}: ${error.message}`);
+      if (this.#messages.length >= errorsMax) this.throwAny();
+      return undefined;
+    }
+  }
+
+  throwAny(): void {
+    if (this.#messages.length > 0) throw new TraceError(this.#messages.join('\n'));
+  }
+}
 
 /**
  * Parses an NDJSON trace, and checks its variables and actions against a specification.
@@ -57,37 +90,31 @@ const errorsMax = 10;
  */
 export function readTrace(text: string, spec: Spec, file = 'the trace'): Trace {
   const header = readHeader(text, file);
-  const errors: string[] = [];
+  const errors = new LineErrors();
   const [first, ...rest] = linesOf(text);
-  const attempt = <T>(line: number, read: () => T): T | undefined => {
-    try {
-      return read();
-    } catch (error) {
-      if (!(error instanceof TypeError || error instanceof TraceError)) throw error;
-      errors.push(
-        error instanceof TraceError ? error.message : `${file}:${line}: ${error.message}`,
-      );
-      return undefined;
-    }
-  };
-  const at = first?.number ?? 1;
-  attempt(at, () => checkHeader(spec, header));
-  const initial = attempt(at, () => parseLogged(spec, header.initial)) ?? [];
+  const start = errors.attempt(`${file}:${first?.number ?? 1}`, () => readStart(spec, header));
   const events: TraceEvent[] = [];
   let isRecorded = true;
   for (const { number, text: line } of rest) {
-    if (errors.length >= errorsMax) break;
-    const event = attempt(number, () => {
+    const event = errors.attempt(`${file}:${number}`, () => {
       const json = parseLine(line, `${file}:${number}`);
       isRecorded &&= isRecordedLine(json);
-      return readEvent(spec, json, number);
+      return readEvent(spec, header, json, number);
     });
     if (event !== undefined) events.push(event);
   }
-  if (errors.length > 0) throw new TraceError(errors.join('\n'));
+  errors.throwAny();
+  const { initial = [] } = start ?? {};
   const added = isRecorded ? addedVariables(spec, { header, initial, events }) : [];
-  const hidden = spec.variables.map((name) => [...(header.hidden ?? []), ...added].includes(name));
+  const hidden = spec.variables.map((name, i) => start?.hidden[i] === true || added.includes(name));
   return { file, header, events, initial, hidden, ...(added.length === 0 ? {} : { added }) };
+}
+
+/** Checks a header against the specification, and returns what it says of the state. Throws TypeError. */
+export function readStart(spec: Spec, header: TraceHeader): Pick<Trace, 'initial' | 'hidden'> {
+  checkHeader(spec, header);
+  const hidden = spec.variables.map((name) => header.hidden?.includes(name) === true);
+  return { initial: parseLogged(spec, header.initial), hidden };
 }
 
 function checkHeader(spec: Spec, { module, hidden = [], unlogged = [] }: TraceHeader): void {
@@ -105,11 +132,17 @@ function checkHeader(spec: Spec, { module, hidden = [], unlogged = [] }: TraceHe
   }
 }
 
-/** The fields of an event that are read. `event`, `node`, `time` and `note` are allowed and ignored. */
+/** The fields of an event that are read. `event`, `node`, `time` and `note` are allowed, and not part of the step. */
 const read = ['action', 'args', 'actions', 'state', 'before'];
 const carried = ['event', 'node', 'time', 'note'];
 
-function readEvent(spec: Spec, json: Readonly<Record<string, unknown>>, line: number): TraceEvent {
+/** Throws TypeError. */
+export function readEvent(
+  spec: Spec,
+  header: TraceHeader,
+  json: Readonly<Record<string, unknown>>,
+  line: number,
+): TraceEvent {
   const unknown = Object.keys(json).find((key) => ![...read, ...carried].includes(key));
   if (unknown !== undefined) {
     throw new TypeError(
@@ -119,9 +152,24 @@ function readEvent(spec: Spec, json: Readonly<Record<string, unknown>>, line: nu
   return {
     line,
     actions: actionsOf(spec, json),
-    before: parseLogged(spec, json.before),
-    after: parseLogged(spec, json.state),
+    before: parseLogged(spec, withoutNulls(json.before)),
+    // Where omitted state is unchanged, omitting a null would claim something that the line does not say.
+    after: parseLogged(
+      spec,
+      header.unmentioned === 'unchanged' ? json.state : withoutNulls(json.state),
+    ),
   };
+}
+
+/** As for an argument, null stands for a value that was not logged. */
+function withoutNulls(state: unknown): unknown {
+  if (typeof state !== 'object' || state === null || Array.isArray(state)) return state;
+  return Object.fromEntries(Object.entries(state).filter(([, value]) => value !== null));
+}
+
+/** `n1.log:7`. `file` is the trace's own. */
+export function placeOf(event: Pick<TraceEvent, 'file' | 'line'>, file?: string): string {
+  return `${event.file ?? file}:${event.line}`;
 }
 
 function actionsOf(

@@ -9,8 +9,8 @@ import type { Spec, State } from '../../tla/spec.ts';
 import { createStateTable } from '../mapping/state-table.ts';
 import type { OnProgress, ValidateResult, Verdict } from '../result.ts';
 import { reportInvariant, reportRejection } from './rejection.ts';
-import { type Candidate, type Searched, searchTrace } from './search.ts';
-import { type Trace, withOpenStutters } from './trace.ts';
+import { type Candidate, pathTo, type Searched, searchTrace } from './search.ts';
+import { placeOf, type Trace, withOpenStutters } from './trace.ts';
 import type { TraceFailure } from './trace-failure.ts';
 
 export interface ValidateOptions {
@@ -88,7 +88,8 @@ function checkTrace(
   const { explained, states, widest, overflow } = searched;
   const counts = { ...nothing, explained, states, widest };
   if (overflow) {
-    const error = `more than ${frontierMax} states match after ${explained} events: log more variables, or raise the limit`;
+    const finer = trace.sequences === undefined ? '' : ' use finer timestamps or a smaller skew,';
+    const error = `more than ${frontierMax} states match after ${explained} events: log more variables,${finer} or raise the limit`;
     return { ...counts, verdict: 'unknown', error };
   }
   const last = searched.layers.at(-1) as readonly Candidate[];
@@ -106,10 +107,10 @@ function checkTrace(
     unlogged: path.filter(({ isHidden }) => isHidden).length,
     actions: actionCounts(path),
   };
-  const failure = violatedOn(spec, trace, surviving, options.reproduce);
+  const checked = checkInvariants(spec, trace, surviving, options.reproduce);
   const verdict: Verdict =
-    failure !== undefined ? 'violation' : saysNothing(trace) ? 'vacuous' : 'ok';
-  return { ...counts, ...witness, verdict, ...(failure === undefined ? {} : { failure }) };
+    checked.failure !== undefined ? 'violation' : saysNothing(trace) ? 'vacuous' : 'ok';
+  return { ...counts, ...witness, verdict, ...checked };
 }
 
 /** Layer by layer, the candidates from which the rest of the trace can be explained. */
@@ -124,13 +125,6 @@ function survivors({ layers }: Searched): readonly (readonly Candidate[])[] {
   return layers.map((layer) => layer.filter((candidate) => alive.has(candidate)));
 }
 
-/** A behaviour that ends here, first step first. */
-function pathTo(end: Candidate): readonly Candidate[] {
-  const path: Candidate[] = [];
-  for (let at: Candidate | undefined = end; at?.by !== undefined; at = at.from[0]) path.push(at);
-  return path.reverse();
-}
-
 function actionCounts(path: readonly Candidate[]): Readonly<Record<string, number>> {
   const counts: Record<string, number> = {};
   for (const { by = [] } of path) {
@@ -139,26 +133,52 @@ function actionCounts(path: readonly Candidate[]): Readonly<Record<string, numbe
   return counts;
 }
 
-/** The first invariant that is false on a behaviour that explains the trace. */
-function violatedOn(
+/**
+ * Finds the first invariant that is false on a behaviour that explains the trace. Where the order of events is open,
+ * that is a failure only if no behaviour keeps all invariants, because the system may have taken that one.
+ */
+function checkInvariants(
   spec: Spec,
   trace: Trace,
   surviving: readonly (readonly Candidate[])[],
   reproduce: string | undefined,
-): TraceFailure | undefined {
+): Pick<ValidateResult, 'failure' | 'remarks'> {
   const violations = new Map<State, string | undefined>();
-  for (const [position, layer] of surviving.entries()) {
-    for (const { state } of layer) {
-      if (!violations.has(state)) violations.set(state, spec.violatedInvariant(state));
-      const name = violations.get(state);
-      if (name === undefined) continue;
-      const others = layer.filter(
-        (other) => spec.violatedInvariant(other.state) === undefined,
-      ).length;
-      return reportInvariant(spec, trace, { name, state, position, others }, reproduce);
-    }
+  const violated = ({ state }: Candidate): string | undefined => {
+    if (!violations.has(state)) violations.set(state, spec.violatedInvariant(state));
+    return violations.get(state);
+  };
+  const holds = (candidate: Candidate): boolean => violated(candidate) === undefined;
+  const layer = surviving.find((each) => !each.every(holds));
+  const first = layer?.find((candidate) => !holds(candidate));
+  if (layer === undefined || first === undefined) return {};
+  const name = violated(first) as string;
+  if (trace.sequences !== undefined && hasPathWithin(surviving, holds)) {
+    const where = first.event === undefined ? 'at the start' : `after ${placeOf(first.event)}`;
+    return {
+      remarks: [`invariant ${name} is false ${where} on another behaviour that the logs allow`],
+    };
   }
-  return undefined;
+  const about = {
+    name,
+    state: first.state,
+    event: first.event,
+    others: layer.filter(holds).length,
+  };
+  return { failure: reportInvariant(spec, trace, about, reproduce) };
+}
+
+/** Whether some behaviour explains the trace with allowed candidates alone. */
+function hasPathWithin(
+  layers: readonly (readonly Candidate[])[],
+  isAllowed: (candidate: Candidate) => boolean,
+): boolean {
+  const reached = new Set(layers.at(-1)?.filter(isAllowed));
+  for (const { by, from } of reached) {
+    if (by === undefined) return true;
+    for (const earlier of from) if (isAllowed(earlier)) reached.add(earlier);
+  }
+  return false;
 }
 
 function saysNothing({ events }: Trace): boolean {

@@ -227,7 +227,7 @@ describe('a trace that cannot be read', () => {
     ['a wrong arity', [head, { action: 'Call', args: ['c1', 2] }], /Call\(c\) at .*Tally.tla:13:1/],
     ['an unknown variable', [head, { state: { totl: 1 } }], 'does not name a variable of Tally'],
     ['a place that is none', [head, { state: { 'last[c1': 1 } }], 'is not a valid path'],
-    ['a value that is none', [head, { state: { total: null } }], 'null has no TLA+ value'],
+    ['null inside a value', [head, { state: { total: [null] } }], 'null has no TLA+ value'],
     ['a hidden variable that is none', [{ ...head, hidden: ['x'] }], 'no variable x'],
     ['another module', [{ ...head, module: 'Raft' }], 'consists of Tally'],
   ])('such as %s is refused with its line', (_, lines, message) => {

@@ -1,0 +1,182 @@
+/**
+ * Translates the records of a service's log into lines of a trace. A mapping gives, for each message of the service,
+ * the line that it stands for. In a line, `{name}` is replaced by the record's field of that name.
+ */
+import { parseJson } from '../../json.ts';
+import { TraceError } from '../trace/header.ts';
+import { type Fields, fieldOf } from './log-records.ts';
+
+/** A line of a trace, with placeholders. It applies to the records whose fields equal those of `where`. */
+interface Rule {
+  readonly where: Fields;
+  readonly line: Fields;
+}
+
+export interface LogMapping {
+  /** The names of the service's fields. Absent: the usual ones. */
+  readonly message?: string | undefined;
+  readonly time?: string | undefined;
+  readonly node?: string | undefined;
+  /** The largest difference between two nodes' clocks, in milliseconds. */
+  readonly skew?: number | undefined;
+  /** By message. The first rule that applies is used. */
+  readonly events: ReadonlyMap<string, readonly Rule[]>;
+  /** Replacements for the values of fields, by their text. */
+  readonly values: ReadonlyMap<string, unknown>;
+  /** Fields of a trace's header. */
+  readonly header: Fields;
+}
+
+export const noMapping: LogMapping = { events: new Map(), values: new Map(), header: {} };
+
+const messageFields: readonly string[] = ['msg', 'message', 'event', '@m', 'fields.message'];
+const lineFields: readonly string[] = ['action', 'args', 'actions', 'state', 'before'];
+const ownFields: readonly string[] = ['message', 'time', 'node', 'skew', 'events', 'values'];
+const headerFields: readonly string[] = [
+  'config',
+  'constants',
+  'unmentioned',
+  'hidden',
+  'unlogged',
+  'unloggedMax',
+  'initial',
+];
+
+/** Reads a mapping file. Throws TraceError. */
+export function parseMapping(text: string, file: string): LogMapping {
+  try {
+    const json = objectOf(parseJson(text), 'a mapping', [...ownFields, ...headerFields]);
+    const { message, time, node, skew, events = {}, values = {}, ...header } = json;
+    if (skew !== undefined && !(typeof skew === 'number' && skew >= 0 && Number.isFinite(skew)))
+      throw new TypeError('skew must be a number of milliseconds, at least 0');
+    const rules = Object.entries(objectOf(events, 'events')).map(
+      ([name, each]) => [name, [each].flat().map((rule) => ruleOf(rule, name))] as const,
+    );
+    return {
+      message: nameOf(message, 'message'),
+      time: nameOf(time, 'time'),
+      node: nameOf(node, 'node'),
+      skew,
+      events: new Map(rules),
+      values: new Map(Object.entries(objectOf(values, 'values'))),
+      header,
+    };
+  } catch (error) {
+    if (!(error instanceof TypeError || error instanceof SyntaxError)) throw error;
+    const line = 'line' in error ? `:${error.line}` : '';
+    throw new TraceError(`${file}${line}: ${error.message}`);
+  }
+}
+
+/** Adds rules of the form `lease acquired=Acquire(node)`. Throws TraceError. */
+export function withEvents(mapping: LogMapping, options: readonly string[]): LogMapping {
+  const events = new Map(mapping.events);
+  for (const option of options) {
+    const [, message, call] = /^(.+)=\s*(\w+\s*(?:\(.*\))?)\s*$/s.exec(option) ?? [];
+    if (message === undefined || call === undefined)
+      throw new TraceError(`--event ${option}: expected the form 'message=Action(field, ...)'`);
+    events.set(message.trim(), [{ where: {}, line: callOf(call) }]);
+  }
+  return { ...mapping, events };
+}
+
+function ruleOf(json: unknown, message: string): Rule {
+  if (typeof json === 'string') return { where: {}, line: callOf(json) };
+  const what = `the event ${JSON.stringify(message)}`;
+  const { where = {}, ...line } = objectOf(json, what, ['where', ...lineFields]);
+  if (!isTraceLine(line)) throw new TypeError(`${what} has neither an action nor a state`);
+  return { where: objectOf(where, `where of ${what}`), line };
+}
+
+/** `Vote(node, 3, "yes", _)`: a field, two literals and an argument that is not logged. */
+function callOf(text: string): Fields {
+  const [, action = text, inside] = /^\s*(\w+)\s*(?:\((.*)\))?\s*$/s.exec(text) ?? [];
+  if (inside === undefined) return { action };
+  const args = (inside.match(/"[^"]*"|[^\s,]+/g) ?? []).map((word) => {
+    if (word === '_') return null;
+    if (word === 'TRUE' || word === 'FALSE') return word === 'TRUE';
+    if (/^-?\d+$/.test(word)) return Number(word);
+    if (word.startsWith('"')) return word.slice(1, -1);
+    return word.startsWith('{') ? word : `{${word}}`;
+  });
+  return { action, args };
+}
+
+function objectOf(json: unknown, what: string, allowed?: readonly string[]): Fields {
+  if (typeof json !== 'object' || json === null || Array.isArray(json))
+    throw new TypeError(`${what} must be a JSON object`);
+  const unknown = Object.keys(json).find((name) => allowed?.includes(name) === false);
+  if (unknown === undefined) return json as Fields;
+  throw new TypeError(
+    `${what} has no field ${JSON.stringify(unknown)}; the fields are ${allowed?.join(', ')}`,
+  );
+}
+
+function nameOf(json: unknown, what: string): string | undefined {
+  if (json === undefined || typeof json === 'string') return json;
+  throw new TypeError(`${what} must be the name of a field`);
+}
+
+function isTraceLine(fields: Fields): boolean {
+  return ['action', 'actions', 'state', 'before'].some((name) => Object.hasOwn(fields, name));
+}
+
+export function messageOf({ message }: LogMapping, fields: Fields): string | undefined {
+  const values = (message === undefined ? messageFields : [message]).map((name) =>
+    fieldOf(fields, name),
+  );
+  const found = values.find((value) => typeof value === 'string' || typeof value === 'number');
+  return found === undefined ? undefined : String(found).trim();
+}
+
+/**
+ * The line of a trace that a record stands for, if any. Without rules, that is a record with the fields of a trace.
+ * `node` stands for `{node}`. Throws TypeError if a placeholder names a field that the record lacks.
+ */
+export function traceLineOf(
+  mapping: LogMapping,
+  fields: Fields,
+  node: unknown,
+): Fields | undefined {
+  if (mapping.events.size === 0) {
+    const own = Object.entries(fields).filter(([name]) => lineFields.includes(name));
+    return isTraceLine(fields) ? Object.fromEntries(own) : undefined;
+  }
+  const message = messageOf(mapping, fields);
+  const rule = (message === undefined ? undefined : mapping.events.get(message))?.find(
+    ({ where }) =>
+      Object.entries(where).every(
+        ([name, value]) => JSON.stringify(fieldOf(fields, name) ?? null) === JSON.stringify(value),
+      ),
+  );
+  const valueAt = (name: string): unknown => {
+    const value = name === 'node' ? node : fieldOf(fields, name);
+    if (value === undefined)
+      throw new TypeError(
+        `the mapping needs the field ${name}; this line has ${Object.keys(fields).join(', ')}`,
+      );
+    const text = typeof value === 'string' ? value : JSON.stringify(value);
+    return mapping.values.has(text) ? mapping.values.get(text) : value;
+  };
+  return rule && (filled(rule.line, valueAt) as Fields);
+}
+
+/** Replaces placeholders in values, and in paths such as `term[{node}]`. */
+function filled(template: unknown, valueAt: (name: string) => unknown): unknown {
+  if (typeof template === 'string') {
+    const name = /^\{([^{}]+)\}$/.exec(template)?.[1];
+    return name === undefined ? template : valueAt(name);
+  }
+  if (Array.isArray(template)) return template.map((item) => filled(item, valueAt));
+  if (typeof template !== 'object' || template === null) return template;
+  const argument = (_: string, name: string): string => {
+    const value = valueAt(name);
+    return typeof value === 'boolean' ? String(value).toUpperCase() : JSON.stringify(value);
+  };
+  return Object.fromEntries(
+    Object.entries(template).map(([key, value]) => [
+      key.replace(/\{([^{}]+)\}/g, argument),
+      filled(value, valueAt),
+    ]),
+  );
+}

@@ -1,0 +1,80 @@
+/** The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's header adjusts it. */
+import { basename, dirname, join } from 'node:path';
+import { TraceError, type TraceHeader } from '../../harness/conformance/trace/header.ts';
+import { grammarFiles, locateConfig } from '../../harness/files.ts';
+import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
+import { loadSpec } from '../../harness/tla/engine.ts';
+import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { inputOf } from '../check/check-input.ts';
+import { adjustConfig } from '../engine/adjusted-config.ts';
+import { filesOfInput, loadSpecText } from '../engine/engine.ts';
+import { specFile } from '../engine/target.ts';
+import { type LocatedModel, locateModel, modelFile } from '../models/located-model.ts';
+import { blamed, unreadableSpec } from '../models/model-error.ts';
+import { protocolNames, readSpecText, rootModule, shortPath } from '../repository.ts';
+
+interface Loaded {
+  readonly spec: Awaited<ReturnType<typeof loadSpecText>>;
+  /** The text of the configuration, with the header's constants. */
+  readonly config: string;
+}
+
+export interface SpecSource {
+  load(header: TraceHeader): Promise<Loaded>;
+  /** Does the work, and throws CommandError for errors in the user's specification or model. */
+  blamed<T>(work: () => Promise<T>): Promise<T>;
+}
+
+/** `config` overrides the configuration that the header names. Throws CommandError. */
+export async function findSpec(name: string, config: string | undefined): Promise<SpecSource> {
+  const isModel =
+    !name.endsWith('.tla') && (protocolNames().includes(name) || modelFile(name) !== undefined);
+  const file = isModel ? undefined : specFile(name);
+  if (file !== undefined)
+    return { load: (header) => loadFile(file, header, config), blamed: diagnosed };
+  const model = await locateModel(name);
+  return {
+    load: (header) => loadOfModel(model, header, config),
+    blamed: (work) => blamed(model, work),
+  };
+}
+
+async function loadFile(
+  file: string,
+  header: TraceHeader,
+  named: string | undefined,
+): Promise<Loaded> {
+  await loadGrammar(grammarFiles);
+  const config = named ?? (header.config && join(dirname(file), basename(header.config)));
+  const { input } = inputOf(file, { const: constantsOf(header), ...(config && { config }) });
+  const spec = loadSpec(filesOfInput(input, []));
+  return { spec, config: input.config.text };
+}
+
+async function loadOfModel(
+  model: LocatedModel,
+  header: TraceHeader,
+  named: string | undefined,
+): Promise<Loaded> {
+  if (header.protocol !== undefined && header.protocol !== model.name)
+    throw new TraceError(`the trace is for ${header.protocol}, not ${model.name}`);
+  const folder = model.home.specs;
+  const path = locateConfig(join(folder, basename(named ?? header.config ?? model.replay.config)));
+  const root = rootModule(path);
+  const adjustments = { constants: constantsOf(header), invariants: [] };
+  const { config } = adjustConfig(readSpecText(path), basename(root, '.tla'), adjustments);
+  return {
+    spec: await loadSpecText(root, { text: config, file: shortPath(path) }, folder),
+    config,
+  };
+}
+
+function constantsOf({ constants = {} }: TraceHeader): readonly string[] {
+  return Object.entries(constants).map(([name, value]) => `${name} = ${value}`);
+}
+
+function diagnosed<T>(work: () => Promise<T>): Promise<T> {
+  return work().catch((error: unknown) => {
+    throw error instanceof DiagnosticError ? unreadableSpec(error) : error;
+  });
+}

@@ -14,7 +14,7 @@ import {
   type Durable,
   entriesFrom,
   lastIndex,
-  others,
+  replicas,
   type Server,
   type Snapshot,
 } from './server.ts';
@@ -106,7 +106,7 @@ export function checkpointIfDue(options: NodeOptions, node: Node): Advance {
 
 function hasLaggingPeer(server: Server, { index }: Snapshot<unknown>): boolean {
   if (server.role !== 'Leader') return false;
-  return others(server).some((peer) => (server.matchIndex[peer] ?? 0) < index);
+  return replicas(server).some((peer) => (server.matchIndex[peer] ?? 0) < index);
 }
 
 /**

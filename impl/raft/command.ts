@@ -36,7 +36,20 @@ export interface SessionRequest extends Request {
 /** `NoOp`: the entry with which a leader begins its term. */
 export type Command = SessionRequest | 'NoOp';
 
+/** The members of a cluster; see membership/configuration.ts. */
+export interface Configuration {
+  readonly voters: readonly NodeId[];
+  /** Members that receive the log, but count in no quorum. */
+  readonly learners: readonly NodeId[];
+  /** In joint consensus, the old voters. Otherwise empty. */
+  readonly outgoing: readonly NodeId[];
+  /** In joint consensus, the request that asked for it. The entry that ends joint consensus carries it as its command. */
+  readonly request: SessionRequest | null;
+}
+
 export interface Entry {
   readonly term: number;
   readonly command: Command;
+  /** Takes effect on each server as soon as the entry is in its log. */
+  readonly configuration?: Configuration;
 }

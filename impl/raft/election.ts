@@ -5,6 +5,7 @@
  */
 import { send } from '../lib/effects.ts';
 import type { Actions } from '../protocol.ts';
+import { isVoter, justRemoved } from './membership/configuration.ts';
 import type {
   PreVoteRequest,
   PreVoteResponse,
@@ -36,14 +37,27 @@ export interface ElectionInputs {
   StepDown: undefined;
 }
 
-/** From here on it answers others who ask for votes.
- *  @spec RaftElection!Timeout */
+/**
+ * The server forgets its leader and starts a PreVote. It asks all servers, not only its voters: if it was removed without
+ * knowing, the request must reach the current leader, which then sends it the log.
+ * @spec RaftElection!Timeout
+ */
 export function timeout(server: Server): ServerStep | undefined {
   if (server.role === 'Leader') return undefined;
   const state: Server = { ...server, role: 'PreCandidate', leader: null, votes: [server.self] };
   const ask = { type: 'PreVoteRequest', term: server.currentTerm + 1, ...endOf(server) } as const;
   const requests = others(server).map((dest) => send({ ...ask, source: server.self, dest }));
   return { state, effects: [...requests, waitForLeader(state)] };
+}
+
+/** The election timeout of a server that may not campaign. It must vote again: it may have been promoted without knowing. */
+export function forgetLeader(server: Server): ServerStep {
+  const state = follow(server, {
+    term: server.currentTerm,
+    votedFor: server.votedFor,
+    leader: null,
+  });
+  return { state, effects: [waitForLeader(state)] };
 }
 
 function endOf(server: Server) {
@@ -96,7 +110,8 @@ export function stand(server: Server, why: Pick<RequestVoteRequest, 'transfer'>)
     leader: null,
     votes: [self],
   };
-  const requests = others(server).map((dest) => send({ ...ask, source: self, dest }));
+  const voters = others(server).filter((peer) => isVoter(server.configuration, peer));
+  const requests = voters.map((dest) => send({ ...ask, source: self, dest }));
   return { state, effects: [...requests, waitForLeader(state)] };
 }
 
@@ -164,6 +179,7 @@ export function becomeLeader(server: Server): ServerStep | undefined {
     votes: [],
     nextIndex: Object.fromEntries(servers.map((peer) => [peer, next])),
     log: [...server.log, { term: currentTerm, command: 'NoOp' }],
+    leaving: justRemoved(server),
   };
   return { state, effects: [] };
 }

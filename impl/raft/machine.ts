@@ -11,7 +11,7 @@
 
 import { isNewRequest, type RequestTable } from '../lib/client/request-table.ts';
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
-import type { Command, Opaque, Request, SessionRequest } from './command.ts';
+import type { Command, Configuration, Opaque, Request, SessionRequest } from './command.ts';
 import type { StateMachine, Store } from './state-machine.ts';
 
 export interface Session {
@@ -28,6 +28,8 @@ export interface Machine<State = Store> {
   readonly sessions: RequestTable<Session>;
   /** No session that has ended was used behind this index. */
   readonly ended: number;
+  /** The last configuration that was applied, so that snapshots contain it. Absent before the first membership change. */
+  readonly configuration?: Configuration;
 }
 
 export const firstMachine: Machine = { store: new Map(), sessions: new Map(), ended: 0 };

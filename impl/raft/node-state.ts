@@ -12,6 +12,7 @@ import type { RaftLogOptions } from './storage.ts';
 
 export interface NodeOptions extends ReactionOptions {
   readonly servers: readonly NodeId[];
+  readonly voters?: readonly NodeId[] | undefined;
   readonly log: RaftLogOptions;
   /** See `RaftOptions`. */
   readonly recordsRingAtStart: boolean;

@@ -1,6 +1,7 @@
 /** The options of a Raft cluster, their defaults, and the limits that follow from them. */
 import type { NodeId } from '../protocol.ts';
 import { spanningBytesMax } from './fragments.ts';
+import type { Reconfiguration } from './membership/reconfiguration.ts';
 import type { NodeOptions } from './node-state.ts';
 import type { StateMachine } from './state-machine.ts';
 import { logOptions, type RaftLogOptions } from './storage.ts';
@@ -9,6 +10,10 @@ import { bytesPerWeight } from './weight.ts';
 export interface RaftOptions {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** The voters of a new cluster; default: all servers. The others are idle until a membership change adds them. It must never change. */
+  readonly voters?: readonly NodeId[];
+  /** Enables membership changes; see impl/raft-reconfig. */
+  readonly reconfiguration?: Reconfiguration;
   /** How often a client sends a request before it gives up; default 6. */
   readonly attemptsMax?: number;
   /**
@@ -72,6 +77,9 @@ export function serverOptions(stateMachine: StateMachine, options: RaftOptions):
   if (!(pieceBytes >= 1 && pieceBytes <= pieceBytesMax))
     throw new RangeError(`pieceBytes must be from 1 to ${pieceBytesMax}`);
   if (servers.length === 0) throw new RangeError('no servers');
+  const { voters = servers, reconfiguration } = options;
+  if (voters.length === 0 || servers.filter((name) => voters.includes(name)).length < voters.length)
+    throw new RangeError('voters must be one or more distinct servers');
   const { contenders = servers, termMax = Number.MAX_SAFE_INTEGER, waitingMax = 1_000 } = options;
   const sizes = {
     snapshotEntries,
@@ -89,6 +97,8 @@ export function serverOptions(stateMachine: StateMachine, options: RaftOptions):
   return {
     stateMachine,
     servers,
+    voters,
+    reconfiguration,
     log,
     ...sizes,
     batchWeight,

@@ -1,6 +1,6 @@
 /**
  * Raft (Ongaro and Ousterhout, ATC 2014; Ongaro's thesis, 2014), configured as a key-value store. For another state machine, see
- * replicated-state-machine.ts. Membership changes are not implemented: `isQuorum` (server.ts) is where they would begin.
+ * replicated-state-machine.ts. For membership changes, see impl/raft-reconfig.
  */
 
 import { nameBytesMax, textBytesMax } from '../lib/validation/shape.ts';
@@ -29,7 +29,7 @@ export function nodeOptions(options: RaftOptions): NodeOptions {
 }
 
 /** The largest operation has a key and two values. */
-function storeFor(options: RaftOptions): KeyValueMachine {
+export function storeFor(options: RaftOptions): KeyValueMachine {
   const room = operationRoom(options);
   const share = Math.max(Math.floor(room / 3), Math.floor((room - nameBytesMax) / 2));
   return keyValueMachine(Math.min(textBytesMax, share));

@@ -7,6 +7,7 @@
 import type { NodeId } from '../protocol.ts';
 import {
   becomeLeader,
+  forgetLeader,
   handlePreVoteRequest,
   handlePreVoteResponse,
   handleRequestVoteRequest,
@@ -15,7 +16,9 @@ import {
   stepDown,
   timeout,
 } from './election.ts';
-import { isNew } from './machine.ts';
+import { hasSession, isNew } from './machine.ts';
+import { mayCampaign } from './membership/configuration.ts';
+import type { Reconfiguration } from './membership/reconfiguration.ts';
 import type { ClientRequestMessage, Message, RaftEffect } from './message.ts';
 import { type NamedStep, named } from './named-step.ts';
 import { redirect, tellCallers } from './redirection.ts';
@@ -34,7 +37,15 @@ import {
   type Snapshot,
   withMember,
 } from './server.ts';
-import { answerRead, apply, clientRequest, expire, readRequest, repeatAnswer } from './service.ts';
+import {
+  answerRead,
+  apply,
+  clientRequest,
+  expire,
+  readRequest,
+  repeatAnswer,
+  withOpening,
+} from './service.ts';
 import {
   askForChunks,
   assembled,
@@ -51,6 +62,7 @@ import { handleTimeoutNowRequest, handOver } from './transfer.ts';
 export interface ReactionOptions extends SendingOptions {
   readonly sessionsMax: number;
   readonly stateMachine: StateMachine;
+  readonly reconfiguration?: Reconfiguration | undefined;
   /** Who may stand for election; the others vote. */
   readonly contenders: readonly NodeId[];
   /** Nobody stands for election in a later term; for worlds that are to be small. */
@@ -82,22 +94,31 @@ export function fire(
 function expired(options: ReactionOptions, server: Server, timer: string): readonly NamedStep[] {
   const { self } = server;
   if (timer === 'election') {
+    if (!mayCampaign(server)) return named(null, forgetLeader(server));
     const mayStand = options.contenders.includes(self) && server.currentTerm < options.termMax;
     return mayStand ? named(['Timeout', self], timeout(server)) : [];
   }
-  return timer === 'heartbeat' ? heartbeat(options, server) : checkQuorum(server);
+  return timer === 'heartbeat' ? heartbeat(options, server) : checkQuorum(options, server);
 }
 
 /** A leader that a quorum has answered since it last looked goes on; a transfer that has come to nothing ends. */
-function checkQuorum(server: Server): readonly NamedStep[] {
+function checkQuorum({ reconfiguration }: ReactionOptions, server: Server): readonly NamedStep[] {
   if (!isQuorum(server, withMember(server, server.heard, server.self))) {
     return named(['StepDown', server.self], stepDown(server));
   }
+  const round = reconfiguration?.endRound(server) ?? [];
+  const state = round.at(-1)?.state ?? server;
+  if (state.role !== 'Leader') return round;
   const again: RaftEffect = { kind: 'setTimer', timer: 'quorum', ticks: electionTicks };
-  return [{ action: null, state: { ...server, heard: [], transferee: null }, effects: [again] }];
+  return [
+    ...round,
+    { action: null, state: { ...state, heard: [], transferee: null }, effects: [again] },
+  ];
 }
 
 function handle(options: ReactionOptions, server: Server, message: Message): readonly NamedStep[] {
+  if (message.type === 'PreVoteRequest' && server.role === 'Leader')
+    return options.reconfiguration?.preVote(server, message.source) ?? [];
   switch (message.type) {
     case 'SnapshotChunk':
       return named(null, receiveChunk(server, message));
@@ -148,7 +169,7 @@ function handlerOf(server: Server, message: Message): ServerStep | undefined {
 
 /** A leader that cannot answer now will be asked again. */
 function serve(
-  { sessionsMax, stateMachine }: ReactionOptions,
+  { sessionsMax, stateMachine, reconfiguration }: ReactionOptions,
   server: Server,
   message: ClientRequestMessage,
 ): readonly NamedStep[] {
@@ -161,6 +182,10 @@ function serve(
   if (stateMachine.isRead(request.operation)) {
     return named(['ReadRequest', self, message], readRequest(server, input));
   }
+  const command = withOpening(message);
+  const isChange = reconfiguration?.isChange(request.operation) === true;
+  if (isChange && isNew(machine, command) && hasSession(machine, command))
+    return reconfiguration.request(server, command);
   const again = named(['RepeatAnswer', self, message], repeatAnswer(server, input));
   const first = named(['ClientRequest', self, message], clientRequest(server, input));
   const isOver = isNew(machine, request) && first.length === 0;
@@ -193,7 +218,7 @@ function followUp(options: ReactionOptions, server: Server): NamedStep | undefin
   const answer = (read: Read) =>
     named(['AnswerRead', self, read], answerRead(server, { read, stateMachine }));
   const ready = server.reads.find((read) => answer(read).length > 0);
-  return [
+  const next = [
     ...named(null, tellCallers(server)),
     ...named(['StartElection', self], startElection(server)),
     ...named(['BecomeLeader', self], becomeLeader(server)),
@@ -201,6 +226,9 @@ function followUp(options: ReactionOptions, server: Server): NamedStep | undefin
     ...named(['Apply', self], apply(server, options)),
     ...(ready === undefined ? [] : answer(ready)),
   ][0];
+  return (
+    next ?? (server.role === 'Leader' ? options.reconfiguration?.followUp(server)[0] : undefined)
+  );
 }
 
 /** What a server does with a snapshot that is complete and durable. */

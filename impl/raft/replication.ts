@@ -7,6 +7,7 @@ import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
 import type { Entry } from './command.ts';
 import { seeTerm } from './election.ts';
+import { latestConfiguration } from './membership/configuration.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, RaftEffect } from './message.ts';
 import {
   entriesFrom,
@@ -151,7 +152,8 @@ export function handleAppendEntriesRequest(
   }
   const last = prevLogIndex + entries.length;
   const commitIndex = Math.max(server.commitIndex, Math.min(leaderCommit, last));
-  const state: Server = { ...heeding, log: merged(server, message), commitIndex };
+  const extended: Server = { ...heeding, log: merged(server, message), commitIndex };
+  const state: Server = { ...extended, ...latestConfiguration(extended) };
   return { state, effects: [respond(server, message, { term, success: true, last }), wait] };
 }
 

@@ -8,7 +8,7 @@ import type { NodeId } from '../protocol.ts';
 import type { RaftEffect } from './message.ts';
 import { type NamedStep, named } from './named-step.ts';
 import { appendEntries } from './replication.ts';
-import { entriesFrom, lastIndex, others, type Server } from './server.ts';
+import { entriesFrom, lastIndex, replicas, type Server } from './server.ts';
 import { type ChunkSizes, installSnapshot, sendChunk } from './snapshots.ts';
 import { entryWeight, firstWithin } from './weight.ts';
 
@@ -28,7 +28,7 @@ export function heartbeat(options: SendingOptions, server: Server) {
   const { heartbeatTicks: ticks, pieceBytes } = options;
   const again: RaftEffect = { kind: 'setTimer', timer: 'heartbeat', ticks };
   const taken: NamedStep[] = [{ action: null, state: server, effects: [again] }];
-  for (const peer of others(server)) {
+  for (const peer of replicas(server)) {
     const sent = sendEntries(server, peer, (server.nextIndex[peer] as number) - 1);
     taken.push(
       ...sent,
@@ -46,7 +46,7 @@ export function replicate(options: SendingOptions, server: Server): readonly Nam
   if (server.role !== 'Leader') return [];
   const taken: NamedStep[] = [];
   let state: Server = { ...server, announces: false };
-  for (const peer of others(server)) {
+  for (const peer of replicas(server)) {
     for (let isDue = server.announces; ; isDue = false) {
       const sent = sendNext(options, state, peer, isDue);
       if (sent.length === 0) break;

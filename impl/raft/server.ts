@@ -3,10 +3,16 @@
  * the whole log, also where a snapshot has replaced its beginning. What follows the spec's variables is known to no
  * specification: it decides when something is done, never what.
  */
-import { isMajority } from '../lib/quorum.ts';
 import type { Bytes, NodeId, Step } from '../protocol.ts';
-import type { Entry, Opaque, Request } from './command.ts';
+import type { Configuration, Entry, Opaque, Request, SessionRequest } from './command.ts';
 import { firstMachine, type Machine } from './machine.ts';
+import {
+  type Configured,
+  configurationOf,
+  isMember,
+  isQuorumOf,
+  latestConfiguration,
+} from './membership/configuration.ts';
 import type { Pair, RaftEffect } from './message.ts';
 import type { Store } from './state-machine.ts';
 
@@ -31,6 +37,15 @@ export interface Read {
   readonly acks: readonly NodeId[];
 }
 
+/** A request for a membership change that the leader has not logged yet. */
+export interface PendingChange {
+  readonly request: SessionRequest;
+  /** The leader's last index when the current catch-up round began. */
+  readonly goal: number;
+  /** The number of rounds that have ended. */
+  readonly rounds: number;
+}
+
 /** What must be on the disk before anybody hears of it. */
 export interface Durable {
   readonly currentTerm: number;
@@ -45,9 +60,12 @@ export type Progress = 'Probing' | 'Waiting' | 'Replicating';
 
 export type Role = 'Follower' | 'PreCandidate' | 'Candidate' | 'Leader';
 
-export interface Server extends Durable {
+export interface Server extends Durable, Configured {
   readonly self: NodeId;
+  /** All servers that have an address, whether they are members or not. */
   readonly servers: readonly NodeId[];
+  /** The configuration of an empty log. */
+  readonly bootstrap: Configuration;
   readonly role: Role;
   /** Whom it takes for the leader; null once its election timer has run out: so long it heeds no candidate. */
   readonly leader: NodeId | null;
@@ -71,6 +89,10 @@ export interface Server extends Durable {
   readonly sending: Readonly<Record<NodeId, { readonly index: number; readonly offset: number }>>;
   /** Of a leader: the server that it hands over to. */
   readonly transferee: NodeId | null;
+  /** Of a leader: the membership changes that wait, at most one for each client. */
+  readonly changes: readonly PendingChange[];
+  /** Of a leader: removed servers that still receive its log, so that they learn of their removal. */
+  readonly leaving: readonly NodeId[];
   /** The clients that are still to hear who leads, with the numbers of their requests. */
   readonly callers: ReadonlyMap<NodeId, number>;
   /** The part of a snapshot that has arrived. */
@@ -97,18 +119,28 @@ const leadsNobody = {
   progress: {},
   sending: {},
   transferee: null,
+  changes: [],
+  leaving: [],
 } as const;
+
+interface Identity extends Pick<Server, 'self' | 'servers'> {
+  /** The voters of an empty log; default: all servers. */
+  readonly voters?: readonly NodeId[] | undefined;
+}
 
 /** A server that starts with what was durable. `machine` is the snapshot's, decoded. */
 export function follower(
-  { self, servers }: Pick<Server, 'self' | 'servers'>,
+  { self, servers, voters = servers }: Identity,
   { currentTerm, votedFor, log, snapshot }: Durable,
   machine: Server['machine'] = snapshot.machine,
 ): Server {
   const { index } = snapshot;
+  const bootstrap = configurationOf(voters);
   return {
     self,
     servers,
+    bootstrap,
+    ...latestConfiguration({ bootstrap, log, snapshot }),
     currentTerm,
     votedFor,
     log,
@@ -150,8 +182,14 @@ export function others({ self, servers }: Server): readonly NodeId[] {
   return servers.filter((server) => server !== self);
 }
 
-export function isQuorum({ servers }: Server, some: readonly NodeId[]): boolean {
-  return isMajority(some.length, servers.length);
+/** The servers to which a leader sends its log. */
+export function replicas(server: Server): readonly NodeId[] {
+  const { configuration, leaving } = server;
+  return others(server).filter((peer) => isMember(configuration, peer) || leaving.includes(peer));
+}
+
+export function isQuorum({ configuration }: Server, some: readonly NodeId[]): boolean {
+  return isQuorumOf(configuration, some);
 }
 
 /** In the order of the servers, so that equal sets are equal. */

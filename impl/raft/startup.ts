@@ -17,7 +17,8 @@ export function start(options: NodeOptions, self: NodeId, files: Files): Advance
   const recovered = recover(options.log, files);
   const durable = lastState(recovered);
   const restored = decoded(options.stateMachine, durable.snapshot);
-  const server = follower({ self, servers: options.servers }, durable, restored.machine);
+  const { servers, voters } = options;
+  const server = follower({ self, servers, voters }, durable, restored.machine);
   const found = recovered === 'none' || 'refused' in recovered ? undefined : recovered;
   const log = found?.log ?? { start: 1, entries: [], durable: [], synced: 0, syncing: 0 };
   const node: Node = {

@@ -7,7 +7,7 @@
  */
 import type { Shape } from '../lib/validation/shape.ts';
 import type { NodeId, Outcome } from '../protocol.ts';
-import type { Entry, Opaque } from './command.ts';
+import type { Configuration, Entry, Opaque } from './command.ts';
 
 export interface StateMachine<State = Opaque, Operation = Opaque, Output = Opaque> {
   /** The name of the protocol. */
@@ -18,7 +18,8 @@ export interface StateMachine<State = Opaque, Operation = Opaque, Output = Opaqu
   readonly operations: Shape<Operation>;
   /** Whether the operation goes to `read`. Reads are linearizable and take no log entry. */
   isRead(operation: Operation): boolean;
-  read(state: State, operation: Operation): Output;
+  /** `configuration` is the last one that was applied; absent before the first membership change. */
+  read(state: State, operation: Operation, configuration?: Configuration): Output;
   /** Executes any other operation. A request that a client retries is executed at most once. */
   apply(
     state: State,

@@ -7,9 +7,10 @@
 import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
 import { stand } from './election.ts';
+import { mayCampaign } from './membership/configuration.ts';
 import type { TimeoutNowRequest } from './message.ts';
 import { type NamedStep, named } from './named-step.ts';
-import { electionTicks, lastIndex, others, type Server, type ServerStep } from './server.ts';
+import { electionTicks, lastIndex, type Server, type ServerStep } from './server.ts';
 
 /** What an operator tells the leader. */
 export interface Transfer {
@@ -22,10 +23,10 @@ export interface TransferInputs {
   HandleTimeoutNowRequest: { readonly message: TimeoutNowRequest };
 }
 
-/** Undefined: this server does not lead, or there is no such other server. */
+/** Undefined: this server does not lead, or the target is not another voter. */
 function beginTransfer(server: Server, { target }: Transfer): ServerStep | undefined {
   if (server.role !== 'Leader') return undefined;
-  if (!others(server).includes(target)) return undefined;
+  if (target === server.self || !server.configuration.voters.includes(target)) return undefined;
   return {
     state: { ...server, transferee: target },
     effects: [{ kind: 'setTimer', timer: 'quorum', ticks: electionTicks }],
@@ -59,6 +60,7 @@ export function handleTimeoutNowRequest(
   { message }: TransferInputs['HandleTimeoutNowRequest'],
 ): ServerStep | undefined {
   if (message.term !== server.currentTerm) return undefined;
+  if (!mayCampaign(server)) return undefined;
   return stand(server, { transfer: true });
 }
 

@@ -25,7 +25,8 @@ function structureOf(value: unknown): number {
 }
 
 /** The constant 32 covers the numbers of an entry and an operation of up to four short fields. */
-export function entryWeight({ command }: Entry): number {
+export function entryWeight({ term, command, configuration }: Entry): number {
+  if (configuration) return entryWeight({ term, command }) + pairWeight(['', configuration]);
   if (command === 'NoOp') return 4;
   const { client, operation } = command;
   return Math.max(32, 3 + structureOf(operation)) + client.length + textOf(operation);

@@ -1,0 +1,9 @@
+/** Checks of a protocol's numeric options. */
+
+/** Throws RangeError, naming the option, unless each is a positive integer or `Infinity`. */
+export function checkPositive(options: Readonly<Record<string, number>>): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (!(value >= 1) || Math.floor(value) !== value)
+      throw new RangeError(`${name} must be a whole number, and at least 1`);
+  }
+}

@@ -1,0 +1,93 @@
+/** COPS: what is checked, the expected results, and the evidence that a run must give. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
+import { causal } from './condition.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timedFor } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { constantsOf, defaultTiming, fixed, settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { anything, get, getAll, inOrder, put, settled } from './workload.ts';
+
+/** Every message may arrive again at any time, so the timers would add nothing. Collection is left to replay. */
+const refined = {
+  protocol: copsCausal({
+    sites: fixed.sites,
+    clients: { alice: 'east', bob: 'west' },
+    retryTicks: Infinity,
+    resendTicks: Infinity,
+    pollTicks: Infinity,
+  }),
+  options: { network: 'set' },
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 50_000,
+} as const;
+
+const [photo, comment] = [put('alice', 'photo', 'cat'), put('alice', 'comment', 'look')];
+
+export const model = defineModel({
+  name: 'cops-causal',
+  topic: 'Coordination avoidance',
+  book: ['11.5'],
+  sources: [
+    "Lloyd, Freedman, Kaminsky and Andersen, Don't Settle for Eventual, SOSP 2011, sections 3 to 5",
+  ],
+  configs: [
+    { file: 'MCCops.cfg', expect: ok(2845, 7567, 13) },
+    { file: 'MCCopsLiveness.cfg', expect: ok(2548, 15_965, 16) },
+    { file: 'MCCopsGt.cfg', expect: ok(26_176, 34_244, 16) },
+    { file: 'MCCopsDebugSequential.cfg', expect: { violation: 'DebugSequential', states: 9 } },
+  ],
+  mapping,
+  invariants,
+  stepProperties,
+  timed: timedFor(defaultTiming),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCCopsReplay.cfg',
+    constants: constantsOf(fixed),
+    protocol: copsCausal(fixed),
+    options: { network: 'copies' },
+    workload: anything(6),
+    faults: usualFaults,
+    clock: { share: 0.25 },
+    settings,
+    crashesMax: 4,
+    histories: 30,
+    eventsMax: 160,
+    settled,
+  },
+  refine: {
+    ...refined,
+    config: 'MCCopsRefine.cfg',
+    workload: inOrder(photo, comment, getAll('bob', 'photo', 'comment')),
+  },
+  refineAlso: [
+    {
+      ...refined,
+      config: 'MCCopsRefineConflict.cfg',
+      workload: inOrder(photo, comment, put('bob', 'photo', 'dog')),
+    },
+    {
+      ...refined,
+      config: 'MCCopsRefineReply.cfg',
+      workload: inOrder(photo, get('bob', 'photo'), put('bob', 'comment', 'nice')),
+      faults: ['crash', 'crash in the middle of a step'],
+      crashable: ['east2'],
+      crashesMax: 1,
+    },
+  ],
+  run: { workload: anything(Infinity) },
+  condition: causal,
+  evidence: {
+    operations: 300,
+    untaken: {},
+    effectiveFaults: { loss: 5, duplication: 5, reordering: 5, partition: 5, crash: 10 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {},
+});

@@ -1,4 +1,4 @@
-/** A group of nodes that broadcast to each other, configured. */
+/** A group of nodes that broadcast to each other: its options and their defaults. */
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -7,12 +7,28 @@ import { type MemberProgram, memberProgram } from './member-program.ts';
 import type { Setting } from './message.ts';
 import { broadcastShapes } from './shapes.ts';
 
-/** Default: the strongest kind and order. Clients are the nodes themselves. */
+const defaults = {
+  kind: 'uniform',
+  order: 'causal',
+  seed: 0,
+  inboxMax: 256,
+  gossipTicks: 10,
+} satisfies Partial<Setting>;
+
+/**
+ * By default the broadcast is uniform and causal, and every node relays to all others. The clients are the nodes themselves.
+ * Throws RangeError if a limit is too small for the group to make progress.
+ */
 export function broadcastGroup(
   group: Pick<Setting, 'nodes' | 'window'> & Partial<Setting>,
 ): Protocol<MemberProgram> {
-  const program = memberProgram({ kind: 'uniform', order: 'causal', ...group });
-  const { nodes } = group;
+  const { nodes, window } = group;
+  const setting: Setting = { ...defaults, fanout: nodes.length, reorderMax: window, ...group };
+  const { fanout, inboxMax, gossipTicks, reorderMax } = setting;
+  if (!(Math.min(fanout, inboxMax, gossipTicks) >= 1))
+    throw new RangeError('fanout, inboxMax and gossipTicks must be at least 1');
+  if (!(reorderMax >= 0)) throw new RangeError('reorderMax must be at least 0');
+  const program = memberProgram(setting);
   return inPieces(
     validated(
       { name: 'broadcast', nodes, clients: nodes, program: () => program },

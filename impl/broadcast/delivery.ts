@@ -1,31 +1,17 @@
-/** When a message is given to the application: once so many nodes have it, and everything is there that came before it. */
+/** The delivery rule: a stored message enters the inbox once enough nodes have it, and its causal past is delivered. */
 import { isMajority } from '../lib/quorum.ts';
 import { countAt, covers } from '../lib/vector-clock.ts';
 import type { NodeId } from '../protocol.ts';
-import {
-  answering,
-  countOf,
-  indexOf,
-  keptOf,
-  type Member,
-  type MemberStep,
-  write,
-} from './member.ts';
-import type { Post } from './message.ts';
+import { answering, indexOf, type Member, type MemberStep, nextOf, write } from './member.ts';
 
-/** Do enough nodes have it to deliver it? */
+/** Whether enough nodes are known to have the message. */
 function isSafe({ setting, known }: Member, index: number, number: number): boolean {
   const having = known.filter((clock) => countAt(clock, index) >= number);
   return setting.kind !== 'uniform' || isMajority(having.length, setting.nodes.length);
 }
 
-/** The next message of this node, if there is one here. */
-function nextOf(state: Member, origin: NodeId): Post | undefined {
-  const waiting = countOf(state, origin) - countAt(state.delivered, indexOf(state, origin));
-  return waiting === 0 ? undefined : keptOf(state, origin).at(-waiting);
-}
-
-/** Its client is told when nothing can undo it any more.
+/** Delivers the next message of this origin. A broadcast returns when its own node delivers it.
+ *  @spec Inbox!Deliver
  *  @spec CausalBroadcast!Deliver */
 export function deliver(state: Member, origin: NodeId): MemberStep | undefined {
   const post = nextOf(state, origin);

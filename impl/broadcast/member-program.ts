@@ -1,6 +1,9 @@
-/** A node of the group: what it does when it is called, hears something or wakes up. Each step ends with all that it makes possible. */
+/** The handlers of a group member. Each step ends by delivering and forgetting every message that it can. */
+import { complete } from '../lib/effects.ts';
+import { andThen } from '../lib/steps.ts';
 import type { NodeId, Program } from '../protocol.ts';
 import { deliver } from './delivery.ts';
+import { acknowledge, isInboxFull, poll } from './inbox.ts';
 import {
   answering,
   compacted,
@@ -15,27 +18,43 @@ import {
   write,
 } from './member.ts';
 import type { BroadcastEffect, DiskRecord, Message, MessageOf, Post, Setting } from './message.ts';
-import { compare, fill, forget, gossiping, receive, relay, tell } from './spread.ts';
+import { withCopy } from './reorder-buffer.ts';
+import { compare, digest, forget, gossipTimer, receiveBuffered, relay, repair } from './spread.ts';
 
+/** Returns the message's sequence number, once this node has delivered it. */
 export interface Broadcast {
   readonly type: 'broadcast';
   readonly value: string;
 }
 
-/** From an operator: this node never comes back. It is told first itself, if it can be; then all others are. */
+/** Acknowledges the deliveries up to the position `after`, and returns the unacknowledged ones. It does not wait for any. */
+export interface Poll {
+  readonly type: 'poll';
+  readonly after: number;
+}
+
+export type Operation = Broadcast | Poll;
+
+/** An operator's input: the node never comes back. Give it to that node first, if possible, and then to all others. */
 export interface Remove {
   readonly type: 'remove';
   readonly node: NodeId;
 }
 
+/** Why the node accepts no broadcast now, if it does not. */
+function refusalOf(state: Member): string | undefined {
+  if (isRemoved(state)) return 'removed';
+  if (isInboxFull(state)) return 'the inbox is full: poll first';
+  const isWindowFull = keptOf(state, state.self).length >= state.setting.window;
+  return isWindowFull ? 'others have to catch up first' : undefined;
+}
+
 /** @spec CausalBroadcast!Broadcast */
-export function broadcast(state: Member, value: string): MemberStep | undefined {
-  if (isRemoved(state)) return undefined;
-  if (keptOf(state, state.self).length >= state.setting.window) return undefined;
+export function broadcast(state: Member, value: string): MemberStep {
   const number = countOf(state, state.self) + 1;
   const post: Post = { origin: state.self, number, past: state.delivered, value };
   const step = write({ ...state, open: number }, { type: 'held', post });
-  return { ...step, effects: [...step.effects, ...relay(step.state, post)] };
+  return andThen(step, (next) => relay(next, post));
 }
 
 /** @spec CausalBroadcast!Remove */
@@ -45,51 +64,66 @@ export function remove(state: Member, { node }: Remove): MemberStep {
   return answering(step, { type: 'info', reason: 'removed' });
 }
 
-/** Delivers and forgets every message that it can now. A node that is removed does nothing any more. */
-function goOn(before: Member, step: MemberStep): MemberStep {
+/** Delivers and forgets every message that is ready, and starts or stops the timer. A removed node does neither. */
+function finish(before: Member, step: MemberStep): MemberStep {
   const effects = [...step.effects];
   let { state } = step;
-  for (let went = !isRemoved(state); went; ) {
-    went = false;
+  for (let hasChanged = !isRemoved(state); hasChanged; ) {
+    hasChanged = false;
     for (const origin of state.setting.nodes) {
       const next = deliver(state, origin) ?? forget(state, origin);
       if (next === undefined) continue;
       state = next.state;
       effects.push(...next.effects);
-      went = true;
+      hasChanged = true;
     }
   }
-  return { state, effects: [...effects, ...gossiping(before, state)] };
+  return { state, effects: [...effects, ...gossipTimer(before, state)] };
 }
 
-/** The sender of a copy is told what this node has now, also if the copy was an old one or left a gap. */
-function take(state: Member, { source, post }: MessageOf<'Copy'>): MemberStep {
-  const step = receive(state, post);
-  if (step === undefined) return { state, effects: [tell(state, source, 'Ack')] };
-  const copies = relay(step.state, post);
-  return { ...step, effects: [...step.effects, ...copies, tell(step.state, source, 'Ack')] };
+/** Every copy is acknowledged with the node's digest, also a duplicate or one that was not stored. */
+function receiveCopy(state: Member, { source, post }: MessageOf<'Copy'>): MemberStep {
+  const step = receiveBuffered(withCopy(state, post));
+  return { ...step, effects: [...step.effects, digest(step.state, source, 'Ack')] };
 }
 
-function hear(before: Member, message: Message): MemberStep {
+function handle(before: Member, message: Message): MemberStep {
   const { source } = message;
   const state = learn(before, source, message);
   switch (message.type) {
     case 'Copy':
-      return take(state, message);
+      return receiveCopy(state, message);
     case 'Ack':
       return { state, effects: [] };
     case 'Compare':
-      return { state, effects: [...fill(state, source), tell(state, source, 'Compared')] };
+      return { state, effects: [...repair(state, source), digest(state, source, 'Compared')] };
     case 'Compared':
-      return { state, effects: fill(state, source) };
+      return { state, effects: repair(state, source) };
   }
+}
+
+function callBroadcast(state: Member, { value }: Broadcast): MemberStep {
+  const reason = refusalOf(state);
+  return reason === undefined ? finish(state, broadcast(state, value)) : refuse(state, reason);
+}
+
+/** The acknowledgement may make room for buffered copies, which the same poll then returns. */
+function callPoll(before: Member, { after }: Poll): MemberStep {
+  const acknowledged = acknowledge(before, after);
+  if (acknowledged === undefined) return refuse(before, 'this position has not been delivered');
+  const { state, effects } = finish(before, andThen(acknowledged, receiveBuffered));
+  return { state, effects: [...effects, poll(state)] };
+}
+
+function refuse(state: Member, reason: string): MemberStep {
+  return { state, effects: [complete({ type: 'fail', reason })] };
 }
 
 export type MemberProgram = Program<
   Member,
   Message,
   DiskRecord,
-  Broadcast,
+  Operation,
   Remove,
   BroadcastEffect
 >;
@@ -99,16 +133,13 @@ export function memberProgram(setting: Setting): MemberProgram {
     compacted: (self, records) => compacted(emptyMember(setting, self), records),
     start(self, records) {
       const empty = emptyMember(setting, self);
-      return goOn(empty, { state: records.reduce(withRecord, empty), effects: [] });
+      return finish(empty, { state: records.reduce(withRecord, empty), effects: [] });
     },
-    call(state, { value }) {
-      const step = broadcast(state, value);
-      if (step !== undefined) return goOn(state, step);
-      const reason = isRemoved(state) ? 'removed' : 'others have to catch up first';
-      return { state, effects: [{ kind: 'complete', outcome: { type: 'fail', reason } }] };
-    },
-    receive: (state, message) => (isRemoved(state) ? undefined : goOn(state, hear(state, message))),
+    call: (state, operation) =>
+      operation.type === 'poll' ? callPoll(state, operation) : callBroadcast(state, operation),
+    receive: (state, message) =>
+      isRemoved(state) ? undefined : finish(state, handle(state, message)),
     timeout: compare,
-    input: (state, input) => goOn(state, remove(state, input)),
+    input: (state, input) => finish(state, remove(state, input)),
   };
 }

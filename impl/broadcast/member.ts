@@ -1,27 +1,44 @@
 /**
- * What a node of the group has. It takes the messages of each origin in order and without gaps, so a vector clock says all of
- * it: what it has, what it has delivered, and what it has heard that others have. All but the last is on its disk.
+ * The state of a group member. It stores the messages of each origin in order and without gaps, so vector clocks describe what it
+ * has, what it has delivered, and what it knows other nodes to have. The first two are durable.
  */
 
 import { countAt, raised, type VectorClock } from '../lib/vector-clock.ts';
 import type { NodeId, Outcome, Step } from '../protocol.ts';
-import type { BroadcastEffect, DiskRecord, News, Post, Remembered, Setting } from './message.ts';
+import type { BroadcastEffect, Digest, DiskRecord, Durable, Post, Setting } from './message.ts';
 
-export interface Member extends Remembered {
+export interface Member extends Durable {
   readonly setting: Setting;
   readonly self: NodeId;
-  /** The message of its own whose client waits. */
+  /** The number of the node's own message whose call is open. */
   readonly open: number | undefined;
+  /** The reorder buffer: for each origin, copies by their number. */
+  readonly buffered: readonly ReadonlyMap<number, Post>[];
+  /** The state of the random generator. */
+  readonly draws: number;
+  /** The peers that anti-entropy has contacted in its current pass over all peers. */
+  readonly visited: readonly NodeId[];
 }
 
 export type MemberStep = Step<Member, BroadcastEffect>;
 
 export function emptyMember(setting: Setting, self: NodeId): Member {
-  const none = setting.nodes.map(() => 0);
-  const known = setting.nodes.map(() => none);
-  const kept = setting.nodes.map(() => []);
-  const removed = setting.nodes.map(() => false);
-  return { setting, self, known, delivered: none, kept, removed, open: undefined };
+  const { nodes } = setting;
+  const none = nodes.map(() => 0);
+  return {
+    setting,
+    self,
+    known: nodes.map(() => none),
+    delivered: none,
+    kept: nodes.map(() => []),
+    removed: nodes.map(() => false),
+    inbox: [],
+    isSubscribed: false,
+    open: undefined,
+    buffered: nodes.map(() => new Map()),
+    draws: 0,
+    visited: [],
+  };
 }
 
 export function indexOf({ setting }: Member, node: NodeId): number {
@@ -44,12 +61,12 @@ export function isRemoved(state: Member, node = state.self): boolean {
   return state.removed[indexOf(state, node)] === true;
 }
 
-/** Those that are still there, this node too. */
+/** The nodes that are not removed, including this one. */
 export function presentIn(state: Member): readonly NodeId[] {
   return state.setting.nodes.filter((node) => !isRemoved(state, node));
 }
 
-/** What all remaining nodes have, as far as this node knows. */
+/** The stable messages: those that all remaining nodes are known to have. */
 export function stableOf(state: Member): VectorClock {
   const clocks = presentIn(state).map((node) => knownOf(state, node));
   return state.setting.nodes.map((_, index) =>
@@ -57,26 +74,28 @@ export function stableOf(state: Member): VectorClock {
   );
 }
 
-/** Takes in what a message says of other nodes. A node never loses a message, so counts only rise.
+/** Merges a digest into the matrix clock. A node never loses a message, so counts only rise.
  *  @spec MemberRemoval!Learn */
-export function learn(state: Member, source: NodeId, { have, stable }: News): Member {
+export function learn(state: Member, source: NodeId, { have, stable }: Digest): Member {
   const known = state.known.map((clock, index) => {
     const node = state.setting.nodes[index];
     if (node === state.self) return clock;
-    const news = node === source ? have : stable;
-    return clock.map((count, i) => Math.max(count, countAt(news, i)));
+    const reported = node === source ? have : stable;
+    return clock.map((count, i) => Math.max(count, countAt(reported, i)));
   });
   return { ...state, known };
 }
 
-/** What a record means: also how the state is found again after a crash. */
+/** Applies a record: when it is written, and again at recovery. */
 export function withRecord(state: Member, record: DiskRecord): Member {
   switch (record.type) {
     case 'held':
       return withPost(state, record.post);
-    case 'delivered': {
-      const delivered = raised(state.delivered, indexOf(state, record.origin), record.number);
-      return { ...state, delivered };
+    case 'delivered':
+      return withDelivery(state, record);
+    case 'acknowledged': {
+      const inbox = state.inbox.filter(({ position }) => position > record.position);
+      return { ...state, inbox, isSubscribed: true };
     }
     case 'forgotten': {
       const others = keptOf(state, record.origin).slice(1);
@@ -85,18 +104,40 @@ export function withRecord(state: Member, record: DiskRecord): Member {
     case 'removed':
       return { ...state, removed: state.removed.with(indexOf(state, record.node), true) };
     case 'so far': {
-      const { known, delivered, kept, removed } = record;
-      return { ...state, known, delivered, kept, removed };
+      const { type: _, ...snapshot } = record;
+      return { ...state, ...snapshot };
     }
   }
 }
 
 export function compacted(first: Member, records: readonly DiskRecord[]): readonly [DiskRecord] {
-  const { known, delivered, kept, removed } = records.reduce(withRecord, first);
-  return [{ type: 'so far', known, delivered, kept, removed }];
+  const state = records.reduce(withRecord, first);
+  const { known, delivered, kept, removed, inbox, isSubscribed } = state;
+  return [{ type: 'so far', known, delivered, kept, removed, inbox, isSubscribed }];
 }
 
-/** This node has it now, and its origin has it too. */
+/** Appends the next message of its origin to the inbox. Without a subscriber, only the newest deliveries stay there. */
+function withDelivery(state: Member, { origin, number }: Pick<Post, 'origin' | 'number'>): Member {
+  const { value } = nextOf(state, origin) as Post;
+  const inbox = [...state.inbox, { position: deliveredCount(state) + 1, origin, number, value }];
+  return {
+    ...state,
+    delivered: raised(state.delivered, indexOf(state, origin), number),
+    inbox: state.isSubscribed ? inbox : inbox.slice(-state.setting.inboxMax),
+  };
+}
+
+/** The oldest stored message of this origin that is not yet delivered. */
+export function nextOf(state: Member, origin: NodeId): Post | undefined {
+  const waiting = countOf(state, origin) - countAt(state.delivered, indexOf(state, origin));
+  return waiting === 0 ? undefined : keptOf(state, origin).at(-waiting);
+}
+
+export function deliveredCount({ delivered }: Member): number {
+  return delivered.reduce((sum, count) => sum + count, 0);
+}
+
+/** Stores a message. Its origin is known to have it too. */
 function withPost(state: Member, post: Post): Member {
   const index = indexOf(state, post.origin);
   const own = indexOf(state, state.self);
@@ -110,12 +151,12 @@ export function write(state: Member, record: DiskRecord): MemberStep {
   return { state: withRecord(state, record), effects: [{ kind: 'persist', record }] };
 }
 
-/** How many messages of this node are here. */
+/** The number of messages of this origin that the node has stored so far. */
 export function countOf(state: Member, origin: NodeId): number {
   return countAt(haveOf(state), indexOf(state, origin));
 }
 
-/** The step that also ends what a client has open. */
+/** Adds the outcome of the open broadcast to a step. */
 export function answering(step: MemberStep, outcome: Outcome<number>): MemberStep {
   const answer = { kind: 'complete', outcome } as const;
   return { state: { ...step.state, open: undefined }, effects: [...step.effects, answer] };

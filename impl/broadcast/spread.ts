@@ -1,13 +1,14 @@
 /**
- * How a message gets to every node. A node that takes a new message passes it on to all nodes that may lack it. Messages that
- * were lost, or that a node missed while it was down or cut off, are found when two nodes compare what they have
- * (anti-entropy). A node that keeps nothing for others is silent.
+ * Dissemination. A node relays each new message to `fanout` peers that may lack it (rumor mongering). Push-pull anti-entropy
+ * repairs the rest: two nodes exchange digests and send each other what is missing. A node that keeps no message is silent.
  */
 
-import { send } from '../lib/effects.ts';
+import { cancelTimer, send, setTimer } from '../lib/effects.ts';
 import { quorumIndex } from '../lib/quorum.ts';
+import { andThen } from '../lib/steps.ts';
 import { countAt, covers, type VectorClock } from '../lib/vector-clock.ts';
 import type { NodeId } from '../protocol.ts';
+import { isInboxFull } from './inbox.ts';
 import {
   countOf,
   haveOf,
@@ -21,19 +22,41 @@ import {
   stableOf,
   write,
 } from './member.ts';
-import type { BroadcastEffect, News, Post } from './message.ts';
+import type { BroadcastEffect, Digest, Post } from './message.ts';
+import { nextPeers, randomPeers } from './peers.ts';
+import { firstCopy, withoutCopy } from './reorder-buffer.ts';
 
-/** The period of anti-entropy. A shorter one only costs messages. */
-export const gossipTicks = 10;
-
-/** Only the next message of its origin is taken. An older one is here already, and a later one will be sent again.
+/** Stores the next message of its origin.
  *  @spec CausalBroadcast!Receive */
 export function receive(state: Member, post: Post): MemberStep | undefined {
   if (post.number !== countOf(state, post.origin) + 1) return undefined;
-  return write(state, { type: 'held', post });
+  return write(withoutCopy(state, post), { type: 'held', post });
 }
 
-/** All remaining nodes have the oldest kept message of this origin, and it is delivered here.
+/**
+ * Stores and relays the buffered copies that leave no gap. A full inbox stops this, except while the application waits for a
+ * broadcast: it cannot poll then, and nodes in that state would wait for each other for ever.
+ */
+export function receiveBuffered(before: Member): MemberStep {
+  let state = before;
+  const effects: BroadcastEffect[] = [];
+  if (isRemoved(state) || (isInboxFull(state) && state.open === undefined))
+    return { state, effects };
+  for (const origin of state.setting.nodes) {
+    for (let step = receiveNext(state, origin); step; step = receiveNext(state, origin)) {
+      state = step.state;
+      effects.push(...step.effects);
+    }
+  }
+  return { state, effects };
+}
+
+function receiveNext(state: Member, origin: NodeId): MemberStep | undefined {
+  const post = firstCopy(state, origin);
+  return post && andThen(receive(state, post), (next) => relay(next, post));
+}
+
+/** Drops the oldest kept message of this origin, once it is stable and delivered here.
  *  @spec CausalBroadcast!Forget */
 export function forget(state: Member, origin: NodeId): MemberStep | undefined {
   const [oldest] = keptOf(state, origin);
@@ -45,40 +68,40 @@ export function forget(state: Member, origin: NodeId): MemberStep | undefined {
   return write(state, { type: 'forgotten', origin, number });
 }
 
-/** Does this node give others the messages of that one? */
+/** Whether this node forwards the messages of that origin. */
 function passesOn({ setting, self }: Member, origin: NodeId): boolean {
   return setting.kind !== 'best effort' || origin === self;
 }
 
-/** Copies of those messages that the node may lack. */
-function copiesFor(
-  state: Member,
-  dest: NodeId,
-  posts: readonly Post[],
-): readonly BroadcastEffect[] {
-  const has = knownOf(state, dest);
-  return posts
-    .filter(({ origin, number }) => number > countAt(has, indexOf(state, origin)))
-    .filter(({ origin }) => passesOn(state, origin))
-    .map((post) => send({ type: 'Copy', source: state.self, dest, post, ...newsOf(state) }));
+/** Whether the peer may lack the message, and this node may send it. */
+function isOwed(state: Member, peer: NodeId, { origin, number }: Post): boolean {
+  return number > countAt(knownOf(state, peer), indexOf(state, origin)) && passesOn(state, origin);
 }
 
-/** A message that is new here goes to all nodes that may lack it. */
-export function relay(state: Member, post: Post): readonly BroadcastEffect[] {
-  return presentIn(state).flatMap((dest) => copiesFor(state, dest, [post]));
+function copy(state: Member, dest: NodeId, post: Post): BroadcastEffect {
+  return send({ type: 'Copy', source: state.self, dest, post, ...digestOf(state) });
 }
 
-/** What this node keeps and that one lacks, the oldest of each origin first. */
-export function fill(state: Member, dest: NodeId): readonly BroadcastEffect[] {
-  return copiesFor(state, dest, state.kept.flat()).slice(0, state.setting.window);
+/** Pushes a new message to random peers that may lack it. */
+export function relay(before: Member, post: Post): MemberStep {
+  const candidates = presentIn(before).filter((peer) => isOwed(before, peer, post));
+  const { state, peers } = randomPeers(before, candidates, before.setting.fanout);
+  return { state, effects: peers.map((peer) => copy(state, peer, post)) };
 }
 
-export function tell(
+/** Copies of the kept messages that the peer lacks, at most a window of them, the oldest of each origin first. */
+export function repair(state: Member, dest: NodeId): readonly BroadcastEffect[] {
+  const owed = state.kept.flat().filter((post) => isOwed(state, dest, post));
+  return owed.slice(0, state.setting.window).map((post) => copy(state, dest, post));
+}
+
+/** A message that carries only the digest. */
+export function digest(
   state: Member,
   dest: NodeId,
   type: 'Ack' | 'Compare' | 'Compared',
 ): BroadcastEffect {
-  return send({ type, source: state.self, dest, ...newsOf(state) });
+  return send({ type, source: state.self, dest, ...digestOf(state) });
 }
 
 /**
@@ -94,28 +117,29 @@ export function announce(state: Member): VectorClock {
   );
 }
 
-function newsOf(state: Member): News {
+function digestOf(state: Member): Digest {
   return { have: haveOf(state), stable: announce(state) };
 }
 
-/** With every node that may lack something of what this node has; and once more after a while. */
-export function compare(state: Member): MemberStep {
-  const lacking = presentIn(state).filter((node) => !covers(knownOf(state, node), haveOf(state)));
-  return { state, effects: [...lacking.map((node) => tell(state, node, 'Compare')), startTimer] };
+/** A round of anti-entropy, with peers that may lack a message of this node. */
+export function compare(before: Member): MemberStep {
+  const have = haveOf(before);
+  const lacking = presentIn(before).filter((node) => !covers(knownOf(before, node), have));
+  const { state, peers } = nextPeers(before, lacking);
+  const requests = peers.map((peer) => digest(state, peer, 'Compare'));
+  return { state, effects: [...requests, startTimer(state)] };
 }
 
-/** A timer runs while this node keeps something for others. */
-export function gossiping(before: Member, after: Member): readonly BroadcastEffect[] {
-  if (isBusy(before) === isBusy(after)) return [];
-  return isBusy(after) ? [startTimer] : [{ kind: 'cancelTimer', timer: 'gossip' }];
+/** The timer of anti-entropy runs while the node keeps a message. Further messages do not restart it. */
+export function gossipTimer(before: Member, after: Member): readonly BroadcastEffect[] {
+  if (keepsAny(before) === keepsAny(after)) return [];
+  return [keepsAny(after) ? startTimer(after) : cancelTimer('gossip')];
 }
 
-const startTimer: BroadcastEffect = {
-  kind: 'setTimer',
-  timer: 'gossip',
-  ticks: gossipTicks,
-};
+function startTimer({ setting }: Member): BroadcastEffect {
+  return setTimer('gossip', setting.gossipTicks);
+}
 
-function isBusy(state: Member): boolean {
+function keepsAny(state: Member): boolean {
   return !isRemoved(state) && state.kept.some((posts) => posts.length > 0);
 }

@@ -1,6 +1,6 @@
 /**
- * What the applications of the group rely on, judged by what they said and what each of them was given. Nothing here looks at
- * vector clocks: what came before a message is what its sender had been given when it spoke.
+ * The guarantees of broadcast, checked on the broadcasts and deliveries of each node. No vector clock is used: the causal past of
+ * a message is what its sender had broadcast or delivered before it.
  */
 import {
   type Condition,
@@ -13,9 +13,10 @@ import {
 import type { Broadcast } from '../../impl/broadcast/member-program.ts';
 import type { DiskRecord } from '../../impl/broadcast/message.ts';
 import { isMajority } from '../../impl/lib/quorum.ts';
-import { isGone } from './mapping.ts';
+import { isGone, memberIn, repliesOf } from './mapping.ts';
+import { isFull } from './properties.ts';
 
-/** What happened to one application, in order: it said something, or was given something. */
+/** A broadcast (`said`) or a delivery (`given`) at one node. */
 interface Moment {
   readonly what: 'said' | 'given';
   readonly origin: NodeId;
@@ -23,10 +24,10 @@ interface Moment {
   readonly value: string;
 }
 
-/** The messages of a run: of each node, what happened to its application. */
+/** For each node, its broadcasts and deliveries in order. */
 export type Account = ReadonlyMap<NodeId, readonly Moment[]>;
 
-/** The disks tell, also of nodes that are down or never come back. */
+/** From the records, so nodes that are down or removed count too. */
 export function accountOf(world: World): Account {
   return new Map(world.protocol.nodes.map((node) => [node, momentsOf(world, node)]));
 }
@@ -53,14 +54,14 @@ export function givenTo(account: Account, node: NodeId): readonly Moment[] {
   return (account.get(node) ?? []).filter(({ what }) => what === 'given');
 }
 
-/** Why it does not hold; undefined if it does. */
-type Promise = (account: Account, world: World) => string | undefined;
+/** Describes the violation, if there is one. */
+type Guarantee = (account: Account, world: World) => string | undefined;
 
-/** The first complaint that somebody has about what one node was given. */
-function ofEachNode(complaint: (given: readonly Moment[], account: Account) => string | undefined) {
+/** The first problem in the deliveries of any node. */
+function ofEachNode(problemOf: (given: readonly Moment[], account: Account) => string | undefined) {
   return (account: Account): string | undefined => {
     for (const node of account.keys()) {
-      const words = complaint(givenTo(account, node), account);
+      const words = problemOf(givenTo(account, node), account);
       if (words !== undefined) return `${node} ${words}`;
     }
     return undefined;
@@ -68,7 +69,7 @@ function ofEachNode(complaint: (given: readonly Moment[], account: Account) => s
 }
 
 /** Every message that was delivered was broadcast by its origin's client, and the client was not told that this has failed. */
-const noCreation: Promise = (account, { history }) =>
+const noCreation: Guarantee = (account, { history }) =>
   ofEachNode((given) => {
     const isAsked = ({ origin, value }: Moment) =>
       history.some(
@@ -82,10 +83,11 @@ const noCreation: Promise = (account, { history }) =>
   })(account);
 
 /** If a client was told that its message is delivered, its own node has delivered it. */
-const validity: Promise = (account, { history }) => {
+const validity: Guarantee = (account, { history }) => {
   const lost = history.find(
     ({ process, outcome }) =>
       outcome?.type === 'ok' &&
+      typeof outcome.output === 'number' &&
       !givenTo(account, process).some(
         ({ origin, number }) => origin === process && number === outcome.output,
       ),
@@ -93,7 +95,23 @@ const validity: Promise = (account, { history }) => {
   return lost && `${lost.process} has lost '${(lost.operation as Broadcast).value}'`;
 };
 
-const noDuplication: Promise = ofEachNode((given) => {
+/** A poll returns each message with the value, the origin and the number of its broadcast. */
+const integrity: Guarantee = (_, world) => {
+  const { history, protocol } = world;
+  const polled = protocol.nodes.flatMap((node) => repliesOf(world, node).flat());
+  const wrong = polled.find(
+    ({ origin, number, value }) =>
+      !history.some(
+        ({ process, operation, outcome }) =>
+          process === origin &&
+          (operation as Broadcast).value === value &&
+          (outcome?.type === 'ok' ? outcome.output === number : outcome?.type !== 'fail'),
+      ),
+  );
+  return wrong && `a poll returned '${wrong.value}' as message ${wrong.number} of ${wrong.origin}`;
+};
+
+const noDuplication: Guarantee = ofEachNode((given) => {
   const again = given.find((one, i) => given.findIndex((other) => isSame(one, other)) < i);
   return again && `was given '${again.value}' twice`;
 });
@@ -117,7 +135,7 @@ const wholePast: Past = (said, account) => {
   return moments.slice(0, Math.max(until, 0));
 };
 
-function after(past: Past): Promise {
+function after(past: Past): Guarantee {
   return ofEachNode((given, account) => {
     for (const [i, one] of given.entries()) {
       const missing = past(one, account).find(
@@ -130,7 +148,7 @@ function after(past: Past): Promise {
 }
 
 /** Any two nodes were given the messages that both have in the same order. */
-const totalOrder: Promise = ofEachNode((given, account) => {
+const totalOrder: Guarantee = ofEachNode((given, account) => {
   for (const other of account.keys()) {
     const places = givenTo(account, other);
     const both = given.filter((one) => places.some((place) => isSame(one, place)));
@@ -146,7 +164,7 @@ function isPresent(world: World, node: NodeId): boolean {
 }
 
 /** In the end: what one of these nodes was given, all remaining nodes were given. */
-function agreement(isGiver: (world: World, node: NodeId) => boolean): Promise {
+function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee {
   return (account, world) => {
     const there = [...account.keys()].filter((node) => isPresent(world, node));
     for (const giver of account.keys()) {
@@ -165,12 +183,13 @@ export const promises = {
   'no creation': noCreation,
   'no duplication': noDuplication,
   validity,
+  integrity,
   'FIFO order': after(ownPast),
   'causal order': after(wholePast),
   'total order': totalOrder,
   agreement: agreement((world, node) => !isGone(world, node)),
   'uniform agreement': agreement(() => true),
-} as const satisfies Readonly<Record<string, Promise>>;
+} as const satisfies Readonly<Record<string, Guarantee>>;
 
 export type PromiseName = keyof typeof promises;
 
@@ -178,7 +197,7 @@ export type PromiseName = keyof typeof promises;
 export function brokenOf(
   world: World,
   names: readonly PromiseName[],
-): readonly [name: PromiseName, words: string] | undefined {
+): readonly [name: GuaranteeName, words: string] | undefined {
   const account = accountOf(world);
   for (const name of names) {
     const words = promises[name](account, world);
@@ -191,11 +210,12 @@ export const always = [
   'no creation',
   'no duplication',
   'validity',
+  'integrity',
   'FIFO order',
   'causal order',
 ] as const;
 
-/** At any time; that everybody agrees in the end is for `settled` to say. */
+/** The safety properties. `settled` checks agreement. */
 export const causalBroadcast: Condition = {
   name: 'causal broadcast',
   judge({ world }) {
@@ -210,6 +230,9 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   const { nodes } = world.protocol;
   if (!isMajority(nodes.filter((node) => isPresent(world, node)).length, nodes.length))
     return undefined;
+  // Backpressure: settling does not poll, so a full inbox stays full.
+  if (nodes.some((node) => isPresent(world, node) && isFull(memberIn(world, node))))
+    return idleTimer(run);
   const found = brokenOf(world, ['uniform agreement']);
   if (found !== undefined) return `${found[1]}: UniformAgreementProp`;
   const [open] = openOperations(world);

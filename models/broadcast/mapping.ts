@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/broadcast and specs/broadcast/CausalBroadcast.tla meet. What a node has on its disk is its state in
- * the specification, and each record is one action. What nodes have heard of each other is in the second mapping, `removal`.
+ * Maps worlds of impl/broadcast to states of specs/broadcast/CausalBroadcast.tla. A node's records are its state in the
+ * specification, and each record is one action. The matrix clocks are in the second mapping, `removal`.
  */
 import {
   type ActionOf,
@@ -13,8 +13,8 @@ import {
   stutter,
   type World,
 } from 'lockstep/model';
-import { emptyMember, isRemoved, type Member, withRecord } from '../../impl/broadcast/member.ts';
-import type { DiskRecord, Message, Post } from '../../impl/broadcast/message.ts';
+import { isRemoved, type Member, withRecord } from '../../impl/broadcast/member.ts';
+import type { Delivery, DiskRecord, Message, Post } from '../../impl/broadcast/message.ts';
 
 const spec = defineSignature({
   module: 'CausalBroadcast',
@@ -84,14 +84,15 @@ function actionsOf(node: NodeId, record: DiskRecord): readonly Action[] {
     case 'removed':
       // A node is gone when it is told itself. When the others are told, nothing changes in the specification.
       return record.node === node ? [['Remove', node]] : [];
-    case 'so far':
-      return []; // No step writes it: the disk puts it in the place of others.
+    case 'acknowledged': // See inbox-mapping.ts.
+    case 'so far': // Only compaction writes it.
+      return [];
   }
 }
 
 type Written<Type extends DiskRecord['type']> = Extract<DiskRecord, { type: Type }>;
 
-function recordsOf<Type extends DiskRecord['type']>(
+export function recordsOf<Type extends DiskRecord['type']>(
   { nodes }: World,
   node: NodeId,
   type: Type,
@@ -107,6 +108,15 @@ function originOf(record: Written<'forgotten' | 'held'>): NodeId {
 /** The messages that a node has had, oldest first. */
 export function postsOf(world: World, node: NodeId): readonly Post[] {
   return recordsOf(world, node, 'held').map(({ post }) => post);
+}
+
+/** The replies to the polls of a node, oldest first. */
+export function repliesOf({ history }: World, node: NodeId): readonly (readonly Delivery[])[] {
+  return history.flatMap(({ process, outcome }) =>
+    process === node && outcome?.type === 'ok' && Array.isArray(outcome.output)
+      ? [outcome.output]
+      : [],
+  );
 }
 
 export function isGone(world: World, node: NodeId): boolean {
@@ -158,11 +168,11 @@ export const removal = removalSpec.mapping({
 });
 
 /** A node that is down knows what its records say. */
-function memberIn({ nodes, protocol }: World, node: NodeId): Member {
+export function memberIn({ nodes, protocol }: World, node: NodeId): Member {
   const { state, records } = nodes.get(node) as NodeWorld;
   if (state !== undefined) return state as Member;
-  const setting = { nodes: protocol.nodes, kind: 'uniform', order: 'causal', window: 0 } as const;
-  return (records as readonly DiskRecord[]).reduce(withRecord, emptyMember(setting, node));
+  const empty = protocol.program(node).start(node, [], new Map()).state as Member;
+  return (records as readonly DiskRecord[]).reduce(withRecord, empty);
 }
 
 function removalActions(

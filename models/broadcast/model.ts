@@ -1,7 +1,8 @@
-/** Broadcast: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of broadcast: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { causalBroadcast, settled } from './deliveries.ts';
 import { equivalents } from './equivalents.ts';
+import { inbox } from './inbox-mapping.ts';
 import { mapping, removal } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -41,6 +42,7 @@ export const model = defineModel({
       expect: { violation: 'UniformAgreementProp' },
     },
     { file: 'MCMemberRemoval.cfg', expect: ok(1_604, 27_933, 17) },
+    { file: 'MCInbox.cfg', expect: ok(251, 1_491, 7) },
     { file: 'MCGossip.cfg', expect: ok(1_723, 7_136, 20) },
     { file: 'MCGossipLiveness.cfg', expect: ok(360, 1_131, 11) },
     { file: 'MCGossipBrokenAlwaysApart.cfg', expect: { violation: 'GossipReachesAllProp' } },
@@ -63,13 +65,18 @@ export const model = defineModel({
     },
   ],
   mapping,
-  mappings: [{ mapping: removal, config: 'MCMemberRemovalReplay.cfg' }],
+  mappings: [
+    { mapping: removal, config: 'MCMemberRemovalReplay.cfg' },
+    { mapping: inbox, config: 'MCInboxReplay.cfg' },
+  ],
+  fairness: { retransmits: true },
   replay: {
     ...replayed,
     faults: usualFaults,
     crashesMax: 4,
     histories: 40,
     eventsMax: 120,
+    clock: { share: 0.15 },
     settled,
     settings,
   },

@@ -1,21 +1,24 @@
-/** Bugs with a history: the ways in which a broadcast is got wrong, in the code and in the spec. */
+/** Known bugs of broadcast, in the code and in the specification. Each source ends with what an application loses. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const delivery = 'impl/broadcast/delivery.ts';
 const program = 'impl/broadcast/member-program.ts';
+const member = 'impl/broadcast/member.ts';
+const peers = 'impl/broadcast/peers.ts';
+const buffer = 'impl/broadcast/reorder-buffer.ts';
 const spread = 'impl/broadcast/spread.ts';
 const book = 'Cachin, Guerraoui and Rodrigues 2011, chapter 3';
 const paper = 'Birman, Schiper and Stephenson 1991';
 
-const halfWay = 'the sender dies half way: Bob has its message, Carol has not, and he passes it on';
+const halfWay = 'the sender crashes between two copies, and Bob relays its message to Carol';
 const onlyTheDead =
-  'the message that only the dead have delivered: Alice waits for a majority, and dies';
-const answerFirst = 'the answer arrives before its question, and Carol is given the question first';
+  'uniform agreement: Alice fails before a majority has her message, and no node delivers it';
+const answerFirst = 'the answer arrives before its question, and Carol delivers the question first';
 const lateCopy =
-  'a copy comes after everybody has forgotten the message, and is not delivered again';
-const gap = 'Carol misses a message and hears the next one, and is given both in order';
+  'a copy arrives after all nodes have forgotten the message, and is not delivered again';
+const gap = 'Carol misses a message and receives the next one, and delivers both in order';
 const lostTwice = 'a message is lost, the repair is lost too, and the next repair succeeds';
-const inHands = 'Bob dies with a message in his hands, and Alice counts what is on disks';
+const inHands = 'Bob crashes while he stores a message, and Alice counts only durable copies';
 const oneEach = 'two nodes have one message each, and find out that it is not the same one';
 
 /** Of a vector clock, one number. */
@@ -24,7 +27,7 @@ const sum = (clock: string) => `${clock}.reduce((all, count) => all + count, 0)`
 export const mutants: readonly Mutant[] = [
   {
     name: 'only the sender passes its message on',
-    source: `${book}: best effort, taken for reliable`,
+    source: `${book}: best effort, taken for reliable. Only some nodes get the message of a crashed sender`,
     code: [
       patch(
         spread,
@@ -38,7 +41,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message is delivered as soon as it is here, and the broadcast called uniform',
-    source: `${book}: reliable broadcast, taken for uniform`,
+    source: `${book}: reliable broadcast, taken for uniform. A node acts on a message that the survivors never get`,
     code: [
       patch(
         delivery,
@@ -52,14 +55,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the sender delivers its own message before it is sent',
-    source: 'an application that changes its own state first, and tells the others then',
+    source: 'an application that updates itself first. A broadcast returns ok and is then lost',
     code: [patch(delivery, 'deliver', 'if (!isSafe(', 'if (origin !== state.self && !isSafe(')],
     shownBy: onlyTheDead,
     spec: brokenSpec('MCCausalBroadcastBrokenOwnFirst.cfg', 'SurvivesInv'),
   },
   {
-    name: 'nobody looks at the vector clock',
-    source: `${paper}: messages of one sender in order, taken for causal order`,
+    name: 'delivery ignores the vector clock',
+    source: `${paper}: FIFO order, taken for causal order. An answer is delivered before its question`,
     code: [
       patch(
         delivery,
@@ -73,7 +76,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message may leave a gap behind the last one of its sender',
-    source: `${paper}: the entry of the sender itself is compared too`,
+    source: `${paper}: the sender's own entry is compared too. A message is skipped for ever`,
     code: [
       patch(
         spread,
@@ -81,13 +84,14 @@ export const mutants: readonly Mutant[] = [
         'post.number !== countOf(state, post.origin) + 1',
         'post.number <= countOf(state, post.origin)',
       ),
+      patch(buffer, 'withCopy', ' || missing > state.setting.reorderMax', ''),
     ],
     shownBy: gap,
     spec: brokenSpec('MCCausalBroadcastBrokenOwnEntry.cfg', 'FifoOrderInv'),
   },
   {
     name: 'a message that was forgotten is new when it comes again',
-    source: 'a table of what was delivered that is cut too short',
+    source: 'a truncated deduplication table. A message is delivered twice',
     code: [
       patch(
         spread,
@@ -95,52 +99,55 @@ export const mutants: readonly Mutant[] = [
         'post.number !== countOf(state, post.origin) + 1',
         'keptOf(state, post.origin).some(({ number }) => number === post.number)',
       ),
+      patch(buffer, 'withCopy', 'missing < 0 || ', ''),
     ],
     shownBy: lateCopy,
     spec: brokenSpec('MCCausalBroadcastBrokenTwice.cfg', 'NoDuplicationInv'),
   },
   {
     name: 'a message is forgotten as soon as it is delivered',
-    source: 'a node that was down can get it from nobody',
+    source:
+      'Birman, Schiper and Stephenson 1991: message stability. A node that was down never gets the message',
     code: [patch(spread, 'forget', 'countAt(stableOf(state), index) < number', 'false')],
     spec: brokenSpec('MCCausalBroadcastBrokenForgetsTooSoon.cfg', 'RefinesGossip'),
   },
   {
     name: 'two nodes compare how many messages they have, and not which',
-    source: 'a digest that is one number for all origins',
+    source:
+      'a digest that is one number for all origins. Two nodes never get the message of the other',
     code: [
       patch(
         spread,
         'compare',
-        'covers(knownOf(state, node), haveOf(state))',
-        `${sum('knownOf(state, node)')} >= ${sum('haveOf(state)')}`,
+        'covers(knownOf(before, node), have)',
+        `(${sum('knownOf(before, node)')} >= ${sum('have')})`,
       ),
       patch(
         spread,
-        'fill',
-        'return copiesFor',
-        `if (${sum('knownOf(state, dest)')} >= ${sum('haveOf(state)')}) return []; return copiesFor`,
+        'repair',
+        'return owed',
+        `if (${sum('knownOf(state, dest)')} >= ${sum('haveOf(state)')}) return []; return owed`,
       ),
     ],
     shownBy: oneEach,
     spec: brokenSpec('MCGossipBrokenCounts.cfg', 'GossipReachesAllProp'),
   },
   {
-    name: 'what was lost is looked for once, and not again',
-    source: 'a repair that is not retried: a hole stays after the partition',
-    code: [patch(spread, 'compare', ', startTimer]', ']')],
+    name: 'anti-entropy runs once, and is not repeated',
+    source: 'a repair that is not retried. A node misses a message for ever',
+    code: [patch(spread, 'compare', ', startTimer(state)]', ']')],
     shownBy: lostTwice,
     spec: brokenSpec('MCGossipBrokenSentOnce.cfg', 'GossipReachesAllProp'),
   },
   {
-    name: 'a node says that it has a message, and writes it then',
-    source: 'an acknowledgement that is sent before the disk has the message',
+    name: 'a node acknowledges a message before it is durable',
+    source: 'an acknowledgement from memory. A delivered message is on fewer disks than a majority',
     code: [
       patch(
         program,
-        'take',
-        "[...step.effects, ...copies, tell(step.state, source, 'Ack')]",
-        "[...copies, tell(step.state, source, 'Ack'), ...step.effects]",
+        'receiveCopy',
+        "[...step.effects, digest(step.state, source, 'Ack')]",
+        "[digest(step.state, source, 'Ack'), ...step.effects]",
       ),
     ],
     shownBy: inHands,
@@ -158,11 +165,45 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(
         spread,
-        'fill',
-        'state.kept.flat()).slice(0, state.setting.window)',
-        'state.kept.flat().slice(0, state.setting.window))',
+        'repair',
+        'state.kept.flat()',
+        'state.kept.flat().slice(0, state.setting.window)',
       ),
     ],
     shownBy: 42,
+  },
+  {
+    name: 'a copy that overtakes another is dropped',
+    source: 'go-back-N on links that reorder. A node that was away takes many rounds to catch up',
+    code: [patch(buffer, 'withCopy', 'state.setting.reorderMax', '0')],
+  },
+  {
+    name: 'a full inbox drops its oldest message, even for a subscriber',
+    source: 'a bounded queue without backpressure. A slow application misses messages',
+    code: [patch(member, 'withDelivery', 'state.isSubscribed ? inbox : ', '')],
+    spec: brokenSpec('MCInboxBrokenOverflow.cfg', 'AtLeastOnceProp'),
+  },
+  {
+    name: 'the inbox does not survive a restart',
+    source:
+      'a snapshot that omits a field. An application misses what it had not polled before a crash',
+    code: [
+      patch(member, 'compacted', 'removed, inbox, isSubscribed }]', 'removed, isSubscribed }]'),
+    ],
+    shownBy: 0,
+    spec: brokenSpec('MCInboxBrokenVolatile.cfg', 'AtLeastOnceProp'),
+  },
+  {
+    name: 'anti-entropy always contacts the same peers',
+    source:
+      'Demers et al. 1987: partners are random. While those peers are down, the others get no repair',
+    code: [
+      patch(
+        peers,
+        'nextPeers',
+        'const { visited, setting } = before;',
+        'const { setting } = before; if (candidates.length > setting.fanout) return { state: before, peers: candidates.slice(0, setting.fanout) }; const { visited } = before;',
+      ),
+    ],
   },
 ];

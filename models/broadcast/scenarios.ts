@@ -1,4 +1,4 @@
-/** Scenarios: the ways in which a message gets lost between nodes that agree on everything else. */
+/** Scripted runs of a broadcast group, with the expected deliveries and the number of messages. */
 import {
   type Event,
   type FinishedRun,
@@ -11,10 +11,11 @@ import {
 } from 'lockstep/model';
 import type { Message } from '../../impl/broadcast/message.ts';
 import { accountOf, givenTo, settled } from './deliveries.ts';
-import { remove, say } from './workload.ts';
+import { repliesOf } from './mapping.ts';
+import { poll, remove, say } from './workload.ts';
 
 /** `question to carol`: the oldest copy of it that goes there. `Ack to carol`: the oldest message of this type. */
-function underWay({ network }: World, text: string): Message {
+function inFlight({ network }: World, text: string): Message {
   const [what = '', dest = ''] = text.split(' to ');
   const found = (network.inFlight as readonly Message[]).find(
     (one) => one.dest === dest && (one.type === 'Copy' ? one.post.value : one.type) === what,
@@ -25,7 +26,7 @@ function underWay({ network }: World, text: string): Message {
 const to =
   (type: 'deliver' | 'drop' | 'duplicate') =>
   (...texts: readonly string[]): readonly Move[] =>
-    texts.map((text) => (world) => [{ type, message: underWay(world, text) }]);
+    texts.map((text) => (world) => [{ type, message: inFlight(world, text) }]);
 const arrive = to('deliver');
 const lose = to('drop');
 const copy = to('duplicate');
@@ -33,7 +34,7 @@ const copy = to('duplicate');
 /** It arrives, and its receiver dies after so many effects. */
 const cut =
   (text: string, crashAfter: number): Move =>
-  (world) => [{ type: 'deliver', message: underWay(world, text), crashAfter }];
+  (world) => [{ type: 'deliver', message: inFlight(world, text), crashAfter }];
 
 const loseAll: Move = ({ network }) =>
   network.inFlight.map((message): Event => ({ type: 'drop', message }));
@@ -77,16 +78,23 @@ function answering(answers: string, wrong: RunCheck): RunCheck {
   };
 }
 
+/** `1 one, 2 two; 2 two`: the positions and values in each reply to Bob's polls. */
+function polled({ world }: FinishedRun): string {
+  return repliesOf(world, 'bob')
+    .map((reply) => reply.map(({ position, value }) => `${position} ${value}`).join(', ') || 'none')
+    .join('; ');
+}
+
 const book =
   'Cachin, Guerraoui and Rodrigues, Reliable and Secure Distributed Programming, 2011, chapter 3';
 
 export const scenarios: readonly Scenario[] = [
-  scenario('Alice says something, and everybody is given it once')
+  scenario('Alice broadcasts a message, and every node delivers it once')
     .from(`${book}`)
     .play(say('alice', 'hello'))
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 8 messages, 0 timers')),
-  scenario('the sender dies half way: Bob has its message, Carol has not, and he passes it on')
+  scenario('the sender crashes between two copies, and Bob relays its message to Carol')
     .from(`${book}: why best effort is not enough`)
     // It is on her disk, and one copy is sent.
     .play({ ...say('alice', 'hello'), crashAfter: 2 } as Event, restart('alice'), aliceIsGone)
@@ -97,12 +105,14 @@ export const scenarios: readonly Scenario[] = [
     .play({ ...say('alice', 'hello'), crashAfter: 1 } as Event, restart('alice'))
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 12 messages, 1 timers')),
-  scenario('the message that only the dead have delivered: Alice waits for a majority, and dies')
+  scenario(
+    'uniform agreement: Alice fails before a majority has her message, and no node delivers it',
+  )
     .from(`${book}: uniform agreement`)
     .play(say('alice', 'hello'), loseAll, aliceIsGone)
     .settle()
     .check(settledWith('alice: ; bob: ; carol: ; 2 messages, 0 timers')),
-  scenario('the answer arrives before its question, and Carol is given the question first')
+  scenario('the answer arrives before its question, and Carol delivers the question first')
     .from('Birman, Schiper and Stephenson, ACM TOCS 9(3), 1991: causal order')
     .play(say('alice', 'question'), arrive('question to bob'), say('bob', 'answer'))
     .play(arrive('answer to carol', 'question to carol'))
@@ -125,7 +135,7 @@ export const scenarios: readonly Scenario[] = [
     .play(say('alice', 'hello'), loseAll, gossip('alice'), loseAll)
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 16 messages, 2 timers')),
-  scenario('Carol misses a message and hears the next one, and is given both in order')
+  scenario('Carol misses a message and receives the next one, and delivers both in order')
     .from(`${book}: FIFO order`)
     .play(say('alice', 'one'), arrive('one to bob', 'Ack to alice'))
     .play(lose('one to carol', 'one to carol'), say('alice', 'two'), arrive('two to carol'))
@@ -136,23 +146,23 @@ export const scenarios: readonly Scenario[] = [
     .play(say('alice', 'one'), say('bob', 'two'), loseAll, gossip('alice'))
     .settle()
     .check(settledWith('alice: two, one; bob: two, one; carol: two, one; 22 messages, 1 timers')),
-  scenario('Bob dies between having a message and being given it, and is given it once')
+  scenario('Bob crashes between storing and delivering a message, and delivers it once')
     .from('what a node knows when it starts again: all that is on its disk')
     .play(say('alice', 'hello'), cut('hello to bob', 1), restart('bob'))
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 7 messages, 1 timers')),
-  scenario('Bob dies with a message in his hands, and Alice counts what is on disks')
-    .from('a majority of promises is no majority')
+  scenario('Bob crashes while he stores a message, and Alice counts only durable copies')
+    .from('an acknowledgement must follow the write')
     .play(say('alice', 'hello'), cut('hello to bob', 2), lose('hello to carol', 'hello to carol'))
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 11 messages, 1 timers')),
-  scenario('a copy comes after everybody has forgotten the message, and is not delivered again')
+  scenario('a copy arrives after all nodes have forgotten the message, and is not delivered again')
     .from('a table of what was delivered that is cut too short')
     .play(say('alice', 'hello'), copy('hello to bob'), arrive('hello to bob'))
     .play(arrive('hello to carol', 'hello to bob', 'hello to carol'))
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 9 messages, 0 timers')),
-  scenario('Carol is down, and Alice says no more than can be kept for her')
+  scenario('Carol is down, and Alice stops when her window is full')
     .from('memory is bounded: a node that is down must at some time stop the others, or be removed')
     .play(crash('carol'))
     .play(
@@ -182,6 +192,12 @@ export const scenarios: readonly Scenario[] = [
         settledWith('alice: ; bob: two, one; carol: two, one; 10 messages, 1 timers'),
       ),
     ),
+  scenario("Bob's application gets a message again after a crash, until it acknowledges it")
+    .from('at-least-once delivery: a consumer commits its offset after processing')
+    .play(poll('bob', 0), say('alice', 'one'), 'settle', say('carol', 'two'), 'settle')
+    .play(poll('bob', 0), crash('bob'), restart('bob'), poll('bob', 1))
+    .play(crash('bob'), restart('bob'), poll('bob', 0), poll('bob', 2))
+    .expect(polled, 'none; 1 one, 2 two; 2 two; 2 two; none'),
   scenario('two concurrent messages are delivered in two orders')
     .from('total order needs consensus: raft')
     .play(say('alice', 'one'), say('bob', 'two'), arrive('one to bob', 'two to alice'))

@@ -1,4 +1,4 @@
-/** The groups that are looked at: three nodes with random messages, and smaller groups in which every step is tried. */
+/** The scopes: three nodes for random histories, and smaller groups for exhaustive refinement. */
 
 import type { Protocol } from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
@@ -9,23 +9,23 @@ const pair = ['alice', 'bob'];
 const three = [...pair, 'carol'];
 const window = 3;
 
-/** The window is smaller than what may wait. */
+/** The window can fill. Stored event lists were made without a reorder buffer, so only the drawn settings have one. */
 export const replayed = {
   config: 'MCCausalBroadcastReplay.cfg',
-  protocol: broadcastGroup({ nodes: three, window }),
+  protocol: broadcastGroup({ nodes: three, window, reorderMax: 0 }),
   options: { network: 'copies' },
-  workload: anything({ speakers: three, messagesMax: 5, mortal: three }),
+  workload: anything({ speakers: three, messagesMax: 5, pollsMax: 1, mortal: three }),
 } as const;
 
-/** On real processes: applications that have a lot to say. */
+/** For real processes. */
 export const running = {
   protocol: () => broadcastGroup({ nodes: three, window: 1_000 }),
-  workload: anything({ speakers: three, messagesMax: 1_000, mortal: [] }),
+  workload: anything({ speakers: three, messagesMax: 1_000, pollsMax: 1_000, mortal: [] }),
   status: ({ delivered, kept }: Member) =>
     `has delivered ${delivered.reduce((all, count) => all + count, 0)}, and keeps ${kept.flat().length}`,
 } as const;
 
-/** Nodes do not compare what they have. They need not: in these worlds every copy can arrive, at any time and again. */
+/** Without anti-entropy, which these scopes do not need: every copy that was sent can arrive at any time. */
 function silent(protocol: Protocol): Protocol {
   const program: Protocol['program'] = (node) => ({
     ...protocol.program(node),
@@ -43,14 +43,14 @@ const crashes = {
   crashesMax: 1,
 } as const;
 
-/** One message, and crashes. The weakest kind: what is true of the strongest, random histories show. */
+/** One best-effort message, and a crash. */
 export const refinedBestEffort = {
   ...crashes,
   config: 'MCCausalBroadcastRefineBestEffort.cfg',
   protocol: broadcastGroup({ nodes: pair, window, kind: 'best effort', order: 'fifo' }),
 } as const;
 
-/** The same, and nobody delivers before both have the message. */
+/** The same with the uniform kind: neither node delivers before both have the message. */
 export const refined = {
   ...crashes,
   config: 'MCCausalBroadcastRefine.cfg',

@@ -1,20 +1,36 @@
-/** The soak: all nodes broadcast all the time. In some runs an operator removes a further node. */
-import { defineSoak, type NodeId, nodeNames, type SoakView } from 'lockstep/model';
+/** The soak: all nodes broadcast all the time. Some runs add gossip, applications that poll, or the removal of a further node. */
+import {
+  defineSoak,
+  type NodeId,
+  nodeNames,
+  type SoakClientView,
+  type SoakView,
+} from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
 import { isRemoved, keptOf, type Member } from '../../impl/broadcast/member.ts';
-import { gossipTicks } from '../../impl/broadcast/spread.ts';
+import type { Operation } from '../../impl/broadcast/member-program.ts';
+import type { Delivery } from '../../impl/broadcast/message.ts';
+import { roundsPerPeer } from './properties.ts';
 import { remove } from './workload.ts';
 
 interface Setting {
   readonly size: number;
   readonly window: number;
   /** Whether the group has one more node, which is removed. */
-  readonly removes: boolean;
+  readonly removes?: boolean;
+  /** Whether every second call is a poll. */
+  readonly polls?: boolean;
+  /** If given, the group gossips, and its broadcast is reliable and FIFO. */
+  readonly fanout?: number;
 }
+
+/** For each node, the messages that its application has processed. */
+type Processed = Map<NodeId, readonly Delivery[]>;
 
 const retired = 'retired';
 const thinkTicks = 8;
 const roundTripTicks = 2;
+const gossipTicks = 10;
 /** A sender stops when it keeps a window of messages for a node that is away. This window does not fill in a run. */
 const largeWindow = 1_000;
 /** A comparison begins within one period. It, the copies and their acknowledgements take two round trips. */
@@ -33,19 +49,49 @@ function membersIn({ setting, state }: SoakView<Setting>): readonly Member[] {
   return speakersOf(setting).flatMap((node) => state<Member>(node) ?? []);
 }
 
+/** The application processes the reply to its last poll, and acknowledges it with the next one. */
+function load(view: SoakClientView<Setting, Processed>): Operation {
+  const { setting, memory, client, last, calls, sequence } = view;
+  const before = memory.get(client) ?? [];
+  const output = last?.outcome?.type === 'ok' ? last.outcome.output : undefined;
+  const processed = Array.isArray(output) ? [...before, ...output] : before;
+  memory.set(client, processed);
+  if (setting.polls && calls % 2 === 0) return { type: 'poll', after: processed.length };
+  return { type: 'broadcast', value: `v${sequence}` };
+}
+
+/** Every node relays a message to every other, or to `fanout` of them and one more in a repair. Each copy is acknowledged. */
+function messagesPerOperation(setting: Setting): number {
+  const { size, fanout, polls } = setting;
+  const copies = nodesOf(setting).length * (fanout === undefined ? size - 1 : fanout + 1);
+  return (2 * copies) / (polls ? 2 : 1);
+}
+
+/** A copy has a message and three vectors. Each has a count for every node, and the rest is of constant size. */
+const copyBytes = (setting: Setting): number => 150 + 3 * 8 * nodesOf(setting).length;
+
+/** After a fault every peer may repair the same gap, and the receiver relays what it gets: that doubles the copies at most. */
+const messagesWithFault = (setting: Setting): number => 2 * messagesPerOperation(setting);
+
 export const soak = defineSoak({
   draw: (fc) =>
     fc.constantFrom<Setting>(
-      { size: 3, window: largeWindow, removes: false },
+      { size: 3, window: largeWindow },
       { size: 4, window: largeWindow, removes: true },
-      { size: 3, window: 4, removes: false },
+      { size: 3, window: 4 },
+      { size: 3, window: largeWindow, polls: true },
+      { size: 5, window: largeWindow, fanout: 2 },
     ),
-  cluster: (setting) => ({
-    ...broadcastGroup({ nodes: nodesOf(setting), window: setting.window }),
-    clients: speakersOf(setting),
-  }),
+  memory: (): Processed => new Map(),
+  cluster: (setting) => {
+    const { window, fanout } = setting;
+    const gossip = fanout && ({ fanout, kind: 'reliable', order: 'fifo' } as const);
+    // Without polls, the inbox reaches this size in the first calm phase.
+    const group = { nodes: nodesOf(setting), window, inboxMax: 16, ...(gossip || {}) };
+    return { ...broadcastGroup(group), clients: speakersOf(setting) };
+  },
   servers: speakersOf,
-  load: ({ sequence }) => ({ type: 'broadcast', value: `v${sequence}` }),
+  load,
   thinkTicks: [thinkTicks / 2, thinkTicks],
   operator: ({ setting, state, phase }) =>
     nodesOf(setting).flatMap((node) => {
@@ -53,20 +99,27 @@ export const soak = defineSoak({
       const isDue = setting.removes && phase !== 'start-up' && member !== undefined;
       return isDue && !isRemoved(member, retired) ? [remove(node, retired)] : [];
     }),
-  // Refusing a call while the window is full is the specified service. The checks say when it may be full.
+  // Refusing a call while the window or the inbox is full is the specified service. The checks say for how long.
   isSuccess: (outcome) =>
-    outcome.type === 'ok' || (outcome.type === 'fail' && outcome.reason.includes('catch up')),
+    outcome.type === 'ok' ||
+    (outcome.type === 'fail' && /catch up|poll first/.test(outcome.reason)),
   survives: ['minority down', 'outbound partition', 'one link cut'],
   recoversFrom: ['network outage'],
-  runs: 7,
+  runs: 9,
   ticks: 100,
+  // Anti-entropy brings the last messages, and then the digests that make them stable.
+  settleTicks: ({ size, fanout = size }) =>
+    Math.max(100, 2 * roundsPerPeer(size, fanout) * repairTicks),
   bounds: {
     recoveryTicks: (setting) => catchUpTicks(setting) + thinkTicks + roundTripTicks,
     failoverTicks: repairTicks + thinkTicks + 2 * roundTripTicks,
     starvationTicks: thinkTicks + roundTripTicks + 1,
     errorRate: 0,
-    // Every node relays a message to every other, and each copy is acknowledged.
-    messagesPerOperation: (setting) => 2 * nodesOf(setting).length * (setting.size - 1),
+    errorRateWithFault: 0,
+    messagesPerOperation,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => messagesPerOperation(setting) * copyBytes(setting),
+    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * copyBytes(setting),
     // Each node asks each other node once in a period.
     messagesPerTickInOutage: ({ size }) => (2 * size * size) / gossipTicks,
     messagesPerTickAtRest: 0,
@@ -89,6 +142,18 @@ export const soak = defineSoak({
         const counts = new Set(members.map(({ delivered }) => delivered.join()));
         return counts.size === 1 && members.every(({ kept }) => kept.flat().length === 0);
       },
+    },
+    {
+      name: 'each application has processed every position once, and each origin in order',
+      at: 'end of load',
+      holds: ({ memory }) =>
+        [...memory.values()].every((processed) => {
+          const counts = new Map<NodeId, number>();
+          return processed.every(({ position, origin, number }, index) => {
+            counts.set(origin, (counts.get(origin) ?? 0) + 1);
+            return position === index + 1 && number === counts.get(origin);
+          });
+        }),
     },
   ],
 });

@@ -1,15 +1,15 @@
-/** The workload of the group: applications say something, and an operator removes nodes that never come back. */
-import {
-  callsOf,
-  type Event,
-  type NodeId,
-  type NodeWorld,
-  openOperation,
-  type World,
-} from 'lockstep/model';
-import { isRemoved, type Member } from '../../impl/broadcast/member.ts';
-import type { Broadcast, Remove } from '../../impl/broadcast/member-program.ts';
-import { isGone } from './mapping.ts';
+/** The workload of the group: applications broadcast and poll, and an operator removes nodes that never come back. */
+import { type Event, type NodeId, type NodeWorld, openOperation, type World } from 'lockstep/model';
+import { deliveredCount, isRemoved, type Member } from '../../impl/broadcast/member.ts';
+import type { Broadcast, Operation, Poll, Remove } from '../../impl/broadcast/member-program.ts';
+import { isGone, repliesOf } from './mapping.ts';
+import { isFull } from './properties.ts';
+
+export const poll = (node: NodeId, after: number): Event => ({
+  type: 'call',
+  node,
+  operation: { type: 'poll', after } satisfies Poll,
+});
 
 export const say = (node: NodeId, value: string): Event => ({
   type: 'call',
@@ -17,50 +17,76 @@ export const say = (node: NodeId, value: string): Event => ({
   operation: { type: 'broadcast', value } satisfies Broadcast,
 });
 
-/** The first node is told that the second one never comes back. */
-export const remove = (teller: NodeId, node: NodeId): Event => ({
+/** The operator informs the first node that the second one is removed. */
+export const remove = (informed: NodeId, node: NodeId): Event => ({
   type: 'input',
-  node: teller,
+  node: informed,
   input: { type: 'remove', node } satisfies Remove,
 });
 
 export interface Load {
   readonly speakers: readonly NodeId[];
-  /** Of each of them. */
+  /** The broadcasts of each speaker. */
   readonly messagesMax: number;
+  /** The polls of each node, apart from those of a full inbox. Default: none at all. */
+  readonly pollsMax?: number;
   /** The nodes that may be removed. */
   readonly mortal: readonly NodeId[];
   /** How many of them. Default: 1. */
   readonly removalsMax?: number;
 }
 
-/** Every message has a value of its own, so that it can be told from others. */
-export function anything({ speakers, messagesMax, mortal, removalsMax = 1 }: Load) {
+/** Every message has a distinct value. */
+export function anything({ speakers, messagesMax, pollsMax = 0, mortal, removalsMax = 1 }: Load) {
   return (world: World): readonly Event[] => {
-    const free = speakers.filter(
-      (node) =>
-        isUp(world, node) &&
-        openOperation(world, node) === undefined &&
-        callsOf(world, node) < messagesMax,
+    const free = world.protocol.nodes.filter(
+      (node) => isUp(world, node) && openOperation(world, node) === undefined,
     );
-    const calls = free.map((node) => say(node, `${node} ${callsOf(world, node) + 1}`));
-    return [...calls, ...removals(world, mortal, removalsMax)];
+    const broadcasts = free.flatMap((node) => {
+      const count = callCount(world, node, 'broadcast');
+      return speakers.includes(node) && count < messagesMax
+        ? say(node, `${node} ${count + 1}`)
+        : [];
+    });
+    const polls = pollsMax === 0 ? [] : free.flatMap((node) => pollsOf(world, node, pollsMax));
+    return [...broadcasts, ...polls, ...removals(world, mortal, removalsMax)];
   };
+}
+
+function callCount({ history }: World, node: NodeId, type: Operation['type']): number {
+  return history.filter(
+    ({ process, operation }) => process === node && (operation as Operation).type === type,
+  ).length;
+}
+
+/** An application acknowledges all that it got, or less, or too much. It can always empty a full inbox. */
+function pollsOf(world: World, node: NodeId, pollsMax: number): readonly Event[] {
+  const member = world.nodes.get(node)?.state as Member | undefined;
+  if (member === undefined) return [];
+  const delivered = deliveredCount(member);
+  if (isFull(member)) return [poll(node, delivered)];
+  if (callCount(world, node, 'poll') >= pollsMax) return [];
+  const got =
+    repliesOf(world, node)
+      .findLast((reply) => reply.length > 0)
+      ?.at(-1)?.position ?? 0;
+  const positions = [got, Math.max(0, delivered - 1), got, delivered + 1];
+  return [poll(node, positions[world.history.length % positions.length] as number)];
 }
 
 function isUp({ nodes }: World, node: NodeId): boolean {
   return nodes.get(node)?.up === true;
 }
 
-/** A node is gone first, and others are told then. */
+/** A node is removed at itself first, and then at the others. */
 function removals(world: World, mortal: readonly NodeId[], removalsMax: number): readonly Event[] {
   const { nodes } = world.protocol;
   const gone = nodes.filter((node) => isGone(world, node));
   const there = nodes.filter((node) => !gone.includes(node) && isUp(world, node));
   const next = there.filter((node) => gone.length < removalsMax && mortal.includes(node));
-  const news = there.flatMap((teller) => {
-    const member = (world.nodes.get(teller) as NodeWorld).state as Member;
-    return gone.filter((node) => !isRemoved(member, node)).map((node) => remove(teller, node));
+  const notices = there.flatMap((informed) => {
+    const member = (world.nodes.get(informed) as NodeWorld).state as Member;
+    return gone.filter((node) => !isRemoved(member, node)).map((node) => remove(informed, node));
   });
-  return [...next.map((node) => remove(node, node)), ...news];
+  return [...next.map((node) => remove(node, node)), ...notices];
 }

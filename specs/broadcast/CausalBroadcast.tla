@@ -1,28 +1,29 @@
 -------------------------- MODULE CausalBroadcast --------------------------
 (***************************************************************************)
-(* Broadcast in causal order: nobody hears an answer before its question.  *)
-(* A message carries a vector clock, which says how many messages of each  *)
-(* node its sender had delivered.  A receiver delivers those first.        *)
+(* Causal broadcast: no node delivers an answer before its question.  A    *)
+(* message carries a vector clock, which counts the messages of each node  *)
+(* that its sender had delivered.  A receiver delivers those first.        *)
 (* Birman, Schiper and Stephenson, "Lightweight Causal and Atomic Group    *)
 (* Multicast", ACM TOCS 9(3), 1991.                                        *)
 (*                                                                         *)
-(* This is the specification that the code is compared with.  It is built  *)
-(* on the two others: messages travel and are forgotten as in Gossip, and  *)
-(* are delivered by all or none as in ReliableBroadcast.                   *)
+(* The code is compared with this module.  It refines two others: messages *)
+(* spread and are forgotten as in Gossip, and are delivered by all nodes   *)
+(* or none as in ReliableBroadcast.  A node may receive from any other, so *)
+(* this covers every choice of peers, and the reorder buffer.              *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
     Node,
-    MaxNumber,   \* a bound: a node broadcasts so many messages
-    MaxGone,     \* a bound: so many nodes never come back
-    Quorum       \* so many nodes have a message before it is delivered
+    MaxNumber,   \* a bound: how many messages each node broadcasts
+    MaxGone,     \* a bound: how many nodes fail permanently
+    Quorum       \* how many nodes must have a message before it is delivered
 
 VARIABLES
-    sent,        \* of each node, the vector clocks of its messages
+    sent,        \* for each node, the vector clocks of its messages
     have,        \* have[p][o] messages of o are at p: the first ones
-    forgotten,   \* and so many of them are not kept any more
-    delivered,   \* of each node, what its application was given, in order
+    forgotten,   \* forgotten[p][o] of those are no longer kept
+    delivered,   \* for each node, the messages that it has delivered, in order
     gone         \* the nodes that never come back
 
 vars == <<sent, have, forgotten, delivered, gone>>
@@ -117,11 +118,11 @@ Range(messages) == {messages[i] : i \in DOMAIN messages}
 NoCreationInv ==
     \A p \in Node : \A m \in Range(delivered[p]) : m[2] <= Len(sent[m[1]])
 
-\* Nobody delivers a message twice.
+\* No node delivers a message twice.
 NoDuplicationInv ==
     \A p \in Node : Cardinality(Range(delivered[p])) = Len(delivered[p])
 
-\* What p had been given before its i-th message, as a vector clock.
+\* The messages that p had delivered before its i-th message, as a vector clock.
 ClockBefore(p, i) ==
     [o \in Node |-> CountOf(SubSeq(delivered[p], 1, i - 1), o)]
 

@@ -1,27 +1,28 @@
 ------------------------------- MODULE Gossip -------------------------------
 (***************************************************************************)
-(* Anti-entropy: two nodes compare what they have, and each gives the      *)
-(* other what it lacks.  Demers et al., "Epidemic Algorithms for           *)
-(* Replicated Database Maintenance", PODC 1987, section 1.3.  A node keeps *)
-(* the messages of each origin in order and without gaps, so one number    *)
-(* for each origin says what it has.  These numbers are its digest.        *)
+(* Anti-entropy: two nodes compare digests, and each sends the messages    *)
+(* that the other lacks.  Demers et al., "Epidemic Algorithms for          *)
+(* Replicated Database Maintenance", PODC 1987, section 1.3.  A node       *)
+(* stores the messages of each origin in order and without gaps, so its    *)
+(* digest is one number for each origin.                                   *)
 (*                                                                         *)
-(* A message that everybody has is stable, and can be forgotten.  Nobody   *)
-(* waits for nodes that never come back.                                   *)
+(* A message that all remaining nodes have is stable, and can be           *)
+(* forgotten.                                                              *)
 (*                                                                         *)
-(* Not modelled: digests on their way.  They only grow, so an old one      *)
-(* gives too much and never too little.                                    *)
+(* Not modelled: digests in flight, since an old one only causes redundant *)
+(* copies; and the random choice of peers.  Strong fairness stands for it: *)
+(* no pair of nodes is passed over for ever.                               *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
 CONSTANTS
     Node,
-    MaxNumber,   \* a bound: a node broadcasts so many messages
-    MaxGone      \* a bound: so many nodes never come back
+    MaxNumber,   \* a bound: how many messages each node broadcasts
+    MaxGone      \* a bound: how many nodes fail permanently
 
 VARIABLES
     have,        \* the digest: have[p][o] messages of o are at p
-    forgotten,   \* and so many of them, the first ones, are not kept any more
+    forgotten,   \* the first forgotten[p][o] of those are no longer kept
     gone,        \* the nodes that never come back
     side         \* during a partition: the nodes on one side of it
 
@@ -52,7 +53,7 @@ Offers(q, p, o) == have[p][o] \in forgotten[q][o] .. have[q][o] - 1
 
 Reaches(q, p) == (q \in side) = (p \in side)
 
-\* The copy may be under way when q is gone.
+\* The copy may be in flight when q is gone.
 Receive(p, q, o) ==
     /\ p \notin gone
     /\ Reaches(q, p)

@@ -9,7 +9,7 @@ CONSTANT Speaker
 
 Symmetric == Permutations(Node \ Speaker) \cup Permutations(Speaker)
 
-\* Not everybody has something to say.
+\* Only the nodes in Speaker broadcast.
 BroadcastBySpeaker(p) ==
     /\ p \in Speaker \ gone
     /\ Len(sent[p]) < MaxNumber
@@ -38,7 +38,7 @@ DeliverWhere(p, o, n, isReady) ==
 IsPast(p, o, n, others) ==
     \A other \in others : sent[o][n][other] <= DeliveredClock(p)[other]
 
-\* Nobody looks at the vector clock.
+\* Delivery ignores the vector clock.
 DeliverAtOnce(p, o) ==
     LET n == DeliveredClock(p)[o] + 1
     IN  DeliverWhere(p, o, n, Cardinality(Having(o, n)) >= Quorum)

@@ -14,9 +14,9 @@
 (* comes back changes nothing here; a node that never comes back is gone.  *)
 (*                                                                         *)
 (* Not modelled: the network.  A copy may be lost any number of times, but *)
-(* it is sent again until it has arrived; and it may be under way when its *)
+(* it is sent again until it has arrived; and it may be in flight when its *)
 (* sender is gone.  How a node learns who has a message is not modelled    *)
-(* either: what is on a disk stays there, so old news of it are true.      *)
+(* either: what is on a disk stays there, so a late report is true.        *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -24,13 +24,13 @@ CONSTANTS
     Node,
     Number,      \* the messages of a node have numbers
     Kind,        \* one of the three
-    MaxGone      \* a bound: so many nodes never come back
+    MaxGone      \* a bound: how many nodes fail permanently
 
 ASSUME Kind \in {"best effort", "reliable", "uniform"}
 
 VARIABLES
-    held,        \* of each node, the messages that it has
-    delivered,   \* of each node, those that its application was given
+    held,        \* for each node, the messages that it has
+    delivered,   \* for each node, the messages that it has delivered
     gone         \* the nodes that never come back
 
 vars == <<held, delivered, gone>>

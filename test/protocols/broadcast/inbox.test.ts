@@ -1,0 +1,58 @@
+/** Delivery to the application: subscription, backpressure, the size of a reply, and snapshots without an inbox. */
+import { expect, test } from 'vitest';
+import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
+import { repliesOf } from '../../../models/broadcast/mapping.ts';
+import { poll } from '../../../models/broadcast/workload.ts';
+import { Stage } from './stage.ts';
+
+function polled(stage: Stage, node: string, after: number): readonly string[] {
+  stage.take(poll(node, after));
+  return (repliesOf(stage.world, node).at(-1) ?? []).map(({ value }) => value);
+}
+
+test('a group in which no application polls keeps going, and keeps the newest messages', () => {
+  const stage = new Stage({ inboxMax: 2 });
+  for (const value of ['one', 'two', 'three']) stage.say('alice', value).settle();
+  expect(polled(stage, 'bob', 0)).toEqual(['two', 'three']);
+});
+
+test('a subscriber that stops polling stops the sender, and then misses nothing', () => {
+  const stage = new Stage({ inboxMax: 1, window: 2 });
+  polled(stage, 'bob', 0);
+  for (const value of ['one', 'two', 'three', 'four']) stage.say('alice', value).hearAll();
+  expect(stage.outcomes().slice(1)).toEqual(['alice 1', 'alice 2', 'alice 3', 'alice fail']);
+  expect(polled(stage, 'bob', 0)).toEqual(['one']);
+  expect(polled(stage, 'bob', 1)).toEqual(['two', 'three']);
+});
+
+test('applications that all wait for their broadcasts do not block each other with full inboxes', () => {
+  const nodes = ['alice', 'bob', 'carol'];
+  const stage = new Stage({ inboxMax: 1 });
+  for (const node of nodes) polled(stage, node, 0);
+  for (const node of nodes) stage.say(node, node);
+  stage.arrive('alice to bob', 'bob to carol', 'carol to alice').hearAll();
+  expect(stage.outcomes().slice(3)).toEqual(['alice 1', 'bob 1', 'carol 1']);
+});
+
+test('a poll returns no more than fits into a frame, and the next one continues', () => {
+  const stage = new Stage();
+  for (const letter of 'abcde') stage.say('alice', letter.repeat(2 ** 20)).hearAll();
+  expect(polled(stage, 'bob', 0).map(([first]) => first)).toEqual(['a', 'b', 'c']);
+  expect(polled(stage, 'bob', 3).map(([first]) => first)).toEqual(['d', 'e']);
+});
+
+test('positions continue after a snapshot that has no inbox', () => {
+  const program = broadcastGroup({ nodes: ['alice'], window: 1 }).program('alice');
+  const snapshot = { known: [[7]], delivered: [7], kept: [[]], removed: [false] };
+  const { state } = program.start('alice', [{ type: 'so far', ...snapshot }], new Map());
+  expect(program.call?.(state, { type: 'broadcast', value: 'next' })?.state.inbox).toEqual([
+    { position: 8, origin: 'alice', number: 8, value: 'next' },
+  ]);
+});
+
+test.each([{ fanout: 0 }, { inboxMax: 0 }, { gossipTicks: Number.NaN }, { reorderMax: -1 }])(
+  'the option %j is refused',
+  (option) => {
+    expect(() => broadcastGroup({ nodes: ['a', 'b'], window: 1, ...option })).toThrow(RangeError);
+  },
+);

@@ -1,7 +1,7 @@
 /**
  * Replicas compare their Merkle trees and send each other what differs. Once all others have had the same root as a replica,
- * they have seen all that it has written, and tombstones can go. Only the floor stays, one number for each replica. A late
- * copy of a deleted value lies below the floor, and is ignored.
+ * they have seen all that it has written, and tombstones can go. Only the floor stays, a stable version vector. A late
+ * copy of a deleted value lies below the floor, and is ignored. specs/dynamo-store/MerkleSync.tla models the design.
  */
 
 import type { CausalContext } from '../crdts/causal-context.ts';
@@ -28,8 +28,7 @@ function rootOf({ tree, floor }: Replica): string {
   return sha256(`${rootHash(tree)} ${textOf(floor)}`);
 }
 
-/** Compares with the next replica that may lack something. The timer goes on until there is none.
- *  @spec MerkleSync!Start */
+/** Compares with the next replica that may lack something. The timer goes on until there is none. */
 export function start(state: Replica): ReplicaStep | undefined {
   const { self: source, floor, behind } = state;
   const [dest, ...others] = behind;
@@ -44,7 +43,6 @@ export function start(state: Replica): ReplicaStep | undefined {
 /**
  * Where hashes differ, the nodes below are compared next, and of a leaf the entries are sent. The nodes of a message are all on one
  * level.
- * @spec MerkleSync!Compare
  */
 export function compare(
   state: Replica,
@@ -55,7 +53,7 @@ export function compare(
   const differing = nodes.filter(({ path, hash }) => hashOf(path) !== hash);
   const [first] = differing;
   if (first === undefined) {
-    // Both learn from equal roots. A hash from further down is none, and `learn` ignores it.
+    // Both learn from equal roots. `learn` ignores the hash of any other node.
     const [{ hash }] = nodes as readonly [TreeNode];
     const learned = learn(state, { source: dest, hash }) ?? { state, effects: [] };
     const equal = send({ type: 'Equal', source, dest, hash });
@@ -69,7 +67,6 @@ export function compare(
   return { state, effects: [send({ type: 'Compare', source, dest, nodes: below, floor })] };
 }
 
-/** @spec MerkleSync!SendLeaf */
 function sendLeaf(
   { self: source, tree, floor }: Replica,
   dest: NodeId,
@@ -93,7 +90,6 @@ export function receiveLeaf(
 
 /**
  * Another replica has had the same root as this one has now. Once all others have, they have seen every write that was made here.
- * @spec MerkleSync!Learn
  */
 export function learn(
   state: Replica,
@@ -109,7 +105,7 @@ export function learn(
 }
 
 /** A message between replicas carries the floor of its sender. That is applied first. */
-export function hearing<M extends { readonly floor: CausalContext }>(
+export function withFloor<M extends { readonly floor: CausalContext }>(
   before: Replica,
   message: M,
   next: (state: Replica, message: M) => ReplicaStep,
@@ -132,7 +128,6 @@ export function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
 /**
  * A deleted key goes if all have seen the deletion. A tombstone with a newer sibling goes too. One that is itself the newest
  * sibling stays: without it an older value would come first, as if it had come back.
- * @spec MerkleSync!Collect
  * @spec Tombstones!Collect
  */
 export function collect(state: Replica): Replica {

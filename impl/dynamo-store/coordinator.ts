@@ -1,92 +1,52 @@
 /**
- * The client library, which coordinates the operations of its own process (Dynamo, section 6.4). It asks all replicas and goes on
- * when enough have answered, so it need not wait for a slow one.
+ * The client library, which coordinates its own operations (Dynamo, section 6.4). It sends each request to all replicas of the key
+ * and continues when a quorum has answered, so it does not wait for a slow one.
  */
 import type { CausalContext } from '../crdts/causal-context.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
-import {
-  beginRequest,
-  type ClientState,
-  endRequest,
-  type RequestRules,
-  sendRequest,
-  startClient,
-} from '../lib/client/retrying-client.ts';
+import { beginRequest, endRequest, startClient } from '../lib/client/retrying-client.ts';
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
-import type { GiveUp, NodeId, Program, Step } from '../protocol.ts';
-import { hasAll, isDeleted, join, type Known, seenIn } from './entry.ts';
+import type { GiveUp, NodeId, Program } from '../protocol.ts';
 import {
-  type Message,
-  type MessageOf,
-  type Operation,
-  type Setting,
-  type StoreEffect,
-  ticks,
+  type Answers,
+  ask,
+  type Client,
+  type ClientStep,
+  keyOf,
+  type Open,
+  type Phase,
+  rulesOf,
+} from './client.ts';
+import { foundIn, hasAll, join, seenIn } from './entry.ts';
+import type {
+  ItemOperation,
+  Message,
+  MessageOf,
+  Operation,
+  Put,
+  Setting,
+  StoreEffect,
 } from './message.ts';
+import type { Placement, PreferenceList } from './placement.ts';
+import { countRepair, receivePage } from './query-coordinator.ts';
 
-type Put = Extract<Operation, { type: 'put' }>;
-
-/** An operation waits for answers, then for its new version, and then until enough nodes have that. */
-type Open =
-  | { readonly phase: 'ask'; readonly operation: Operation; readonly answers: Answers }
-  | {
-      readonly phase: 'write';
-      readonly operation: Put;
-      readonly context: CausalContext;
-      /** The only replica that is asked to make the version. A second one would make a second version. */
-      readonly author: NodeId;
-    }
-  | {
-      readonly phase: 'spread';
-      readonly operation: Operation;
-      readonly known: Known;
-      /** By replica, the node that has it for this replica: the replica itself, or a spare node with a hint. */
-      readonly kept: ReadonlyMap<NodeId, NodeId>;
-    };
-type Spreading = Extract<Open, { phase: 'spread' }>;
-type Answers = ReadonlyMap<NodeId, Known>;
-
-export interface Client extends ClientState<Open> {
-  readonly setting: Setting;
-}
-
-type ClientStep = Step<Client, StoreEffect>;
+type Spreading = Phase<'spread'>;
 
 /** @spec DynamoQuorum!Begin */
-export function begin(client: Client, operation: Operation): ClientStep {
-  return beginRequest(client, { phase: 'ask', operation, answers: new Map() }, rulesOf(client));
+export function begin(client: Client, operation: Operation, nodes: PreferenceList): ClientStep {
+  const open: Open =
+    operation.type === 'query'
+      ? { phase: 'scan', operation, pages: new Map() }
+      : { phase: 'ask', operation, answers: new Map() };
+  return beginRequest({ ...client, nodes }, open, rulesOf(client));
 }
 
-function rulesOf({ setting: { numbersAtOnce } }: Client): RequestRules<Client, Message> {
-  return { retryTicks: ticks.retry, numbersAtOnce, request: questions };
-}
-
-/** Sends the messages of the current phase, at first and with each retry. */
-function ask(client: Client): readonly StoreEffect[] {
-  return sendRequest(client, rulesOf(client)).effects;
-}
-
-/** To the replicas that the open operation still waits for. */
-function questions({ setting, self: source, number }: Client, open: Open): readonly Message[] {
-  const { key } = open.operation;
-  switch (open.phase) {
-    case 'ask':
-      return setting.replicas.map((dest) => ({ type: 'Read', source, dest, key, number }));
-    case 'write': {
-      const { author: dest, context, operation } = open;
-      return [{ type: 'Write', source, dest, key, number, value: operation.value, context }];
-    }
-    case 'spread': {
-      const { known, kept } = open;
-      const missing = setting.replicas.filter((replica) => !kept.has(replica));
-      return missing.map((dest) => ({ type: 'Store', source, dest, key, number, known }));
-    }
-  }
-}
-
-/** Only the last answer of each replica counts. A weak put needs one replica, which then makes the version. */
-function hear(state: Client, { source, known }: MessageOf<'Known'>): ClientStep | undefined {
+/** Only the last answer of each replica counts. A weak put needs one replica, which then creates the version. */
+function receiveAnswer(
+  state: Client,
+  { source, known }: MessageOf<'Known'>,
+): ClientStep | undefined {
   const { open, setting } = state;
   if (open?.phase !== 'ask') return undefined;
   const { operation } = open;
@@ -105,14 +65,14 @@ function hear(state: Client, { source, known }: MessageOf<'Known'>): ClientStep 
  */
 export function gather(
   state: Client,
-  operation: Operation,
+  operation: ItemOperation,
   { answers, last: author }: { readonly answers: Answers; readonly last: NodeId },
 ): ClientStep {
   const known = [...answers.values()].reduce(join);
   if (operation.type === 'put') return write(state, operation, { context: seenIn(known), author });
   const whole = [...answers].filter(([, answer]) => hasAll(answer, known));
   const kept = new Map(whole.map(([replica]) => [replica, replica]));
-  const open: Spreading = { phase: 'spread', operation, known, kept };
+  const open: Spreading = { phase: 'spread', operation, known, kept, fallback: 0 };
   const next = { ...state, open };
   const ended = end(next, open);
   if (whole.length === answers.size && ended.state.open === undefined) return ended;
@@ -128,21 +88,46 @@ function write(
   return { state: next, effects: ask(next) };
 }
 
-/** The version is made, and its author has it. */
+/** The author has created and stored the version. The other replicas get it now. */
 function spread(state: Client, { source, known }: MessageOf<'Written'>): ClientStep | undefined {
   const { open } = state;
   if (open?.phase !== 'write') return undefined;
   const { operation } = open;
   const kept = new Map([[source, source]]);
-  const next = { ...state, open: { phase: 'spread', operation, known, kept } as const };
+  const next = {
+    ...state,
+    open: { phase: 'spread', operation, known, kept, fallback: 0 } as const,
+  };
   const ended = end(next, next.open);
   return { state: ended.state, effects: [...ask(next), ...ended.effects] };
 }
 
-/** One more replica has it, or a spare node keeps it for that replica. */
-function count(state: Client, replica: NodeId, keeper: NodeId): ClientStep | undefined {
-  if (state.open?.phase !== 'spread') return undefined;
-  const open = { ...state.open, kept: withEntry(state.open.kept, replica, keeper) };
+/** One more replica has stored the version, or an item of a query. */
+function countStored(state: Client, message: MessageOf<'Stored'>): ClientStep | undefined {
+  const { open } = state;
+  if (open?.phase === 'repair') return countRepair(state, open, message);
+  return open?.phase === 'spread'
+    ? count(state, open, [message.source, message.source])
+    : undefined;
+}
+
+/** A fallback node counts for one replica only, so that a write quorum consists of distinct nodes. */
+function countHint(
+  state: Client,
+  { source, replica }: MessageOf<'Hinted'>,
+): ClientStep | undefined {
+  const { open } = state;
+  if (open?.phase !== 'spread') return undefined;
+  if (open.kept.has(replica) || [...open.kept.values()].includes(source)) return undefined;
+  return count(state, open, [replica, source]);
+}
+
+function count(
+  state: Client,
+  before: Spreading,
+  [replica, keeper]: readonly [NodeId, NodeId],
+): ClientStep {
+  const open = { ...before, kept: withEntry(before.kept, replica, keeper) };
   return end({ ...state, open }, open);
 }
 
@@ -156,8 +141,7 @@ function end(state: Client, open: Spreading): ClientStep {
 export function endRead(state: Client, open: Spreading): ClientStep | undefined {
   const { operation, known, kept } = open;
   if (operation.strong && kept.size < state.setting.writeQuorum) return undefined;
-  const values = isDeleted(known) ? [] : known.versions.map(({ value }) => value);
-  return endRequest(state, { type: 'ok', output: { values, context: seenIn(known) } });
+  return endRequest(state, { type: 'ok', output: foundIn(known) });
 }
 
 /** @spec DynamoQuorum!EndWrite */
@@ -172,45 +156,58 @@ function giveUp(state: Client): ClientStep | undefined {
 }
 
 /**
- * A sloppy quorum: for each replica that has not answered in time, another spare node keeps the version. Strong puts wait for
- * the replicas themselves, because readers do not ask spare nodes.
+ * A sloppy quorum: for each replica that has not answered in time, another fallback node keeps the version. Strong puts wait for
+ * the replicas themselves, because readers do not ask fallback nodes.
  */
-function hints({ setting, self: source, number }: Client, open: Open): readonly StoreEffect[] {
+function hints(state: Client, open: Open): ClientStep {
   const { operation } = open;
-  if (open.phase !== 'spread' || operation.strong) return [];
-  const { kept, known } = open;
-  const free = setting.spares.filter((spare) => ![...kept.values()].includes(spare));
-  const missing = setting.replicas.filter((replica) => !kept.has(replica));
-  return missing.flatMap((replica, index) => {
+  if (open.phase !== 'spread' || operation.strong) return { state, effects: [] };
+  const { self: source, number } = state;
+  const { replicas, fallbacks } = state.nodes;
+  const { kept, known, fallback } = open;
+  const key = keyOf(open.operation);
+  const free = [...fallbacks.slice(fallback), ...fallbacks.slice(0, fallback)].filter(
+    (node) => ![...kept.values()].includes(node),
+  );
+  const missing = replicas.filter((replica) => !kept.has(replica));
+  const effects = missing.flatMap((replica, index) => {
     const dest = free[index];
     if (dest === undefined) return [];
-    return send({ type: 'Hint', source, dest, key: operation.key, number, known, replica });
+    return send({ type: 'Hint', source, dest, key, number, known, replica });
   });
+  const next = fallback + 1 < fallbacks.length ? fallback + 1 : 0;
+  return { state: { ...state, open: { ...open, fallback: next } }, effects };
 }
 
 export type ClientProgram = Program<Client, Message, BlockTaken, Operation, GiveUp, StoreEffect>;
 
-export function clientProgram(setting: Setting): ClientProgram {
+export function clientProgram(setting: Setting, placement: Placement): ClientProgram {
+  const nodes = { replicas: [], fallbacks: [] };
   return {
     start: (self, records) => ({
-      state: { setting, ...startClient(self, records, setting.numbersAtOnce) },
+      state: { setting, nodes, ...startClient(self, records, setting.numbersAtOnce) },
       effects: [],
     }),
-    call: begin,
-    timeout: (state) =>
-      state.open && { state, effects: [...hints(state, state.open), ...ask(state)] },
+    call: (state, operation) => begin(state, operation, placement(operation.key)),
+    timeout(client) {
+      if (client.open === undefined) return undefined;
+      const { state, effects } = hints(client, client.open);
+      return { state, effects: [...effects, ...ask(state)] };
+    },
     input: giveUp,
     receive(state, message) {
       if (!('number' in message) || message.number !== state.number) return undefined;
       switch (message.type) {
         case 'Known':
-          return hear(state, message);
+          return receiveAnswer(state, message);
         case 'Written':
           return spread(state, message);
         case 'Stored':
-          return count(state, message.source, message.source);
+          return countStored(state, message);
         case 'Hinted':
-          return count(state, message.replica, message.source);
+          return countHint(state, message);
+        case 'Page':
+          return receivePage(state, message);
         default:
           return undefined;
       }

@@ -1,4 +1,4 @@
-/** A replicated store with quorums (DeCandia et al., "Dynamo", SOSP 2007), configured. */
+/** A leaderless replicated store with quorums (DeCandia et al., "Dynamo", SOSP 2007): its options and their defaults. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
@@ -7,37 +7,66 @@ import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './coordinator.ts';
 import type { Setting } from './message.ts';
+import { placementOf, usesRing } from './placement.ts';
 import { type ReplicaProgram, replicaProgram } from './replica-program.ts';
 import { dynamoStoreShapes } from './shapes.ts';
 import { type SpareProgram, spareProgram } from './spare.ts';
+import { type StorageProgram, storageProgram } from './storage-node.ts';
 
-export type DynamoStoreProgram = ReplicaProgram | SpareProgram | ClientProgram;
+export type DynamoStoreProgram = ReplicaProgram | StorageProgram | SpareProgram | ClientProgram;
 
 type Options = Pick<Setting, 'replicas' | 'clients'> & Partial<Setting>;
 
-/** The default quorums are majorities. Throws RangeError where names or numbers make no sense. */
+/**
+ * By default every storage node has every key, and the quorums are majorities. A smaller `replicationFactor` partitions the keys
+ * over a ring. Throws RangeError if a name or a number is invalid.
+ */
 export function dynamoStore(options: Options): Protocol<DynamoStoreProgram> {
-  const { replicas, spares = [], clients } = options;
-  const quorum = majority(replicas.length);
-  const { readQuorum = quorum, writeQuorum = quorum, compares = true } = options;
+  const setting = settingOf(options);
+  const { replicas, spares, clients } = setting;
   const nodes = [...replicas, ...spares, ...clients];
   if (new Set(nodes).size < nodes.length) throw new RangeError('each node needs a name of its own');
   // Version vectors are plain objects by the names of replicas.
   if (replicas.some((name) => name in {}))
     throw new RangeError('no replica can be called like a member of all objects');
-  checkQuorums({ readQuorum, writeQuorum }, replicas.length);
-  const numbersAtOnce = blockOf(options.numbersAtOnce);
-  const sizes = { readQuorum, writeQuorum, numbersAtOnce, compares };
-  const setting: Setting = { replicas, spares, clients, ...sizes };
-  const [ofReplica, ofClient] = [replicaProgram(setting), clientProgram(setting)];
+  const placement = placementOf(setting);
+  const ofStorage = usesRing(setting)
+    ? storageProgram(setting, placement)
+    : replicaProgram(setting);
+  const ofClient = clientProgram(setting, placement);
   const protocol: Protocol<DynamoStoreProgram> = {
     name: 'dynamo-store',
     nodes,
     clients,
     program(node) {
-      if (replicas.includes(node)) return ofReplica;
+      if (replicas.includes(node)) return ofStorage;
       return spares.includes(node) ? spareProgram : ofClient;
     },
   };
-  return inPieces(validated(protocol, dynamoStoreShapes(replicas)));
+  return inPieces(validated(protocol, dynamoStoreShapes(replicas, placement)));
+}
+
+const defaults = { virtualNodes: 16, pageMax: 100 } satisfies Partial<Setting>;
+
+function settingOf(options: Options): Setting {
+  const { replicas, clients, spares = [], compares = true } = options;
+  const { replicationFactor = replicas.length } = options;
+  const { virtualNodes = defaults.virtualNodes, pageMax = defaults.pageMax } = options;
+  // A single replica never collects tombstones, which takes a comparison with another one.
+  checkCount('replicationFactor', replicationFactor, Math.min(2, replicas.length));
+  if (replicationFactor > replicas.length)
+    throw new RangeError(`replicationFactor must be at most ${replicas.length}`);
+  checkCount('virtualNodes', virtualNodes, 1);
+  checkCount('pageMax', pageMax, 1);
+  const quorum = majority(replicationFactor);
+  const { readQuorum = quorum, writeQuorum = quorum } = options;
+  checkQuorums({ readQuorum, writeQuorum }, replicationFactor);
+  const numbersAtOnce = blockOf(options.numbersAtOnce);
+  const sizes = { replicationFactor, readQuorum, writeQuorum, virtualNodes, pageMax };
+  return { replicas, spares, clients, ...sizes, numbersAtOnce, compares };
+}
+
+function checkCount(name: string, count: number, min: number): void {
+  if (!Number.isInteger(count) || count < min)
+    throw new RangeError(`${name} must be an integer of at least ${min}`);
 }

@@ -25,17 +25,29 @@ export interface Entry {
   readonly context: CausalContext;
 }
 
-/** An entry as one replica tells it to others. */
+/** An entry as a replica sends it. */
 export interface Known extends Entry {
-  /** The writes of all keys that every replica has seen. The sender may have dropped tombstones up to here. */
+  /** The floor, a stable version vector: the writes of the range that every replica has seen. The sender may have dropped tombstones up to here. */
   readonly floor: CausalContext;
 }
 
 export const nothing: Entry = { versions: [], context: {} };
 
-/** All that was seen. A client that sends this back replaces it. */
+/** All writes that the sender has seen. A put with this context replaces them. */
 export function seenIn({ context, floor }: Known): CausalContext {
   return joinVectors(context, floor);
+}
+
+/** What a read returns for an item. */
+export interface Found {
+  /** Siblings, the newest first; empty if there is no value. A `null` among them is a delete that was concurrent with a put. */
+  readonly values: readonly Value[];
+  readonly context: CausalContext;
+}
+
+export function foundIn(known: Known): Found {
+  const values = isDeleted(known) ? [] : known.versions.map(({ value }) => value);
+  return { values, context: seenIn(known) };
 }
 
 export function join(a: Known, b: Known): Known {

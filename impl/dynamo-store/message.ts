@@ -5,36 +5,79 @@
 import type { CausalContext } from '../crdts/causal-context.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
-import type { Entry, Known, Value } from './entry.ts';
+import type { Entry, Found, Known, Value } from './entry.ts';
 
-/** `strong`: strong operations on a key are linearizable. */
-export type Operation =
-  | { readonly type: 'get'; readonly key: string; readonly strong?: boolean }
-  | {
-      readonly type: 'put';
-      readonly key: string;
-      /** `null` deletes. */
-      readonly value: Value;
-      readonly strong?: boolean;
-      /**
-       * From a `get`: this put replaces the values that it returned. Without it, this put replaces nothing and becomes a
-       * sibling. A strong put ignores it: it reads first, and replaces all that it finds.
-       */
-      readonly context?: CausalContext;
-    };
-
-/** What a `get` returns. A `put` returns null. */
-export interface Found {
-  /** Siblings, the newest first; empty if there is no value. A `null` among them is a delete that was concurrent with a put. */
-  readonly values: readonly Value[];
-  readonly context: CausalContext;
+interface Request {
+  /** The partition key. */
+  readonly key: string;
+  /** Strong operations on an item are linearizable. */
+  readonly strong?: boolean;
 }
 
-/** One range of the ring: its replicas, and the spare nodes, which keep hints for a replica that is away. */
+interface ItemRequest extends Request {
+  /** The sort key. An item without one is a different item, and no query returns it. */
+  readonly sort?: string;
+}
+
+export interface Put extends ItemRequest {
+  readonly type: 'put';
+  /** `null` deletes. */
+  readonly value: Value;
+  /**
+   * From a read of the same item: this put replaces the values that it returned. Without it, this put replaces nothing and
+   * becomes a sibling. A strong put ignores it: it reads first, and replaces all that it finds.
+   */
+  readonly context?: CausalContext;
+}
+
+/** Lists the items of one partition with `from <= sort < to`, in the order of UTF-16 code units. */
+export interface Query extends Request {
+  readonly type: 'query';
+  readonly from?: string;
+  readonly to?: string;
+  /** At most `pageMax`, which is the default. */
+  readonly limit?: number;
+}
+
+/** A `get` returns `Found`, and a `put` returns null. */
+export type ItemOperation = (ItemRequest & { readonly type: 'get' }) | Put;
+export type Operation = ItemOperation | Query;
+
+/** The result of a query. */
+export interface Listing {
+  readonly items: readonly (Found & { readonly sort: string })[];
+  /** The `from` of the next query, or null if the range is exhausted. A listing may be short, or even empty, and still have one. */
+  readonly next: string | null;
+}
+
+/** One replica's answer to a query: its first entries in the range, by sort key. */
+export interface Page {
+  readonly rows: readonly (readonly [sort: string, entry: Entry])[];
+  /** Whether the replica has further entries in the range. */
+  readonly isTruncated: boolean;
+  readonly floor: CausalContext;
+}
+
+/** The replicas of a range, as the JSON text of their sorted names. */
+export type RangeName = string;
+
+/** On a ring, the records and the anti-entropy messages of a replica name its range. */
+interface InRange {
+  readonly range?: RangeName;
+}
+
 export interface Setting {
+  /** The storage nodes. */
   readonly replicas: readonly NodeId[];
+  /** Dedicated fallback nodes, which store only hints. On a ring they follow the storage nodes in each preference list. */
   readonly spares: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** N: how many storage nodes have each key. Default: all. */
+  readonly replicationFactor: number;
+  /** The number of places that each storage node has on the ring. Default: 16. */
+  readonly virtualNodes: number;
+  /** The largest number of items in the result of a query. Default: 100. */
+  readonly pageMax: number;
   /** R: how many replicas must answer a read, or the read of a strong put. */
   readonly readQuorum: number;
   /** W: how many replicas must have what was written, or what a strong `get` returns. */
@@ -54,24 +97,29 @@ export interface TreeNode {
 }
 
 export type Message =
-  /** What do you know of the key? A weak put asks too, to find a replica that is up. */
+  /** Reads one item; `key` is its item key (items.ts). A weak put reads too, to find a replica that is up. */
   | Of<'Read', { key: string; number: number }>
   | Of<'Known', { key: string; number: number; known: Known }>
-  /** One replica makes the new version, and the client spreads it. */
+  /** One replica creates the new version, and the client spreads it. */
   | Of<'Write', { key: string; number: number; value: Value; context: CausalContext }>
   | Of<'Written', { key: string; number: number; known: Known }>
   | Of<'Store', { key: string; number: number; known: Known }>
   /** `seen`: all writes of the key that the replica has seen. */
   | Of<'Stored', { key: string; number: number; seen: CausalContext }>
-  /** To a spare node: keep this for `replica`, which does not answer. */
+  /** Asks a fallback node to keep a version for `replica`, which does not answer. */
   | Of<'Hint', { key: string; number: number; known: Known; replica: NodeId }>
   | Of<'Hinted', { key: string; number: number; replica: NodeId }>
+  | Of<
+      'Query',
+      { partition: string; number: number; from: string; to: string | null; limit: number }
+    >
+  | Of<'Page', { partition: string; number: number; page: Page }>
   /** Between replicas: hashes, and the entries of a leaf whose hashes differ. */
-  | Of<'Compare', { nodes: readonly TreeNode[]; floor: CausalContext }>
-  | Of<'Equal', { hash: string }>
+  | Of<'Compare', InRange & { nodes: readonly TreeNode[]; floor: CausalContext }>
+  | Of<'Equal', InRange & { hash: string }>
   | Of<
       'Leaf',
-      {
+      InRange & {
         path: string;
         entries: readonly (readonly [key: string, entry: Entry])[];
         floor: CausalContext;
@@ -82,8 +130,8 @@ export type Message =
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
-/** What a replica knows of a key. `made`: the put that made a version here. */
-export interface EntryRecord {
+/** The new entry of an item. `made`: the put that created a version here. */
+export interface EntryRecord extends InRange {
   readonly type: 'entry';
   readonly key: string;
   readonly entry: Entry;
@@ -93,14 +141,14 @@ export interface EntryRecord {
 export type ReplicaRecord =
   | EntryRecord
   /** The floor has risen, and the tombstones that it covers are collected. */
-  | { readonly type: 'floor'; readonly floor: CausalContext }
+  | (InRange & { readonly type: 'floor'; readonly floor: CausalContext })
   /** Written by compaction: what the dropped records said, apart from entries and floor. */
-  | { readonly type: 'counters'; readonly clock: number; readonly requests: Requests };
+  | (InRange & { readonly type: 'counters'; readonly clock: number; readonly requests: Requests });
 
 /** A deduplication table as plain data. */
 type Requests = readonly (readonly [client: NodeId, number: number])[];
 
-/** What a spare node keeps for a replica, until it has handed it off. */
+/** The hints of a fallback node. */
 export type HintRecord =
   | {
       readonly type: 'hint';
@@ -119,7 +167,9 @@ export type HintRecord =
       readonly requests: Requests;
     };
 
-export type StoreEffect = Effect<Message, ReplicaRecord | HintRecord | BlockTaken, Found | null>;
+export type NodeRecord = ReplicaRecord | HintRecord;
 
-/** In ticks. Whatever they are, no promise breaks: too short costs messages, and too long costs time. */
+export type StoreEffect = Effect<Message, NodeRecord | BlockTaken, Found | Listing | null>;
+
+/** The timeouts. Safety does not depend on them: short ones cost messages, and long ones cost time. */
 export const ticks = { retry: 10, handOff: 30, compare: 50 } as const;

@@ -5,6 +5,7 @@ import type { NodeId } from '../protocol.ts';
 import { collect } from './anti-entropy.ts';
 import { emptyTree } from './merkle.ts';
 import type { ReplicaRecord, Setting } from './message.ts';
+import { otherRing } from './placement.ts';
 import { type Replica, withRecord } from './replica.ts';
 
 export function recover(
@@ -12,11 +13,14 @@ export function recover(
   self: NodeId,
   records: readonly ReplicaRecord[],
 ): Replica {
+  // A node of a ring passes each replica its own records, without the name of the range.
+  if (records.some(({ range }) => range !== undefined)) throw new RangeError(otherRing);
   const empty: Replica = {
     setting,
     self,
     tree: emptyTree,
     tombstoned: new Set(),
+    items: new Map(),
     clock: 0,
     made: new Map(),
     floor: {},

@@ -1,14 +1,16 @@
-/** Which step a replica takes for each message. */
+/** The handlers of a replica. */
 
 import { send } from '../lib/effects.ts';
 import type { Program } from '../protocol.ts';
-import { compare, hearing, learn, receiveLeaf, start } from './anti-entropy.ts';
+import { compare, learn, receiveLeaf, start, withFloor } from './anti-entropy.ts';
 import { seenIn } from './entry.ts';
 import type { Message, ReplicaRecord, Setting, StoreEffect } from './message.ts';
+import { answerQuery } from './query.ts';
 import { recover, snapshot } from './recovery.ts';
 import { answer, changed, create, knownAt, type Replica, store, tell } from './replica.ts';
 
-export type ReplicaProgram = Program<Replica, Message, ReplicaRecord, never, never, StoreEffect>;
+type Handlers = Program<Replica, Message, ReplicaRecord, never, never, StoreEffect>;
+export type ReplicaProgram = Handlers & Required<Pick<Handlers, 'compacted' | 'timeout'>>;
 
 export function replicaProgram(setting: Setting): ReplicaProgram {
   return {
@@ -22,6 +24,8 @@ export function replicaProgram(setting: Setting): ReplicaProgram {
       switch (message.type) {
         case 'Read':
           return answer(state, message);
+        case 'Query':
+          return answerQuery(state, message);
         case 'Write': {
           const made = create(state, message) ?? { state, effects: [] };
           // Its client has made a later version here, and no longer waits for this one.
@@ -36,9 +40,9 @@ export function replicaProgram(setting: Setting): ReplicaProgram {
           return { state: stored.state, effects: [...stored.effects, answered] };
         }
         case 'Compare':
-          return hearing(state, message, compare);
+          return withFloor(state, message, compare);
         case 'Leaf':
-          return hearing(state, message, receiveLeaf);
+          return withFloor(state, message, receiveLeaf);
         case 'Equal':
           return learn(state, message);
         default:

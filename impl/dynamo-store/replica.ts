@@ -1,17 +1,19 @@
 /**
- * A replica keeps what it knows of each key, and writes it to disk before it answers. It knows nothing of quorums. It joins
- * what arrives to what it has, so late messages, copies and their order do no harm.
+ * A replica of one range. It persists each entry before it answers, and knows nothing of quorums. It merges what arrives into
+ * what it has, so late, duplicated and reordered messages do no harm.
  */
 
 import type { CausalContext } from '../crdts/causal-context.ts';
 import { dotOf } from '../crdts/dot.ts';
 import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { valueAt } from '../lib/collections/large-map.ts';
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import { send } from '../lib/effects.ts';
 import { isWithin } from '../lib/version-vector.ts';
 import type { NodeId, Step } from '../protocol.ts';
 import { type Entry, isDeleted, join, type Known, nothing, withVersion } from './entry.ts';
+import { hasSortKey } from './items.ts';
 import { type MerkleTree, withLeafEntry } from './merkle.ts';
 import {
   type EntryRecord,
@@ -27,11 +29,13 @@ export interface Replica {
   readonly tree: MerkleTree;
   /** An index of the tree: the keys that are deleted or have a tombstone among their siblings. */
   readonly tombstoned: ReadonlySet<string>;
+  /** An index of the tree, for queries: the entries that have a sort key, in order. */
+  readonly items: ReadonlyMap<string, Entry>;
   /** A Lamport clock: the latest time of all writes that this replica has seen. */
   readonly clock: number;
   /** For each client, the number of its last put that made a version here: a retry makes no second one. */
   readonly made: RequestTable;
-  /** What all replicas have seen, of all keys: for each replica, its writes up to a time. */
+  /** The stable version vector: for each replica, the time up to which all replicas have seen its writes of any key. */
   readonly floor: CausalContext;
   /** Replicas that may lack something that this one has. While there are any, this one compares with them. */
   readonly behind: readonly NodeId[];
@@ -54,7 +58,6 @@ export function answer(
 
 /** The version gets a later time than all that its writer or this replica has seen.
  *  @spec DynamoQuorum!Create
- *  @spec MerkleSync!Create
  *  @spec Tombstones!Create */
 export function create(
   state: Replica,
@@ -67,7 +70,7 @@ export function create(
   return keep(state, { type: 'entry', key, entry, made: { client, number } });
 }
 
-/** The client gets all that is known here and spreads it. A retry is answered again.
+/** Returns the entry, which the client takes to the other replicas. A retry is answered again.
  *  @spec DynamoQuorum!Tell */
 export function tell(state: Replica, { source: dest, key, number }: MessageOf<'Write'>) {
   const known = knownAt(state, key);
@@ -75,7 +78,6 @@ export function tell(state: Replica, { source: dest, key, number }: MessageOf<'W
 }
 
 /** @spec DynamoQuorum!Store
- *  @spec MerkleSync!Store
  *  @spec Tombstones!Store */
 export function store(state: Replica, key: string, known: Known): ReplicaStep | undefined {
   const own = knownAt(state, key);
@@ -112,7 +114,9 @@ export function withKey(state: Replica, key: string, entry: Entry | undefined): 
   const isTombstoned =
     entry !== undefined && (isDeleted(entry) || entry.versions.some(({ value }) => value === null));
   const tombstoned = (isTombstoned ? withElement : withoutElement)(state.tombstoned, key);
-  return { ...state, tree: withLeafEntry(state.tree, key, entry), tombstoned };
+  const items =
+    entry && hasSortKey(key) ? withEntry(state.items, key, entry) : without(state.items, key);
+  return { ...state, tree: withLeafEntry(state.tree, key, entry), tombstoned, items };
 }
 
 /** Applies a record: at once, and again after a crash. */

@@ -1,5 +1,5 @@
 /**
- * Hinted handoff (Dynamo, section 4.6): a spare node keeps versions for replicas that are away, on disk, until those replicas
+ * Hinted handoff (Dynamo, section 4.6): a fallback node keeps versions for unreachable replicas, on disk, until those replicas
  * have them. Readers do not ask it.
  */
 
@@ -103,7 +103,8 @@ function recover(self: NodeId, records: readonly HintRecord[]): Spare {
   return records.reduce(withRecord, { self, kept: new Map() });
 }
 
-export type SpareProgram = Program<Spare, Message, HintRecord, never, never, StoreEffect>;
+type Handlers = Program<Spare, Message, HintRecord, never, never, StoreEffect>;
+export type SpareProgram = Handlers & Required<Pick<Handlers, 'compacted'>>;
 
 export const spareProgram: SpareProgram = {
   compacted: (self, records) =>

@@ -197,7 +197,7 @@ export type PromiseName = keyof typeof promises;
 export function brokenOf(
   world: World,
   names: readonly PromiseName[],
-): readonly [name: GuaranteeName, words: string] | undefined {
+): readonly [name: PromiseName, words: string] | undefined {
   const account = accountOf(world);
   for (const name of names) {
     const words = promises[name](account, world);

@@ -160,7 +160,8 @@ export const stepProperties = [
   ),
   stepProperty<Member>(
     'a round of anti-entropy contacts `fanout` peers that may lack a message',
-    ({ event }) => event.type === 'timer',
+    // Some scopes of refine switch anti-entropy off.
+    ({ event, effects }) => event.type === 'timer' && effects.length > 0,
     ({ before, effects }) => reachFanout(sent(effects, 'Compare'), laggingIn(before), before),
   ),
   stepProperty<Member>(

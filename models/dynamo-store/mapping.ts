@@ -10,9 +10,9 @@ import {
   type NodeWorld,
   stutter,
 } from 'lockstep/model';
-import type { Client } from '../../impl/dynamo-store/coordinator.ts';
-import type { Known } from '../../impl/dynamo-store/entry.ts';
-import type { Found, Message } from '../../impl/dynamo-store/message.ts';
+import type { Client } from '../../impl/dynamo-store/client.ts';
+import type { Found, Known } from '../../impl/dynamo-store/entry.ts';
+import type { Message } from '../../impl/dynamo-store/message.ts';
 import { withEntry } from '../../impl/lib/collections/sorted-map.ts';
 import { isWeakPut, type Named, replicasOf, watched } from './operations.ts';
 import { type Lens, lensOf } from './projection.ts';
@@ -78,8 +78,8 @@ export const mapping = spec.mapping({
         : ['Begin', called.name];
     },
     deliver: (context) => received(context, context.event.message as Message),
-    timer: ({ node, effects }) =>
-      node === 'spare'
+    timer: ({ event, effects }) =>
+      event.timer === 'hand off'
         ? messagesIn(effects).map(({ dest }) => ['HandOff', dest] as const)
         : stutter,
     crash: () => ['Crash'],
@@ -134,7 +134,7 @@ function received(context: MappingContext, message: Message): Mapped {
     case 'Stored':
     case 'Hinted':
     case 'Written':
-      if (node === 'spare') return ['DropHint', message.source];
+      if (!before.protocol.clients.includes(node)) return ['DropHint', message.source];
       return ended(context, lens.operation(node, message.number));
     case 'Known': {
       const asked = lens.operation(node, message.number);

@@ -1,10 +1,10 @@
-/** A replicated store with quorums: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+/** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
+import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
 import { strongAndRegular } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties, timed } from './properties.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import {
   kindMax,
@@ -15,7 +15,7 @@ import {
   strongRead,
   withReplicas,
 } from './scopes.ts';
-import { settings } from './settings.ts';
+import { settings, table } from './settings.ts';
 import { soak } from './soak.ts';
 import { tombstones } from './tombstones.ts';
 import { anything, each, get, mortal, put, settled } from './workload.ts';
@@ -28,9 +28,10 @@ const refined = {
 } as const;
 const strong = { strong: true };
 
+const runLoads = [anything(), table(['a', 'ab', 'b'], Infinity)];
 const run = {
   protocol: (count?: number) => withReplicas(count ?? 3),
-  workload: anything(),
+  workload: (world: World) => runLoads.flatMap((load) => load(world)),
   // Clients are missing from `crashable` only because the mapping cannot follow a crash within a call: see `mortal`.
   allMayCrash: true,
 };
@@ -41,6 +42,7 @@ export const model = defineModel({
   book: ['11.3', '19.3'],
   sources: [
     'DeCandia et al., Dynamo, SOSP 2007, sections 4.3 to 4.7',
+    'Elhemali et al., Amazon DynamoDB, USENIX ATC 2022, section 3',
     'Attiya, Bar-Noy and Dolev, Sharing memory robustly in message-passing systems, JACM 1995',
     'Lynch and Shvartsman, Robust emulation of shared memory using dynamic quorum-acknowledged broadcasts, FTCS 1997',
   ],
@@ -49,6 +51,7 @@ export const model = defineModel({
     { file: 'MCDynamoQuorumWriters.cfg', expect: ok(1522, 14_087, 19) },
     { file: 'MCDynamoQuorumWeak.cfg', expect: ok(958, 13_958, 16) },
     { file: 'MCDynamoQuorumLiveness.cfg', expect: ok(24, 182, 8) },
+    { file: 'MCRangeQuery.cfg', expect: ok(1467, 3056, 12) },
     { file: 'MCMerkleSync.cfg', expect: ok(852, 7670, 21) },
     { file: 'MCTombstones.cfg', expect: ok(93, 3488, 11) },
     { file: 'MCTombstonesLiveness.cfg', expect: ok(165, 6161, 11) },
@@ -69,6 +72,8 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [{ mapping: tombstones, config: 'MCTombstonesReplay.cfg' }],
+  fairness: {},
+  invariants,
   stepProperties,
   timed,
   soak,

@@ -8,7 +8,8 @@ import {
   type RunCheck,
   textIs,
 } from 'lockstep/model';
-import type { Found, Operation } from '../../impl/dynamo-store/message.ts';
+import type { Found } from '../../impl/dynamo-store/entry.ts';
+import type { Operation } from '../../impl/dynamo-store/message.ts';
 import { restless } from './workload.ts';
 
 export const crash = (node: string): Event => ({ type: 'crash', node });

@@ -1,4 +1,4 @@
-/** Bugs with a history: what replicated stores have got wrong, in the code and in the spec. */
+/** Known bugs of replicated stores, in the code and in the specification. Each source ends with what a client loses. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const antiEntropy = 'impl/dynamo-store/anti-entropy.ts';
@@ -10,7 +10,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a strong read returns at once, and repairs later',
     source:
-      'Attiya, Bar-Noy and Dolev 1995; Cassandra: read_repair = NONE gives up monotonic reads',
+      'Attiya, Bar-Noy and Dolev 1995; Cassandra: read_repair = NONE gives up monotonic reads. A later read returns an older value',
     code: [
       patch(
         coordinator,
@@ -25,23 +25,25 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a hint counts for a strong write',
-    source: 'DeCandia et al. 2007, section 4.6: a sloppy quorum need not overlap with any',
+    source:
+      'DeCandia et al. 2007, section 4.6: a sloppy quorum need not overlap a read quorum. A strong read misses an acknowledged write',
     code: [patch(coordinator, 'hints', ' || operation.strong', '')],
     shownBy: 'a strong write waits for the replicas themselves, and no hint counts',
     spec: brokenSpec('MCDynamoQuorumBrokenSloppy.cfg', 'RegularReadInv'),
   },
   {
     name: 'quorums need not overlap',
-    source: 'R + W <= N, and called strong',
+    source: 'R + W <= N, called strong. A read misses an acknowledged write',
     spec: brokenSpec('MCDynamoQuorumBrokenQuorums.cfg', 'RegularReadInv'),
   },
   {
     name: 'a strong write does not read first',
-    source: 'Lynch and Shvartsman 1997: with several writers a write has two phases',
+    source:
+      'Lynch and Shvartsman 1997: with several writers a write has two phases. A later write does not replace an earlier one',
     code: [
       patch(
         coordinator,
-        'hear',
+        'receiveAnswer',
         "operation.type === 'put' && !operation.strong",
         "operation.type === 'put'",
       ),
@@ -51,7 +53,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a replica answers before its record is durable',
-    source: 'an acknowledgement from memory',
+    source: 'an acknowledgement from memory. A crash loses an acknowledged write',
     code: [
       patch(
         'impl/dynamo-store/replica-program.ts',
@@ -65,7 +67,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'tombstones go before all replicas have seen the deletion',
-    source: 'Cassandra: a repair that comes later than gc_grace_seconds brings deleted rows back',
+    source: 'Cassandra: a repair later than gc_grace_seconds. A deleted value comes back',
     code: [
       patch(antiEntropy, 'collect', ' && isWithin(entry.context, floor)', ''),
       patch(
@@ -80,7 +82,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'of two siblings the last one by the clock is kept',
-    source: 'Kingsbury, Jepsen: Cassandra, 2013: last write wins loses what was acknowledged',
+    source:
+      'Kingsbury, Jepsen: Cassandra, 2013: last write wins. An acknowledged concurrent write is lost',
     code: [
       patch(
         entry,
@@ -95,7 +98,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the newest version is the one with the highest count of its own replica',
-    source: 'clocks that do not hear of each other',
+    source: 'counters in the place of Lamport clocks. An older sibling is returned as the newest',
     code: [
       patch(
         replica,
@@ -108,7 +111,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a version vector has no dots',
-    source: 'Preguica et al. 2010: a replica that writes twice seems to have seen its first write',
+    source:
+      'Preguica et al. 2010: a replica that writes twice seems to have seen its first write. A concurrent write is lost',
     code: [
       patch(
         entry,
@@ -121,7 +125,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a hint is forgotten as soon as it is sent',
-    source: 'the replica was still away',
+    source: 'a handoff without acknowledgement. A write is left on fewer than W nodes',
     code: [
       patch(
         'impl/dynamo-store/spare.ts',
@@ -171,7 +175,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a replica keeps all of its records',
-    source: 'a log without compaction: the disk grows with every write',
+    source: 'a log without compaction: the disk grows with every write, until the store stops',
     code: [
       patch(
         'impl/dynamo-store/replica-program.ts',
@@ -184,9 +188,63 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'each hint restarts the handoff timer',
-    source: 'a timer that load postpones: no hint is handed off while others arrive',
+    source:
+      'a timer that load postpones: no hint is handed off while others arrive, so reads stay stale',
     code: [
       patch('impl/dynamo-store/spare.ts', 'keepHint', 'keepsAny(state) ? [] : [later]', '[later]'),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a query goes on past the end of a truncated page',
+    source:
+      'Cassandra: short read protection (CASSANDRA-2643). A query misses items, or lists deleted ones',
+    code: [
+      patch(
+        'impl/dynamo-store/query.ts',
+        'mergePages',
+        'lastOf(page) ?? [])',
+        'lastOf({ ...page, isTruncated: false }) ?? [])',
+      ),
+    ],
+    shownBy:
+      'a short read: n1 has only tombstones in its page, and stale n3 does not answer alone for the next item',
+    spec: brokenSpec('MCRangeQueryBrokenShortRead.cfg', 'ListingInv'),
+  },
+  {
+    name: 'a strong query does not wait for its read repairs',
+    source:
+      'Attiya, Bar-Noy and Dolev 1995: reads must write. A later query returns an older value',
+    code: [
+      patch('impl/dynamo-store/query-coordinator.ts', 'endQuery', 'open.repairs.size > 0', 'false'),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'an item is placed by its whole primary key',
+    source:
+      'Elhemali et al. 2022, section 3: only the partition key is hashed. A query misses items on other nodes',
+    code: [
+      patch(
+        'impl/dynamo-store/storage-node.ts',
+        'rangeFor',
+        'partitionOf(message.key)',
+        'message.key',
+      ),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'the ranges of a node share one anti-entropy timer',
+    source:
+      'DeCandia et al. 2007, section 4.7: a Merkle tree for each range. Some ranges are never repaired',
+    code: [
+      patch(
+        'impl/dynamo-store/storage-node.ts',
+        'inRange',
+        'step.effects.map(',
+        "step.effects.filter((one) => one.kind !== 'setTimer' || [...node.ranges].every(([name, { behind }]) => name === range || behind.length === 0)).map(",
+      ),
     ],
     shownBy: 'soak',
   },

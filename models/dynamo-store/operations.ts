@@ -1,11 +1,13 @@
 /** Which operations a world has seen on the key of the specification, by the names that its configurations give them. */
-import type { NodeId, RecordedOperation, World } from 'lockstep/model';
+import type { Effect, NodeId, NodeStep, Protocol, RecordedOperation, World } from 'lockstep/model';
 import type {
   EntryRecord,
+  ItemOperation,
   Message,
   MessageOf,
   Operation,
 } from '../../impl/dynamo-store/message.ts';
+import { ownersOf, settingOf } from './layout.ts';
 
 /** The key that the specification looks at. */
 export const watched = 'x';
@@ -14,14 +16,30 @@ export interface Named {
   /** Its kind, and a count within that kind: `strongPut1`, `weakDelete2`. */
   readonly name: string;
   readonly recorded: RecordedOperation;
-  readonly operation: Operation;
+  readonly operation: ItemOperation;
   readonly client: NodeId;
   /** The client's number for it. */
   readonly number: number;
 }
 
-export function replicasOf({ protocol: { nodes } }: World): readonly NodeId[] {
-  return nodes.filter((node) => node.startsWith('n'));
+export function isWatched(operation: Operation): operation is ItemOperation {
+  return operation.type !== 'query' && operation.key === watched && operation.sort === undefined;
+}
+
+/** The replicas of the watched key. */
+export function replicasOf({ protocol }: World): readonly NodeId[] {
+  const replicas = owners.get(protocol) ?? ownersOf(settingOf(protocol), watched);
+  owners.set(protocol, replicas);
+  return replicas;
+}
+const owners = new WeakMap<Protocol, readonly NodeId[]>();
+
+export function messageOf({ event }: Pick<NodeStep, 'event'>): Message | undefined {
+  return event.type === 'deliver' ? (event.message as Message) : undefined;
+}
+
+export function sentBy(effects: readonly Effect[]): readonly Message[] {
+  return effects.flatMap((effect) => (effect.kind === 'send' ? (effect.message as Message) : []));
 }
 
 /** The records of a replica that change an entry. */
@@ -45,20 +63,22 @@ export function sentIn({ network: { everSent } }: World): ReadonlyMap<string, re
 }
 const sorted = new WeakMap<readonly unknown[], ReadonlyMap<string, readonly Message[]>>();
 
-/** Each operation begins with a `Read` to all replicas, so the numbers of a client's `Read`s are those of its operations. */
+/** Each operation begins with a `Read` or a `Query`, so the numbers of these messages are those of a client's operations. */
 export function operationsOf(world: World): readonly Named[] {
   const { history, protocol } = world;
   const numbers = new Map(protocol.clients.map((client) => [client, new Set<number>()]));
-  for (const { source, number } of (sentIn(world).get('Read') ??
-    []) as readonly MessageOf<'Read'>[])
+  const first = ['Read', 'Query'].flatMap((type) => sentIn(world).get(type) ?? []);
+  for (const { source, number } of first as readonly MessageOf<'Read' | 'Query'>[])
     numbers.get(source)?.add(number);
-  const left = new Map([...numbers].map(([client, all]) => [client, [...all].reverse()]));
+  const left = new Map(
+    [...numbers].map(([client, all]) => [client, [...all].sort((a, b) => b - a)]),
+  );
   const counts = new Map<string, number>();
   return history.flatMap((recorded) => {
     const { process: client } = recorded;
     const operation = recorded.operation as Operation;
     const number = left.get(client)?.pop() ?? 0;
-    if (operation.key !== watched) return [];
+    if (!isWatched(operation)) return [];
     const kind = kindOf(operation);
     const count = (counts.get(kind) ?? 0) + 1;
     counts.set(kind, count);
@@ -66,7 +86,7 @@ export function operationsOf(world: World): readonly Named[] {
   });
 }
 
-export function kindOf(operation: Operation): string {
+export function kindOf(operation: ItemOperation): string {
   const how = operation.strong ? 'strong' : 'weak';
   if (operation.type === 'get') return `${how}Get`;
   return operation.value === null ? `${how}Delete` : `${how}Put`;

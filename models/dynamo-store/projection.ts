@@ -4,8 +4,8 @@ import type { CausalContext } from '../../impl/crdts/causal-context.ts';
 import { type Dot, partsOf } from '../../impl/crdts/dot.ts';
 import { join, type Known, nothing, seenIn, type Version } from '../../impl/dynamo-store/entry.ts';
 import type { Message, MessageOf } from '../../impl/dynamo-store/message.ts';
-import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
-import type { Spare } from '../../impl/dynamo-store/spare.ts';
+import { knownAt } from '../../impl/dynamo-store/replica.ts';
+import { type NodeState, replicaIn, spareIn } from './layout.ts';
 import {
   entryRecords,
   type Named,
@@ -20,6 +20,8 @@ interface Knowledge {
   readonly seen: ReadonlySet<string>;
   readonly siblings: ReadonlySet<string>;
 }
+
+const unknown: Known = { ...nothing, floor: {} };
 
 export class Lens {
   readonly operations: readonly Named[];
@@ -103,7 +105,8 @@ export class Lens {
   }
 
   knownAt(replica: NodeId): Known {
-    return knownAt(this.#state<Replica>(replica), watched);
+    const state = replicaIn(this.#state(replica), replicasOf(this.#world));
+    return state === undefined ? unknown : knownAt(state, watched);
   }
 
   stored(replica: NodeId): Knowledge {
@@ -111,12 +114,14 @@ export class Lens {
   }
 
   hint(replica: NodeId): Knowledge {
-    const spares = this.#world.protocol.nodes.filter((node) => node === 'spare');
+    const { nodes, clients } = this.#world.protocol;
+    const owners = replicasOf(this.#world);
+    const spares = nodes.filter((node) => !clients.includes(node) && !owners.includes(node));
     const hints = spares.flatMap((spare) => {
-      const hint = this.#state<Spare>(spare).kept.get(replica)?.hints.get(watched);
+      const hint = spareIn(this.#state(spare))?.kept.get(replica)?.hints.get(watched);
       return hint === undefined ? [] : [hint];
     });
-    return this.knowledge(hints.reduce(join, { ...nothing, floor: {} }));
+    return this.knowledge(hints.reduce(join, unknown));
   }
 
   #node(name: NodeId): NodeWorld {
@@ -124,10 +129,10 @@ export class Lens {
   }
 
   /** Of a node that is down: the state with which it will start again. */
-  #state<State>(name: NodeId): State {
+  #state(name: NodeId): NodeState {
     const { state, records } = this.#node(name);
     const { protocol } = this.#world;
-    return (state ?? protocol.program(name).start(name, records, new Map()).state) as State;
+    return (state ?? protocol.program(name).start(name, records, new Map()).state) as NodeState;
   }
 }
 

@@ -1,44 +1,177 @@
-/** Checks of mechanisms below the specifications: the progress of anti-entropy, the durability of the floor, and the timers. */
-import { type Effect, stepProperty, within } from 'lockstep/model';
+/** Checks of the mechanisms below the specifications: placement, indexes, anti-entropy and the timers. */
+import {
+  type Effect,
+  keyOf,
+  type NodeStep,
+  nodeInvariant,
+  notBefore,
+  stepProperty,
+  type TimedStep,
+  within,
+} from 'lockstep/model';
+import type { Client } from '../../impl/dynamo-store/client.ts';
+import { seenIn } from '../../impl/dynamo-store/entry.ts';
+import { hasSortKey } from '../../impl/dynamo-store/items.ts';
 import { type Message, type MessageOf, ticks } from '../../impl/dynamo-store/message.ts';
-import type { Replica } from '../../impl/dynamo-store/replica.ts';
-import { keepsAny, type Spare } from '../../impl/dynamo-store/spare.ts';
+import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
+import { keepsAny } from '../../impl/dynamo-store/spare.ts';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
+import { entriesIn, type NodeState, preferenceOf, rangesIn, replicaIn, spareIn } from './layout.ts';
+import { messageOf, sentBy } from './operations.ts';
+import { queryProperties } from './query-properties.ts';
+
+const isClient = (state: NodeState): state is Client => 'open' in state;
+
+function ofEachReplica(name: string, holds: (replica: Replica) => boolean) {
+  return nodeInvariant<NodeState>(
+    name,
+    (state) => rangesIn(state).size > 0,
+    (state) => [...rangesIn(state).values()].every(holds),
+  );
+}
+
+export const invariants = [
+  ofEachReplica('the indexes of a replica agree with its entries', (replica) => {
+    const entries = entriesIn(replica);
+    const items = entries.filter(([key]) => hasSortKey(key));
+    const tombstoned = entries.filter(
+      ([, { versions }]) => versions.length === 0 || versions.some(({ value }) => value === null),
+    );
+    return (
+      items.length === replica.items.size &&
+      items.every(([key, entry]) => replica.items.get(key) === entry) &&
+      tombstoned.length === replica.tombstoned.size &&
+      tombstoned.every(([key]) => replica.tombstoned.has(key))
+    );
+  }),
+  ofEachReplica("a replica's clock is not behind any write that it has stored", (replica) =>
+    entriesIn(replica).every(([, { context }]) =>
+      Object.values(context).every((time) => time <= replica.clock),
+    ),
+  ),
+  nodeInvariant<Client>(
+    'a write quorum consists of distinct nodes',
+    (state) => isClient(state) && state.open?.phase === 'spread',
+    ({ open }) => open?.phase === 'spread' && new Set(open.kept.values()).size === open.kept.size,
+  ),
+];
+
+/** The replica that an anti-entropy message has reached. */
+function receiverOf(step: NodeStep<NodeState>): Replica {
+  const { range = '' } = messageOf(step) as MessageOf<'Compare' | 'Equal' | 'Leaf'>;
+  return rangesIn(step.after).get(range) as Replica;
+}
 
 export const stepProperties = [
-  stepProperty<Replica>(
+  stepProperty<NodeState>(
     'after a leaf has arrived, sending it again would change no hash',
-    ({ event }) => event.type === 'deliver' && event.message.type === 'Leaf',
-    ({ after, event }) => {
-      const { entries } = (event as { readonly message: unknown }).message as MessageOf<'Leaf'>;
-      const missed = entries.find(
-        ([key, { context }]) =>
-          !isWithin(context, valueAt(after.tree.entries, key)?.context ?? after.floor),
+    (step) => messageOf(step)?.type === 'Leaf',
+    (step) => {
+      const { tree, floor } = receiverOf(step);
+      const missed = (messageOf(step) as MessageOf<'Leaf'>).entries.find(
+        ([key, { context }]) => !isWithin(context, valueAt(tree.entries, key)?.context ?? floor),
       );
       return missed === undefined || `the context of ${missed[0]} was not merged`;
     },
   ),
+  // MerkleSoundInv of MerkleSync.tla, for all keys.
+  stepProperty<NodeState>(
+    'a replica stops comparing only with replicas that have seen all its writes',
+    (step) =>
+      ['Compare', 'Equal'].includes(messageOf(step)?.type ?? '') && step.before !== step.after,
+    (step) => {
+      const replica = receiverOf(step);
+      const { replicas } = replica.setting;
+      return replicas.every((peer) => {
+        const state = step.world.nodes.get(peer)?.state as NodeState | undefined;
+        if (state === undefined || replica.behind.includes(peer)) return true;
+        const other = replicaIn(state, replicas);
+        return entriesIn(replica).every(
+          ([key, { context }]) => other && isWithin(context, seenIn(knownAt(other, key))),
+        );
+      });
+    },
+  ),
+  stepProperty<Client>(
+    "a client asks all replicas of the key's preference list, and gives hints to the nodes after them",
+    ({ after, effects }) => isClient(after) && sentBy(effects).length > 0,
+    ({ before, after, effects, event }) => {
+      const { setting } = after;
+      const { key } = (after.open ?? before.open)?.operation ?? { key: '' };
+      const nodes = [...preferenceOf(setting, key), ...setting.spares];
+      const messages = sentBy(effects);
+      if (event.type === 'call' && messages.length !== setting.replicationFactor) return false;
+      return messages.every(
+        ({ type, dest }) => nodes.indexOf(dest) < setting.replicationFactor === (type !== 'Hint'),
+      );
+    },
+  ),
+  ...queryProperties,
 ];
 
 function sends(effects: readonly Effect[], type: Message['type']): boolean {
-  return effects.some((effect) => effect.kind === 'send' && effect.message.type === type);
+  return sentBy(effects).some((message) => message.type === type);
+}
+
+const fires =
+  (timer: string) =>
+  ({ event }: TimedStep): boolean =>
+    event.type === 'timer' && event.timer === timer;
+
+function comparedRanges({ event, effects }: TimedStep): readonly string[] {
+  return sentBy(event.type === 'timer' ? effects : []).flatMap((message) =>
+    message.type === 'Compare' ? (message.range ?? '') : [],
+  );
 }
 
 export const timed = [
-  within<Spare>('a spare node hands off its hints periodically, also while more arrive', {
-    appliesTo: (state) => 'kept' in state,
-    pending: keepsAny,
+  within<NodeState>('a spare node hands off its hints periodically, also while more arrive', {
+    pending(state) {
+      const spare = spareIn(state);
+      return spare !== undefined && keepsAny(spare);
+    },
     closes: ({ effects }) => sends(effects, 'Store'),
     ticks: ticks.handOff,
   }),
-  within<Replica>('a replica that may differ from another starts a comparison periodically', {
-    appliesTo: (state) => 'behind' in state,
-    pending: ({ behind }) => behind.length > 0,
+  within<NodeState>('a replica that may differ from another starts a comparison periodically', {
+    pending: (state) =>
+      [...rangesIn(state)].flatMap(([range, { behind }]) => (behind.length > 0 ? [range] : [])),
     // When the last replica confirms, the floor rises, and a new period begins to spread it.
-    closes: ({ node, event, effects, before, after }) =>
-      (event.type === 'timer' && sends(effects, 'Compare')) ||
-      before?.floor[node] !== after?.floor[node],
+    closes: (step) => [
+      ...comparedRanges(step),
+      ...[...rangesIn(step.after)].flatMap(([range, { floor, self }]) =>
+        floor[self] === rangesIn(step.before).get(range)?.floor[self] ? [] : [range],
+      ),
+    ],
     ticks: ticks.compare,
+  }),
+  notBefore<NodeState>('the comparisons of a range are a period apart', {
+    opens: comparedRanges,
+    forbids: comparedRanges,
+    ticks: ticks.compare,
+  }),
+  within<Client>('a client with an open operation retransmits', {
+    appliesTo: isClient,
+    pending: ({ open, number }) => open !== undefined && keyOf([number, open.phase]),
+    closes: ({ before, effects }) =>
+      sentBy(effects).length > 0 && keyOf([before?.number, before?.open?.phase]),
+    ticks: ticks.retry,
+  }),
+  notBefore<Client>('a client waits for the replicas before it retries or sends hints', {
+    appliesTo: isClient,
+    opens: ({ effects }) => sentBy(effects).length > 0,
+    forbids: fires('retry'),
+    ticks: ticks.retry,
+  }),
+  within<Client>('a weak put that lacks a quorum tries every fallback node', {
+    appliesTo: isClient,
+    pending: ({ open, nodes }) =>
+      open?.phase === 'spread' && !open.operation.strong
+        ? nodes.fallbacks.filter((node) => ![...open.kept.values()].includes(node))
+        : [],
+    closes: ({ effects }) =>
+      sentBy(effects).flatMap(({ type, dest }) => (type === 'Hint' ? dest : [])),
+    ticks: ({ nodes }) => nodes.fallbacks.length * ticks.retry,
   }),
 ];

@@ -1,4 +1,4 @@
-/** The stores that are looked at, and the operations on one key that each of them may see. */
+/** The stores of the fixed scopes, and the names of the operations that each may see on the watched key. */
 import { type NodeId, nodeNames, type World } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
 
@@ -23,8 +23,9 @@ export const replayed = dynamoStore({
   replicas: nodeNames('n', 3),
   numbersAtOnce: 2,
 });
+/** More than three storage nodes form a ring. */
 export const withReplicas = (count: number) =>
-  dynamoStore({ ...usual, replicas: nodeNames('n', count) });
+  dynamoStore({ ...usual, replicas: nodeNames('n', count), replicationFactor: Math.min(count, 3) });
 
 /** Two replicas, of which a read needs one and a write both. Nothing is compared. */
 const small = { replicas: ['n1', 'n2'], readQuorum: 1, writeQuorum: 2, compares: false };

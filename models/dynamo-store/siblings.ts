@@ -1,50 +1,57 @@
 /**
- * What must be true in the end. Each acknowledged write is still there, or was replaced by a client that had read it. All replicas
- * have the same data, no hints are left, and deleted keys leave nothing behind.
+ * What must be true in the end. Each acknowledged write is still there, or was replaced by a client that had read it. Exactly the
+ * replicas of each key have it, with the same versions. No hints are left, and deleted keys leave nothing behind.
  */
-import type { NodeWorld, World } from 'lockstep/model';
+import type { NodeId, World } from 'lockstep/model';
 import { contains } from '../../impl/crdts/causal-context.ts';
 import { type Entry, isDeleted } from '../../impl/dynamo-store/entry.ts';
-import type { Operation } from '../../impl/dynamo-store/message.ts';
-import type { Replica } from '../../impl/dynamo-store/replica.ts';
-import { keepsAny, type Spare } from '../../impl/dynamo-store/spare.ts';
-import { entryRecords, replicasOf } from './operations.ts';
+import { itemKey, partitionOf } from '../../impl/dynamo-store/items.ts';
+import type { Operation, Setting } from '../../impl/dynamo-store/message.ts';
+import { keepsAny } from '../../impl/dynamo-store/spare.ts';
+import { entriesIn, type NodeState, ownersOf, rangesIn, settingOf, spareIn } from './layout.ts';
+import { entryRecords } from './operations.ts';
 
 type Entries = ReadonlyMap<string, Entry>;
+type StateOf = (node: NodeId) => NodeState | undefined;
 
 export function unsettled(world: World): string | undefined {
-  const [first, ...others] = replicasOf(world).map((name) => entriesOf(world, name));
-  const entries = first as Entries;
-  const told = textOf(entries);
-  if (others.some((other) => textOf(other) !== told))
-    return 'replicas differ: ReplicasConvergeProp';
-  if (keepsAny(world.nodes.get('spare')?.state as Spare))
-    return 'a hint is still kept: HintDeliveredProp';
-  const waiting = replicasOf(world).find((name) => replicaIn(world, name).behind.length > 0);
+  const setting = settingOf(world.protocol);
+  const stateOf: StateOf = (node) => world.nodes.get(node)?.state as NodeState | undefined;
+  const entries = new Map(setting.replicas.flatMap((node) => entriesAt(stateOf(node))));
+  return unconverged(setting, stateOf) ?? lostWrite(world, entries);
+}
+
+export function unconverged(setting: Setting, stateOf: StateOf): string | undefined {
+  const stores = setting.replicas.map((node) => [node, new Map(entriesAt(stateOf(node)))] as const);
+  const entries: Entries = new Map(stores.flatMap(([, store]) => [...store]));
+  for (const [key, { versions }] of entries) {
+    const owners = ownersOf(setting, partitionOf(key));
+    const wanted = (node: NodeId) => JSON.stringify(owners.includes(node) ? versions : undefined);
+    if (stores.some(([node, store]) => JSON.stringify(store.get(key)?.versions) !== wanted(node)))
+      return 'replicas differ: ReplicasConvergeProp';
+  }
+  const spares = [...setting.replicas, ...setting.spares].flatMap(
+    (node) => spareIn(stateOf(node)) ?? [],
+  );
+  if (spares.some(keepsAny)) return 'a hint is still kept: HintDeliveredProp';
+  const waiting = setting.replicas.find((node) =>
+    [...rangesIn(stateOf(node)).values()].some(({ behind }) => behind.length > 0),
+  );
   if (waiting !== undefined) return `${waiting} has not heard from all others: RestProp`;
   const dead = [...entries].find(([, entry]) => isDeleted(entry));
-  if (dead !== undefined) return `the tombstone of ${dead[0]} is still there: CollectedProp`;
-  return lostWrite(world, entries);
+  return dead && `the tombstone of ${dead[0]} is still there: CollectedProp`;
 }
 
-function replicaIn({ nodes }: World, name: string): Replica {
-  return (nodes.get(name) as NodeWorld).state as Replica;
-}
-
-function entriesOf(world: World, name: string): Entries {
-  const { entries } = replicaIn(world, name).tree;
-  return new Map([...entries.values()].flatMap((piece) => [...piece]));
-}
-
-function textOf(entries: Entries): string {
-  return JSON.stringify([...entries].map(([key, { versions }]) => [key, versions]).sort());
+function entriesAt(state: NodeState | undefined) {
+  return [...rangesIn(state).values()].flatMap(entriesIn);
 }
 
 /** A strong put can have replaced any write that it did not precede; a weak one only what it named. */
 function lostWrite(world: World, entries: Entries): string | undefined {
   const puts = world.history.flatMap(({ operation, outcome, invoke, return: end }) => {
     const asked = operation as Operation;
-    return asked.type === 'put' ? [{ ...asked, outcome, invoke, end }] : [];
+    if (asked.type !== 'put') return [];
+    return [{ ...asked, key: itemKey(asked.key, asked.sort), outcome, invoke, end }];
   });
   for (const { key, value, dot } of versionsMade(world)) {
     const put = puts.find((one) => one.key === key && one.value === value);
@@ -64,7 +71,7 @@ function lostWrite(world: World, entries: Entries): string | undefined {
 }
 
 function versionsMade(world: World) {
-  return replicasOf(world).flatMap((name) =>
+  return settingOf(world.protocol).replicas.flatMap((name) =>
     entryRecords(world, name).flatMap(({ key, made, entry: { versions } }) => {
       const [newest] = versions;
       return made === undefined || newest === undefined ? [] : [{ key, ...newest }];

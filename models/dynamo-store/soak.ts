@@ -1,15 +1,16 @@
 /** The soak: strong and weak operations on a few keys. Slow clients leave pauses in which tombstones are collected. */
-import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
+import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
-import { isDeleted } from '../../impl/dynamo-store/entry.ts';
-import { rootHash } from '../../impl/dynamo-store/merkle.ts';
-import { type Found, type Operation, ticks } from '../../impl/dynamo-store/message.ts';
-import type { Replica } from '../../impl/dynamo-store/replica.ts';
-import { valueAt } from '../../impl/lib/collections/large-map.ts';
+import type { Found } from '../../impl/dynamo-store/entry.ts';
+import { type Listing, type Operation, ticks } from '../../impl/dynamo-store/message.ts';
+import { type NodeState, settingOf } from './layout.ts';
+import { unconverged } from './siblings.ts';
 import { neighbour } from './workload.ts';
 
 interface Setting {
   readonly replicas: number;
+  /** If given, the nodes form a ring with this replication factor, and the items have sort keys. */
+  readonly factor?: number;
   readonly keys: number;
   /** A client's longest pause. */
   readonly thinkTicks: number;
@@ -39,9 +40,43 @@ function load({ setting, random, sequence, last, faulty }: SoakClientView<Settin
   return random.chance(0.5) ? { type: 'get', key, strong } : { type: 'put', key, value, strong };
 }
 
-function replicasIn({ setting, state }: SoakView<Setting>): readonly Replica[] {
-  return nodeNames('n', setting.replicas).flatMap((name) => state<Replica>(name) ?? []);
+const partitions = ['x', 'x1', neighbour];
+const sorts = ['', '1', '10', '9'];
+const pageMax = 3;
+
+/** Most operations are on one partition, so that its items are often stale at a replica. */
+function tableLoad({ random, sequence, last, faulty }: SoakClientView<Setting>): Operation {
+  const key = random.chance(0.7) ? 'x' : random.pick(partitions);
+  const strong = random.chance(faulty.length > 0 ? 0.5 : 0.8);
+  const sort = random.pick(sorts);
+  const listing = (last?.outcome?.type === 'ok' ? last.outcome.output : null) as Listing | null;
+  if (last !== undefined && listing?.next)
+    return { type: 'query', key: (last.operation as Operation).key, from: listing.next, strong };
+  if (random.chance(0.6))
+    return { type: 'put', key, sort, value: random.chance(0.4) ? null : `v${sequence}`, strong };
+  const range = random.pick([{}, { from: sort }, { to: sort }]);
+  return { type: 'query', key, ...range, limit: 1 + random.below(4), strong };
 }
+
+function finalReads({ setting }: SoakClientView<Setting>): readonly Operation[] {
+  if (setting.factor === undefined) return keys.map((key) => ({ type: 'get', key, strong: true }));
+  return partitions.flatMap((key) =>
+    ['', '9'].map((from) => ({ type: 'query', key, from, strong: true }) as const),
+  );
+}
+
+/** Two rounds to all replicas and one to the author. Meanwhile each replica of each range compares roots once in a period. */
+function messagesPerOperation({ replicas, factor = replicas, thinkTicks }: Setting): number {
+  const ranges = factor === replicas ? 1 : partitions.length;
+  return 4 * factor + 2 + (2 * ranges * factor * thinkTicks) / ticks.compare;
+}
+
+/** A put may be retried once to all replicas with a hint for each, and then be repaired by a read or a handoff. */
+const messagesWithFault = (setting: Setting): number => 2 * messagesPerOperation(setting);
+
+/** The largest usual message has the 16 hashes below a node of the Merkle tree. */
+const messageBytes = 16 * 80;
+const clients = ['alice', 'bob'];
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -49,18 +84,21 @@ export const soak = defineSoak({
       { replicas: 3, keys: 1, thinkTicks: 6 },
       { replicas: 5, keys: 3, thinkTicks: 6 },
       { replicas: 3, keys: 1, thinkTicks: slowTicks },
+      { replicas: 4, factor: 3, keys: 3, thinkTicks: 6 },
     ),
-  cluster: ({ replicas }) =>
+  cluster: ({ replicas, factor = replicas }) =>
     dynamoStore({
       replicas: nodeNames('n', replicas),
+      replicationFactor: factor,
       spares: ['spare'],
-      clients: ['alice', 'bob'],
+      clients,
+      pageMax,
     }),
   servers: ({ replicas }) => nodeNames('n', replicas),
-  load,
+  load: (view) => (view.setting.factor === undefined ? load(view) : tableLoad(view)),
   thinkTicks: ({ setting }) => [0, setting.thinkTicks],
   giveUpTicks,
-  finalReads: () => keys.map((key) => ({ type: 'get', key, strong: true })),
+  finalReads,
   faults: { crashable: ({ replicas }) => [...nodeNames('n', replicas), 'spare'] },
   survives: ['minority down', 'outbound partition', 'partial partition'],
   recoversFrom: [
@@ -69,8 +107,9 @@ export const soak = defineSoak({
     { name: 'replicas store no copies', blocks: ({ type }) => type === 'Store' },
   ],
   condition: true,
-  runs: 7,
-  ticks: ({ thinkTicks }) => Math.max(120, 8 * thinkTicks),
+  runs: 10,
+  // A table takes longer until all of its items have been written.
+  ticks: ({ thinkTicks, factor }) => Math.max(factor === undefined ? 120 : 240, 8 * thinkTicks),
   // A replica compares with one other in each period. Entries, then floors, must each spread and be confirmed.
   settleTicks: ({ replicas }) => 4 * replicas * ticks.compare,
   bounds: {
@@ -78,9 +117,14 @@ export const soak = defineSoak({
     failoverTicks: ({ thinkTicks }) => 2 * (thinkTicks + callTicks) + giveUpTicks,
     starvationTicks: ({ thinkTicks }) => thinkTicks + callTicks + 1,
     errorRate: 0,
-    // Two rounds to all replicas and one to the author. Meanwhile each replica compares roots once in a period.
-    messagesPerOperation: ({ replicas, thinkTicks }) =>
-      4 * replicas + 2 + (2 * replicas * thinkTicks) / ticks.compare,
+    errorRateWithFault: 0,
+    messagesPerOperation,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => messagesPerOperation(setting) * messageBytes,
+    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
+    // No retry storm: an outage causes no more traffic than clients that call without a pause.
+    messagesPerTickInOutage: (setting) =>
+      (clients.length * messagesPerOperation({ ...setting, thinkTicks: 0 })) / callTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // Each replica keeps a few siblings of each key.
@@ -89,20 +133,9 @@ export const soak = defineSoak({
   },
   checks: [
     {
-      name: 'all replicas have the same entries',
+      name: 'the replicas of each key have the same versions, and no hints or deleted keys are left',
       at: 'rest',
-      holds: (view) => new Set(replicasIn(view).map(({ tree }) => rootHash(tree))).size === 1,
-    },
-    {
-      name: 'deleted keys take no space',
-      at: 'rest',
-      holds: (view) =>
-        replicasIn(view).every(({ tree }) =>
-          keys.every((key) => {
-            const entry = valueAt(tree.entries, key);
-            return entry === undefined || !isDeleted(entry);
-          }),
-        ),
+      holds: ({ protocol, state }) => unconverged(settingOf(protocol), state<NodeState>) ?? true,
     },
   ],
 });

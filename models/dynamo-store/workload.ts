@@ -12,12 +12,14 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Found, Operation } from '../../impl/dynamo-store/message.ts';
-import { kindOf, watched } from './operations.ts';
+import type { Client } from '../../impl/dynamo-store/client.ts';
+import type { Found } from '../../impl/dynamo-store/entry.ts';
+import type { Operation } from '../../impl/dynamo-store/message.ts';
+import { isWatched, kindOf, watched } from './operations.ts';
 import { unsettled } from './siblings.ts';
 
 export type Call = Extract<Event, { type: 'call' }> & { readonly operation: Operation };
-type Options = { readonly key?: string; readonly strong?: boolean };
+type Options = { readonly key?: string; readonly sort?: string; readonly strong?: boolean };
 
 /** A key in the same leaf of the Merkle tree. */
 export const neighbour = 'cart x';
@@ -37,16 +39,16 @@ export const put = (
 ): Call => ({ type: 'call', node, operation: { type: 'put', key, value, ...options } });
 const strong = { strong: true };
 /** After how many events a client may give up. */
-const patience = 40;
+export const giveUpEvents = 40;
 
 /** Each client reads, writes and deletes, strongly or not. A weak put may replace what its client has read last. */
 export function anything({ callsMax = Infinity, kindMax = Infinity } = {}) {
   return (world: World): readonly Event[] => {
     const free = freeClients(world, callsMax);
-    // Whose turn it is.
+    // The clients take turns.
     const client = free[world.history.length % Math.max(1, free.length)];
     const calls = client === undefined ? [] : callsBy(world, client, kindMax);
-    return [...calls, ...giveUpAfter(world, patience)];
+    return [...calls, ...giveUpAfter(world, giveUpEvents)];
   };
 }
 
@@ -68,8 +70,9 @@ function callsBy(world: World, client: NodeId, kindMax: number): readonly Call[]
   const value = `${client} ${callsOf(world, client) + 1}`;
   const last = lastOperation(world.history, client);
   const read = last?.outcome?.type === 'ok' ? (last.outcome.output as Found | null) : null;
-  const key = (last?.operation as Operation | undefined)?.key;
-  const replacing = read && key !== undefined ? { key, context: read.context } : {};
+  const asked = last?.operation as Operation | undefined;
+  const isPlain = asked?.type === 'get' && asked.sort === undefined;
+  const replacing = read && isPlain ? { key: asked.key, context: read.context } : {};
   const counts = countsOf(world);
   return [
     // Most of them are weak puts: only these leave hints, and only where replicas answer late.
@@ -86,7 +89,7 @@ function callsBy(world: World, client: NodeId, kindMax: number): readonly Call[]
     get(client, { key: neighbour }),
     put(client, value, { key: neighbour }),
   ].filter(
-    ({ operation }) => operation.key !== watched || (counts.get(kindOf(operation)) ?? 0) < kindMax,
+    ({ operation }) => !isWatched(operation) || (counts.get(kindOf(operation)) ?? 0) < kindMax,
   );
 }
 
@@ -94,7 +97,7 @@ function callsBy(world: World, client: NodeId, kindMax: number): readonly Call[]
 function countsOf({ history }: World): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { operation } of history as readonly { readonly operation: Operation }[]) {
-    if (operation.key !== watched) continue;
+    if (!isWatched(operation)) continue;
     const kind = kindOf(operation);
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
@@ -109,10 +112,18 @@ export function each(...calls: readonly Call[]) {
 
 /** When the faults have stopped, every client has an answer, and the replicas have the same data. */
 export function settled(world: World, run: FinishedRun): string | undefined {
-  const [open] = openOperations(world);
+  const open = openOperations(world).find(({ process }) => !hasLostAuthor(world, process));
   if (open !== undefined) return `${open.process} waits for an answer`;
+  // Replicas come to rest only when all of them are up.
+  if ([...world.nodes.values()].some(({ up }) => !up)) return idleTimer(run);
   const first = run.steps[0]?.before ?? world;
   return unsettled(world) ?? restless(world) ?? restless(first) ?? putOff(run) ?? idleTimer(run);
+}
+
+/** A put waits for the one replica that it has asked to create its version. See the README. */
+function hasLostAuthor({ nodes }: World, client: NodeId): boolean {
+  const open = (nodes.get(client)?.state as Client | undefined)?.open;
+  return open?.phase === 'write' && nodes.get(open.author)?.up === false;
 }
 
 /** Replicas that are written to all the time have to compare as well. */

@@ -5,4 +5,13 @@
 (***************************************************************************)
 EXTENDS DynamoQuorum
 
+\* As in DynamoClients.tla, but replicas that agree may be silent.
+Fairness ==
+    \A n \in Replica :
+        /\ WF_vars((\E m \in Replica : store[m] # store[n]) /\ Tell(n))
+        /\ WF_vars(HandOff(n)) /\ WF_vars(DropHint(n))
+        /\ WF_vars(\E known \in sent : Store(n, known))
+
+FairSpec == Spec /\ Fairness
+
 ============================================================================

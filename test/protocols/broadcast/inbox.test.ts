@@ -25,13 +25,12 @@ test('a subscriber that stops polling stops the sender, and then misses nothing'
   expect(polled(stage, 'bob', 1)).toEqual(['two', 'three']);
 });
 
-test('applications that all wait for their broadcasts do not block each other with full inboxes', () => {
-  const nodes = ['alice', 'bob', 'carol'];
+test('applications that wait for their broadcasts do not block each other with full inboxes', () => {
   const stage = new Stage({ inboxMax: 1 });
-  for (const node of nodes) polled(stage, node, 0);
-  for (const node of nodes) stage.say(node, node);
-  stage.arrive('alice to bob', 'bob to carol', 'carol to alice').hearAll();
-  expect(stage.outcomes().slice(3)).toEqual(['alice 1', 'bob 1', 'carol 1']);
+  for (const node of ['alice', 'bob', 'carol']) polled(stage, node, 0);
+  stage.say('bob', 'two').say('carol', 'three').lose();
+  stage.say('alice', 'one').hearAll().settle();
+  expect(stage.outcomes().slice(3)).toEqual(['bob 1', 'carol 1', 'alice 1']);
 });
 
 test('a poll returns no more than fits into a frame, and the next one continues', () => {

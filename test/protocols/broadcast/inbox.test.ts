@@ -30,7 +30,10 @@ test('applications that wait for their broadcasts do not block each other with f
   for (const node of ['alice', 'bob', 'carol']) polled(stage, node, 0);
   stage.say('bob', 'two').say('carol', 'three').lose();
   stage.say('alice', 'one').hearAll().settle();
-  expect(stage.outcomes().slice(3)).toEqual(['bob 1', 'carol 1', 'alice 1']);
+  expect(stage.outcomes().slice(3, 6)).toEqual(['bob waits', 'carol 1', 'alice 1']);
+  // Bob now waits only for applications that are free to poll.
+  polled(stage, 'carol', 2);
+  expect(stage.settle().outcomes().slice(3, 6)).toEqual(['bob 1', 'carol 1', 'alice 1']);
 });
 
 test('a poll returns no more than fits into a frame, and the next one continues', () => {

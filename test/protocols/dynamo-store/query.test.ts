@@ -40,7 +40,8 @@ function scan(stage: PlainStage, range: object): readonly (readonly string[])[] 
     const operation = { type: 'query', key: 'cart', ...range, ...start };
     expect(store.validateOperation?.(operation, 'alice')).toBeUndefined();
     stage.take({ type: 'call', node: 'alice', operation });
-    const { output } = stage.settle().world.history.at(-1)?.outcome as { output: Listing };
+    const outcome = stage.settle().world.history.at(-1)?.outcome;
+    const { output } = outcome as { readonly output: Listing };
     pages.push(output.items.map(({ sort }) => sort));
     if (output.next === null) return pages;
     start = { from: output.next };

@@ -1,28 +1,31 @@
-/**
- * `lockstep judge`: checks a recorded history against a sequential object (judge-object.ts) or a
- * replicated data type (judge-replicated.ts). Transactions have no object and are checked against
- * isolation levels (judge-transactions.ts).
- */
-import { isTransactional } from '../harness/consistency/formats/jepsen-transactions.ts';
-import { CommandError } from './command/command-error.ts';
-import { exitCodes } from './command/exit-codes.ts';
-import { historyText } from './judge/history-file.ts';
-import { judgeObjectFile, type ObjectOptions } from './judge/judge-object.ts';
-import { isReplicated, judgeReplicatedFile } from './judge/judge-replicated.ts';
-import { judgeTransactionFile, type LevelOptions } from './judge/judge-transactions.ts';
-import { objectHint } from './judge/objects.ts';
-
-export interface JudgeOptions extends LevelOptions, ObjectOptions {
-  readonly object?: string;
-}
+/** `lockstep judge`: reads a recorded history, and prints its verdict or converts it to another format. */
+import { exitCodeOf } from './command/exit-codes.ts';
+import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
+import { bracket, command, plain, print, printJson } from './command/output.ts';
+import { checkHistory, type JudgeOptions } from './judge/check-history.ts';
+import { convertHistory } from './judge/convert-history.ts';
+import { flagsOf } from './judge/history-report.ts';
+import { estimatedBytes, historyPaths, openHistory } from './judge/history-source.ts';
 
 /** Returns the exit code. */
-export async function judge(file: string, options: JudgeOptions): Promise<number> {
-  if (options.object !== undefined && isReplicated(options.object))
-    return judgeReplicatedFile(file, options.object, options);
-  if (options.object !== undefined) return judgeObjectFile(file, options.object, options);
-  const text = historyText(file);
-  if (isTransactional(text)) return judgeTransactionFile(file, text, options);
-  const message = `${file} contains no transactions, so --object must name the type of object`;
-  throw new CommandError(exitCodes.usage, message, objectHint());
+export async function judge(words: readonly string[], options: JudgeOptions): Promise<number> {
+  const paths = historyPaths(words);
+  if (needsMemoryGuard(estimatedBytes(paths))) {
+    const flags = flagsOf(options, Object.keys(options) as (keyof JudgeOptions)[]);
+    return runWithMemoryGuard(['judge', ...flags, '--', ...words]);
+  }
+  const source = openHistory(paths);
+  if (options.convert !== undefined) return convertHistory(source, options.convert, options);
+  const report = await checkHistory(source, options);
+  const { verdict } = report;
+  const exitCode = exitCodeOf(verdict);
+  if (options.json === true) {
+    printJson({ verdict, exitCode, ...report.data() });
+    return exitCode;
+  }
+  for (const line of report.explanation()) print(plain(line));
+  print(`${bracket(verdict)} ${report.summary}`);
+  if (report.page !== undefined) print(report.page);
+  if (verdict !== 'ok') print(command('npx', 'lockstep', 'judge', ...words, ...report.flags));
+  return exitCode;
 }

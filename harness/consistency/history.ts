@@ -13,6 +13,8 @@ export type OutcomeType = 'ok' | 'fail' | 'info';
 
 /** The location of an operation or transaction in its source file. No verdict depends on it. */
 export interface Origin {
+  /** Set if the history was read from several files. */
+  readonly file?: string;
   /** Counted from 1. In a file of events, the line of the completion, or of the invocation if there is none. */
   readonly line?: number;
   /** The time on that line: `invoke`, or Jepsen's `:time`. It is a string if a number would round it. */
@@ -35,6 +37,11 @@ export interface Operation<Input = unknown, Output = unknown> extends Origin {
   readonly return: number;
   /** Absent unless `ok`. */
   readonly output?: Output;
+  /**
+   * Marks a read that was made after the system had time to converge. If a history has such reads, only they decide
+   * eventual consistency.
+   */
+  readonly isFinal?: boolean;
 }
 
 /** The operations of a concurrent execution, in any order. */

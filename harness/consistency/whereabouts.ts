@@ -1,8 +1,13 @@
 /** Locates an operation or transaction for an explanation: its line, its time, and the faults active then. */
 import type { Fault } from './faults.ts';
-import type { Operation } from './history.ts';
+import type { Operation, Origin } from './history.ts';
 
-type Located = Pick<Operation, 'invoke' | 'return' | 'line' | 'time'>;
+type Located = Pick<Operation, 'invoke' | 'return'> & Origin;
+
+/** `line 6`, or `client-2.ndjson:6` in a history of several files. */
+export function lineText({ file, line }: Origin): string {
+  return file === undefined ? `line ${line}` : `${file}:${line}`;
+}
 
 /** `line 6, time 50, during partition n3`. Parts that are not known are left out, so the text may be empty. */
 export function whereabouts(operation: Located, faults: readonly Fault[] = []): string {
@@ -11,7 +16,7 @@ export function whereabouts(operation: Located, faults: readonly Fault[] = []): 
   const end = Number.isFinite(operation.return) ? operation.return : invoke + 1;
   const active = faultsBetween(faults, invoke, end);
   const parts: string[] = [];
-  if (line !== undefined) parts.push(`line ${line}`);
+  if (line !== undefined) parts.push(lineText(operation));
   if (time !== undefined) parts.push(`time ${time}`);
   if (active !== '') parts.push(`during ${active}`);
   return parts.join(', ');

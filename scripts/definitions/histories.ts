@@ -6,9 +6,13 @@ import { jsonCommand } from './define.ts';
 export function addJudge(program: Command): void {
   jsonCommand(
     program,
-    'judge <history>',
+    'judge <history...>',
     'check a recorded history for linearizability, or for another consistency or isolation level',
   )
+    .addHelpText(
+      'after',
+      '\nA history is a file, several files, a Jepsen or Maelstrom store folder, or - for standard input.',
+    )
     .option(
       '--object <name>',
       'the object type: register, kv, ..., or a .tla or .ts file; omit it for transactions',

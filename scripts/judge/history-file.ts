@@ -1,10 +1,9 @@
 /**
- * Reads the history of an object from a file. The format is detected unless --format is given.
+ * Reads the history of an object from its files. The format is detected unless --format is given.
  * Errors name their line.
  */
 import type { Fault } from '../../harness/consistency/faults.ts';
 import type { FormatProblem } from '../../harness/consistency/formats/format-problem.ts';
-import { withoutPrefixes } from '../../harness/consistency/formats/log-prefix.ts';
 import {
   detectFormat,
   type FormatName,
@@ -13,68 +12,74 @@ import {
   readRecording,
 } from '../../harness/consistency/formats/read-history.ts';
 import { withPlainReplies } from '../../harness/consistency/formats/replies.ts';
+import type { Vocabulary } from '../../harness/consistency/formats/vocabulary.ts';
 import type { History } from '../../harness/consistency/history.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { readText } from '../repository.ts';
-import type { Judged } from './objects.ts';
+import type { HistorySource } from './history-source.ts';
 
 export interface HistoryFile {
   readonly history: History;
   readonly format: FormatName;
   /** Notes on how ambiguous input was interpreted. */
   readonly notes: readonly string[];
-  readonly faults: () => readonly Fault[];
+  readonly faults: readonly Fault[];
 }
 
 /** Rejects malformed files. Whether the operations make sense is left to the checker. */
 export function readHistoryFile(
-  file: string,
-  { vocabulary }: Judged,
+  source: HistorySource,
+  vocabulary: Vocabulary | undefined,
   asked: string | undefined,
 ): HistoryFile {
-  const text = historyText(file);
-  const format = formatOf(file, text, asked);
+  const format = formatOf(source, asked);
   const meaning = vocabulary === undefined ? undefined : meaningOf(vocabulary, format);
-  const parsed = readRecording(text, format, meaning);
-  if (!parsed.ok) throw refusal(file, parsed.problems, format);
-  const notes = (parsed.notes ?? []).map((note) => `${file}: ${note}`);
-  const { history, faults } = parsed.value;
-  return { history, format, notes, faults: () => faults };
+  const parsed = readRecording(source.files, format, meaning);
+  if (!parsed.ok) throw refusal(source, parsed.problems, format);
+  return { ...parsed.value, format, notes: notesOf(source, parsed.notes) };
 }
 
 /** The same file with its replies in the form that the object expects. `--convert` keeps them as they were written. */
 export function withRepliesOf(
-  { vocabulary }: Judged,
-  file: string,
+  vocabulary: Vocabulary | undefined,
+  source: HistorySource,
   read: HistoryFile,
 ): HistoryFile {
   if (vocabulary === undefined) return read;
   const parsed = withPlainReplies(read.history, vocabulary);
-  if (!parsed.ok) throw refusal(file, parsed.problems, read.format);
-  const notes = (parsed.notes ?? []).map((note) => `${file}: ${note}`);
-  return { ...read, history: parsed.value, notes: [...read.notes, ...notes] };
+  if (!parsed.ok) throw refusal(source, parsed.problems, read.format);
+  const notes = [...read.notes, ...notesOf(source, parsed.notes)];
+  return { ...read, history: parsed.value, notes };
 }
 
-/** The file's text, without any logger prefixes on its lines. */
-export function historyText(file: string): string {
-  const text = readText(file);
-  return detectFormat(text) === undefined ? withoutPrefixes(text) : text;
+/** With several files, a note names its file itself. */
+function notesOf({ name, files }: HistorySource, notes: readonly string[] = []): readonly string[] {
+  return files.length > 1 ? notes : notes.map((note) => `${name}: ${note}`);
 }
 
-export function formatOf(file: string, text: string, asked: string | undefined): FormatName {
-  const format = asked === undefined ? detectFormat(text) : formatNamed(asked);
-  if (format !== undefined) return format;
-  const formats = `Formats: ${formatNames.join(', ')}`;
-  throw new CommandError(exitCodes.usage, `${file}:1: unknown history format`, formats);
+/** All files must have one format. Empty ones, of clients that did nothing, are ignored. */
+export function formatOf({ files }: HistorySource, asked: string | undefined): FormatName {
+  if (asked !== undefined) return formatNamed(asked);
+  const filled = files.filter(({ start }) => /\S/.test(start));
+  const formats = (filled.length > 0 ? filled : files).map(({ name, start }) => {
+    const format = detectFormat(start);
+    if (format !== undefined) return format;
+    const hint = `Formats: ${formatNames.join(', ')}`;
+    throw new CommandError(exitCodes.usage, `${name}:1: unknown history format`, hint);
+  });
+  const kinds = formats.map((format) => (format === 'json' ? 'ndjson' : format));
+  const other = kinds.findIndex((kind) => kind !== kinds[0]);
+  if (other < 0) return formats[0]!;
+  const message = `${filled[0]!.name} is ${formats[0]}, but ${filled[other]!.name} is ${formats[other]}: the files of one history must have one format`;
+  throw new CommandError(exitCodes.usage, message);
 }
 
 export function refusal(
-  file: string,
+  { name }: HistorySource,
   problems: readonly FormatProblem[],
   format: FormatName,
 ): CommandError {
-  const lines = problems.map(({ line, message }) => `${file}:${line}: ${message}`);
+  const lines = problems.map(({ file = name, line, message }) => `${file}:${line}: ${message}`);
   return new CommandError(
     exitCodes.usage,
     lines.join('\n'),

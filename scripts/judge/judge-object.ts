@@ -17,44 +17,39 @@ import {
 import { drawViolation } from '../../harness/consistency/pictures/linearizability-page.ts';
 import { type Untied, untied } from '../../harness/consistency/ties.ts';
 import { CommandError } from '../command/command-error.ts';
-import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
-import { bracket, command, duration, plain, plural, print, printJson } from '../command/output.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { duration, plain, plural } from '../command/output.ts';
 import { writePage } from '../command/page-file.ts';
 import { progressLine } from '../command/progress.ts';
-import { convertHistory } from './convert-history.ts';
 import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
 import { fittedTo } from './fitted-object.ts';
 import { readHistoryFile, withRepliesOf } from './history-file.ts';
+import { flagsOf, type HistoryReport } from './history-report.ts';
+import type { HistorySource } from './history-source.ts';
+import { convergenceAdvice, convergentTypes, judgeConvergence } from './judge-findings.ts';
 import { adviceFor, type Limits } from './judge-hints.ts';
 import { judgeRegisterLevels } from './judge-registers.ts';
 import type { LevelOptions } from './judge-transactions.ts';
 import { type Judged, objectNamed } from './objects.ts';
 
-export interface ObjectOptions extends LevelOptions {
-  readonly format?: string;
-  /** Print the history in this format instead of checking it. */
-  readonly convert?: string;
-  readonly seconds?: number;
-}
-
-/** Returns the exit code. */
 export async function judgeObjectFile(
-  file: string,
+  source: HistorySource,
   name: string,
-  options: ObjectOptions,
-): Promise<number> {
+  options: LevelOptions,
+): Promise<HistoryReport> {
   const named = await objectNamed(name, options.initial);
-  const read = readHistoryFile(file, named, options.format);
-  if (options.convert !== undefined) return convertHistory(read.history, named, options.convert);
-  const { history: asWritten, notes, faults } = withRepliesOf(named, file, read);
+  const read = readHistoryFile(source, named.vocabulary, options.format);
+  const { history: asWritten, notes, faults } = withRepliesOf(named.vocabulary, source, read);
   const judged = fittedTo(named, asWritten, options.initial);
   const { object } = judged;
   for (const note of notes) process.stderr.write(`${plain(note)}\n`);
   const ordered = untied(asWritten);
+  if (options.level === 'eventual' && convergentTypes.has(name))
+    return judgeConvergence(name, { history: ordered.history, faults }, options);
   if (options.level !== undefined || options.all === true) {
     const isCertain = ordered.loose === undefined;
     const levels = { history: isCertain ? ordered.history : asWritten, object, faults };
-    return judgeRegisterLevels(file, levels, options);
+    return judgeRegisterLevels(name, levels, options);
   }
   const begin = performance.now();
   // One deadline for the verdict, the explanation, the advice and the picture.
@@ -70,17 +65,23 @@ export async function judgeObjectFile(
       ? shrinkViolation(history, object, verdict, { millisMax: limits.millisLeft() })
       : undefined;
   const known = { history, faults, judged, limits, verdict, contradiction };
-  const report = { file, name, options, seconds, ...known };
+  const report = { name, options, seconds, ...known };
   if (options.html !== undefined) writePicture(report, options.html);
-  return options.json === true ? printReportJson(report) : printReport(report);
+  return {
+    verdict: verdictOf(report),
+    data: () => dataOf(report),
+    explanation: () => linesOf(report),
+    summary: `${plural(history.length, 'operation')} on a ${object.name} in ${duration(seconds)}`,
+    page: verdict.verdict === 'violation' ? options.html : undefined,
+    flags: ['--object', name, ...flagsOf(options, ['format', 'initial', 'budget', 'seconds'])],
+  };
 }
 
 interface Report {
-  readonly file: string;
   readonly name: string;
-  readonly options: ObjectOptions;
+  readonly options: LevelOptions;
   readonly history: History;
-  readonly faults: () => readonly Fault[];
+  readonly faults: readonly Fault[];
   readonly judged: Judged;
   readonly limits: Limits;
   readonly verdict: Verdict;
@@ -149,32 +150,32 @@ function explanationOf(report: Report): string {
     judged.object,
     contradiction,
     verdict.partition,
-    faults(),
+    faults,
   );
-  const advice = adviceFor(verdict, report);
+  const advice = adviceFor(verdict, report) ?? convergenceAdvice(report.name, history);
   return advice === undefined ? words : `${words}\n\n${advice}`;
 }
 
 const level = 'linearizable';
 
-function printReportJson(report: Report): number {
+function dataOf(report: Report): object {
   const { history, judged, verdict, contradiction, seconds } = report;
   const finalVerdict = verdictOf(report);
-  const exitCode = exitCodeOf(finalVerdict);
   const witness =
     verdict.verdict === 'violation' && contradiction !== undefined
       ? {
           partition: verdict.partition,
           operations: contradiction.core,
           lines: contradiction.core.map((index) => history[index]!.line),
+          ...(history[0]?.file !== undefined && {
+            files: contradiction.core.map((index) => history[index]!.file),
+          }),
           stuck: contradiction.stuck,
           minimal: contradiction.minimal,
           words: explanationOf(report),
         }
       : null;
-  printJson({
-    verdict: finalVerdict,
-    exitCode,
+  return {
     object: judged.object.name,
     operations: history.length,
     seconds,
@@ -183,27 +184,14 @@ function printReportJson(report: Report): number {
     weakestViolated: finalVerdict === 'violation' ? level : null,
     witness,
     ...(verdict.verdict === 'unknown' && { reason: verdict.reason, problems: verdict.problems }),
-  });
-  return exitCode;
+  };
 }
 
-function printReport(report: Report): number {
-  const { file, name, options, history, judged, verdict, seconds } = report;
-  const words = explanationOf(report);
-  if (words !== '') print(`${plain(words)}\n`);
-  if (verdict.verdict === 'unknown') print(plain(verdict.reason));
-  const finalVerdict = verdictOf(report);
-  if (finalVerdict === 'vacuous') print(lackOfEvidence(history));
-  const many = plural(history.length, 'operation');
-  print(`${bracket(finalVerdict)} ${many} on a ${judged.object.name} in ${duration(seconds)}`);
-  if (options.html !== undefined && verdict.verdict === 'violation') print(options.html);
-  const extra = (['format', 'initial', 'budget', 'seconds'] as const).flatMap((option) => {
-    const value = options[option];
-    return value === undefined ? [] : [`--${option}`, String(value)];
-  });
-  if (finalVerdict !== 'ok')
-    print(command('npx', 'lockstep', 'judge', file, '--object', name, ...extra));
-  return exitCodeOf(finalVerdict);
+function linesOf(report: Report): readonly string[] {
+  const { history, verdict } = report;
+  if (verdict.verdict === 'violation') return [`${explanationOf(report)}\n`];
+  if (verdict.verdict === 'unknown') return [verdict.reason];
+  return verdictOf(report) === 'vacuous' ? [lackOfEvidence(history)] : [];
 }
 
 function writePicture(report: Report, path: string): void {
@@ -214,7 +202,7 @@ function writePicture(report: Report, path: string): void {
     path,
     drawViolation(history, judged.object, verdict, {
       ...known,
-      faults: faults(),
+      faults,
       millisMax: limits.millisLeft(),
     }),
   );

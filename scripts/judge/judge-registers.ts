@@ -31,19 +31,11 @@ import {
 import { lostWrites } from '../../harness/consistency/transactions/lost-writes.ts';
 import { lostWritesText } from '../../harness/consistency/transactions/summary.ts';
 import { CommandError } from '../command/command-error.ts';
-import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
-import {
-  bracket,
-  command,
-  duration,
-  plain,
-  plural,
-  print,
-  printJson,
-  table,
-} from '../command/output.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { bracket, duration, plural, table } from '../command/output.ts';
 import { writePage } from '../command/page-file.ts';
 import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
+import { flagsOf, type HistoryReport } from './history-report.ts';
 import { type LevelOptions, limitsOf } from './judge-transactions.ts';
 
 /** A level, or a bound on staleness. */
@@ -52,13 +44,15 @@ type Asked = { readonly level: RegisterLevel } | StalenessBound;
 interface Subject {
   readonly history: History;
   readonly object: AnyObject;
-  readonly faults: () => readonly Fault[];
+  readonly faults: readonly Fault[];
 }
 
-/** Returns the exit code. */
-export function judgeRegisterLevels(file: string, given: Subject, options: LevelOptions): number {
-  let faults: readonly Fault[] | undefined;
-  const subject = { ...given, faults: () => (faults ??= given.faults()) };
+/** `name`: the value of `--object`. */
+export function judgeRegisterLevels(
+  name: string,
+  subject: Subject,
+  options: LevelOptions,
+): HistoryReport {
   const { history, object } = subject;
   const level = options.level ?? 'linearizable';
   const asked = askedFor(level);
@@ -73,41 +67,43 @@ export function judgeRegisterLevels(file: string, given: Subject, options: Level
     options.html === undefined ? undefined : pageOf(answer, judgement, { ...subject, level });
   if (options.html !== undefined && page !== undefined) writePage(options.html, page);
   const verdict = verdictWithEvidence(answer.verdict, history);
-  const exitCode = exitCodeOf(verdict);
-  if (options.json === true) {
-    const summary = { verdict, exitCode, operations: history.length, seconds };
-    printJson({
-      ...summary,
+  // Where a weaker level holds, a stale final read is expected. `eventual` is the exception: it
+  // lets any write win.
+  const showsLost = verdict === 'violation' || level === 'eventual' || options.all === true;
+  return {
+    verdict,
+    data: () => ({
+      operations: history.length,
+      seconds,
       object: object.name,
       level,
       ...dataOf(answer, judgement, level),
       lostWrites: lost && { lost: lost.lost, acknowledged: lost.acknowledged },
-    });
-    return exitCode;
-  }
-  if (options.all === true) print(plain(levelTable(judgement)));
-  for (const line of reportLines(answer, judgement)) print(plain(line));
-  // Where a weaker level holds, a stale final read is expected. `eventual` is the exception: it
-  // lets any write win.
-  const showsLost = verdict === 'violation' || level === 'eventual' || options.all === true;
-  if (showsLost && lost && compiled)
-    print(plain(lostWritesText(lost, compiled.transactions, subject.faults())));
-  if (verdict === 'vacuous') print(lackOfEvidence(history));
-  const many = plural(history.length, 'operation');
-  print(`${bracket(verdict)} ${level}: ${many} on a ${object.name} in ${duration(seconds)}`);
-  if (page !== undefined) print(options.html);
-  if (verdict !== 'ok')
-    print(command('npx', 'lockstep', 'judge', file, '--object', object.name, '--level', level));
-  return exitCode;
+    }),
+    explanation: () => [
+      ...(options.all === true ? [levelTable(judgement)] : []),
+      ...reportLines(answer, judgement),
+      ...(showsLost && lost && compiled
+        ? [lostWritesText(lost, compiled.transactions, subject.faults)]
+        : []),
+      ...(verdict === 'vacuous' ? [lackOfEvidence(history)] : []),
+    ],
+    summary: `${level}: ${plural(history.length, 'operation')} on a ${object.name} in ${duration(seconds)}`,
+    page: page === undefined ? undefined : options.html,
+    flags: ['--object', name, ...flagsOf(options, ['format', 'initial']), '--level', level],
+  };
 }
 
 function judged(asked: Asked, subject: Subject, options: LevelOptions, millisLeft: () => number) {
   const { history, object, faults } = subject;
-  const limits = { ...limitsOf(options), faults };
+  const limits = { ...limitsOf(options), faults: () => faults };
   const wanted = 'level' in asked ? asked.level : 'linearizable';
   const judgement = judgeRegisters(history, object, { ...limits, wanted });
   if ('level' in asked) return { judgement, found: judgement.levels[asked.level] };
-  const found = judgeStaleness(subject, judgement, asked, { ...limits, millisMax: millisLeft() });
+  const found = judgeStaleness(subject, judgement, asked, {
+    ...limits,
+    millisMax: millisLeft(),
+  });
   return { judgement, found };
 }
 
@@ -122,7 +118,7 @@ function explained(
   if (answer.verdict !== 'violation' || answer.unordered === undefined) return answer;
   const contradiction = shrinkViolation(history, object, answer.unordered, { millisMax });
   const { partition } = answer.unordered;
-  const words = explainContradiction(history, object, contradiction, partition, faults());
+  const words = explainContradiction(history, object, contradiction, partition, faults);
   return { ...answer, words, contradiction };
 }
 
@@ -134,9 +130,9 @@ function pageOf(
   if (answer.verdict !== 'violation') return undefined;
   const { unordered, shown, words, by, contradiction } = answer;
   if (unordered !== undefined && contradiction !== undefined)
-    return drawViolation(history, object, unordered, { contradiction, faults: faults() });
+    return drawViolation(history, object, unordered, { contradiction, faults });
   if (shown === undefined || compiled === undefined) return undefined;
-  return drawShown(compiled, { ...shown, title: `${by ?? level} is violated`, words }, faults());
+  return drawShown(compiled, { ...shown, title: `${by ?? level} is violated`, words }, faults);
 }
 
 function witnessOf(answer: RegisterVerdict, { index }: RegisterJudgement, level: string) {

@@ -5,6 +5,7 @@
  */
 import { type Recording, readNdjson } from '../../harness/consistency/formats/ndjson.ts';
 import { detectFormat } from '../../harness/consistency/formats/read-history.ts';
+import { startOf } from '../../harness/consistency/formats/source.ts';
 import {
   describeReplicated,
   judgeReplicated,
@@ -13,10 +14,12 @@ import {
 } from '../../harness/consistency/replicated/replicated-history.ts';
 import { explainVisibility } from '../../harness/consistency/replicated/visibility.ts';
 import { CommandError } from '../command/command-error.ts';
-import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
-import { bracket, command, duration, plain, plural, print, printJson } from '../command/output.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { duration, plural } from '../command/output.ts';
 import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
-import { historyText, refusal } from './history-file.ts';
+import { refusal } from './history-file.ts';
+import { flagsOf, type HistoryReport } from './history-report.ts';
+import type { HistorySource } from './history-source.ts';
 
 export const isReplicated = (name: string): name is ReplicatedName =>
   Object.hasOwn(replicatedTypes, name);
@@ -25,38 +28,35 @@ const levels = ['strong-eventual', 'causal'];
 
 interface ReplicatedFileOptions {
   readonly level?: string;
-  readonly json?: boolean;
   readonly seconds?: number;
 }
 
-/** Returns the exit code. */
 export function judgeReplicatedFile(
-  file: string,
+  source: HistorySource,
   name: ReplicatedName,
   options: ReplicatedFileOptions,
-): number {
-  const { level = 'strong-eventual', json } = options;
+): HistoryReport {
+  const { level = 'strong-eventual' } = options;
   if (!levels.includes(level))
     throw new CommandError(
       exitCodes.usage,
       `${name} can only be checked at level ${levels.join(' or ')}`,
     );
-  const { history, faults } = readReplicated(file, name);
+  const { history, faults } = readReplicated(source, name);
   const begin = performance.now();
   const millisMax = (options.seconds ?? Infinity) * 1000;
   const found = judgeReplicated(history, name, { isCausal: level === 'causal', millisMax });
   const seconds = (performance.now() - begin) / 1000;
-  if (typeof found === 'string') throw new CommandError(exitCodes.usage, `${file}: ${found}`);
+  if (typeof found === 'string')
+    throw new CommandError(exitCodes.usage, `${source.name}: ${found}`);
   const verdict = verdictWithEvidence(found.verdict, history);
-  const exitCode = exitCodeOf(verdict);
   const isBroken = found.verdict === 'violation';
   const words = isBroken
     ? explainVisibility(history, found, describeReplicated, faults)
     : undefined;
-  if (json === true) {
-    printJson({
-      verdict,
-      exitCode,
+  return {
+    verdict,
+    data: () => ({
       object: name,
       operations: history.length,
       seconds,
@@ -64,29 +64,26 @@ export function judgeReplicatedFile(
       weakestViolated: isBroken ? level : null,
       witness: isBroken ? { operations: found.operations, words } : null,
       ...(found.verdict === 'unknown' && { reason: found.reason }),
-    });
-    return exitCode;
-  }
-  if (words !== undefined) print(`${plain(words)}\n`);
-  if (found.verdict === 'unknown') print(plain(found.reason));
-  if (verdict === 'vacuous') print(lackOfEvidence(history));
-  print(
-    `${bracket(verdict)} ${level}: ${plural(history.length, 'operation')} on a ${name} in ${duration(seconds)}`,
-  );
-  const extra = options.level === undefined ? [] : ['--level', level];
-  if (verdict !== 'ok')
-    print(command('npx', 'lockstep', 'judge', file, '--object', name, ...extra));
-  return exitCode;
+    }),
+    explanation() {
+      if (words !== undefined) return [`${words}\n`];
+      if (found.verdict === 'unknown') return [found.reason];
+      return verdict === 'vacuous' ? [lackOfEvidence(history)] : [];
+    },
+    summary: `${level}: ${plural(history.length, 'operation')} on a ${name} in ${duration(seconds)}`,
+    flags: ['--object', name, ...flagsOf(options, ['level'])],
+  };
 }
 
-function readReplicated(file: string, name: ReplicatedName): Recording {
-  const text = historyText(file);
-  const format = detectFormat(text) ?? 'ndjson';
+function readReplicated(source: HistorySource, name: ReplicatedName): Recording {
+  const format = detectFormat(startOf(source.files)) ?? 'ndjson';
   if (format !== 'ndjson' && format !== 'json') {
-    const message = `${file} is ${format}; a ${name} needs ndjson in which each output lists the updates it saw, in \`saw\``;
-    throw new CommandError(exitCodes.usage, message);
+    const message = `${source.name} is ${format}; a ${name} needs ndjson in which each output lists the updates it saw, in \`saw\``;
+    const hint =
+      'A set or counter can be checked from its replies alone: --object set or --object counter, with --level eventual.';
+    throw new CommandError(exitCodes.usage, message, hint);
   }
-  const parsed = readNdjson(text);
-  if (!parsed.ok) throw refusal(file, parsed.problems, format);
+  const parsed = readNdjson(source.files);
+  if (!parsed.ok) throw refusal(source, parsed.problems, format);
   return parsed.value;
 }

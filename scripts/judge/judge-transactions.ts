@@ -1,21 +1,20 @@
 /**
- * `lockstep judge` on a history of transactions (Jepsen's list-append and rw-register, as EDN or
- * JSON). It reports the strongest satisfied and the weakest violated levels, with a witness.
+ * `lockstep judge` on a history of transactions (Jepsen's list-append and rw-register).
+ * It reports the strongest satisfied and the weakest violated levels, with a witness.
  * Without --level it checks the strongest level, so anything weaker is a violation.
  */
 import type { Fault } from '../../harness/consistency/faults.ts';
-import { parseJepsenTransactions } from '../../harness/consistency/formats/jepsen-transactions.ts';
-import { type FormatName, readFaults } from '../../harness/consistency/formats/read-history.ts';
+import {
+  readTransactionRecording,
+  type TransactionRecording,
+} from '../../harness/consistency/formats/jepsen-transactions.ts';
 import {
   frontierOf,
   type LevelName,
   transactionalLevels,
 } from '../../harness/consistency/levels.ts';
 import { drawTransactions } from '../../harness/consistency/pictures/transactions-page.ts';
-import {
-  explainFailedSearch,
-  explainWitness,
-} from '../../harness/consistency/transactions/explain.ts';
+import { explainLevel } from '../../harness/consistency/transactions/explain-level.ts';
 import {
   unwrittenValue,
   withFirstValue,
@@ -33,26 +32,19 @@ import {
 } from '../../harness/consistency/transactions/summary.ts';
 import type { TransactionalHistory } from '../../harness/consistency/transactions/transactions.ts';
 import { CommandError } from '../command/command-error.ts';
-import { exitCodeOf, exitCodes } from '../command/exit-codes.ts';
-import {
-  bracket,
-  command,
-  duration,
-  plain,
-  plural,
-  print,
-  printJson,
-  table,
-} from '../command/output.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { bracket, command, duration, plural, table } from '../command/output.ts';
 import { writePage } from '../command/page-file.ts';
 import { progressLine } from '../command/progress.ts';
-import { convertTransactions } from './convert-history.ts';
 import { levelNameHint } from './database-levels.ts';
 import { lackOfEvidence, verdictWithEvidence } from './evidence.ts';
 import { formatOf, refusal } from './history-file.ts';
+import { flagsOf, type HistoryReport } from './history-report.ts';
+import type { HistorySource } from './history-source.ts';
 import { parsedInitial } from './initial-objects.ts';
 
 export interface LevelOptions {
+  readonly format?: string;
   readonly level?: string;
   readonly all?: boolean;
   readonly budget?: number;
@@ -64,26 +56,13 @@ export interface LevelOptions {
   readonly json?: boolean;
 }
 
-export interface TransactionOptions extends LevelOptions {
-  readonly format?: string;
-  /** Print the history in this format instead of checking it. */
-  readonly convert?: string;
-}
-
 /** The strongest level, and the strongest that a history without timestamps can satisfy. */
 const strongestOfAll = 'strict-serializable';
 const strongestUntimed = 'strong-session-serializable';
 
-/** Returns the exit code. */
-export function judgeTransactionFile(
-  file: string,
-  text: string,
-  options: TransactionOptions,
-): number {
+export function judgeTransactionFile(source: HistorySource, options: LevelOptions): HistoryReport {
   const asked = options.level === undefined ? undefined : levelNamed(options.level);
-  const format = formatOf(file, text, options.format);
-  const history = withInitialState(readTransactions(file, text, format), options.initial);
-  if (options.convert !== undefined) return convertTransactions(history, options.convert);
+  const { history, faults } = readTransactionFile(source, options);
   const level = asked ?? (history.isUntimed ? strongestUntimed : strongestOfAll);
   const begin = performance.now();
   const line = progressLine('judge');
@@ -94,33 +73,35 @@ export function judgeTransactionFile(
   line.clear();
   const seconds = (performance.now() - begin) / 1000;
   const verdict = verdictWithEvidence(judgement.levels[level].verdict, history.transactions);
-  const exitCode = exitCodeOf(verdict);
-  const report = new Report(history, judgement, () => readFaults(text, format));
+  const report = new Report(history, judgement, faults);
   const page = options.html === undefined ? undefined : report.page(asked);
   if (options.html !== undefined && page !== undefined) writePage(options.html, page);
-  if (options.json === true) {
-    const summary = { verdict, exitCode, operations: history.transactions.length, seconds };
-    const data = report.json(asked, level);
-    printJson({ ...summary, ...data, ...(verdict === 'vacuous' && { strongest: null }) });
-    return exitCode;
-  }
-  print(plain(report.text(asked, level, options.all === true)));
-  if (history.isUntimed)
-    print(
-      'The history has no invocation times, so levels that need real-time order are not checked.',
-    );
-  const hint = options.initial === undefined ? report.hint() : '';
-  if (hint !== '') print(`\n${hint}\n`);
-  const otherName = levelNameHint(asked, judgement);
-  if (otherName !== undefined) print(`\n${otherName}\n`);
-  if (verdict === 'vacuous') print(lackOfEvidence(history.transactions));
-  const many = plural(history.transactions.length, 'transaction');
-  print(`${bracket(verdict)} ${level}: ${many} (${history.model}) in ${duration(seconds)}`);
-  if (page !== undefined) print(options.html);
-  const first = options.initial === undefined ? [] : ['--initial', options.initial];
-  const again = [...first, ...(asked === undefined ? [] : ['--level', asked])];
-  if (verdict !== 'ok') print(command('npx', 'lockstep', 'judge', file, ...again));
-  return exitCode;
+  const operations = history.transactions.length;
+  return {
+    verdict,
+    data: () => ({
+      operations,
+      seconds,
+      ...report.json(asked, level),
+      ...(verdict === 'vacuous' && { strongest: null }),
+    }),
+    explanation() {
+      const lines = [report.text(asked, level, options.all === true)];
+      if (history.isUntimed)
+        lines.push(
+          'The history has no invocation times, so levels that need real-time order are not checked.',
+        );
+      const hints = [
+        options.initial === undefined && report.hint(),
+        levelNameHint(asked, judgement),
+      ];
+      for (const hint of hints) if (hint) lines.push(`\n${hint}\n`);
+      return verdict === 'vacuous' ? [...lines, lackOfEvidence(history.transactions)] : lines;
+    },
+    summary: `${level}: ${plural(operations, 'transaction')} (${history.model}) in ${duration(seconds)}`,
+    page: page === undefined ? undefined : options.html,
+    flags: flagsOf(options, ['format', 'initial', 'level']),
+  };
 }
 
 /** `--budget` and `--seconds` as the checkers take them. */
@@ -141,10 +122,14 @@ function levelNamed(name: string): LevelName {
   throw new CommandError(exitCodes.usage, message, `Levels: ${names}`);
 }
 
-function readTransactions(file: string, text: string, format: FormatName): TransactionalHistory {
-  const parsed = parseJepsenTransactions(text, format);
-  if (parsed.ok) return parsed.value;
-  throw refusal(file, parsed.problems, format);
+export function readTransactionFile(
+  source: HistorySource,
+  options: LevelOptions,
+): TransactionRecording {
+  const format = formatOf(source, options.format);
+  const parsed = readTransactionRecording(source.files, format);
+  if (!parsed.ok) throw refusal(source, parsed.problems, format);
+  return { ...parsed.value, history: withInitialState(parsed.value.history, options.initial) };
 }
 
 function withInitialState(history: TransactionalHistory, initial: string | undefined) {
@@ -162,19 +147,12 @@ function withInitialState(history: TransactionalHistory, initial: string | undef
 class Report {
   readonly #history: TransactionalHistory;
   readonly #judgement: Judgement;
-  readonly #readFaults: () => readonly Fault[];
-  #faultsRead: readonly Fault[] | undefined;
+  readonly #faults: readonly Fault[];
 
-  constructor(history: TransactionalHistory, judgement: Judgement, faults: () => readonly Fault[]) {
+  constructor(history: TransactionalHistory, judgement: Judgement, faults: readonly Fault[]) {
     this.#history = history;
     this.#judgement = judgement;
-    this.#readFaults = faults;
-  }
-
-  /** Reading them parses the file again, so only an explanation does it. */
-  get #faults(): readonly Fault[] {
-    this.#faultsRead ??= this.#readFaults();
-    return this.#faultsRead;
+    this.#faults = faults;
   }
 
   /** Why the level of the verdict is unknown, or else the first other level. */
@@ -304,12 +282,7 @@ class Report {
   }
 
   #words(level: LevelName): string {
-    const verdict = this.#judgement.levels[level];
-    const { compiled } = this.#judgement;
-    if (verdict.verdict !== 'violation' || compiled === undefined) return '';
-    if (verdict.witness === undefined)
-      return explainFailedSearch(compiled.transactions, verdict.involved ?? [], this.#faults);
-    return explainWitness(this.#history, compiled, verdict.witness, this.#faults);
+    return explainLevel(this.#history, this.#judgement, level, this.#faults) ?? '';
   }
 
   #table(): string {

@@ -37,7 +37,11 @@ export async function objectNamed(name: string, initial: string | undefined): Pr
   if (name.endsWith('.tla')) return { object: await tlaModule(name), vocabulary: undefined };
   if (/\.[mc]?[jt]s$/.test(name)) return { object: await ownObject(name), vocabulary: undefined };
   const message = `there is no object ${JSON.stringify(name)}`;
-  throw new CommandError(exitCodes.usage, message, `Objects: ${names}, or a file that exports one`);
+  throw new CommandError(
+    exitCodes.usage,
+    message,
+    `Objects: ${names}, unique-ids, or a file that exports one`,
+  );
 }
 
 export function objectHint(): string {

@@ -19,21 +19,38 @@ export class EdnError extends Error {
 export interface EdnForm {
   readonly value: unknown;
   readonly line: number;
-  /** For a vector or list, the line on which each element begins. */
-  readonly lines?: readonly number[];
 }
 
 /** All top-level forms of a text, each with the line on which it begins. Throws EdnError. */
 export function readEdn(text: string): EdnForm[] {
   const reader = new Reader(text);
   const forms: EdnForm[] = [];
-  while (reader.skipSpace()) {
-    reader.lines = [];
-    const { line } = reader;
-    const value = reader.form();
-    forms.push({ line, value, lines: reader.lines });
-  }
+  while (reader.skipSpace()) forms.push({ line: reader.line, value: reader.form() });
   return forms;
+}
+
+/**
+ * The records of a file, one at a time: its top-level forms, or the elements of the one vector or list that it consists
+ * of. Each piece of the text must end with a line. Throws EdnError.
+ */
+export function* ednRecords(pieces: Iterable<string>): Generator<EdnForm> {
+  const rest = pieces[Symbol.iterator]();
+  const reader = new Reader('', rest);
+  try {
+    const opener = reader.peek();
+    const closer = opener === '[' || opener === '(' ? closers[opener] : undefined;
+    const { line } = reader;
+    if (closer !== undefined) reader.skipBracket();
+    for (let next = reader.peek(); next !== closer; next = reader.peek()) {
+      if (next === undefined) throw new EdnError(`${opener} is never closed`, line);
+      yield { line: reader.line, value: reader.wholeForm() };
+    }
+    if (closer === undefined) return;
+    reader.skipBracket();
+    if (reader.peek() !== undefined) throw new EdnError('an event must be a map', line);
+  } finally {
+    rest.return?.();
+  }
 }
 
 /** The first form of a text (`undefined` if there is none), and whether nothing follows it. The rest is not parsed. */
@@ -43,7 +60,7 @@ export function firstEdn(text: string): { readonly value: unknown; readonly isAl
   return { value, isAll: !reader.skipSpace() };
 }
 
-const closers: Record<string, string> = { '(': ')', '[': ']', '{': '}', '#{': '}' };
+const closers: Record<string, string> = { '(': ')', '[': ']', '#{': '}' };
 const depthMax = 500;
 
 const code = (character: string) => character.charCodeAt(0);
@@ -51,15 +68,18 @@ const [newline, hash, quote, semicolon] = [code('\n'), code('#'), code('"'), cod
 const backslash = code('\\');
 const zero = code('0');
 
-/** Character classes by code. A non-ASCII character is whitespace if \s matches it, and otherwise part of a token. */
-const isSpace = table((character) => character === ',' || /\s/.test(character));
-const endsToken = table((character) => /[\s,;"()[\]{}]/.test(character));
+const [colon, openBrace, closeBrace] = [code(':'), code('{'), code('}')];
+const [openBracket, openParenthesis] = [code('['), code('(')];
 
-function table(holds: (character: string) => boolean): (at: number) => boolean {
-  const ascii = Uint8Array.from({ length: 128 }, (_, at) =>
-    holds(String.fromCharCode(at)) ? 1 : 0,
-  );
-  return (at) => (at < 128 ? ascii[at] === 1 : holds(String.fromCharCode(at)));
+/** Character classes by code. A non-ASCII character is whitespace if \s matches it, and otherwise part of a token. */
+const [space, delimiter] = [2, 1];
+const classes = Uint8Array.from({ length: 128 }, (_, at) => classOfAny(at));
+const classOf = (at: number): number => (at < 128 ? classes[at]! : classOfAny(at));
+const endsToken = (at: number): boolean => classOf(at) !== 0;
+
+function classOfAny(at: number): number {
+  const character = String.fromCharCode(at);
+  return /[\s,]/.test(character) ? space : /[;"()[\]{}]/.test(character) ? delimiter : 0;
 }
 
 const characters: Readonly<Record<string, string>> = {
@@ -81,72 +101,157 @@ function unescaped(raw: string): string {
   });
 }
 
-/** The size of the cache of parsed atoms. Keywords and small numbers recur often. */
-const atomsMax = 5000;
+/** The size of the cache of keywords, a power of two. A history has a few keywords, and repeats them on every line. */
+const keywordsMax = 256;
 
 class Reader {
-  readonly #text: string;
+  #text: string;
+  readonly #pieces: Iterator<string> | undefined;
   #at = 0;
   #depth = 0;
-  readonly #atoms = new Map<string, unknown>();
+  readonly #keywords: string[] = Array(keywordsMax).fill('');
   line = 1;
-  /** Where the elements of the outermost collection begin. */
-  lines: number[] = [];
 
-  constructor(text: string) {
+  /** `pieces` continue the text. */
+  constructor(text: string, pieces?: Iterator<string>) {
     this.#text = text;
+    this.#pieces = pieces;
+  }
+
+  /** The first character of the next form, in this piece or a later one; `undefined` at the end. */
+  peek(): string | undefined {
+    while (!this.#acrossPieces(this.skipSpace)) if (!this.#extend()) return undefined;
+    return this.#text[this.#at];
+  }
+
+  skipBracket(): void {
+    this.#at++;
+  }
+
+  /** Like `form`, for a form that may continue in later pieces. */
+  wholeForm(): unknown {
+    return this.#acrossPieces(this.form);
+  }
+
+  /** Repeats a read that ran into the end of the text, with more text. */
+  #acrossPieces<T>(read: (this: Reader) => T): T {
+    for (;;) {
+      const { line } = this;
+      const from = this.#at;
+      try {
+        return read.call(this);
+      } catch (error) {
+        if (!(error instanceof EdnError) || this.#at < this.#text.length) throw error;
+        [this.#at, this.line, this.#depth] = [from, line, 0];
+        if (!this.#extend()) throw error;
+      }
+    }
+  }
+
+  /** Drops the text that was read, and at least doubles the rest, so that repeated reads take linear time. */
+  #extend(): boolean {
+    const parts = [this.#text.slice(this.#at)];
+    for (let added = 0; added <= parts[0]!.length; added += parts.at(-1)!.length) {
+      const next = this.#pieces?.next();
+      if (next === undefined || next.done === true) break;
+      parts.push(next.value);
+    }
+    [this.#text, this.#at] = [parts.join(''), 0];
+    return parts.length > 1;
   }
 
   /** Skips whitespace, commas, comments and discarded forms. Returns false at the end of the text. */
   skipSpace(): boolean {
-    for (;;) {
-      if (this.#at >= this.#text.length) return false;
-      const character = this.#text.charCodeAt(this.#at);
-      if (isSpace(character)) this.#next();
-      else if (character === semicolon) this.#skipLine();
-      else if (character === hash && this.#text[this.#at + 1] === '_') this.#discard();
+    const text = this.#text;
+    for (let at = this.#at; at < text.length; ) {
+      const character = text.charCodeAt(at);
+      if (classOf(character) === space) {
+        if (character === newline) this.line++;
+        at++;
+        continue;
+      }
+      this.#at = at;
+      if (character === semicolon) this.#skipLine();
+      else if (character === hash && text[at + 1] === '_') this.#discard();
       else return true;
+      at = this.#at;
     }
+    this.#at = text.length;
+    return false;
   }
 
   form(): unknown {
     const first = this.#text.charCodeAt(this.#at);
+    if (first === colon) return this.#keyword();
+    if (first === openBrace) return this.#map();
+    if (first === openBracket) return this.#sequence('[');
+    if (first === openParenthesis) return this.#sequence('(');
     if (first === quote) return this.#string();
     if (first === hash) return this.#dispatched();
     if (first === backslash) return this.#character();
-    const opener = this.#text[this.#at]!;
-    return opener in closers ? this.#collection(opener) : this.#atom();
+    return this.#digits() ?? this.#meaningOf(this.#token());
   }
 
-  #collection(opener: string): unknown {
-    const line = this.line;
-    if (++this.#depth > depthMax) throw new EdnError('nested too deeply', line);
-    for (let i = 0; i < opener.length; i++) this.#next();
-    const elements: unknown[] = [];
-    for (;;) {
-      if (!this.skipSpace()) throw new EdnError(`${opener} is never closed`, line);
-      if (this.#text[this.#at] === closers[opener]) break;
-      if (this.#depth === 1) this.lines.push(this.line);
-      elements.push(this.form());
-    }
-    this.#next();
+  /** Returns the line of the opening bracket. */
+  #open(opener: string): number {
+    if (++this.#depth > depthMax) throw new EdnError('nested too deeply', this.line);
+    this.#at += opener.length;
+    return this.line;
+  }
+
+  /** Whether the collection has another element. If not, its closing bracket is skipped. */
+  #hasMore(opener: string, closer: number, line: number): boolean {
+    if (!this.skipSpace()) throw new EdnError(`${opener} is never closed`, line);
+    if (this.#text.charCodeAt(this.#at) !== closer) return true;
+    this.#at++;
     this.#depth--;
-    return opener === '{' ? this.#record(elements, line) : elements;
+    return false;
   }
 
-  #record(elements: readonly unknown[], line: number): Record<string, unknown> | Unread {
-    if (elements.length % 2 === 1) throw new EdnError('a map has a key without a value', line);
+  #sequence(opener: string): unknown[] {
+    const line = this.#open(opener);
+    const closer = code(closers[opener]!);
+    const elements: unknown[] = [];
+    while (this.#hasMore(opener, closer, line)) elements.push(this.form());
+    // `push` reserves room for 17 elements, and most vectors have two or three.
+    return elements.slice();
+  }
+
+  #map(): Record<string, unknown> | Unread {
+    const line = this.#open('{');
     const record: Record<string, unknown> = {};
-    for (let index = 0; index < elements.length; index += 2) {
-      const key = elements[index];
-      if (typeof key !== 'string' && typeof key !== 'number')
-        return new Unread('a map', 'map keys must be names or numbers');
-      const value = elements[index + 1];
+    let isPlain = true;
+    while (this.#hasMore('{', closeBrace, line)) {
+      const key = this.form();
+      if (!this.#hasMore('{', closeBrace, line))
+        throw new EdnError('a map has a key without a value', line);
+      const value = this.form();
+      if (typeof key !== 'string' && typeof key !== 'number') isPlain = false;
       // Assigning to `__proto__` would replace the prototype.
-      if (key === '__proto__') Object.defineProperty(record, key, { value, enumerable: true });
+      else if (key === '__proto__') Object.defineProperty(record, key, { value, enumerable: true });
       else record[key] = value;
     }
-    return record;
+    return isPlain ? record : new Unread('a map', 'map keys must be names or numbers');
+  }
+
+  /** Returns the same string for a keyword that recurs, which makes property access and comparison cheap. */
+  #keyword(): string {
+    const text = this.#text;
+    const start = this.#at + 1;
+    let end = start;
+    let sum = 0;
+    for (; end < text.length; end++) {
+      const character = text.charCodeAt(end);
+      if (endsToken(character)) break;
+      sum = (sum * 31 + character) | 0;
+    }
+    this.#at = end;
+    const slot = sum & (keywordsMax - 1);
+    const known = this.#keywords[slot]!;
+    if (known.length === end - start && text.startsWith(known, start)) return known;
+    // As the name of a property, the string is interned, and no longer refers to the whole text.
+    this.#keywords[slot] = Object.keys({ [text.slice(start, end)]: 0 })[0]!;
+    return this.#keywords[slot]!;
   }
 
   /** Reads a string literal. */
@@ -156,7 +261,10 @@ class Reader {
     for (; ; end++) {
       const character = this.#text.charCodeAt(end);
       if (character === quote) break;
-      if (Number.isNaN(character)) throw new EdnError('a string is never closed', this.line);
+      if (Number.isNaN(character)) {
+        this.#at = end;
+        throw new EdnError('a string is never closed', this.line);
+      }
       if (character === newline) this.line++;
       if (character === backslash) {
         escapes = true;
@@ -171,7 +279,7 @@ class Reader {
   /** Reads a form that begins with #: a set, a tagged value, a symbolic number, a regular expression or a Java object. */
   #dispatched(): unknown {
     const next = this.#text[this.#at + 1];
-    if (next === '{') return this.#collection('#{');
+    if (next === '{') return this.#sequence('#{');
     const line = this.line;
     this.#next();
     if (next === '"') {
@@ -209,24 +317,12 @@ class Reader {
     return characters[name] ?? new Unread(`\\${name}`, `\\${name} is not a character`);
   }
 
-  #atom(): unknown {
-    const number = this.#digits();
-    if (number !== undefined) return number;
-    const token = this.#token();
-    const known = this.#atoms.get(token);
-    if (known !== undefined) return known;
-    const value = this.#meaningOf(token);
-    if (value !== null && this.#atoms.size < atomsMax) this.#atoms.set(token, value);
-    return value;
-  }
-
   #meaningOf(token: string): unknown {
     if (token === '') throw new EdnError(`${this.#text[this.#at]} is not expected here`, this.line);
     if (token === 'nil') return null;
     if (token === 'true' || token === 'false') return token === 'true';
     if (/^[-+]?\d+N?$/.test(token)) return this.#integer(token);
     if (/^[-+]?\d+(\.\d*)?([eE][-+]?\d+)?M?$/.test(token)) return this.#decimal(token);
-    if (token.startsWith(':')) return token.slice(1);
     if (/^[-+]?\d/.test(token))
       return new Unread(token, `${token} is not a supported number format`);
     return token;
@@ -234,8 +330,9 @@ class Reader {
 
   /** The fast path for short unsigned integers, which most atoms are. */
   #digits(): number | undefined {
-    let [value, at] = [0, this.#at];
-    for (const end = Math.min(at + 9, this.#text.length); at < end; at++) {
+    let value = 0;
+    let at = this.#at;
+    for (const end = Math.min(at + 15, this.#text.length); at < end; at++) {
       const digit = this.#text.charCodeAt(at) - zero;
       if (digit < 0 || digit > 9) break;
       value = value * 10 + digit;

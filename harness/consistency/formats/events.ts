@@ -18,6 +18,8 @@ export interface HistoryEvent {
   readonly key?: unknown;
   /** Set on a `fail` that means "happened and returned false", in formats that have no other way to express that. */
   readonly isAnswer?: boolean;
+  /** Jepsen's `:final?`. */
+  readonly isFinal?: boolean;
 }
 
 /** The events of a file: client events in order, and the nemesis events among them. */
@@ -37,33 +39,39 @@ export type Interpret = (
   completion: HistoryEvent | undefined,
 ) => Interpreted | readonly Interpreted[] | string;
 
-export function pairEvents(events: readonly HistoryEvent[], interpret: Interpret): Parsed<History> {
-  const { spans, problems } = matchEvents(events);
-  const operations: Operation[] = [];
-  for (const { from, to } of spans) {
-    const [invocation, completion] = [events[from]!, to === undefined ? undefined : events[to]!];
+export function pairEvents(events: Iterable<HistoryEvent>, interpret: Interpret): Parsed<History> {
+  const operations: (Operation | Operation[])[] = [];
+  const errors: FormatProblem[] = [];
+  const unmatched = forEachPair(events, (pair) => {
+    const { invocation, completion, ordinal } = pair;
     const meaning = interpret(invocation, completion);
-    if (typeof meaning === 'string') {
-      problems.push({ line: invocation.line, message: meaning });
-      continue;
-    }
-    const { process } = invocation;
-    const { line, time } = completion ?? invocation;
-    if (Array.isArray(meaning)) {
-      for (const one of inTurn(meaning, process, [from, to!]))
-        operations.push({ ...one, line, time });
-      continue;
-    }
-    const { input, outcome, output } = meaning as Interpreted;
-    const end = to === undefined || outcome === 'info' ? Number.POSITIVE_INFINITY : to;
-    operations.push(
-      outcome === 'ok'
-        ? { process, input, invoke: from, outcome, return: end, output, line, time }
-        : { process, input, invoke: from, outcome, return: end, line, time },
-    );
-  }
+    while (operations.length <= ordinal) operations.push(none);
+    if (typeof meaning !== 'string') operations[ordinal] = operationsOf(pair, meaning);
+    else errors.push({ line: invocation.line, message: meaning });
+  });
+  const problems = [...unmatched, ...errors];
   if (problems.length > 0) return { ok: false, problems: inLines(problems) };
-  return { ok: true, value: operations };
+  const isFlat = !operations.some(Array.isArray);
+  return { ok: true, value: isFlat ? (operations as Operation[]) : operations.flat() };
+}
+
+const none: Operation[] = [];
+
+function operationsOf(
+  { invocation, completion, from, to }: Pair,
+  meaning: Interpreted | readonly Interpreted[],
+): Operation | Operation[] {
+  const { process } = invocation;
+  const { line, time } = completion ?? invocation;
+  if (Array.isArray(meaning))
+    return inTurn(meaning, process, [from, to!]).map((one) => ({ ...one, line, time }));
+  const { input, outcome, output } = meaning as Interpreted;
+  const end = to === undefined || outcome === 'info' ? Number.POSITIVE_INFINITY : to;
+  const operation =
+    outcome === 'ok'
+      ? { process, input, invoke: from, outcome, return: end, output, line, time }
+      : { process, input, invoke: from, outcome, return: end, line, time };
+  return invocation.isFinal || completion?.isFinal ? { ...operation, isFinal: true } : operation;
 }
 
 /**
@@ -94,36 +102,54 @@ export interface Span {
   to?: number;
 }
 
+interface Pair extends Span {
+  /** The number of earlier invocations. */
+  readonly ordinal: number;
+  readonly invocation: HistoryEvent;
+  completion?: HistoryEvent;
+}
+
 /** Matches completions with invocations, in invocation order. */
 export function matchEvents(events: readonly HistoryEvent[]): {
   spans: Span[];
   problems: FormatProblem[];
 } {
   const spans: Span[] = [];
+  const problems = forEachPair(events, (pair) => spans.push(pair));
+  return { spans: spans.sort((a, b) => a.from - b.from), problems };
+}
+
+/** Calls `take` for each operation when it completes, and at the end for those that never do. Returns the errors. */
+function forEachPair(events: Iterable<HistoryEvent>, take: (pair: Pair) => void): FormatProblem[] {
   const problems: FormatProblem[] = [];
-  const open = new Map<string, Span>();
-  for (let position = 0; position < events.length; position++) {
-    const { process, type, f, line } = events[position]!;
+  const open = new Map<string, Pair | undefined>();
+  let [position, ordinal] = [-1, 0];
+  for (const event of events) {
+    position++;
+    const { process, type, f, line } = event;
     const current = open.get(process);
     if (process === '') problems.push({ line, message: 'an event has no process' });
     else if (type === 'invoke') {
-      if (current !== undefined)
+      if (current !== undefined) {
         problems.push({ line, message: `process ${process} already has an open operation` });
-      const span: Span = { from: position };
-      spans.push(span);
-      open.set(process, span);
+        take(current);
+      }
+      open.set(process, { from: position, ordinal: ordinal++, invocation: event });
     } else if (current === undefined) {
       problems.push({ line, message: `process ${process} has a completion without an invocation` });
     } else {
-      const invoked = events[current.from]!.f;
+      const invoked = current.invocation.f;
       if (f !== invoked)
         problems.push({
           line,
           message: `process ${process} completes ${f}, but invoked ${invoked}`,
         });
       current.to = position;
-      open.delete(process);
+      current.completion = event;
+      take(current);
+      open.set(process, undefined);
     }
   }
-  return { spans, problems };
+  for (const pair of open.values()) if (pair !== undefined) take(pair);
+  return problems;
 }

@@ -1,6 +1,10 @@
 /** A parse error in a history file. Errors are collected as data, each with its line. */
+import { lineText } from '../whereabouts.ts';
 
+/** An error in the text of a history, with its position. */
 export interface FormatProblem {
+  /** Set if the history was read from several files. */
+  readonly file?: string;
   /** Counted from 1. */
   readonly line: number;
   readonly message: string;
@@ -18,3 +22,13 @@ export type Parsed<T> =
 
 /** The maximum number of errors reported. A file in the wrong format has one on every line. */
 export const problemsMax = 20;
+
+/** Thrown for a malformed history. The message has one line for each of `problems`. */
+export class HistoryFormatError extends Error {
+  override readonly name = 'HistoryFormatError';
+  readonly problems: readonly FormatProblem[];
+  constructor(problems: readonly FormatProblem[]) {
+    super(problems.map((one) => `${lineText(one)}: ${one.message}`).join('\n'));
+    this.problems = problems;
+  }
+}

@@ -33,13 +33,16 @@ export function interpreter({ words, keyed }: Vocabulary, format: string): Inter
     if (problem !== undefined) return problem;
     const answered = hasKeys ? answerWithoutKey(asked, completion, isFilled) : completion;
     if (typeof answered === 'string') return answered;
-    const key = hasKeys ? { key: String(asked.key) } : {};
-    if (word.each !== undefined) return oneByOne({ type: word.each, ...key }, answered);
-    const fields = fieldsOf(asked, word);
-    if (typeof fields === 'string') return fields;
-    const owner = word.owned ? { owner: invocation.process } : {};
-    const input = { type, ...key, ...owner, ...fields };
-    return kindProblem(word, input) ?? { input, ...answerOf(word, answered) };
+    // The input is built in place: copying would dominate the time for a million operations.
+    const input: Record<string, unknown> = {};
+    input.type = word.each ?? type;
+    if (hasKeys) input.key = String(asked.key);
+    if (word.each !== undefined) return oneByOne(input, answered);
+    if (word.owned) input.owner = invocation.process;
+    const wrong = addFields(input, asked, word) ?? kindProblem(word, input);
+    if (wrong !== undefined) return wrong;
+    const { outcome, output } = answerOf(word, answered);
+    return { input, outcome, output };
   };
 }
 
@@ -62,8 +65,13 @@ function isKeyed({ key, value }: HistoryEvent, { fields }: Word): boolean {
 
 const amounts: Readonly<Record<number, string>> = { 2: 'two', 3: 'three' };
 
-function fieldsOf({ f, value }: HistoryEvent, { fields }: Word): Record<string, unknown> | string {
-  if (fields.length === 0) return {};
+/** Adds the invocation's arguments to the input, or returns what is wrong with them. */
+function addFields(
+  input: Record<string, unknown>,
+  { f, value }: HistoryEvent,
+  { fields }: Word,
+): string | undefined {
+  if (fields.length === 0) return undefined;
   const isMap = typeof value === 'object' && value !== null && !Array.isArray(value);
   const given: readonly unknown[] = isMap
     ? fields.map((name) => (value as Record<string, unknown>)[name])
@@ -73,9 +81,10 @@ function fieldsOf({ f, value }: HistoryEvent, { fields }: Word): Record<string, 
         ? value
         : [];
   const isWhole = given.length === fields.length && given.every(isScalar);
-  const expected = fields.length === 1 ? 'no scalar value' : `not ${amounts[fields.length]} values`;
-  if (!isWhole) return `a ${f} has ${expected}`;
-  return Object.fromEntries(fields.map((name, at) => [name, given[at]]));
+  if (!isWhole)
+    return `a ${f} has ${fields.length === 1 ? 'no scalar value' : `not ${amounts[fields.length]} values`}`;
+  for (let at = 0; at < fields.length; at++) input[fields[at]!] = given[at];
+  return undefined;
 }
 
 type Answered = Pick<Operation, 'outcome' | 'output'>;
@@ -120,7 +129,8 @@ function withoutKey(event: HistoryEvent, isFilled: boolean): HistoryEvent | stri
   if (key === undefined) {
     if (!Array.isArray(value) || value.length !== 2)
       return `a ${f} has no key: its value is ${shown(value)}, not [key value]`;
-    return { ...event, key: value[0], value: value[1] };
+    const { line, process, type, isAnswer = false } = event;
+    return { line, process, type, f, key: value[0], value: value[1], isAnswer };
   }
   const isNothing = isFilled && value === '' && f !== 'append';
   return isNothing ? { ...event, value: null } : event;

@@ -7,8 +7,12 @@
  *
  * Lists use :append and :r; registers use :w and :r. A list read as nil was empty. For an aborted or indeterminate
  * transaction the writes come from the invocation, and the reads are unknown.
+ *
+ * In ndjson the input is `{"type":"txn","accesses":[...]}`, and the output is the completed list.
  */
+import { type Fault, faultsOf } from '../faults.ts';
 import type { Value } from '../objects/value.ts';
+import { untied } from '../ties.ts';
 import type {
   Access,
   Transaction,
@@ -17,25 +21,74 @@ import type {
 } from '../transactions/transactions.ts';
 import { type HistoryEvent, inLines, matchEvents, type Span } from './events.ts';
 import type { FormatProblem, Parsed } from './format-problem.ts';
+import { readNdjson } from './ndjson.ts';
 import { type FormatName, readEvents } from './read-history.ts';
+import { located, locatedProblems, type Source } from './source.ts';
 
 type Model = TransactionalHistory['model'];
 
 /** Whether a text looks like events of transactions. */
 export function isTransactional(text: string): boolean {
-  return /:f\s+:txn\b|:txn\t|"f"\s*:\s*":?txn"|[[(]\s*[[(]\s*(:|":?)(append|r|w|read|write)\b[^\]]/.test(
+  return /:f\s+:txn\b|:txn\t|"(f|type)"\s*:\s*":?txn"|[[(]\s*[[(]\s*(:|":?)(append|r|w|read|write)\b[^\]]/.test(
     text.slice(0, 1 << 16),
   );
 }
 
-/** The model is `list-append` where anything is appended, or any list read, else `rw-register`. */
+/** The contents of a file of transactions: the history and the injected faults. */
+export interface TransactionRecording {
+  readonly history: TransactionalHistory;
+  readonly faults: readonly Fault[];
+}
+
 export function parseJepsenTransactions(
   text: string,
   format: FormatName = 'jepsen-edn',
 ): Parsed<TransactionalHistory> {
-  const recorded = readEvents(text, format);
-  if (!recorded.ok) return recorded;
-  const { events } = recorded.value;
+  const read = readTransactionRecording(text, format);
+  return read.ok ? { ok: true, value: read.value.history } : read;
+}
+
+/** The model is `list-append` if anything is appended or any list is read, and otherwise `rw-register`. */
+export function readTransactionRecording(
+  source: Source,
+  format: FormatName,
+): Parsed<TransactionRecording> {
+  if (format === 'ndjson' || format === 'json') return fromNdjson(source);
+  const read = readEvents(source, format, (events) => [...events]);
+  if (!read.ok) return locatedProblems(source, read.problems);
+  const parsed = fromEvents(read.value.result);
+  if (!parsed.ok) return locatedProblems(source, parsed.problems);
+  const history = { ...parsed.value, transactions: located(source, parsed.value.transactions) };
+  return { ok: true, value: { history, faults: faultsOf(read.value.nemesis) } };
+}
+
+function fromNdjson(source: Source): Parsed<TransactionRecording> {
+  const read = readNdjson(source);
+  if (!read.ok) return read;
+  // If equal times leave the order open, the checker reports them.
+  const { history: ordered, loose } = untied(read.value.history);
+  const operations = loose === undefined ? ordered : read.value.history;
+  const hasLists = operations.some(
+    ({ input, output }) => isOfLists({ value: accessesOf(input) }) || isOfLists({ value: output }),
+  );
+  const model: Model = hasLists ? 'list-append' : 'rw-register';
+  const transactions: Transaction[] = [];
+  const problems: FormatProblem[] = [];
+  for (const { input, output, ...rest } of operations) {
+    const event = { line: rest.line!, process: rest.process, f: '' };
+    const invocation = { ...event, type: 'invoke', value: accessesOf(input) } as const;
+    const taken = toTransaction(invocation, { ...event, type: rest.outcome, value: output }, model);
+    if (typeof taken !== 'string') transactions.push({ ...rest, ...taken });
+    else problems.push({ ...rest, line: event.line, message: taken });
+  }
+  if (problems.length > 0) return { ok: false, problems: inLines(problems) };
+  transactions.sort((a, b) => a.invoke - b.invoke);
+  return { ok: true, value: { history: { model, transactions }, faults: read.value.faults } };
+}
+
+const accessesOf = (input: unknown): unknown => (input as { accesses?: unknown } | null)?.accesses;
+
+function fromEvents(events: readonly HistoryEvent[]): Parsed<TransactionalHistory> {
   const model: Model = events.some(isOfLists) ? 'list-append' : 'rw-register';
   const isTimed = events.some(({ type }) => type === 'invoke') && !events.some(isNobodys);
   const { spans, problems } = isTimed ? matchEvents(events) : matchByContent(events);
@@ -90,7 +143,7 @@ function withoutResult(one: unknown): string {
   return JSON.stringify(isRead(one[0]) ? one.slice(0, 2) : one);
 }
 
-function isOfLists({ value }: HistoryEvent): boolean {
+function isOfLists({ value }: Pick<HistoryEvent, 'value'>): boolean {
   if (!Array.isArray(value)) return false;
   return value.some(
     (one) => Array.isArray(one) && (nameOf(one[0]) === 'append' || Array.isArray(one[2])),

@@ -1,21 +1,80 @@
 /**
  * Reads Jepsen histories: one map per event, with :process, :type (:invoke, :ok, :fail, :info), :f, :value, and :key
  * for keyed stores. Events are EDN or JSON, in sequence or in one vector. They are ordered by :index, or else as in the
- * file.
+ * file. Several files are merged by :index or :time.
  */
 import type { NemesisEvent } from '../faults.ts';
-import { EdnError, readEdn } from './edn.ts';
 import type { HistoryEvent, Recorded } from './events.ts';
-import { type FormatProblem, type Parsed, problemsMax } from './format-problem.ts';
-import { type Form, type Forms, readJsonForms } from './json-forms.ts';
+import {
+  type FormatProblem,
+  HistoryFormatError,
+  type Parsed,
+  problemsMax,
+} from './format-problem.ts';
+import type { Form } from './json-forms.ts';
+import { fileIndexOf, filesOf, formsOf, type Source } from './source.ts';
 import { asWritten } from './times.ts';
 import { Unread, unreadIn } from './unread.ts';
 
-/** Reads events, in EDN or JSON. */
-export function readJepsenEvents(text: string): Parsed<Recorded> {
-  const { forms, problems } = readForms(text);
-  if (problems.length > 0) return { ok: false, problems };
-  return recorded(inOrder(forms).map(toEvent));
+/** Turns the client events, in order, into a result. */
+export type Consume<T> = (events: Iterable<HistoryEvent>) => T;
+
+export interface Consumed<T> {
+  readonly result: T;
+  readonly nemesis: readonly NemesisEvent[];
+}
+
+/**
+ * Reads events, in EDN or JSON. `consume` gets them while they are parsed, so that they need not all be in memory. If the
+ * file turns out not to allow that, it is read whole and `consume` is called again.
+ */
+export function readJepsenEvents<T>(source: Source, consume: Consume<T>): Parsed<Consumed<T>> {
+  try {
+    const streamed = filesOf(source).length === 1 ? stream(source, consume) : undefined;
+    if (streamed !== undefined) return { ok: true, value: streamed };
+    return consumed(recorded(inOrder([...formsOf(source)]).map(toEvent)), consume);
+  } catch (error) {
+    if (!(error instanceof HistoryFormatError)) throw error;
+    return { ok: false, problems: error.problems };
+  }
+}
+
+export function consumed<T>(read: Parsed<Recorded>, consume: Consume<T>): Parsed<Consumed<T>> {
+  if (!read.ok) return read;
+  return { ok: true, value: { result: consume(read.value.events), nemesis: read.value.nemesis } };
+}
+
+/** `undefined` if the events are out of order, or a process that was taken for a nemesis turns out to be a client. */
+function stream<T>(source: Source, consume: Consume<T>): Consumed<T> | undefined {
+  const nemesis: NemesisEvent[] = [];
+  const problems: FormatProblem[] = [];
+  const isClient = new Map<string, boolean>();
+  let isComplete = false;
+  function* events(): Generator<HistoryEvent> {
+    let count = 0;
+    let before = -1;
+    for (const form of formsOf(source)) {
+      const index = indexOf(form);
+      if (typeof index === 'number' && index <= before) return;
+      before = typeof index === 'number' ? index : -1;
+      const event = toEvent(form);
+      if (!('process' in event)) {
+        if (problems.push(event) === problemsMax) throw new HistoryFormatError(problems);
+        continue;
+      }
+      const { process, type, f, value } = event;
+      if (!isNumber(process) && !isClient.has(process)) isClient.set(process, type !== 'info');
+      if (isNumber(process) || isClient.get(process)) {
+        count++;
+        yield event;
+      } else if (type === 'info') nemesis.push({ after: count - 1, f, value });
+      else return;
+    }
+    if (problems.length > 0) throw new HistoryFormatError(problems);
+    isComplete = true;
+  }
+  const result = consume(events());
+  return isComplete ? { result, nemesis } : undefined;
 }
 
 /** Separates client events from nemesis events, or returns the errors. */
@@ -41,43 +100,37 @@ export function recorded(all: readonly (HistoryEvent | FormatProblem)[]): Parsed
 const isNumber = (process: string) => process.charCodeAt(0) <= 57 && process.charCodeAt(0) >= 48;
 const isNemesis = (process: string) => /^:?nemesis\b/.test(process);
 
-function readForms(text: string): Forms {
-  if (/^\s*\[?\s*\{\s*"/.test(text)) return readJsonForms(text);
-  try {
-    const forms = readEdn(text);
-    const [only] = forms;
-    if (forms.length !== 1 || !Array.isArray(only!.value)) return { forms, problems: [] };
-    const { line, lines = [] } = only!;
-    const elements = only!.value as readonly unknown[];
-    return {
-      forms: elements.map((value, at) => ({ value, line: lines[at] ?? line })),
-      problems: [],
-    };
-  } catch (error) {
-    if (!(error instanceof EdnError)) throw error;
-    return { forms: [], problems: [{ line: error.line, message: error.message }] };
-  }
-}
-
 const indexOf = ({ value }: Form) => (value as { index?: unknown } | null)?.index;
 
-/** Sorts by :index, if every event has a distinct one and the file is in another order. */
+/** Sorts by :index, if every event has a distinct one. Otherwise one file keeps its order, and several are merged. */
 function inOrder(forms: readonly Form[]): readonly Form[] {
-  let before = -1;
-  for (const form of forms) {
-    const index = indexOf(form);
-    if (typeof index !== 'number') return forms;
-    if (index <= before) return sorted(forms);
-    before = index;
-  }
-  return forms;
+  const isIndexed =
+    forms.every((one) => typeof indexOf(one) === 'number') &&
+    new Set(forms.map(indexOf)).size === forms.length;
+  if (isIndexed) return forms.toSorted((a, b) => Number(indexOf(a)) - Number(indexOf(b)));
+  return fileIndexOf(forms[0]!.line) === fileIndexOf(forms.at(-1)!.line) ? forms : byTime(forms);
 }
 
-function sorted(forms: readonly Form[]): readonly Form[] {
-  const indices = new Set(forms.map(indexOf));
-  const isWhole =
-    indices.size === forms.length && forms.every((one) => typeof indexOf(one) === 'number');
-  return isWhole ? forms.toSorted((a, b) => Number(indexOf(a)) - Number(indexOf(b))) : forms;
+/** A guess at the order of two events could cause a wrong verdict, so equal times in different files are refused. */
+function byTime(forms: readonly Form[]): readonly Form[] {
+  const refuse = ({ line }: Form, why: string): never => {
+    const message = `events in several files need distinct :index numbers, or else a :time from one clock; ${why}`;
+    throw new HistoryFormatError([{ line, message }]);
+  };
+  const timed = forms.map((form) => {
+    const time = asWritten((form.value as { time?: unknown } | null)?.time);
+    if (typeof time === 'number') return { form, time, file: fileIndexOf(form.line) };
+    if (!/^\d+$/.test(time ?? '')) refuse(form, 'this one has no numeric :time');
+    return { form, time: BigInt(time!), file: fileIndexOf(form.line) };
+  });
+  for (const [at, { form, time, file }] of timed.entries())
+    if (timed[at - 1]?.file === file && time < timed[at - 1]!.time)
+      refuse(form, 'here the time runs backwards');
+  timed.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
+  for (const [at, { form, time, file }] of timed.entries())
+    if (at > 0 && timed[at - 1]!.file !== file && !(timed[at - 1]!.time < time))
+      refuse(form, 'this one has the same :time as an event of another file');
+  return timed.map(({ form }) => form);
 }
 
 const kinds = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -105,7 +158,8 @@ function toEvent({ value: form, line }: Form): HistoryEvent | FormatProblem {
   const unread = unreadIn(value) ?? unreadIn(process) ?? unreadIn(key);
   if (unread !== undefined) return { line, message: unread.reason };
   const event = { line, time: asWritten(time), process: name, type: kind, f: named(f), value };
-  return key === undefined ? event : { ...event, key };
+  const keyed = key === undefined ? event : { ...event, key };
+  return (form as Record<string, unknown>)['final?'] === true ? { ...keyed, isFinal: true } : keyed;
 }
 
 /** Other recorders write whole operations, whose inputs are specific to the program. */

@@ -6,18 +6,36 @@
  *     {"fault":"partition n1 | n2 n3","from":2.5,"to":9}
  *
  * The last line records an injected fault, which is reported but not checked; without `to` it never ended. `return` is
- * required unless the outcome is `info`. `output` is allowed only with `ok` (absent means undefined). Other fields are
- * rejected, so that a misspelt one is not silently lost.
+ * required unless the outcome is `info`. `output` is allowed only with `ok` (absent means undefined). `error` and `node`
+ * are remarks, and `final` marks a final read. Other fields are rejected, so that a misspelt one is not silently lost.
+ * Porcupine's operations are read as well (porcupine-operations.ts).
  */
 import type { Fault } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
-import { type FormatProblem, type Parsed, problemsMax } from './format-problem.ts';
+import {
+  type FormatProblem,
+  HistoryFormatError,
+  type Parsed,
+  problemsMax,
+} from './format-problem.ts';
 import type { Accept } from './interpret.ts';
-import { type Form, readJsonForms } from './json-forms.ts';
+import type { Form } from './json-forms.ts';
+import { fromPorcupine } from './porcupine-operations.ts';
+import { formsOf, located, locatedProblems, type Source, startOf } from './source.ts';
 import { asWritten, inNumbers } from './times.ts';
 import { Unread, unreadIn } from './unread.ts';
 
-const fields = new Set(['process', 'input', 'invoke', 'return', 'outcome', 'output']);
+const fields = new Set([
+  'process',
+  'input',
+  'invoke',
+  'return',
+  'outcome',
+  'output',
+  'error',
+  'node',
+  'final',
+]);
 
 /** Parses a history. validate.ts checks whether it is well formed. */
 export function parseNdjson(text: string, accept?: Accept): Parsed<History> {
@@ -26,8 +44,8 @@ export function parseNdjson(text: string, accept?: Accept): Parsed<History> {
 }
 
 /** The faults recorded in a text, or none if it cannot be parsed. */
-export function readNdjsonFaults(text: string): readonly Fault[] {
-  const read = readNdjson(text);
+export function readNdjsonFaults(source: Source): readonly Fault[] {
+  const read = readNdjson(source);
   return read.ok ? read.value.faults : [];
 }
 
@@ -38,18 +56,25 @@ export interface Recording {
 }
 
 export function readNdjson(
-  text: string,
+  source: Source,
   accept: Accept = (operation) => operation,
 ): Parsed<Recording> {
-  const { forms, problems: unreadable } = readJsonForms(text);
-  const problems: FormatProblem[] = [...unreadable];
+  const written: Form[] = [];
+  const problems: FormatProblem[] = [];
+  try {
+    for (const form of formsOf(source, true)) written.push(form);
+  } catch (error) {
+    if (!(error instanceof HistoryFormatError)) throw error;
+    problems.push(...error.problems);
+  }
+  const forms = fromPorcupine(written);
   const counted = inNumbers(forms);
   if (typeof counted === 'string')
-    return { ok: false, problems: [{ line: forms[0]!.line, message: counted }] };
+    return locatedProblems(source, [{ line: forms[0]!.line, message: counted }]);
   const operations: Operation[] = [];
   const faults: Fault[] = [];
   // A list may be on a single line, so errors also give the operation's index.
-  const isList = /^\s*\[/.test(text);
+  const isList = /^\s*\[/.test(startOf(source));
   for (const [index, { value, line }] of counted.entries()) {
     const read = isFault(value) ? faultIn(value) : parseOperation(value, forms[index]!);
     if (typeof read === 'object' && 'label' in read) faults.push(read);
@@ -59,25 +84,43 @@ export function readNdjson(
       else problems.push({ line, message: isList ? `operation ${index}: ${taken}` : taken });
     }
   }
-  if (problems.length === 0) return { ok: true, value: { history: operations, faults } };
-  return { ok: false, problems: problems.sort((a, b) => a.line - b.line).slice(0, problemsMax) };
+  if (problems.length === 0)
+    return { ok: true, value: { history: located(source, operations), faults } };
+  return locatedProblems(source, problems.sort((a, b) => a.line - b.line).slice(0, problemsMax));
 }
 
 const isFault = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && 'fault' in value;
 
 function faultIn({ fault, from, to = null, ...rest }: Record<string, unknown>): Fault | string {
-  const [stranger] = Object.keys(rest);
-  if (stranger !== undefined) return `a fault has no field ${JSON.stringify(stranger)}`;
+  const [other] = Object.keys(rest);
+  if (other !== undefined) return `a fault has no field ${JSON.stringify(other)}`;
   if (typeof fault !== 'string' || typeof from !== 'number')
     return 'fault must be a string, and from must be a number';
   if (to !== null && typeof to !== 'number') return 'to must be a number';
   return { label: fault, from, to };
 }
 
-/** One line per operation, each ending in a newline. Throws TypeError for a value that JSON cannot represent. */
-export function formatNdjson(history: History): string {
-  return history.map((operation) => `${formatLine(operation)}\n`).join('');
+/** An operation with the remarks that ndjson allows. No verdict depends on them. */
+export interface AnnotatedOperation extends Operation {
+  /** Why the operation failed, or why its outcome is unknown. */
+  readonly error?: string;
+  /** The server that was asked. */
+  readonly node?: string;
+}
+
+/** One line per operation or fault, each ending in a newline. Throws TypeError for a value that JSON cannot represent. */
+export function formatNdjson(
+  history: readonly AnnotatedOperation[],
+  faults: readonly Fault[] = [],
+): string {
+  const records = faults.map(({ label, from, to }) => ({
+    fault: label,
+    from,
+    to: to ?? undefined,
+  }));
+  const lines = [...history.map(formatLine), ...records.map((one) => JSON.stringify(one))];
+  return lines.map((line) => `${line}\n`).join('');
 }
 
 const shown = (value: unknown) =>
@@ -105,30 +148,36 @@ function parseOperation(value: unknown, written: Form): Operation | string {
     return `return must be a number, not ${shown(returned)}`;
   if (outcome !== 'ok' && output !== undefined)
     return `an operation with outcome ${outcome} must not have an output`;
+  if (line.final !== undefined && typeof line.final !== 'boolean')
+    return `final must be true or false, not ${shown(line.final)}`;
   // The fields are listed, not spread: repeated copying would dominate the time for a million operations.
   const end = outcome === 'info' ? Number.POSITIVE_INFINITY : (returned as number);
   const time = asWritten((written.value as Record<string, unknown>).invoke);
-  if (outcome !== 'ok')
-    return { process, input, invoke, outcome, return: end, line: written.line, time };
-  return { process, input, invoke, outcome, return: end, output, line: written.line, time };
+  const operation: Operation =
+    outcome === 'ok'
+      ? { process, input, invoke, outcome, return: end, output, line: written.line, time }
+      : { process, input, invoke, outcome, return: end, line: written.line, time };
+  return line.final === true ? { ...operation, isFinal: true } : operation;
 }
 
 // Rejects values that JSON would change silently (NaN becomes null), so that another checker gets the same history.
-function formatLine({
-  process,
-  input,
-  invoke,
-  return: returned,
-  outcome,
-  output,
-}: Operation): string {
-  const begun = { process, input: exact(input), invoke: exact(invoke) };
-  if (outcome === 'info') return JSON.stringify({ ...begun, outcome });
-  if (outcome === 'fail') return JSON.stringify({ ...begun, return: exact(returned), outcome });
-  return JSON.stringify({ ...begun, return: exact(returned), outcome, output: exact(output) });
+function formatLine(operation: AnnotatedOperation): string {
+  const { process, input, invoke, outcome, output, error, node, isFinal } = operation;
+  return JSON.stringify({
+    process,
+    input: exact(input),
+    invoke: exact(invoke),
+    return: outcome === 'info' ? undefined : exact(operation.return),
+    outcome,
+    output: outcome === 'ok' ? exact(output) : undefined,
+    error,
+    node,
+    final: isFinal,
+  });
 }
 
-function exact(value: unknown): unknown {
+/** Returns the value, or throws TypeError if JSON cannot represent it. */
+export function exact<T>(value: T): T {
   if (typeof value === 'object' && value !== null) {
     const isPlain =
       Array.isArray(value) || [null, Object.prototype].includes(Object.getPrototypeOf(value));

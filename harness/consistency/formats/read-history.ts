@@ -1,16 +1,18 @@
 /** Detects the format of a history file, and reads it for an object. */
 import { type Fault, faultsOf } from '../faults.ts';
 import type { History } from '../history.ts';
-import { type Interpret, pairEvents, type Recorded } from './events.ts';
+import { type HistoryEvent, type Interpret, pairEvents } from './events.ts';
 import { isOfFirstRelease } from './first-release.ts';
 import type { Parsed } from './format-problem.ts';
 import { type Accept, acceptor, interpreter } from './interpret.ts';
-import { readJepsenEvents } from './jepsen.ts';
+import { type Consume, type Consumed, consumed, readJepsenEvents } from './jepsen.ts';
 import { readLogLines } from './log-lines.ts';
 import { type Recording, readNdjson, readNdjsonFaults } from './ndjson.ts';
+import { filesOf, located, locatedProblems, type Source, startOf } from './source.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import type { EventFormat } from './write-events.ts';
 
+/** The formats of history files; see docs/history-formats.md. */
 export type FormatName = 'ndjson' | 'json' | EventFormat;
 
 export const formatNames: readonly FormatName[] = [
@@ -37,7 +39,7 @@ export function detectFormat(text: string): FormatName | undefined {
   if (porcupine.test(content) && !nilRead.test(content)) return 'porcupine-kv';
   if (/^[[(]?\s*(#[\w./]+\s*)?\{\s*:/.test(content)) return 'jepsen-edn';
   const isOurs =
-    /"(input|outcome|fault)"\s*:/.test(content) && !/"type"\s*:\s*":?invoke"/.test(content);
+    /"([iI]nput|outcome|fault)"\s*:/.test(content) && !/"type"\s*:\s*":?invoke"/.test(content);
   if (/^\[\s*(\{|\])/.test(content))
     return isOurs || /^\[\s*\]/.test(content) ? 'json' : 'jepsen-json';
   if (/^\{\s*"/.test(content)) return isOurs ? 'ndjson' : 'jepsen-json';
@@ -80,24 +82,34 @@ export function readHistory(
 
 /** The history and its faults, in one pass over the text. */
 export function readRecording(
-  text: string,
+  source: Source,
   format: FormatName,
   meaning: Meaning | undefined,
 ): Parsed<Recording> {
-  if (format === 'ndjson' || format === 'json') return readNdjson(text, meaning?.accept);
+  if (format === 'ndjson' || format === 'json') return readNdjson(source, meaning?.accept);
   const interpret = meaning?.interpret;
   if (interpret === undefined) {
     const message = `the ${format} format has no mapping to this object's operations; use ndjson`;
-    return { ok: false, problems: [{ line: 1, message }] };
+    return locatedProblems(source, [{ line: 1, message }]);
   }
-  const recorded = readEvents(text, format);
-  if (!recorded.ok) return recorded;
-  const paired = pairRecorded(text, recorded.value, interpret);
-  if (!paired.ok) return paired;
-  return { ...paired, value: { history: paired.value, faults: faultsOf(recorded.value.nemesis) } };
+  const [only, second] = filesOf(source);
+  const mayBeOld = second === undefined && /^\{(:process |"process":)"/.test(startOf(source));
+  const read = readEvents(source, format, (events) =>
+    mayBeOld ? pairAsWritten(only!.text(), [...events], interpret) : pairEvents(events, interpret),
+  );
+  if (!read.ok) return locatedProblems(source, read.problems);
+  const { result, nemesis } = read.value;
+  if (!result.ok) return locatedProblems(source, result.problems);
+  const history = located(source, result.value);
+  return { ...result, value: { history, faults: faultsOf(nemesis) } };
 }
 
-function pairRecorded(text: string, { events }: Recorded, interpret: Interpret): Parsed<History> {
+/** Like `pairEvents`, but keeps the meaning of a file that the first release wrote. */
+function pairAsWritten(
+  text: string,
+  events: readonly HistoryEvent[],
+  interpret: Interpret,
+): Parsed<History> {
   const refusal = events.find(({ type, f }) => type === 'fail' && f === 'cas');
   if (refusal === undefined || refusal.isAnswer || !isOfFirstRelease(text, events))
     return pairEvents(events, interpret);
@@ -110,14 +122,21 @@ function pairRecorded(text: string, { events }: Recorded, interpret: Interpret):
 }
 
 /** Reads the events of a history of operations or transactions. */
-export function readEvents(text: string, format: FormatName): Parsed<Recorded> {
-  if (format === 'etcd-log' || format === 'jepsen-txt') return readLogLines(text);
-  return readJepsenEvents(text);
+export function readEvents<T>(
+  source: Source,
+  format: FormatName,
+  consume: Consume<T>,
+): Parsed<Consumed<T>> {
+  if (format !== 'etcd-log' && format !== 'jepsen-txt') return readJepsenEvents(source, consume);
+  const [only, second] = filesOf(source);
+  if (second === undefined) return consumed(readLogLines(only!.text()), consume);
+  const message = `${format} has no times, so several files cannot be merged: concatenate them in order`;
+  return { ok: false, problems: [{ line: 1, message }] };
 }
 
 /** The injected faults, if the format records them. */
-export function readFaults(text: string, format: FormatName): readonly Fault[] {
-  if (format === 'ndjson' || format === 'json') return readNdjsonFaults(text);
-  const recorded = readEvents(text, format);
-  return recorded.ok ? faultsOf(recorded.value.nemesis) : [];
+export function readFaults(source: Source, format: FormatName): readonly Fault[] {
+  if (format === 'ndjson' || format === 'json') return readNdjsonFaults(source);
+  const read = readEvents(source, format, (events) => [...events]);
+  return read.ok ? faultsOf(read.value.nemesis) : [];
 }

@@ -6,6 +6,7 @@
 import type { History, Operation } from '../history.ts';
 import { contentKey } from '../plain.ts';
 import { shortened } from '../report-text.ts';
+import { lineText } from '../whereabouts.ts';
 import { type FormatProblem, type Parsed, problemsMax } from './format-problem.ts';
 import { type Vocabulary, type Word, wordFor } from './vocabulary.ts';
 
@@ -14,7 +15,7 @@ export function withPlainReplies(history: History, vocabulary: Vocabulary): Pars
   const problems: FormatProblem[] = [];
   const notes = new Map<string, string>();
   const value = history.map((operation): Operation => {
-    const { input, outcome, output = null, line = 1 } = operation;
+    const { input, outcome, output = null, file, line = 1 } = operation;
     if (outcome !== 'ok') return operation;
     const word = wordFor(vocabulary, operation);
     const { type } = input as { readonly type: string };
@@ -22,9 +23,16 @@ export function withPlainReplies(history: History, vocabulary: Vocabulary): Pars
     if (reply === output) return operation;
     const said = () => `${type} returned ${shortened(contentKey(output))}`;
     if (reply === undefined && problems.length < problemsMax)
-      problems.push({ line, message: `${said()}${expectations[word.reply ?? 'none']}` });
+      problems.push({
+        line,
+        ...(file !== undefined && { file }),
+        message: `${said()}${expectations[word.reply ?? 'none']}`,
+      });
     if (reply === null && word.answer === 'nothing' && !notes.has(type))
-      notes.set(type, `line ${line}: ${said()}; the replies to ${type} are not checked`);
+      notes.set(
+        type,
+        `${lineText({ line, ...operation })}: ${said()}; the replies to ${type} are not checked`,
+      );
     return { ...operation, output: reply };
   });
   return problems.length > 0

@@ -53,7 +53,7 @@ const take = (f: string): Word => ({ f: [f], fields: [], answer: 'value' });
 const contains: Word = { f: ['contains'], fields: ['value'], answer: 'value', reply: 'flag' };
 const members: Word = { f: ['read', 'members'], fields: [], answer: 'members' };
 const ofSets: Vocabulary['words'] = {
-  add: { ...put('add'), reply: 'flag' },
+  add: { ...put('add'), f: ['add', 'broadcast'], reply: 'flag' },
   remove: { ...put('remove'), reply: 'flag' },
   contains,
   members,
@@ -150,6 +150,7 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
       length: { f: ['length'], fields: [], answer: 'value' },
     },
   },
+  'unique-ids': { words: { generate: take('generate') } },
   bank: {
     words: {
       balances: { ...read, f: ['read'] },
@@ -188,10 +189,8 @@ const namesOf = (words: Vocabulary['words']) =>
     .filter((type) => words[type]!.each === undefined)
     .join(', ');
 
-export function kindProblem(
-  { kinds = {} }: Word,
-  input: Record<string, unknown>,
-): string | undefined {
+export function kindProblem({ kinds }: Word, input: Record<string, unknown>): string | undefined {
+  if (kinds === undefined) return undefined;
   for (const [field, kind] of Object.entries(kinds))
     if (!kindsOfFields[kind](input[field]))
       return `its ${field} is ${contentKey(input[field])}, not a ${kind}`;

@@ -1,4 +1,5 @@
-/** Transactions as Jepsen's events, one a line, in the order of their positions: EDN, JSON, or as history.txt has them. */
+/** Writes transactions as Jepsen's events (EDN, JSON or history.txt), or converts them to operations for ndjson. */
+import type { History } from '../history.ts';
 import type { Access, Transaction, TransactionalHistory } from '../transactions/transactions.ts';
 
 export type TransactionFormat = 'jepsen-edn' | 'jepsen-json' | 'jepsen-txt';
@@ -21,6 +22,20 @@ export function formatJepsenTransactions(
     .join('');
 }
 
+/** Throws TypeError for a history without times. */
+export function asOperations({ transactions, isUntimed }: TransactionalHistory): History {
+  if (isUntimed) throw new TypeError('its transactions have no invocation times');
+  return transactions.map(({ accesses, ...rest }) => ({
+    ...rest,
+    input: { type: 'txn', accesses: microOperations(accesses, 'invoke') },
+    ...(rest.outcome === 'ok' && { output: microOperations(accesses, 'ok') }),
+  }));
+}
+
+function microOperations(accesses: readonly Access[], event: string): unknown[] {
+  return accesses.map((one) => [names[one.type], one.key, knownValue(one, event) ?? null]);
+}
+
 type Write = (transaction: Transaction, type: 'invoke' | Transaction['outcome']) => string;
 
 const writers: Readonly<Record<TransactionFormat, Write>> = {
@@ -31,11 +46,7 @@ const writers: Readonly<Record<TransactionFormat, Write>> = {
       process: isNumber(process) ? Number(process) : process,
       type,
       f: 'txn',
-      value: accesses.map((access) => [
-        names[access.type],
-        access.key,
-        knownValue(access, type) ?? null,
-      ]),
+      value: microOperations(accesses, type),
     }),
   'jepsen-txt': (transaction, type) => {
     const { process } = transaction;

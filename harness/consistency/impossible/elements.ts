@@ -5,6 +5,7 @@
 import type { History, Impossible, Operation } from '../history.ts';
 import { text, type Value } from '../objects/value.ts';
 import { contentKey } from '../plain.ts';
+import { lineText } from '../whereabouts.ts';
 import { countUpTo, lastInvoked } from './sums.ts';
 
 type SetInput =
@@ -138,7 +139,7 @@ function extentOfLoss(history: History<SetInput, SetOutput>, lasting: readonly L
   const names = new Set((last.output as readonly Value[]).map(contentKey));
   const due = lasting.filter(({ appears }) => appears < last.invoke);
   const gone = due.filter(({ key }) => !names.has(key));
-  const read = `last read${last.line === undefined ? '' : ` (line ${last.line})`}`;
+  const read = `last read${last.line === undefined ? '' : ` (${lineText(last)})`}`;
   if (gone.length === 0)
     return `Nothing is lost: the ${read} has all ${due.length} acknowledged elements.`;
   const examples = gone.slice(0, examplesMax).map(({ value }) => text(value));

@@ -7,7 +7,7 @@ import type { Fault } from '../faults.ts';
 import type { History, Operation } from '../history.ts';
 import { drawLanes } from '../pictures/lanes.ts';
 import { columnsMax, listOperations, shortened, wrapped } from '../report-text.ts';
-import { faultsBetween } from '../whereabouts.ts';
+import { faultsBetween, lineText } from '../whereabouts.ts';
 import type { Violation } from './linearizability.ts';
 import { type Contradiction, type ShrinkOptions, shrinkViolation } from './shrink.ts';
 import type { AnyObject } from './steps.ts';
@@ -81,7 +81,7 @@ const describe = (object: AnyObject, { input, output, outcome }: Operation) =>
 /** `get x -> 1 (c, line 6)`. */
 function named({ history, object }: Subject, index: number): string {
   const { process, line } = history[index]!;
-  const place = line === undefined ? '' : `, line ${line}`;
+  const place = line === undefined ? '' : `, ${lineText(history[index]!)}`;
   return `${describe(object, history[index]!)} (${process}${place})`;
 }
 

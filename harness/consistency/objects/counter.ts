@@ -2,6 +2,7 @@
 import type { History, Impossible, Operation, SequentialObject } from '../history.ts';
 import { firstInversion } from '../impossible/inversion.ts';
 import { lastInvoked, Sums } from '../impossible/sums.ts';
+import { lineText } from '../whereabouts.ts';
 import { phrase } from './value.ts';
 
 export type CounterInput =
@@ -94,7 +95,7 @@ function shortfall(
   if (last === undefined) return undefined;
   const { output, line } = history[last]!;
   const due = initial + sums.around(last).least;
-  const read = `The last read${line === undefined ? '' : ` (line ${line})`}`;
+  const read = `The last read${line === undefined ? '' : ` (${lineText(history[last]!)})`}`;
   return output! < due ? `${read} lacks ${due - output!} of the acknowledged ${due}.` : undefined;
 }
 

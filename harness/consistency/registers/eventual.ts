@@ -1,6 +1,7 @@
 /**
  * Eventual consistency: once updates stop, all reads come to return the last update (Vogels 2009). In a finite history the
  * final reads stand for "eventually": of each key, the last read of each session, if it began after the key's writes.
+ * If the history marks some reads as final, only those count.
  *
  * Final reads must agree, and must return a value that was written. Which write counts as the last is left to the system:
  * Vogels lists even the order of one client's writes as a separate guarantee.
@@ -84,7 +85,9 @@ function keysOf(transactions: readonly Transaction[]): Map<TransactionKey, Key> 
     else if (key.acknowledged === undefined || end > transactions[key.acknowledged]!.return)
       key.acknowledged = t;
   }
-  for (const [t, { accesses, outcome, invoke, process }] of transactions.entries()) {
+  const hasMarks = transactions.some(({ isFinal }) => isFinal === true);
+  for (const [t, { accesses, outcome, invoke, process, isFinal }] of transactions.entries()) {
+    if (hasMarks && isFinal !== true) continue;
     const { type, key: name } = accesses[0]!;
     const key = keys.get(name)!;
     if (type === 'read' && outcome === 'ok' && invoke > key.quietFrom)

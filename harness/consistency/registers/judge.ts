@@ -74,6 +74,14 @@ const sameAs: Readonly<Partial<Record<RegisterLevel, LevelName>>> = {
 /** The last two explain many violations of PRAM and of causal convergence more directly. */
 const neededLevels: readonly LevelName[] = [...Object.values(sameAs), 'monotonic-writes', 'pram'];
 
+/**
+ * Checks a history of reads and writes against every level in `registerLevels`. A violated level has its explanation in
+ * `words`; for `linearizable`, pass `unordered` to `explainViolation`. The weaker levels need unique written values.
+ *
+ * @example
+ * const { levels } = judgeRegisters(history, kv);
+ * if (levels.sequential.verdict === 'violation') console.log(levels.sequential.words);
+ */
 export function judgeRegisters(
   history: History,
   object: AnyObject,

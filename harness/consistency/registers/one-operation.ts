@@ -21,9 +21,8 @@ export function asTransactions(
     const operation = history[index]!;
     const access = accessOf(operation, object, initial);
     if (typeof access === 'string') return `operation ${index}: ${access}`;
-    const { process, invoke, outcome, return: end, line, time } = operation;
-    const origin = line === undefined ? {} : { line, time };
-    transactions.push({ process, invoke, outcome, return: end, accesses: [access], ...origin });
+    const { input: _input, output: _output, ...timing } = operation;
+    transactions.push({ ...timing, accesses: [access] });
   }
   return { history: { model: 'rw-register', transactions }, index: order };
 }

@@ -58,4 +58,5 @@ export const registerLevels = {
   { implies: readonly string[]; promise: string; source: string }
 >;
 
+/** The name of a consistency level of registers. */
 export type RegisterLevel = keyof typeof registerLevels;

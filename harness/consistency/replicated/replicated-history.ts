@@ -8,9 +8,11 @@
  * An operation with an `id` is an update. `object` selects one of several objects. `stamp`, in the input or output, is
  * the position in arbitration order. `value` is the returned value. visibility.ts does the check.
  */
+
 import type { History, Operation } from '../history.ts';
 import { text } from '../objects/value.ts';
 import { contentKey } from '../plain.ts';
+import { lineText } from '../whereabouts.ts';
 import {
   addWinsSet,
   lastWriterWins,
@@ -48,7 +50,7 @@ export function judgeReplicated(
   const inserted = new Set<string>();
   for (const [index, operation] of history.entries()) {
     const problem = problemOf(operation) ?? typeProblem(operation, name, inserted);
-    const place = operation.line === undefined ? `operation ${index}` : `line ${operation.line}`;
+    const place = operation.line === undefined ? `operation ${index}` : lineText(operation);
     if (problem !== undefined) return `${place}: ${problem}`;
   }
   const type =

@@ -1,6 +1,6 @@
 /** An overview of everything that was found in a history, so that the witness of a mild anomaly does not hide a worse one. */
 import type { Fault } from '../faults.ts';
-import { whereabouts } from '../whereabouts.ts';
+import { lineText, whereabouts } from '../whereabouts.ts';
 import type { AnomalyName } from './anomalies.ts';
 import { faultsAmong } from './explain.ts';
 import type { Judgement } from './judge.ts';
@@ -47,7 +47,7 @@ export function anomalyText(
 ): string {
   const name = (t: number) => {
     const line = transactions[t]?.line;
-    return line === undefined ? `T${t}` : `T${t} (line ${line})`;
+    return line === undefined ? `T${t}` : `T${t} (${lineText(transactions[t]!)})`;
   };
   const involved = [...new Set(example.transactions)].sort((a, b) => a - b);
   const names = involved.slice(0, shownMax).map(name).join(', ');

@@ -36,6 +36,8 @@ export interface Transaction extends Origin {
   readonly outcome: OutcomeType;
   /** `Infinity` for `info`. */
   readonly return: number;
+  /** As in `Operation`. */
+  readonly isFinal?: boolean;
 }
 
 /** The input of `judgeTransactions`: transactions in one of Elle's two models. */

@@ -20,6 +20,7 @@ import { exerciseLargeStore } from './large-store.ts';
 import { type Hunt, huntBugs } from './planted-bugs.ts';
 import { measurePorcupine, type PorcupineRow } from './porcupine.ts';
 import { measureQuickCheck } from './quick-mutants.ts';
+import { benchReading } from './reading.ts';
 import { measureSoaks } from './soak.ts';
 import { measureStores } from './store.ts';
 import { median } from './timed.ts';
@@ -248,6 +249,9 @@ async function benchSoak(selected: (name: string) => boolean): Promise<void> {
 const suites: Readonly<Record<string, (selected: (name: string) => boolean) => Promise<void>>> = {
   tla: benchTla,
   consistency: benchConsistency,
+  reading: async (selected) => {
+    if (selected('reading')) await benchReading(options.runs);
+  },
   store: benchStores,
   durability: benchLargeStore,
   growth: benchGrowth,

@@ -45,8 +45,8 @@ test.each([
   expect(parsed.ok && parsed.value).toHaveLength(operations);
 });
 
-test('the last example is a transaction', () => {
-  expect(parseJepsenTransactions(examples.at(-1)!)).toMatchObject({
+test('example 3 is a transaction', () => {
+  expect(parseJepsenTransactions(examples[3]!)).toMatchObject({
     ok: true,
     value: { model: 'list-append', transactions: [{ outcome: 'ok' }] },
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readEdn } from '../../../../harness/consistency/formats/edn.ts';
+import { ednRecords, readEdn } from '../../../../harness/consistency/formats/edn.ts';
 import { Unread } from '../../../../harness/consistency/formats/unread.ts';
 
 const values = (text: string) => readEdn(text).map(({ value }) => value);
@@ -79,5 +79,19 @@ describe('readEdn', () => {
   it('does not let a key reach a prototype', () => {
     const [value] = values('{"__proto__" {:polluted true}}') as [object];
     expect(Object.getPrototypeOf(value)).toBe(Object.prototype);
+  });
+});
+
+describe('ednRecords', () => {
+  const body = '{:a "x\ny"\n :b [1\n2]} ; c\n#_\n{:gone\n1} #tag\n{:c #{3}}\n';
+  const lines = (text: string) => text.split(/(?<=\n)/);
+
+  it.each([body, `[${body}]\n`, `(${body})`])('reads the same from any pieces of %j', (text) => {
+    expect([...ednRecords(lines(text))]).toEqual(readEdn(body));
+    expect([...ednRecords([text])]).toEqual(readEdn(body));
+  });
+
+  it.each([`[${body}`, `${body}{:d "e\n`, `[${body}] []`])('refuses %j', (text) => {
+    expect(() => [...ednRecords(lines(text))]).toThrow();
   });
 });

@@ -1,0 +1,72 @@
+/**
+ * The text of a history: one string, or files that are read in pieces. While several files are parsed, a line number also
+ * identifies its file. `located` and `locatedProblems` separate the two again.
+ */
+import type { Origin } from '../history.ts';
+import { EdnError, ednRecords } from './edn.ts';
+import { type FormatProblem, HistoryFormatError, type Parsed } from './format-problem.ts';
+import { type Form, readJsonForms } from './json-forms.ts';
+
+export interface TextFile {
+  readonly name: string;
+  /** The first piece: enough of the text to detect its format. */
+  readonly start: string;
+  /** The whole text, in pieces that end with a line. It may be called more than once. */
+  pieces(): Iterable<string>;
+  text(): string;
+}
+
+export type Source = string | readonly TextFile[];
+
+export function textFile(text: string, name = ''): TextFile {
+  return { name, start: text, pieces: () => [text], text: () => text };
+}
+
+export function filesOf(source: Source): readonly TextFile[] {
+  return typeof source === 'string' ? [textFile(source)] : source;
+}
+
+/** The start of the first file that is not empty. */
+export function startOf(source: Source): string {
+  return filesOf(source).find(({ start }) => /\S/.test(start))?.start ?? '';
+}
+
+/** More than any file has. */
+const linesPerFile = 2 ** 32;
+
+export const fileIndexOf = (line: number): number => Math.floor(line / linesPerFile);
+
+/** The records of all files, in EDN or JSON; `isJson` rules out EDN. Throws HistoryFormatError. */
+export function* formsOf(source: Source, isJson = false): Generator<Form> {
+  for (const [index, file] of filesOf(source).entries()) {
+    const offset = index * linesPerFile;
+    const moved = <T extends { readonly line: number }>(one: T): T =>
+      offset === 0 ? one : { ...one, line: one.line + offset };
+    if (isJson || /^\s*\[?\s*\{\s*"/.test(file.start)) {
+      const { forms, problems } = readJsonForms(file.text());
+      for (const form of forms) yield moved(form);
+      if (problems.length > 0) throw new HistoryFormatError(problems.map(moved));
+      continue;
+    }
+    try {
+      for (const form of ednRecords(file.pieces())) yield moved(form);
+    } catch (error) {
+      if (!(error instanceof EdnError)) throw error;
+      throw new HistoryFormatError([moved({ line: error.line, message: error.message })]);
+    }
+  }
+}
+
+/** Gives operations, transactions or problems their file, if there are several files. */
+export function located<T extends Origin>(source: Source, items: readonly T[]): readonly T[] {
+  const files = filesOf(source);
+  if (files.length < 2) return items;
+  return items.map((item) => {
+    const { line = 0 } = item;
+    return { ...item, file: files[fileIndexOf(line)]!.name, line: line % linesPerFile };
+  });
+}
+
+export function locatedProblems(source: Source, problems: readonly FormatProblem[]): Parsed<never> {
+  return { ok: false, problems: located(source, problems) };
+}

@@ -1,0 +1,28 @@
+/** The result of checking a history, in the form that `judge` and `test-drive` print. */
+import type { Verdict } from '../../harness/conformance/result.ts';
+
+export interface HistoryReport {
+  readonly verdict: Verdict;
+  /** The fields of `--json`, other than `verdict` and `exitCode`. */
+  data(): object;
+  /** The lines before the verdict. */
+  explanation(): readonly string[];
+  /** The text after the verdict, on its line. */
+  readonly summary: string;
+  /** The picture that was written. */
+  readonly page?: string | undefined;
+  /** The options of `judge` that repeat the check. */
+  readonly flags: readonly string[];
+}
+
+/** The named options that are set, as words of a command line. */
+export function flagsOf<Options extends object>(
+  options: Options,
+  names: readonly (keyof Options & string)[],
+): string[] {
+  return names.flatMap((name) => {
+    const value = options[name];
+    if (value === undefined || value === false) return [];
+    return value === true ? [`--${name}`] : [`--${name}`, String(value)];
+  });
+}

@@ -1,0 +1,86 @@
+/** Resolves the arguments of `judge` to files: files themselves, `-` for standard input, or a store folder. */
+import { readdirSync, type Stats, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { withoutPrefixes } from '../../harness/consistency/formats/log-prefix.ts';
+import { detectFormat } from '../../harness/consistency/formats/read-history.ts';
+import { type TextFile, textFile } from '../../harness/consistency/formats/source.ts';
+import { readData, readPieces } from '../../harness/files.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { shortPath } from '../repository.ts';
+
+export interface HistorySource {
+  /** The name in messages. */
+  readonly name: string;
+  readonly files: readonly TextFile[];
+}
+
+const standardInput = '/dev/stdin';
+
+export function historyPaths(words: readonly string[]): readonly string[] {
+  const paths = words.flatMap((word) => {
+    if (word === '-') return [standardInput];
+    return statsOf(word)?.isDirectory() === true ? historiesIn(word) : [word];
+  });
+  const twice = paths.find((path, index) => paths.indexOf(path) !== index);
+  if (twice === undefined) return paths;
+  throw new CommandError(exitCodes.usage, `${twice} is named twice`);
+}
+
+/** A typical ratio of gzip for histories. */
+const compression = 20;
+
+/** An estimate of the size of the text. Infinite for standard input, whose size is unknown. */
+export function estimatedBytes(paths: readonly string[]): number {
+  return paths.reduce((sum, path) => {
+    const stats = statsOf(path);
+    if (path === standardInput && stats?.isFile() !== true) return Infinity;
+    return sum + (stats?.size ?? 0) * (path.endsWith('.gz') ? compression : 1);
+  }, 0);
+}
+
+export function openHistory(paths: readonly string[]): HistorySource {
+  const files = paths.map(openFile);
+  return { name: files.map(({ name }) => name).join(', '), files };
+}
+
+/** Logger prefixes are removed. */
+function openFile(path: string): TextFile {
+  const name = path === standardInput ? 'standard input' : shortPath(path);
+  const [first = '', second] = readPieces(path, name);
+  const text = (): string => (second === undefined ? first : readData(path, name));
+  const start = first + (second ?? '');
+  if (detectFormat(start) === undefined) return textFile(withoutPrefixes(text()), name);
+  if (second === undefined) return textFile(first, name);
+  return { name, start, text, pieces: () => readPieces(path, name) };
+}
+
+/** A store has the same history in several formats. These are in order of preference. */
+const storedNames = ['edn', 'ndjson', 'json', 'txt'].flatMap((ending) => [
+  `history.${ending}`,
+  `history.${ending}.gz`,
+]);
+
+function historiesIn(folder: string): readonly string[] {
+  const names = readdirSync(folder).sort();
+  const stored = storedNames.find((name) => names.includes(name));
+  if (stored !== undefined) return [join(folder, stored)];
+  const latest = join(folder, 'latest');
+  if (statsOf(latest)?.isDirectory() === true) return historiesIn(latest);
+  const clients = names.filter((name) => /\.(ndjson|jsonl)(\.gz)?$/.test(name));
+  if (clients.length > 0) return clients.map((name) => join(folder, name));
+  const hint = names.includes('test.jepsen')
+    ? 'test.jepsen is a binary format that Lockstep does not read. Jepsen writes history.edn when the run ends.'
+    : 'Name the history file.';
+  const message = `${folder} is a folder without history.edn, history.txt or .ndjson files`;
+  throw new CommandError(exitCodes.noInput, message, hint);
+}
+
+/** `undefined` on any error, which reading the file reports. */
+function statsOf(path: string): Stats | undefined {
+  try {
+    return statSync(path);
+  } catch {
+    return undefined;
+  }
+}

@@ -36,8 +36,9 @@ async function load() {
 const { main } = await load();
 await main(process.argv);
 
-// Exit explicitly. Otherwise Node first finishes pending optimizations and collects garbage.
-if (program === 'check') {
+// Exit explicitly. Otherwise Node first finishes pending optimizations and collects garbage, or
+// waits for the sockets that the client library of a tested system has left open.
+if (program === 'check' || command === 'test-drive') {
   setImmediate(() => {
     if (process.stdout.writableLength + process.stderr.writableLength === 0) process.exit();
   });

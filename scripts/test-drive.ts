@@ -24,8 +24,10 @@ import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { fileNameOf } from './replay/failure-file.ts';
 import { outFolder, root, shortPath } from './repository.ts';
-import { createNemesis, type Nemesis, type NemesisFault } from './test-drive/nemesis.ts';
+import { createNemesis, type Nemesis } from './test-drive/nemesis.ts';
+import { type Figures, figureRows, figuresOf } from './test-drive/report.ts';
 import { driveRound, type Round } from './test-drive/round.ts';
+import { faultFreeFraction } from './test-drive/schedule.ts';
 import { untilInterrupted } from './verify/interruption.ts';
 
 export interface TestDriveOptions {
@@ -34,12 +36,6 @@ export interface TestDriveOptions {
   readonly steps?: boolean;
   readonly json?: boolean;
 }
-
-/**
- * The final fraction of a run has no faults, to check that writes acknowledged under faults can
- * still be read.
- */
-const faultFreeFraction = 0.2;
 
 /** Returns the exit code. */
 export async function testDrive(word: string, options: TestDriveOptions): Promise<number> {
@@ -83,13 +79,10 @@ export async function testDrive(word: string, options: TestDriveOptions): Promis
   return printResult(model, resultOf(rounds, cluster.networkFaults), options.json);
 }
 
-interface Result {
+interface Result extends Figures {
   readonly verdict: Verdict;
   readonly rounds: number;
-  readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
-  /** Milliseconds from invocation to response, for completed operations. */
-  readonly latency: { readonly p50: number; readonly p99: number; readonly max: number } | null;
-  readonly faults: FaultCounts & Readonly<Record<NemesisFault['kind'], number>>;
+  readonly faults: Figures['faults'] & FaultCounts;
   /**
    * With --steps: the steps that nodes took, and how many were checked against the specification.
    */
@@ -101,13 +94,11 @@ interface Result {
 
 function resultOf(rounds: readonly Round[], networkFaults: FaultCounts): Result {
   const all = rounds.flatMap(({ history }) => history);
-  const operations = { ok: 0, fail: 0, info: 0 };
-  for (const { outcome } of all) operations[outcome?.type ?? 'info'] += 1;
-  const times = all
-    .flatMap(({ begun, ended }) => (ended === undefined ? [] : [ended - begun]))
-    .sort((one, other) => one - other);
-  const at = (share: number): number =>
-    Math.round(times[Math.min(times.length - 1, Math.floor(share * times.length))] ?? 0);
+  const figures = figuresOf(
+    all.map(({ outcome }) => outcome?.type ?? 'info'),
+    all.flatMap(({ begun, ended }) => (ended === undefined ? [] : [ended - begun])),
+    rounds.flatMap(({ faults }) => faults),
+  );
   // A round without a successful operation is vacuous. The run is vacuous only if every round is.
   const verdicts = rounds.map(({ verdict }) => verdict);
   const conclusive = verdicts.filter((verdict) => verdict !== 'vacuous');
@@ -118,22 +109,12 @@ function resultOf(rounds: readonly Round[], networkFaults: FaultCounts): Result 
     taken: sum(judged.map((each) => each.steps)),
     judged: sum(judged.map((each) => each.repeated)),
   };
-  const injected = rounds.flatMap(({ faults }) => faults);
-  const countOf = (wanted: NemesisFault['kind']) =>
-    injected.filter(({ kind }) => kind === wanted).length;
   const decisive = rounds.find((round) => round.verdict === verdict);
   return {
     verdict,
     rounds: rounds.length,
-    operations,
-    latency: times.length === 0 ? null : { p50: at(0.5), p99: at(0.99), max: at(1) },
-    faults: {
-      killed: countOf('killed'),
-      paused: countOf('paused'),
-      cutOff: countOf('cutOff'),
-      diskFailed: countOf('diskFailed'),
-      ...networkFaults,
-    },
+    ...figures,
+    faults: { ...figures.faults, ...networkFaults },
     ...(judged.length === 0 ? {} : { steps }),
     ...(decisive === undefined ? {} : { file: shortPath(decisive.file) }),
     ...(decisive?.words === undefined ? {} : { words: decisive.words }),
@@ -146,22 +127,12 @@ function printResult(model: LocatedModel, result: Result, json: boolean | undefi
     printJson({ ...result, exitCode });
     return exitCode;
   }
-  const { operations, latency, faults, rounds, steps, words, file = '' } = result;
+  const { faults, rounds, steps, words, file = '' } = result;
   const rows = [
-    [
-      'operations',
-      `${count(operations.ok)} ok, ${count(operations.fail)} failed, ${count(operations.info)} unknown`,
-    ],
-    [
-      'latency',
-      latency === null
-        ? 'none'
-        : `p50 ${latency.p50} ms, p99 ${latency.p99} ms, max ${latency.max} ms`,
-    ],
-    [
-      'faults',
-      `${plural(faults.killed, 'node')} killed, ${count(faults.paused)} paused, ${count(faults.cutOff)} partitioned, ${plural(faults.diskFailed, 'disk')} failed; messages: ${count(faults.lost)} lost, ${count(faults.late)} delayed, ${count(faults.doubled)} duplicated`,
-    ],
+    ...figureRows(
+      result,
+      `, ${plural(faults.diskFailed, 'disk')} failed; messages: ${count(faults.lost)} lost, ${count(faults.late)} delayed, ${count(faults.doubled)} duplicated`,
+    ),
     ['clusters', count(rounds)],
     ...(steps === undefined
       ? []

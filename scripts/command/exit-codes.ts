@@ -21,7 +21,7 @@ export const exitCodes = {
   assertion: 14,
   usage: 64,
   noInput: 66,
-  /** Java or tla2tools.jar is not available. */
+  /** Java or tla2tools.jar is not available, or a tested system did not start. */
   unavailable: 69,
   /** A bug in Lockstep. */
   internal: 70,

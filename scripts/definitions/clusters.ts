@@ -1,7 +1,9 @@
 /** The commands that run a cluster, with their options. */
 import type { Command } from 'commander';
-import { positive } from '../command/option-values.ts';
-import { jsonCommand } from './define.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { natural, positive } from '../command/option-values.ts';
+import { jsonCommand, repeated } from './define.ts';
 
 export function addClusters(program: Command): void {
   program
@@ -31,21 +33,81 @@ export function addClusters(program: Command): void {
       const { call } = await import('../call.ts');
       process.exitCode = await call(protocol, words, options);
     });
-  jsonCommand(
-    program,
-    'test-drive <protocol>',
-    'test a real cluster as Jepsen does: apply load, inject faults, check the history',
-  )
-    .option('--seconds <n>', 'duration of the test', positive, 10)
-    .option('--steps', 'also check every step against the specification')
-    .option('--tick <milliseconds>', 'length of one timer tick', positive, 10)
-    .action(async (protocol, options) => {
-      const { testDrive } = await import('../test-drive.ts');
-      process.exitCode = await testDrive(protocol, options);
-    });
+  addTestDrive(program);
   // Internal: the child process of one node (cluster/member.ts).
   program.command('node-process', { hidden: true }).action(async () => {
     const { nodeProcess } = await import('../cluster/node-process.ts');
     await nodeProcess();
   });
+}
+
+/** The options that each kind of subject takes, other than --seconds and --json. */
+const external = [
+  'workload',
+  'level',
+  'faults',
+  'faultMillis',
+  'clients',
+  'rate',
+  'timeout',
+  'recovery',
+  'seed',
+];
+const optionsOf: Readonly<Record<string, readonly string[]>> = {
+  'a protocol': ['steps', 'tick'],
+  '--system': ['system', 'set', ...external],
+  '--bin': ['bin', 'nodes', ...external],
+};
+
+function addTestDrive(program: Command): void {
+  jsonCommand(
+    program,
+    'test-drive [protocol]',
+    'test a protocol, a database or a Maelstrom node as Jepsen does: apply load, inject faults, check the history',
+  )
+    .option('--seconds <n>', 'duration of the load', positive, 10)
+    .optionsGroup('For a protocol:')
+    .option('--steps', 'also check every step against the specification')
+    .option('--tick <milliseconds>', 'length of one timer tick', positive, 10)
+    .optionsGroup('For an external system:')
+    .option('--system <file>', 'a file that describes the system with defineSystem')
+    .option('--set <name=value>', 'with --system: one of its settings; may be repeated', repeated)
+    .option('--bin <command>', "a program that speaks Maelstrom's protocol, with its arguments")
+    .option('--nodes <n>', 'with --bin: the number of nodes (default: 3)', positive)
+    .option('--workload <name>', "register, set, list-append, ...; with --bin, Maelstrom's name")
+    .option('--level <name>', 'the isolation or consistency level to check')
+    .option('--faults <list>', 'some of kill,pause,partition (default: none)')
+    .option('--fault-millis <n>', 'mean duration of a fault (default: 1500)', positive)
+    .option('--clients <n>', 'concurrent clients (default: at least 6)', positive)
+    .option('--rate <n>', 'operations per second at most (default: 200; with --bin, 100)', positive)
+    .option('--timeout <milliseconds>', 'request timeout (default: 1000)', positive)
+    .option(
+      '--recovery <seconds>',
+      'time to answer and converge after the load (default: 20)',
+      positive,
+    )
+    .option('--seed <n>', 'seed of the requests (default: random)', natural)
+    .action(async (protocol, options, command: Command) => {
+      refuseMixedOptions(protocol, command);
+      process.exitCode =
+        protocol === undefined
+          ? await (await import('../test-drive/system/drive-system.ts')).driveSystem(options)
+          : await (await import('../test-drive.ts')).testDrive(protocol, options);
+    });
+}
+
+function refuseMixedOptions(protocol: string | undefined, command: Command): void {
+  const given = command.options.filter(
+    (one) => command.getOptionValueSource(one.attributeName()) === 'cli',
+  );
+  const subject =
+    protocol === undefined
+      ? given.find(({ long }) => long === '--system' || long === '--bin')?.long
+      : 'a protocol';
+  if (subject === undefined)
+    throw new CommandError(exitCodes.usage, 'test-drive needs a protocol, --system or --bin');
+  const allowed = ['seconds', 'json', ...optionsOf[subject]!];
+  const other = given.find((one) => !allowed.includes(one.attributeName()));
+  if (other !== undefined)
+    throw new CommandError(exitCodes.usage, `${other.long} cannot be used with ${subject}`);
 }

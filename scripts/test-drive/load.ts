@@ -7,13 +7,10 @@ import type { NodeId } from '../../impl/protocol.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { isKnown } from '../cluster/monitor.ts';
 import { workloadToRun } from '../cluster/run-scope.ts';
+import { oneOf } from './schedule.ts';
 
 export function pause(millis: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, millis));
-}
-
-export function oneOf<T>(items: readonly T[]): T | undefined {
-  return items[Math.floor(Math.random() * items.length)];
 }
 
 export interface Load {

@@ -2,19 +2,14 @@
  * The nemesis, as in Jepsen: kills and restarts nodes, pauses or partitions them, and fails their
  * disks, while messages are lost, delayed or duplicated.
  */
-import type { Fault } from '../../harness/consistency/faults.ts';
 import type { NodeId } from '../../impl/protocol.ts';
 import { programThrew } from '../../impl/runtime/node.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type FaultRates, noFaults } from '../cluster/network-faults.ts';
 import { neverCrashes } from '../cluster/run-scope.ts';
-import { oneOf, pause } from './load.ts';
-import {
-  between,
-  toleratesPartitions,
-  toleratesPauses,
-  transientFaults,
-} from './transient-faults.ts';
+import { pause } from './load.ts';
+import { FaultSchedule, type NemesisFault, oneOf } from './schedule.ts';
+import { toleratesPartitions, toleratesPauses, transientFaults } from './transient-faults.ts';
 
 const faultRates: FaultRates = { lost: 0.05, late: 0.1, doubled: 0.1 };
 /** The minimum and maximum time between recovery and the next fault. */
@@ -29,15 +24,6 @@ const diskProbability = 0.3;
 const writeMillis = 500;
 /** The probability that a fault hits two nodes at once. */
 const pairProbability = 0.25;
-
-const words = {
-  killed: 'killed',
-  paused: 'paused',
-  cutOff: 'partitioned',
-  diskFailed: 'disk failed',
-} as const;
-
-export type NemesisFault = Fault & { readonly kind: keyof typeof words };
 
 export interface Nemesis {
   /** The injected faults, with their positions in the history. */
@@ -57,19 +43,13 @@ export interface Nemesis {
 type TransientKind = keyof typeof transientFaults;
 
 export function createNemesis(): Nemesis {
-  const faults: { -readonly [Name in keyof NemesisFault]: NemesisFault[Name] }[] = [];
-  const begin = ({ position }: Cluster, node: NodeId, kind: NemesisFault['kind']) => {
-    const fault = { kind, label: `${node} ${words[kind]}`, from: position, to: null };
-    faults.push(fault);
-    return faults.at(-1) as (typeof faults)[number];
-  };
+  const schedule = new FaultSchedule();
   const ended: string[] = [];
   const expected = new Map<NodeId, () => void>();
-  let isOver = false;
   const injectTransient = async (cluster: Cluster, node: NodeId, kind: TransientKind) => {
-    const fault = begin(cluster, node, kind);
+    const heal = schedule.begin(kind, node, () => cluster.position);
     await transientFaults[kind](cluster, node);
-    fault.to = cluster.position;
+    heal();
   };
   const stop = async (cluster: Cluster, node: NodeId): Promise<void> => {
     const member = cluster.members.get(node);
@@ -79,20 +59,21 @@ export function createNemesis(): Nemesis {
       await Promise.race([gone, pause(writeMillis)]);
     }
     // A node whose disk has failed stops by itself, if it has written anything since.
-    const fault = begin(cluster, node, member?.isUp === true ? 'killed' : 'diskFailed');
+    const kind = member?.isUp === true ? 'killed' : 'diskFailed';
+    const heal = schedule.begin(kind, node, () => cluster.position);
     if (member?.isUp === true) member.kill();
     await gone;
-    await pause(isOver ? 0 : between(downMillis));
+    await schedule.wait(downMillis);
     try {
       await cluster.start(node);
-      cluster.setFaultRates(isOver ? noFaults : faultRates);
+      cluster.setFaultRates(schedule.isOver ? noFaults : faultRates);
     } catch (error) {
       ended.push(`${node} failed to restart: ${(error as Error).message}`);
     }
-    fault.to = cluster.position;
+    heal();
   };
   return {
-    faults,
+    faults: schedule.faults,
     ended,
     onEnd(node, why) {
       const notify = expected.get(node);
@@ -105,9 +86,8 @@ export function createNemesis(): Nemesis {
     async inject(cluster) {
       const tickets = weightedTargets(cluster);
       cluster.setFaultRates(faultRates);
-      for (;;) {
-        await pause(between(quietMillis));
-        if (isOver || cluster.isOver) return;
+      await schedule.run(quietMillis, async () => {
+        if (cluster.isOver) return schedule.end();
         const up = tickets.filter((each) => cluster.members.get(each)?.isUp === true);
         const { kind, targets } = nextFault(cluster, up);
         await Promise.all(
@@ -115,10 +95,10 @@ export function createNemesis(): Nemesis {
             kind === 'stop' ? stop(cluster, node) : injectTransient(cluster, node, kind),
           ),
         );
-      }
+      });
     },
     end(cluster) {
-      isOver = true;
+      schedule.end();
       cluster.setFaultRates(noFaults);
     },
   };

@@ -80,12 +80,11 @@ async function judged(
   await cluster.close();
   const file = join(folder, 'history.ndjson');
   const faults = nemesis.faults.map(({ label, from, to }) => ({
-    fault: label,
+    label,
     from: 2 * from,
-    ...(to === null ? {} : { to: 2 * to }),
+    to: to === null ? null : 2 * to,
   }));
-  const lines = faults.map((fault) => `${JSON.stringify(fault)}\n`);
-  writeText(file, formatNdjson(toHistory(history)) + lines.join(''));
+  writeText(file, formatNdjson(toHistory(history), faults));
   const [ended] = nemesis.ended;
   const found =
     ended === undefined

@@ -1,14 +1,11 @@
 /** Faults that do not stop a node: pauses and network partitions. */
 import type { NodeId } from '../../impl/protocol.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { oneOf, pause } from './load.ts';
+import { pause } from './load.ts';
+import { between, oneOf } from './schedule.ts';
 
 const pausedMillis = [50, 1_500] as const;
 const cutOffMillis = [100, 2_000] as const;
-
-export function between([least, most]: readonly [number, number]): number {
-  return least + Math.random() * (most - least);
-}
 
 /**
  * Whether pauses may be injected. A protocol that relies on clocks is checked by a condition that

@@ -66,7 +66,8 @@ function allows(from: string, to: string): boolean {
   if (room === 'harness') return other.startsWith('harness');
   // `lockstep/concurrent` needs `node:` modules, so it is outside the harness. It builds on the harness, never the reverse.
   if (room === 'concurrent') return other === room || other.startsWith('harness');
-  if (from === 'examples/api.ts') return to === 'concurrent/concurrent.ts';
+  if (from === 'examples/api.ts')
+    return ['concurrent/concurrent.ts', 'harness/system.ts'].includes(to);
   if (room === 'examples') return other === room;
   if (from === 'models/api.ts') return to === 'harness/model-api.ts';
   // Bundled models are examples to copy, so they reach the harness only as `lockstep/model`.

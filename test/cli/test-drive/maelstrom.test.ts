@@ -1,0 +1,81 @@
+/** `test-drive --bin` on small Maelstrom nodes, and the services that they may use. */
+import { describe, expect, test } from 'vitest';
+import type { History } from '../../../harness/consistency/history.ts';
+import { kv } from '../../../harness/consistency/objects/kv.ts';
+import { judgeRegisters } from '../../../harness/consistency/registers/judge.ts';
+import { createServices } from '../../../scripts/test-drive/maelstrom/services.ts';
+import { isWhole } from '../../effort.ts';
+import { type Driven, driver, fixture } from './drive.ts';
+
+const { drive } = driver();
+const node = (workload: string, bug = ''): string[] => [
+  '--bin',
+  `${process.execPath} ${fixture('maelstrom-node.js')} ${bug}`,
+  '--workload',
+  workload,
+  '--nodes',
+  '2',
+];
+const partitions = ['--faults', 'partition', '--fault-millis', '300'];
+
+test('a broadcast with retries converges after partitions', async () => {
+  expect(await drive([...node('broadcast'), ...partitions])).toMatchObject({
+    verdict: 'ok',
+    check: { lost: 0 },
+  });
+});
+
+describe.runIf(isWhole)('nodes', () => {
+  test.each([
+    ['lin-kv', ''],
+    ['txn-list-append', ''],
+    ['txn-rw-register', ''],
+    ['g-set', 'set'],
+    ['g-counter', 'stale'],
+    ['pn-counter', ''],
+    ['unique-ids', ''],
+  ])('a correct node passes %s', async (workload, variant) => {
+    expect((await drive(node(workload, variant))).verdict).toBe('ok');
+  });
+
+  const isEnough = ({ verdict }: Driven): boolean => verdict === 'violation';
+
+  test.each([
+    ['lin-kv', 'stale', []],
+    ['unique-ids', 'same-ids', []],
+    ['broadcast', 'no-retries', [...partitions, '--recovery', '1']],
+  ])('%s finds the bug %s', async (workload, bug, flags) => {
+    expect((await drive([...node(workload, bug), ...flags], { isEnough })).verdict).toBe(
+      'violation',
+    );
+  });
+
+  test('other output on stdout is reported with its node', async () => {
+    expect(await drive(node('lin-kv', 'prints'))).toMatchObject({
+      exitCode: 64,
+      error: expect.stringMatching(/^n\d wrote a line that is not a message: starting up/),
+    });
+  });
+});
+
+test.each([
+  ['lin-kv', 'linearizable', undefined],
+  ['seq-kv', 'sequential', 'linearizable'],
+  ['lww-kv', undefined, 'read-your-writes'],
+] as const)('%s satisfies %s and violates %s', (name, satisfied, violated) => {
+  let state = 1;
+  const random = (): number => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state / 2_147_483_647;
+  };
+  const service = createServices(random).get(name)!;
+  const history: History = Array.from({ length: 120 }, (_, at) => {
+    const [process, key, isRead] = [`n${Math.floor(3 * random())}`, `k${at % 2}`, random() < 0.7];
+    const { value = null } = service({ type: isRead ? 'read' : 'write', key, value: at }, process);
+    const input = isRead ? { type: 'get', key } : { type: 'put', key, value: at };
+    return { process, input, invoke: 2 * at, return: 2 * at + 1, outcome: 'ok', output: value };
+  });
+  const { levels } = judgeRegisters(history, kv);
+  if (satisfied !== undefined) expect(levels[satisfied].verdict).toBe('ok');
+  if (violated !== undefined) expect(levels[violated].verdict).toBe('violation');
+});

@@ -7,6 +7,8 @@
  * with no other data may have served it. Lists and multi-read transactions can (levels.ts). PRAM is Lipton and
  * Sandberg's, in which each session applies the writes sequentially. Causal convergence does not imply it.
  */
+
+/** The levels that `judgeRegisters` checks, each with its guarantee, its source and the levels that it implies. */
 export const registerLevels = {
   eventual: {
     implies: [],

@@ -1,7 +1,7 @@
 /**
  * Causal contexts: sets of dots (Almeida, Shoker and Baquero, Delta state replicated data types, JPDC 2018, section 7.1).
- * A replica hears of the events of every actor without gaps, so that what it has seen is a version vector, as plain data. A
- * dot that was seen while its value is not in the state was removed: that is what stands in the place of tombstones.
+ * A replica sees the events of every actor without gaps, so its context is a version vector. A
+ * dot that was seen while its value is not in the state was removed: this replaces tombstones.
  */
 import { countOf, type VersionVector, withCount } from '../lib/version-vector.ts';
 import { type Actor, type Dot, dotOf, partsOf } from './dot.ts';
@@ -26,7 +26,7 @@ export function nextOf(context: CausalContext, actor: Actor): number {
 }
 
 /**
- * How many dots there are. Of a set that is closed under causality this is a Lamport clock: whoever has seen an event has
+ * How many dots there are. Of a set that is closed under causality this is a Lamport clock: a replica that has seen an event has
  * seen all that the event's author had, and the event.
  */
 export function sizeOf(context: CausalContext): number {

@@ -6,14 +6,14 @@
  */
 import type { Actor, Dot } from './dot.ts';
 
-/** What an update knows of its moment. */
+/** The dot and the clocks of an update. */
 export interface Moment {
   /** The name of this event, and the actor in it. */
   readonly dot: Dot;
   readonly actor: Actor;
-  /** How many events the replica had seen, and one: a Lamport clock. */
+  /** A Lamport clock: one more than the number of updates that the replica has seen. */
   readonly lamport: number;
-  /** What the local clock shows, in its own unit; it may show anything. */
+  /** The local timestamp, in any unit. It may be arbitrarily wrong. */
   readonly clock: number;
 }
 
@@ -40,6 +40,6 @@ export interface Crdt<State, Update, Value> {
   joinDelta?(state: State, delta: Mutation<State>): State | undefined;
   /** The delta of an update here and now; undefined where it has no meaning (an element that is not there is deleted). */
   mutate(state: State, update: Update, moment: Moment): Mutation<State> | undefined;
-  /** What a reader is told. */
+  /** The value that a read returns. */
   value(state: State): Value;
 }

@@ -1,17 +1,16 @@
 /**
- * Names of events. A dot is the n-th event of an actor, and an actor is one life of a replica: `a#2.5` is the fifth event
- * of a's second life. A replica that restarts never goes on counting in an old life, since its disk may be an old backup
- * that does not know how far it had counted; two different events with the same dot would be taken for one.
+ * A dot names the n-th update of an actor, and an actor is one incarnation of a replica: `a#2.5` is the fifth update of a's second
+ * incarnation. A restarted replica never continues an old incarnation. Its disk may be an old backup, and it would reuse dots.
  */
 import type { NodeId } from '../protocol.ts';
 
-/** `a#2`. The order of these texts decides where time does not: any will do that every replica computes alike. */
+/** `a#2`. The order of these texts breaks ties between equal timestamps. */
 export type Actor = string;
 /** `a#2.5` */
 export type Dot = string;
 
-export function actorOf(replica: NodeId, life: number): Actor {
-  return `${replica}#${life}`;
+export function actorOf(replica: NodeId, incarnation: number): Actor {
+  return `${replica}#${incarnation}`;
 }
 
 export function dotOf(actor: Actor, n: number): Dot {

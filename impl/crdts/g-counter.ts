@@ -1,8 +1,9 @@
 /**
  * G-Counter: each actor counts for itself, the value is the sum (Shapiro et al., INRIA RR-7506, 2011, specification 6).
- * The entry belongs to one life of a replica, not to the replica: after a restore from a backup it would count again
+ * The entry belongs to one incarnation of a replica, not to the replica: after a restore from a backup it would count again
  * from an old number, and a maximum would swallow what it counts.
  */
+import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Crdt } from './crdt.ts';
 import type { Actor } from './dot.ts';
 
@@ -19,8 +20,13 @@ export const gCounter: Crdt<GCounter, GCounterUpdate, number> = {
   mutate(state, { amount }, { actor }) {
     return { state: new Map([[actor, (state.get(actor) ?? 0) + amount]]), covers: [] };
   },
-  value: (state) => [...state.values()].reduce((sum, count) => sum + count, 0),
+  value: (state) => inActorOrder(state).reduce((sum, count) => sum + count, 0),
 };
+
+/** Beyond 2^53 a sum is rounded, and depends on the order of its terms. So every replica adds in the same order. */
+export function inActorOrder<Entry>(entries: ReadonlyMap<Actor, Entry>): readonly Entry[] {
+  return [...sortedMap(entries).values()];
+}
 
 /** Entry by entry; entries that only one side has stay as they are. */
 export function joinEntries<Entry>(

@@ -15,17 +15,23 @@ export interface StoreMessage {
 }
 
 interface DeltaMessageContent {
-  /** What the receiver must have seen for the deltas to join: all that their authors had, but for each other. */
+  /** The causal past of the deltas, apart from each other. The receiver must have seen it. */
   readonly since: CausalContext;
-  /** Whoever comes later may have seen the earlier ones. */
+  /** In causal order. */
   readonly deltas: readonly Delta[];
 }
 
-export type Message =
+export type DataMessage =
   | (Envelope & { readonly type: 'State' } & StoreMessage)
   | (Envelope & { readonly type: 'Delta' } & DeltaMessageContent);
 
-/** A record changes what the ones before it say, or takes their place. */
+/** A silent peer is pinged, and answers with a pong. */
+export type Message =
+  | DataMessage
+  | (Envelope & { readonly type: 'Ping' })
+  | (Envelope & { readonly type: 'Pong' });
+
+/** A snapshot replaces all earlier records, and the others change what those restore. */
 export type DiskRecord =
   | { readonly type: 'deltas'; readonly deltas: readonly Delta[] }
   /** Garbage collection has dropped these deltas from the buffer, and discarded these elements of sequences. */
@@ -34,6 +40,8 @@ export type DiskRecord =
       readonly dropped: readonly Dot[];
       readonly discarded: readonly Dot[];
     }
+  /** These deltas were dropped from a full buffer before they were stable. */
+  | { readonly type: 'evicted'; readonly dropped: readonly Dot[] }
   | ({ readonly type: 'snapshot'; readonly deltas: readonly Delta[] } & StoreMessage);
 
 export function storeMessage({ objects, context }: Store): StoreMessage {
@@ -58,7 +66,7 @@ export function deltaFrom(schema: Schema, { state, ...delta }: Delta): Delta {
   return { ...delta, state: stateFrom(schema, delta.object, state) };
 }
 
-/** In the order of the names: what is the same is the same text. */
+/** Sorted by name, so that equal states have equal texts. */
 function plainState(state: unknown): unknown {
   const entries = entriesOf(state);
   return entries === undefined ? state : Object.fromEntries(sortedMap(entries));
@@ -71,7 +79,7 @@ function stateFrom(schema: Schema, object: ObjectName, state: unknown): unknown 
 }
 
 /** All that the sender had seen when it sent this. */
-export function seenBy(message: Message): CausalContext {
+export function seenBy(message: DataMessage): CausalContext {
   if (message.type === 'State') return message.context;
   return message.deltas.reduce((seen, { dot }) => withDot(seen, dot), message.since);
 }

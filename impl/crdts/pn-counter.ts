@@ -1,10 +1,10 @@
 /**
- * PN-Counter: what was counted up and what was counted down, each growing for itself (Shapiro et al., INRIA RR-7506,
+ * PN-Counter: increments and decrements are two grow-only counts (Shapiro et al., INRIA RR-7506,
  * 2011, specification 7). Kept as one entry for each actor, whose two halves are joined apart.
  */
 import type { Crdt } from './crdt.ts';
 import type { Actor } from './dot.ts';
-import { joinEntries } from './g-counter.ts';
+import { inActorOrder, joinEntries } from './g-counter.ts';
 
 export interface UpDown {
   readonly up: number;
@@ -25,7 +25,7 @@ export const pnCounter: Crdt<PnCounter, PnCounterUpdate, number> = {
     const entry = type === 'increment' ? { up: up + amount, down } : { up, down: down + amount };
     return { state: new Map([[actor, entry]]), covers: [] };
   },
-  value: (state) => [...state.values()].reduce((sum, { up, down }) => sum + up - down, 0),
+  value: (state) => inActorOrder(state).reduce((sum, { up, down }) => sum + up - down, 0),
 };
 
 function joinHalves(a: UpDown, b: UpDown): UpDown {

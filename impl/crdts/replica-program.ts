@@ -1,19 +1,22 @@
 /**
- * A replica as its driver sees it. Clients call it where they are: an operation ends in the step in which it began, and
- * its answer tells what it saw. There are three kinds of timers: `sync <peer>`, `state <peer>` and `gc`.
+ * The handlers of a replica. An operation completes in the step in which it began, and its result has the causal context that it
+ * saw. There are three kinds of timers: `sync <peer>`, `state <peer>` and `gc`.
  */
-import { setTimer } from '../lib/effects.ts';
-import type { NodeId, Program } from '../protocol.ts';
+import { complete, setTimer } from '../lib/effects.ts';
+import { sequence } from '../lib/steps.ts';
+import { timerParts } from '../lib/timer-name.ts';
+import type { NodeId, Program, Time } from '../protocol.ts';
 import type { CausalContext } from './causal-context.ts';
 import type { Dot } from './dot.ts';
 import type { DiskRecord, Message } from './message.ts';
+import { type Options, optionsOf } from './options.ts';
 import {
   begin,
-  deltaSend,
+  evict,
   gcCausallyStable,
-  merge,
   type Replica,
   type ReplicaEffect,
+  type ReplicaStep,
   recover,
   send,
   snapshotOf,
@@ -21,13 +24,14 @@ import {
   update,
 } from './replica.ts';
 import { type Rga, visibleDots } from './rga.ts';
-import { entryCount, type ObjectName, readObject, type Schema } from './store.ts';
+import { type ObjectName, readObject, type Schema } from './store.ts';
+import { receive, statePeriodTicks, synchronize } from './sync.ts';
 
 export type Operation =
   | { readonly type: 'read'; readonly object: ObjectName }
   | ({ readonly type: 'update' } & Update);
 
-/** An update is named by its dot; `saw` is what was seen before it. */
+/** An update is named by its dot; `saw` is the causal context before it. */
 export type Output =
   /** `dots`: of a sequence, the names of its elements, which insertions and deletions need. */
   | { readonly saw: CausalContext; readonly value: unknown; readonly dots?: readonly Dot[] }
@@ -35,7 +39,7 @@ export type Output =
 
 export type ReplicaInput =
   | { readonly type: 'begin'; readonly incarnation: number }
-  /** An update that nobody waits for. */
+  /** An update without a result. */
   | ({ readonly type: 'update' } & Update);
 
 export type ReplicaProgram = Program<
@@ -49,67 +53,63 @@ export type ReplicaProgram = Program<
 
 export const gcTimer = 'gc';
 export const syncTimer = (peer: NodeId): string => `sync ${peer}`;
-/** Sends the whole state even if deltas would do: so a gap that nobody noticed is closed. */
+/** Sends the whole state even if deltas would do, which repairs any gap that deltas leave. */
 const stateTimer = (peer: NodeId): string => `state ${peer}`;
 
-const ticks = 3;
-/** A whole state waits one more period for so many entries, so that sending it costs the same per tick at every size. */
-const entriesPerPeriod = 32;
-
-export function replicaProgram(schema: Schema, replicas: readonly NodeId[]): ReplicaProgram {
+export function replicaProgram(
+  schema: Schema,
+  replicas: readonly NodeId[],
+  given: Partial<Options> = {},
+): ReplicaProgram {
+  const options = optionsOf(given);
+  const stamped = (change: Update, now: Time | undefined): Update =>
+    options.usesWallClock ? { ...change, clock: change.clock ?? (now as Time).wall } : change;
   return {
     compacted: (_self, records) => [snapshotOf(recover(schema, records))],
     start(self, records) {
       const peers = replicas.filter((replica) => replica !== self);
-      const volatile = { incarnation: undefined, known: new Map() };
-      const state = { self, peers, schema, ...volatile, ...recover(schema, records) };
+      const volatile = { incarnation: undefined, known: new Map(), unanswered: new Map() };
+      const state = { self, peers, schema, options, ...volatile, ...recover(schema, records) };
       const timers = [...peers.flatMap((peer) => [syncTimer(peer), stateTimer(peer)]), gcTimer];
-      return { state, effects: timers.map(again) };
+      return { state, effects: timers.map((timer) => setTimer(timer, options.periodTicks)) };
     },
-    receive: merge,
+    receive,
     timeout(replica, timer) {
-      if (timer === gcTimer) {
-        const { state, effects } = gcCausallyStable(replica) ?? { state: replica, effects: [] };
-        return { state, effects: [...effects, again(gcTimer)] };
-      }
-      const [kind, peer = ''] = timer.split(' ');
-      const delta = kind === 'sync' ? deltaSend(replica, peer) : undefined;
-      const { state, effects } = delta ?? send(replica, peer);
-      const periods =
-        kind === 'sync' ? 1 : 1 + Math.floor(entryCount(state.store) / entriesPerPeriod);
-      return { state, effects: [...effects, setTimer(timer, periods * ticks)] };
+      const [kind, peer] = timerParts(timer);
+      const { state, effects } = periodicStep(replica, kind, peer);
+      const ticks = kind === 'state' ? statePeriodTicks(state) : options.periodTicks;
+      return { state, effects: [...effects, setTimer(timer, ticks)] };
     },
-    call(replica, operation) {
+    call(replica, operation, now) {
       const saw = replica.store.context;
       const { object } = operation;
       if (!Object.hasOwn(schema, object)) {
-        const outcome = { type: 'fail', reason: `there is no object ${object}` } as const;
-        return { state: replica, effects: [{ kind: 'complete', outcome }] };
+        const reason = `there is no object ${object}`;
+        return { state: replica, effects: [complete({ type: 'fail', reason })] };
       }
-      if (operation.type === 'read') {
-        return { state: replica, effects: [complete({ saw, ...told(replica, object) })] };
-      }
-      const step = update(replica, operation);
+      if (operation.type === 'read')
+        return { state: replica, effects: [succeed({ saw, ...read(replica, object) })] };
+      const step = update(replica, stamped(operation, now));
       if (step === undefined) return undefined;
       const [dot] = [...step.state.buffer.keys()].slice(-1) as [Dot];
-      return { state: step.state, effects: [...step.effects, complete({ saw, dot })] };
+      return { state: step.state, effects: [...step.effects, succeed({ saw, dot })] };
     },
-    input(replica, input) {
-      return input.type === 'begin' ? begin(replica, input) : update(replica, input);
-    },
+    input: (replica, input, now) =>
+      input.type === 'begin' ? begin(replica, input) : update(replica, stamped(input, now)),
   };
 }
 
-function told({ schema, store }: Replica, object: ObjectName) {
+function periodicStep(replica: Replica, kind: string, peer: NodeId): ReplicaStep {
+  if (kind === gcTimer) return sequence(replica, [gcCausallyStable, evict]);
+  return kind === 'sync' ? synchronize(replica, peer) : send(replica, peer);
+}
+
+function read({ schema, store }: Replica, object: ObjectName) {
   const value = readObject(schema, store, object);
   if (schema[object] !== 'Rga') return { value };
   return { value, dots: visibleDots(store.objects.get(object) as Rga) };
 }
 
-function again(timer: string): ReplicaEffect {
-  return setTimer(timer, ticks);
-}
-
-function complete(output: Output): ReplicaEffect {
-  return { kind: 'complete', outcome: { type: 'ok', output } };
+function succeed(output: Output): ReplicaEffect {
+  return complete({ type: 'ok', output });
 }

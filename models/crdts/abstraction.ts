@@ -7,7 +7,12 @@ import type { CausalContext } from '../../impl/crdts/causal-context.ts';
 import { missingFrom } from '../../impl/crdts/causal-context.ts';
 import { type Actor, type Dot, partsOf } from '../../impl/crdts/dot.ts';
 import type { LwwRegister } from '../../impl/crdts/lww-register.ts';
-import { type DiskRecord, deltaFrom, type Message, storeFrom } from '../../impl/crdts/message.ts';
+import {
+  type DataMessage,
+  type DiskRecord,
+  deltaFrom,
+  storeFrom,
+} from '../../impl/crdts/message.ts';
 import type { OrSet } from '../../impl/crdts/or-set.ts';
 import { afterRecords, type Durable, recover, type Update } from '../../impl/crdts/replica.ts';
 import type { Rga } from '../../impl/crdts/rga.ts';
@@ -115,7 +120,7 @@ export const bufferOf = remembering((buffer: Durable['buffer'], schema: Schema) 
   deltasOf([...buffer.values()], schema),
 );
 
-export const messageOf = remembering((message: Message, schema: Schema) => {
+export const messageOf = remembering((message: DataMessage, schema: Schema) => {
   const { type, source } = message;
   if (type === 'State') {
     const store = storeFrom(schema, message);

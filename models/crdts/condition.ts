@@ -1,6 +1,6 @@
 /**
- * Strong eventual consistency, and each type's specification on what was visible (consistency/replicated/visibility.ts). The
- * answers tell what was seen. Of an update whose client was cut off nobody was told; whether it happened, the disk says.
+ * Strong eventual consistency, and each type's specification on what was visible (consistency/replicated/visibility.ts). Each
+ * result has its causal context. For an update without a result, the records show whether it happened.
  */
 import {
   type Applied,
@@ -68,7 +68,7 @@ function sightIn({ world, steps }: FinishedRun, index: number): Sight | undefine
     if (output === undefined || !('value' in output)) return undefined;
     return { object, session, saw: dotsOf(output.saw), value: named(output) };
   }
-  // Of what a client was told it is asked whether it lasts; of what nobody was told, whether it is on the disk.
+  // An acknowledged update counts even if a crash skipped its record. Any other counts only if it was persisted.
   const delta = writtenBy(output === undefined ? step.effects : [...step.effects, ...step.skipped]);
   if (delta === undefined) return undefined;
   const saw = output === undefined ? (node.state as Replica).store.context : output.saw;
@@ -94,7 +94,7 @@ function writtenBy(effects: Applied['effects']): Delta | undefined {
   const [persist] = effects.filter(({ kind }) => kind === 'persist');
   if (persist?.kind !== 'persist') return undefined;
   const record = persist.record as DiskRecord;
-  return record.type === 'collected' ? undefined : record.deltas[0];
+  return 'deltas' in record ? record.deltas[0] : undefined;
 }
 
 /** Arbitration is the order of time, then of actors. */

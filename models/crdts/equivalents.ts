@@ -1,7 +1,6 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` prints, each with the reason. */
 
 const commutative = 'joining is commutative (JoinLawsInv)';
-const anyTime = 'how long a timer takes: any may fire at any time';
 
 export const equivalents: Readonly<Record<string, string>> = {
   'causal-context.ts missingFrom: push => unshift':
@@ -14,10 +13,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'lww-register.ts isBefore: a.time < b.time => (a.time <= b.time)':
     'asked where the times are not the same',
   'pn-counter.ts pnCounter.join: a.state, b.state => b.state, a.state': commutative,
-  'replica-program.ts ticks: 3 => 4': anyTime,
-  'replica-program.ts ticks: 3 => 2': anyTime,
-  'replica-program.ts entriesPerPeriod: 32 => 33': anyTime,
-  'replica-program.ts entriesPerPeriod: 32 => 31': anyTime,
   'store.ts entryCount: 0 => 1':
     'the count decides only how long a timer takes, and the order within a map',
   'replica.ts deltaSend: knownOf(replica, peer), store.context => store.context, knownOf(replica, peer)':

@@ -1,26 +1,22 @@
 /**
- * Where the world of impl/crdts and specs/crdts/CrdtCore.tla meet. What a replica that is down has is what recovery would
- * find on its disk; and each prefix of its records is a backup, so that every durable step is a Snapshot too, as long as
- * backups can matter.
+ * Maps worlds of impl/crdts to states of specs/crdts/CrdtCore.tla and DeltaBuffer.tla. A replica that is down has the state that
+ * its records restore. Each prefix of its records is a backup, so every record is a Snapshot too, while a restore is still possible.
  */
 import {
   defineMapping,
+  type Envelope,
   type Mapped,
   type MappingContext,
   type NodeId,
   type NodeWorld,
   type SpecAction,
   stutter,
+  timeOf,
   type World,
 } from 'lockstep/model';
-import type { DiskRecord, Message } from '../../impl/crdts/message.ts';
+import type { DataMessage, DiskRecord } from '../../impl/crdts/message.ts';
 import type { Durable, Replica, Update } from '../../impl/crdts/replica.ts';
-import {
-  gcTimer,
-  type Operation,
-  type ReplicaInput,
-  syncTimer,
-} from '../../impl/crdts/replica-program.ts';
+import type { Operation, ReplicaInput } from '../../impl/crdts/replica-program.ts';
 import {
   bufferOf,
   durableOf,
@@ -29,6 +25,7 @@ import {
   nothingSeen,
   objectsOf,
   seenOf,
+  tagOf,
   updateOf,
 } from './abstraction.ts';
 import { settingOf } from './scopes.ts';
@@ -47,7 +44,9 @@ export const mapping = defineMapping({
         const known = (state as Replica | undefined)?.known;
         return perReplica(world, (_, peer) => seenOf(known?.get(peer) ?? nothingSeen, schema));
       }),
-      net: new Set(world.network.everSent.map((message) => messageOf(message as Message, schema))),
+      net: new Set(
+        world.network.everSent.filter(isData).map((message) => messageOf(message, schema)),
+      ),
       mode: perReplica(world, ({ state }) => modeOf(state as Replica | undefined)),
       crashes: perReplica(world, ({ crashes }) => crashes),
       saved: perReplica(world, ({ records }) =>
@@ -63,7 +62,8 @@ export const mapping = defineMapping({
 
   actions: {
     deliver: (context) => {
-      const message = messageOf(context.event.message as Message, settingOf(context.before).schema);
+      if (!isData(context.event.message)) return stutter;
+      const message = messageOf(context.event.message, settingOf(context.before).schema);
       return durably(context, ['Merge', context.node, message]);
     },
     timer: due,
@@ -82,33 +82,47 @@ export const mapping = defineMapping({
   },
 });
 
+function isData(message: Envelope): message is DataMessage {
+  return message.type === 'State' || message.type === 'Delta';
+}
+
 function updated(context: MappingContext, { object, update, clock }: Update): Mapped {
-  const { schema } = settingOf(context.before);
-  const content = { object, update, ...(clock === undefined ? {} : { clock }) };
-  return durably(context, ['Update', context.node, object, updateOf(schema, content)]);
+  const { before, node } = context;
+  const { schema } = settingOf(before);
+  const otherwise = before.protocol.readsClock ? timeOf(before, node).wall : 0;
+  const content = { object, update, clock: clock ?? otherwise };
+  return durably(context, ['Update', node, object, updateOf(schema, content)]);
 }
 
 function due(context: MappingContext): Mapped {
-  const { event, node, effects } = context;
-  if (event.type !== 'timer') return stutter;
-  if (event.timer === gcTimer) {
-    return wrote(context) ? durably(context, ['GcCausallyStable', node]) : stutter;
-  }
-  const sent = effects.find(({ kind }) => kind === 'send');
-  if (sent?.kind !== 'send') return stutter;
-  if (sent.message.type === 'State') return ['Send', node];
-  return ['DeltaSend', node, event.timer.slice(syncTimer('').length)];
+  const { node, effects } = context;
+  return effects.flatMap((effect): readonly SpecAction[] => {
+    if (effect.kind === 'persist') {
+      const record = effect.record as DiskRecord;
+      return withSnapshot(
+        context,
+        record.type === 'evicted'
+          ? ['Evict', node, new Set(record.dropped.map(tagOf))]
+          : ['GcCausallyStable', node],
+      );
+    }
+    if (effect.kind !== 'send' || !isData(effect.message)) return [];
+    const { type, dest } = effect.message;
+    return [type === 'State' ? ['Send', node] : ['DeltaSend', node, dest]];
+  });
 }
 
-/** A step that wrote is on the disk, of which there may be backups; one that was cut before it wrote was none. */
+/** A step that a crash interrupted before its record has not happened. */
 function durably(context: MappingContext, action: SpecAction): Mapped {
-  const { event, before, node } = context;
-  if (!wrote(context)) {
-    const isCut = 'crashAfter' in event && event.crashAfter !== undefined;
-    return isCut ? [] : action;
-  }
+  if (wrote(context)) return withSnapshot(context, action);
+  const { event } = context;
+  const isCut = 'crashAfter' in event && event.crashAfter !== undefined;
+  return isCut ? [] : action;
+}
+
+function withSnapshot({ before, node }: MappingContext, action: SpecAction): readonly SpecAction[] {
   const mayMatter = restoresIn(before) < settingOf(before).restoresMax;
-  return mayMatter ? [action, ['Snapshot', node]] : action;
+  return mayMatter ? [action, ['Snapshot', node]] : [action];
 }
 
 function wrote({ effects }: MappingContext): boolean {

@@ -1,11 +1,14 @@
-/** Conflict-free replicated data types: what is checked, what TLC says to it, and how much counts as evidence. */
+/** The model of the CRDTs: configurations with TLC's results, the mapping, scopes and the required evidence. */
 import { defineModel, ok, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
+import { crdts } from '../../impl/crdts/crdts.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedTypes, replayed } from './scopes.ts';
+import { refined, refinedTypes, replayed, schema } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { beginnings, clients, owners, settled } from './workload.ts';
 
@@ -13,6 +16,7 @@ import { beginnings, clients, owners, settled } from './workload.ts';
 const configs = [
   { file: 'MCCrdtCore.cfg', expect: ok(2_110, 10_297, 13) },
   { file: 'MCCrdtCoreGarbage.cfg', expect: ok(3_023, 12_887, 10) },
+  { file: 'MCDeltaBuffer.cfg', expect: ok(4_232, 20_139, 12) },
   { file: 'MCCrdtCoreGCounter.cfg', expect: ok(404, 2_365, 10) },
   { file: 'MCCrdtCorePnCounter.cfg', expect: ok(394, 2_281, 9) },
   { file: 'MCCrdtCoreLwwRegister.cfg', expect: ok(1_340, 4_951, 7) },
@@ -50,6 +54,10 @@ export const model = defineModel({
   ],
   configs,
   mapping,
+  fairness: {},
+  invariants,
+  stepProperties,
+  timed,
   replay: {
     config: 'MCCrdtCoreCodeReplay.cfg',
     protocol: replayed,
@@ -61,6 +69,7 @@ export const model = defineModel({
     histories: 45,
     eventsMax: 120,
     settled,
+    settings,
   },
   refine: {
     config: 'MCCrdtCoreCodeRefine.cfg',
@@ -96,7 +105,7 @@ export const model = defineModel({
       }),
     ),
   ],
-  run: { operator: beginnings },
+  run: { protocol: () => crdts(schema, replayed.nodes), operator: beginnings },
   condition: strongEventualConsistency,
   evidence: {
     operations: 500,

@@ -1,4 +1,4 @@
-/** Bugs with a history: the ways in which replicated types are got wrong, in the code and in the spec. */
+/** Known bugs of replicated data types, in the code and in the specification. Each source ends with what a client loses. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const store = 'impl/crdts/store.ts';
@@ -9,7 +9,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a replica confuses removed with never seen',
     source:
-      'sets without tombstones or contexts, as in the shopping cart of Dynamo (DeCandia et al., SOSP 2007, section 4.4)',
+      'sets without tombstones or contexts, as in the shopping cart of Dynamo (DeCandia et al., SOSP 2007, section 4.4). A removed element comes back',
     code: [
       patch(store, 'joinStores', 'seenIn(b, object));', 'seenIn({ ...b, context: {} }, object));'),
     ],
@@ -19,7 +19,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a replica goes on under its old name after an old backup',
     source:
-      'a node that was restored from a backup with its old identity: tags are given twice (the reason of per-key actor epochs in Riak 2.1)',
+      'a node that was restored from a backup with its old identity: tags are given twice (the reason of per-key actor epochs in Riak 2.1). A new update is taken for an old one, and lost',
     code: [
       patch(
         replica,
@@ -33,7 +33,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'merging keeps a removal only if both sides know it',
-    source: 'intersection in the place of union, as students write the merge of a 2P-Set',
+    source:
+      'intersection in the place of union, as students write the merge of a 2P-Set. A removal is undone',
     code: [
       patch(
         store,
@@ -49,7 +50,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'of two writes with the same time each replica keeps its own',
-    source: 'ties that are not broken: Roshi, Cassandra with equal timestamps (CASSANDRA-6123)',
+    source:
+      'ties that are not broken: Roshi, Cassandra with equal timestamps (CASSANDRA-6123). Replicas disagree for ever',
     code: [
       patch(
         register,
@@ -63,7 +65,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a write trusts a slow clock, and loses against what it replaces',
-    source: 'Kingsbury, Call me maybe: Cassandra, 2013',
+    source: 'Kingsbury, Call me maybe: Cassandra, 2013. An acknowledged write has no effect',
     code: [
       patch(
         register,
@@ -76,8 +78,9 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCCrdtCoreBrokenWallClock.cfg', 'AbstractInv'),
   },
   {
-    name: 'a deleted letter is cleaned up before everybody knows',
-    source: 'collection before causal stability: Baquero, Almeida and Shoker, DAIS 2014',
+    name: 'a deleted letter is discarded before its deletion is stable',
+    source:
+      'collection before causal stability: Baquero, Almeida and Shoker, DAIS 2014. A concurrent insertion has no place in the list',
     code: [
       patch(
         replica,
@@ -91,7 +94,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a delta is merged before what it builds on',
-    source: 'the causal delta-merging condition left out: Almeida et al., JPDC 2018, section 6.2',
+    source:
+      'the causal delta-merging condition left out: Almeida et al., JPDC 2018, section 6.2. A client sees an update without its causes',
     // The code's deltas lack their past only where an old backup makes what is known of a peer untrue.
     code: [
       patch(
@@ -106,7 +110,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a restored host counts on in its old entry',
-    source: 'counters after the restore of a node: lost increments (CASSANDRA-4071)',
+    source: 'counters after the restore of a node (CASSANDRA-4071). Increments are lost',
     code: [
       patch('impl/crdts/g-counter.ts', 'mutate', '{ actor })', '{ actor: life })'),
       patch(
@@ -120,7 +124,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a removal takes away only one of several additions',
-    source: 'Shapiro et al., INRIA RR-7506, 2011, specification 15: a removal sends all pairs',
+    source:
+      'Shapiro et al., INRIA RR-7506, 2011, specification 15: a removal sends all pairs. A removed element stays',
     code: [
       patch(
         'impl/crdts/or-set.ts',
@@ -133,13 +138,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an update is confirmed before it is on the disk',
-    source: 'every store that answers first and syncs in the background',
+    source:
+      'every store that answers first and syncs in the background. A crash loses an acknowledged update',
     code: [
       patch(
         'impl/crdts/replica-program.ts',
         'call',
-        'effects: [...step.effects, complete({ saw, dot })]',
-        'effects: [complete({ saw, dot }), ...step.effects]',
+        'effects: [...step.effects, succeed({ saw, dot })]',
+        'effects: [succeed({ saw, dot }), ...step.effects]',
       ),
     ],
     shownBy: 1,
@@ -147,7 +153,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a replica keeps all of its records',
     source:
-      'a log without compaction: each merged state adds a copy of the whole store to the disk',
+      'a log without compaction: each merged state adds a copy of the whole store, until the disk is full',
     code: [
       patch(
         'impl/crdts/replica-program.ts',
@@ -157,5 +163,40 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+  },
+  {
+    name: 'deltas are sent although an earlier one was evicted',
+    source:
+      'Almeida et al., JPDC 2018, algorithm 2: the whole state replaces missing deltas. A replica skips an update for ever',
+    code: [
+      patch(replica, 'canDelta', 'group.length < missing', 'group.length === 0 && missing > 0'),
+    ],
+    spec: brokenSpec('MCDeltaBufferBrokenGap.cfg', 'GaplessInv'),
+  },
+  {
+    name: 'deltas are kept for as long as a peer is away',
+    source: 'an unbounded outbox. One failed replica exhausts the memory of the others',
+    code: [patch(replica, 'evict', 'excess <= 0', 'true')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a peer that is down is sent all of its deltas in every period',
+    source:
+      'retransmission without backoff. Traffic grows with the length of an outage, and slows every client',
+    code: [patch('impl/crdts/sync.ts', 'synchronize', 'count >= options.unansweredMax', 'false')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'writes are stamped with the monotonic clock',
+    source:
+      'a clock that restarts with its process. The writes of a restarted replica lose against older concurrent ones',
+    code: [
+      patch(
+        'impl/crdts/replica-program.ts',
+        'replicaProgram',
+        '(now as Time).wall',
+        '(now as Time).monotonic',
+      ),
+    ],
   },
 ];

@@ -10,7 +10,7 @@ import {
   type Scenario,
   scenario,
 } from 'lockstep/model';
-import type { Message } from '../../impl/crdts/message.ts';
+import type { DataMessage } from '../../impl/crdts/message.ts';
 import type { Replica } from '../../impl/crdts/replica.ts';
 import type { Operation, Output } from '../../impl/crdts/replica-program.ts';
 import type { Rga } from '../../impl/crdts/rga.ts';
@@ -53,7 +53,7 @@ function toldOf({ world, steps }: FinishedRun): string {
 function costOf(effect: Effect): readonly (readonly [string, number])[] {
   if (effect.kind === 'persist') return [['record', 1]];
   if (effect.kind !== 'send') return [];
-  const message = effect.message as Message;
+  const message = effect.message as DataMessage;
   if (message.type === 'State') return [['State', 1]];
   return [
     ['Delta', 1],

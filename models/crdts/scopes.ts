@@ -1,6 +1,7 @@
-/** The sizes of world in which replicas are looked at: a store of all six types, one sequence, and the five others. */
-import type { NodeId, World } from 'lockstep/model';
+/** The fixed scopes: a store of all six types, one with a sequence, and one with the five other types. */
+import type { NodeId, Protocol, World } from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
+import type { Options } from '../../impl/crdts/options.ts';
 import type { Schema } from '../../impl/crdts/store.ts';
 
 export interface Setting {
@@ -45,19 +46,24 @@ const typesSetting = {
   replicas: ['a', 'b'],
 } as const satisfies Setting;
 
-const protocolOf = ({ schema, replicas }: Setting) => crdts(schema, replicas);
+/** By the list of nodes, which is the same object in a setting, its protocol and its worlds. */
+const settings = new WeakMap<readonly NodeId[], Setting>();
+
+/** Stored event lists were made without pings, and counting unanswered messages would multiply the worlds of refine. */
+const withoutPings = { unansweredMax: Number.POSITIVE_INFINITY };
+
+export function protocolOf(setting: Setting, options: Partial<Options> = withoutPings): Protocol {
+  settings.set(setting.replicas, setting);
+  return crdts(setting.schema, setting.replicas, options);
+}
+
 export const replayed = protocolOf(replayedSetting);
 export const refined = protocolOf(refinedSetting);
 export const refinedTypes = protocolOf(typesSetting);
-
-/** A world has the list of names that its setting has, the very same one. */
-const settings = new Map<readonly NodeId[], Setting>(
-  [refinedSetting, typesSetting].map((setting) => [setting.replicas, setting]),
-);
 
 export function settingOf({ protocol }: World): Setting {
   return settings.get(protocol.nodes) ?? replayedSetting;
 }
 
-/** In one life of a replica, and in all that anybody has seen; as in MCCrdtCoreCodeRefine*.cfg. */
+/** The updates of one incarnation, and of all replicas; as in MCCrdtCoreCodeRefine*.cfg. */
 export const refinedBounds = { updatesMax: 1, opsMax: 2 } as const;

@@ -9,6 +9,9 @@ import { schema } from './scopes.ts';
 
 interface Setting {
   readonly replicas: number;
+  readonly bufferMax: number;
+  /** How many further labels the set starts with. More than 32 change its representation, and the period of whole states. */
+  readonly labels: number;
 }
 
 /** The period of every timer of a small store. */
@@ -20,9 +23,18 @@ const crashesMax = 2;
 const incarnationBytes = 200;
 const growth = { factor: 1.5, slackBytes: (crashesMax + 1) * incarnationBytes };
 
-function load({ client, state, random, sequence, now }: SoakClientView): Operation | undefined {
+function load({
+  setting,
+  client,
+  state,
+  random,
+  sequence,
+  now,
+}: SoakClientView<Setting>): Operation | undefined {
   const replica = state<Replica>(client);
   if (replica?.incarnation === undefined) return undefined;
+  if (sequence < setting.labels)
+    return { type: 'update', object: 'labels', update: { type: 'add', elem: `label ${sequence}` } };
   if (random.chance(0.2)) return { type: 'read', object: random.pick(Object.keys(schema)) };
   const text = replica.store.objects.get('text') as Rga;
   const dots = visibleDots(text);
@@ -55,9 +67,23 @@ function replicasIn({ protocol, state }: SoakView): readonly Replica[] {
 const messagesPerTick = ({ replicas }: Setting): number =>
   (2 * replicas * (replicas - 1)) / periodTicks;
 
+/** Each replica is called at least once in `thinkTicks`. */
+const messagesPerOperation = (setting: Setting): number =>
+  (messagesPerTick(setting) * thinkTicks) / setting.replicas;
+/** During a fault, the traffic of all replicas may serve the calls of one. */
+const messagesWithFault = (setting: Setting): number =>
+  setting.replicas * messagesPerOperation(setting);
+/** On average a message carries at most one period's share of the state: 32 entries. */
+const messageBytes = 32 * 60;
+
 export const soak = defineSoak({
-  draw: (fc) => fc.record({ replicas: fc.constantFrom(2, 3) }),
-  cluster: ({ replicas }) => crdts(schema, nodeNames('r', replicas)),
+  draw: (fc) =>
+    fc.record({
+      replicas: fc.constantFrom(2, 3),
+      bufferMax: fc.constantFrom(4, 16),
+      labels: fc.constantFrom(0, 0, 36),
+    }),
+  cluster: ({ replicas, bufferMax }) => crdts(schema, nodeNames('r', replicas), { bufferMax }),
   load,
   thinkTicks: [0, thinkTicks],
   operator: (view) =>
@@ -81,6 +107,10 @@ export const soak = defineSoak({
     starvationTicks: thinkTicks + 1,
     errorRate: 0,
     errorRateWithFault: 0,
+    messagesPerOperation,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => messagesPerOperation(setting) * messageBytes,
+    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
     // Anti-entropy never stops. The measurement may include one more period.
     messagesPerTickAtRest: (setting) => 1.1 * messagesPerTick(setting),
     openCallsAtRest: 0,
@@ -88,6 +118,16 @@ export const soak = defineSoak({
     diskGrowth: growth,
   },
   checks: [
+    {
+      name: 'the buffer of deltas is bounded, also while a peer is away',
+      at: 'always',
+      // Until the next garbage collection it may gain the buffers of the peers, and a few updates of each replica.
+      holds: (view) =>
+        replicasIn(view).every(
+          ({ buffer }) =>
+            buffer.size <= view.setting.replicas * (view.setting.bufferMax + 2 * periodTicks),
+        ),
+    },
     {
       name: 'all replicas have the same values',
       at: 'rest',

@@ -38,12 +38,12 @@ export function clients(world: World): readonly Event[] {
   });
 }
 
-/** For those that have none. */
+/** Incarnations for the replicas that have none. */
 export function beginnings(world: World): readonly Event[] {
   return clients(world).filter(({ type }) => type === 'input');
 }
 
-function begins(node: NodeId, crashes: number): Event {
+export function begins(node: NodeId, crashes: number): Event {
   return { type: 'input', node, input: { type: 'begin', incarnation: crashes + 1 } };
 }
 
@@ -68,14 +68,14 @@ function operations(world: World, replica: Replica, calls: number): readonly Ope
 }
 
 /** Insertions at the beginning and behind each element, deletions of each. */
-function edits({ store }: Replica, elem: string): readonly unknown[] {
-  const dots = visibleDots(store.objects.get('text') as Rga);
+export function edits({ store }: Replica, elem: string, object = 'text'): readonly unknown[] {
+  const dots = visibleDots(store.objects.get(object) as Rga);
   return [root, ...dots]
     .map((after): unknown => ({ type: 'insert', after, elem }))
     .concat(dots.map((target) => ({ type: 'delete', target })));
 }
 
-/** Updates that nobody waits for, as many as the specification's bounds allow. */
+/** Updates without a result, as many as the specification's bounds allow. */
 export function owners(world: World): readonly Event[] {
   const seen = new Set<Dot>();
   for (const node of world.nodes.values()) {
@@ -86,7 +86,7 @@ export function owners(world: World): readonly Event[] {
     const replica = state as Replica;
     const { incarnation, store } = replica;
     if (incarnation === undefined) return [begins(node, crashes)];
-    // Nobody gets another name in the same life.
+    // A second incarnation without a restart is refused.
     const again = begins(node, crashes + 1);
     const next = nextOf(store.context, actorOf(node, incarnation));
     const isFull = next > refinedBounds.updatesMax || seen.size >= refinedBounds.opsMax;
@@ -98,14 +98,14 @@ export function owners(world: World): readonly Event[] {
 }
 
 /** Edits of elements that are deleted already, which the caller has not seen: they have no effect. */
-function lateEdits({ store }: Replica): readonly Update[] {
-  const text = (store.objects.get('text') ?? new Map()) as Rga;
+export function lateEdits({ store }: Replica, object = 'text'): readonly Update[] {
+  const text = (store.objects.get(object) ?? new Map()) as Rga;
   const gone = [...text].filter(([, { deleted }]) => deleted.length > 0).map(([dot]) => dot);
   const updates = gone.flatMap((dot) => [
     { type: 'insert', after: dot, elem: 'x' },
     { type: 'delete', target: dot },
   ]);
-  return updates.map((update) => ({ object: 'text', update }));
+  return updates.map((update) => ({ object, update }));
 }
 
 /** One of each kind, with one element, and two clocks for what looks at them. */
@@ -131,9 +131,11 @@ function durable(world: World, { records }: NodeWorld) {
   return all.at(-1) as (typeof all)[number];
 }
 
-/** When the faults have stopped everybody has seen the same, and tells the same. */
+/** When the faults have stopped, the replicas that are up have seen the same updates and show the same values. */
 export function settled(world: World): string | undefined {
-  const replicas = [...world.nodes.values()].map(({ state }) => state as Replica);
+  const replicas = [...world.nodes.values()].flatMap(
+    ({ state }) => (state as Replica | undefined) ?? [],
+  );
   const [first] = replicas as [Replica];
   for (const { self, schema, store } of replicas) {
     if (keyOf(new Set(dotsOf(store.context))) !== keyOf(new Set(dotsOf(first.store.context)))) {
@@ -142,7 +144,7 @@ export function settled(world: World): string | undefined {
     for (const object of Object.keys(schema)) {
       const [mine, yours] = [first.store, store].map((each) => readObject(schema, each, object));
       if (keyOf(mine) !== keyOf(yours)) {
-        return `${first.self} and ${self} tell different things of ${object}: ConvergesProp`;
+        return `${first.self} and ${self} show different values of ${object}: ConvergesProp`;
       }
     }
   }

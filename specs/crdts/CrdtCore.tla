@@ -1,30 +1,30 @@
 ------------------------------- MODULE CrdtCore -------------------------------
 (***************************************************************************)
-(* Replicas that update what they have, at once and without asking, and    *)
-(* join what they hear of others: strong eventual consistency (Shapiro,    *)
-(* Preguica, Baquero and Zawirski, SSS 2011), by whole states or by the    *)
-(* deltas that the other one seems to miss (Almeida, Shoker and Baquero,   *)
-(* JPDC 2018). The types of what they store are in CrdtTypes.tla.          *)
+(* Replicas apply updates without coordination, and merge what they        *)
+(* receive from others.  That gives strong eventual consistency (Shapiro,  *)
+(* Preguica, Baquero and Zawirski, SSS 2011).  They send whole states, or  *)
+(* the deltas that a peer seems to lack (Almeida, Shoker and Baquero, JPDC *)
+(* 2018).  The data types are in CrdtTypes.tla.                            *)
 (*                                                                         *)
-(* `net` only grows: what was ever sent may arrive at any time, again, in  *)
-(* any order, or never. Loss, duplication, reordering, delay and partition *)
-(* are all of that, and need no actions of their own.                      *)
+(* `net` only grows: a message that was sent may arrive at any time,       *)
+(* again, or never.  That models loss, duplication, reordering, delay and  *)
+(* partitions.                                                             *)
 (*                                                                         *)
-(* An update is durable before anybody can see it. Who starts again cannot *)
-(* know whether its disk is an old backup, so it never goes on under an    *)
-(* old name: each life has an incarnation from outside (Begin), and until  *)
-(* then it joins and sends, but updates nothing.                           *)
+(* An update is durable before it is visible.  A restarted replica cannot  *)
+(* know whether its disk is an old backup, so it needs a new incarnation   *)
+(* from outside (Begin).  Until then it merges and sends, but makes no     *)
+(* updates.                                                                *)
 (*                                                                         *)
-(* Not modelled: reads (they change nothing), the retrieval of backups     *)
-(* (one exists of each durable state of which a Snapshot was taken).       *)
+(* Not modelled: reads, which change nothing; pings, which only delay      *)
+(* sending; and the eviction of deltas (DeltaBuffer.tla).                  *)
 (***************************************************************************)
 EXTENDS CrdtTypes, Integers, Sequences
 
 CONSTANTS
   Replica,
   Deltas,       \* whether deltas are kept and sent, or states alone
-  UpdatesMax,   \* updates in one life of a replica
-  OpsMax,       \* updates that anybody has seen
+  UpdatesMax,   \* updates in one incarnation of a replica
+  OpsMax,       \* updates that any replica has seen
   MaxCrash,
   MaxRestore
 
@@ -154,7 +154,7 @@ Fits(r, m, after) ==
 NewDeltas(r, m) ==
   IF m.type = "State" THEN NoDeltas ELSE Unseen(m.deltas, seen[r])
 
-\* Any message that was ever sent. What does not join is only an answer.
+\* Any message that was ever sent. One that does not fit only updates known.
 Merge(r, m) ==
   /\ mode[r] # "down"
   /\ m \in net
@@ -199,7 +199,7 @@ Nothing == [p \in Replica |-> {}]
 
 Total(f) == RGA!Sum(f, Replica)
 
-\* What others have told is forgotten; what was seen is on the disk.
+\* A crash loses the contexts of the peers. The store is durable.
 Crash(r) ==
   /\ mode[r] # "down"
   /\ Total(crashes) < MaxCrash

@@ -198,5 +198,6 @@ export const mutants: readonly Mutant[] = [
         '(now as Time).monotonic',
       ),
     ],
+    shownBy: 'soak',
   },
 ];

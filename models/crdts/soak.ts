@@ -1,6 +1,14 @@
 /** The soak: updates and reads of all six types at every replica. The data stays bounded, so state and disk must too. */
-import { defineSoak, keyOf, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
+import {
+  defineSoak,
+  keyOf,
+  type NodeId,
+  nodeNames,
+  type SoakClientView,
+  type SoakView,
+} from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
+import type { LwwRegister } from '../../impl/crdts/lww-register.ts';
 import type { Replica, Update } from '../../impl/crdts/replica.ts';
 import type { Operation } from '../../impl/crdts/replica-program.ts';
 import { type Rga, root, visibleDots } from '../../impl/crdts/rga.ts';
@@ -49,6 +57,7 @@ function load({
     { object: 'clicks', update: { type: 'increment', amount } },
     { object: 'stock', update: { type: random.pick(['increment', 'decrement']), amount } },
     { object: 'title', update: { type: 'write', value }, clock: now + random.below(9) },
+    { object: 'title', update: { type: 'write', value } },
     { object: 'shape', update: { type: 'write', value } },
     {
       object: 'labels',
@@ -57,6 +66,20 @@ function load({
     { object: 'text', update: edit },
   ]);
   return { type: 'update', ...update };
+}
+
+/** For each replica, the tick of its last call, and of its last acknowledged write that had no clock. */
+interface Times {
+  readonly called: Map<NodeId, number>;
+  readonly written: Map<NodeId, number>;
+}
+
+function noteTimes({ memory, client, last, now }: SoakClientView<Setting, Times>): void {
+  const { object, update, clock } = (last?.operation ?? {}) as Partial<Update>;
+  const isStamped = object === 'title' && update !== undefined && clock === undefined;
+  if (isStamped && last?.outcome?.type === 'ok')
+    memory.written.set(client, memory.called.get(client) ?? 0);
+  memory.called.set(client, now);
 }
 
 function replicasIn({ protocol, state }: SoakView): readonly Replica[] {
@@ -83,8 +106,14 @@ export const soak = defineSoak({
       bufferMax: fc.constantFrom(4, 16),
       labels: fc.constantFrom(0, 0, 36),
     }),
-  cluster: ({ replicas, bufferMax }) => crdts(schema, nodeNames('r', replicas), { bufferMax }),
-  load,
+  cluster: ({ replicas, bufferMax }) =>
+    crdts(schema, nodeNames('r', replicas), { bufferMax, usesWallClock: true }),
+  memory: (): Times => ({ called: new Map(), written: new Map() }),
+  load(view) {
+    const operation = load(view);
+    if (operation !== undefined) noteTimes(view);
+    return operation;
+  },
   thinkTicks: [0, thinkTicks],
   operator: (view) =>
     replicasIn(view)
@@ -118,6 +147,16 @@ export const soak = defineSoak({
     diskGrowth: growth,
   },
   checks: [
+    {
+      name: 'a write without a clock is stamped no earlier than the wall clock, also after a restart',
+      at: 'always',
+      holds: (view) =>
+        replicasIn(view).every(
+          ({ self, store }) =>
+            ((store.objects.get('title') as LwwRegister)?.time ?? 0) >=
+            (view.memory.written.get(self) ?? 0),
+        ),
+    },
     {
       name: 'the buffer of deltas is bounded, also while a peer is away',
       at: 'always',

@@ -156,7 +156,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a message is announced as stable when only a minority has it',
     source: 'removed nodes count towards the quorum: both sides of a split group deliver',
     code: [patch(spread, 'announce', "state.setting.kind !== 'uniform'", 'true')],
-    shownBy: 46,
+    shownBy: 41,
     spec: brokenSpec('MCMemberRemovalBrokenStable.cfg', 'QuorumDeliveryInv'),
   },
   {
@@ -170,17 +170,19 @@ export const mutants: readonly Mutant[] = [
         'state.kept.flat().slice(0, state.setting.window)',
       ),
     ],
-    shownBy: 42,
+    shownBy: 43,
   },
   {
     name: 'a copy that overtakes another is dropped',
     source: 'go-back-N on links that reorder. A node that was away takes many rounds to catch up',
     code: [patch(buffer, 'withCopy', 'state.setting.reorderMax', '0')],
+    shownBy: 45,
   },
   {
     name: 'a full inbox drops its oldest message, even for a subscriber',
     source: 'a bounded queue without backpressure. A slow application misses messages',
     code: [patch(member, 'withDelivery', 'state.isSubscribed ? inbox : ', '')],
+    shownBy: 45,
     spec: brokenSpec('MCInboxBrokenOverflow.cfg', 'AtLeastOnceProp'),
   },
   {
@@ -190,7 +192,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(member, 'compacted', 'removed, inbox, isSubscribed }]', 'removed, isSubscribed }]'),
     ],
-    shownBy: 0,
+    shownBy: 'Alice broadcasts a message, and every node delivers it once',
     spec: brokenSpec('MCInboxBrokenVolatile.cfg', 'AtLeastOnceProp'),
   },
   {
@@ -205,5 +207,6 @@ export const mutants: readonly Mutant[] = [
         'const { setting } = before; if (candidates.length > setting.fanout) return { state: before, peers: candidates.slice(0, setting.fanout) }; const { visited } = before;',
       ),
     ],
+    shownBy: 'soak',
   },
 ];

@@ -1,7 +1,6 @@
 /**
- * What transactions do with keys. Each access needs one lock: it is carried out at once, or it waits, or its transaction is
- * aborted, since it would wait for itself. An append takes the lock to write at once, though it also reads: two transactions
- * that both read a key first and then both want to write it are a deadlock.
+ * Reads and writes. Each access needs one lock, and waits in the queue if it is blocked. An append also reads, but takes the
+ * exclusive lock at once: two transactions that both upgrade a shared lock on one key would deadlock.
  */
 
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
@@ -44,8 +43,8 @@ export function wait(store: Store, { tx, access }: AccessInputs['Wait']): StoreS
   return { state, effects: [] };
 }
 
-/** Undefined: not now. */
-export function carryOut(store: Store, tx: Tx, access: Access): StoreStep | undefined {
+/** Returns undefined if the access is blocked. */
+export function execute(store: Store, tx: Tx, access: Access): StoreStep | undefined {
   return isReading(access) ? read(store, { tx, access }) : write(store, { tx, access });
 }
 
@@ -66,7 +65,7 @@ function answered(store: Store, tx: Tx, access: Access): StoreStep {
   return { state, effects: [answerTo(store, tx, steps, access)] };
 }
 
-/** The same each time that it is asked for, since the locks are held until the end. */
+/** A repeated request gets the same answer, since the locks are held until the end. */
 export function answerTo(store: Store, tx: Tx, step: number, access: Access) {
   const transaction = store.transactions.get(tx) as Transaction;
   const value = resultOf(store, transaction, access);

@@ -1,11 +1,11 @@
-/** How transactions end. All locks are released at once. Transactions that waited for this one alone go on in the same step. */
+/** How transactions end. All locks are released at once, and the requests that they blocked are granted in the same step. */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { forEachItem } from '../lib/steps.ts';
 import { replyTo } from '../lib/transactions/message.ts';
 import { numberOf, sessionOf, type Tx } from '../lib/transactions/names.ts';
 import type { Actions } from '../protocol.ts';
-import { carryOut } from './accesses.ts';
+import { execute } from './accesses.ts';
 import { type LockRequest, leave } from './locks.ts';
 import type { Session, Store, StoreEffect, StoreStep } from './store.ts';
 
@@ -16,7 +16,7 @@ export interface EndInputs {
   BreakDeadlock: { readonly tx: Tx };
 }
 
-/** The record is durable before anybody hears of it. A transaction that has only read leaves no record.
+/** The record is durable before any reply is sent. A read-only transaction writes no record.
  *  @spec TwoPhaseLocking!Commit */
 export function commit(store: Store, { tx }: EndInputs['Commit']): StoreStep | undefined {
   const transaction = store.transactions.get(tx);
@@ -28,8 +28,8 @@ export function commit(store: Store, { tx }: EndInputs['Commit']): StoreStep | u
     store.data,
   );
   const step = ended({ ...store, data }, tx, 'committed');
-  const told = replyTo(sessionOf(tx), numberOf(tx), 'end', { type: 'committed' });
-  return { ...step, effects: [...(writes.size === 0 ? [] : [record]), told, ...step.effects] };
+  const reply = replyTo(sessionOf(tx), numberOf(tx), 'end', { type: 'committed' });
+  return { ...step, effects: [...(writes.size === 0 ? [] : [record]), reply, ...step.effects] };
 }
 
 /** The client has given up, perhaps while it waited.
@@ -38,38 +38,46 @@ export function abort(store: Store, { tx }: EndInputs['Abort']): StoreStep {
   return ended(store, tx, 'gone');
 }
 
-/** The client has been silent for a while. While its transaction waits for a lock, it need not speak.
+/** The idle timeout. It does not apply while the transaction waits for a lock.
  *  @spec TwoPhaseLocking!Expire */
 export function expire(store: Store, { tx }: EndInputs['Expire']): StoreStep | undefined {
   return store.transactions.get(tx)?.waits === null ? ended(store, tx, 'gone') : undefined;
 }
 
-/** For a transaction that can neither go on nor wait. Its client may carry it out once more.
+/** Aborts the victim of a deadlock. Its client may retry.
  *  @spec TwoPhaseLocking!BreakDeadlock */
 export function breakDeadlock(store: Store, { tx }: EndInputs['BreakDeadlock']): StoreStep {
   const step = ended(store, tx, 'gone');
-  const told = replyTo(sessionOf(tx), numberOf(tx), 'end', { type: 'rejected' });
-  return { ...step, effects: [told, ...step.effects] };
+  return { ...step, effects: [rejection(tx), ...step.effects] };
+}
+
+export function rejection(tx: Tx): StoreEffect {
+  return replyTo(sessionOf(tx), numberOf(tx), 'end', { type: 'rejected' });
 }
 
 function ended(store: Store, tx: Tx, end: Session['end']): StoreStep {
+  return handOver(forget(store, tx, end));
+}
+
+/** Removes the transaction and its locks. */
+export function forget(store: Store, tx: Tx, end: Session['end']): Store {
   const session = { number: numberOf(tx), end };
-  return handOver({
+  return {
     ...store,
     locks: leave(store.locks, tx),
     transactions: without(store.transactions, tx),
     sessions: withEntry(store.sessions, sessionOf(tx), session),
-  });
+  };
 }
 
-/** In the order of the queue. Those who go on together do not want the same key, unless all of them read it. */
-function handOver(store: Store): StoreStep {
+/** Executes every waiting access that is no longer blocked, in the order of the queue. */
+export function handOver(store: Store): StoreStep {
   return forEachItem<Store, StoreEffect, LockRequest>(
     { state: store, effects: [] },
     store.locks.queue,
     (state, { tx }) => {
       const access = state.transactions.get(tx)?.waits;
-      return access ? carryOut(state, tx, access) : undefined;
+      return access ? execute(state, tx, access) : undefined;
     },
   );
 }

@@ -1,13 +1,13 @@
 /**
- * A lock manager: which transaction has locked what, which ones wait, and for whom. A lock is on a range of keys, whether they
- * exist or not; a single key is a range of one. So nobody can insert keys into a range that a transaction has scanned.
+ * A lock manager: the locks of each transaction, the wait queue, and the wait-for graph. A lock is on a range of keys, whether they
+ * exist or not; a single key is a range of one. So a scan's lock also prevents phantoms.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { isIn, type Key, type Range } from '../lib/transactions/keys.ts';
 import type { Tx } from '../lib/transactions/names.ts';
 
 export interface Lock {
-  /** Locks to write are on a single key. */
+  /** `read` is a shared lock. `write` is an exclusive lock, always on a single key. */
   readonly mode: 'read' | 'write';
   readonly range: Range;
 }
@@ -17,11 +17,11 @@ export interface LockRequest extends Lock {
 }
 
 export interface Locks {
-  /** Until their transaction ends. */
+  /** Locks are held until their transaction ends. */
   readonly held: ReadonlyMap<Tx, readonly Lock[]>;
   /** Requests that wait; the first goes first. A transaction waits for one lock at a time. */
   readonly queue: readonly LockRequest[];
-  /** Which locks are kept. Without those to read the store is read committed: degree 2 of Gray et al. 1976. */
+  /** The modes that are held to the end. Without shared locks the store is read committed: degree 2 of Gray et al. 1976. */
   readonly kept: readonly Lock['mode'][];
   /** Under wound-wait (wound-wait.ts) the priority of each transaction, and the queue is ordered by age. Otherwise empty. */
   readonly timestamps: ReadonlyMap<Tx, number>;
@@ -42,7 +42,7 @@ export function only(key: Key): Range {
   return { from: key, to: `${key}\0` };
 }
 
-/** Gives the lock, also to a transaction that has waited for it; undefined if it has to wait. */
+/** Grants the lock and removes the request from the queue. Returns undefined if the request is blocked. */
 export function lock(locks: Locks, request: LockRequest): Locks | undefined {
   if (waitsFor(locks, request).length > 0) return undefined;
   const { tx, mode, range } = request;
@@ -56,7 +56,7 @@ export function lock(locks: Locks, request: LockRequest): Locks | undefined {
   };
 }
 
-/** The transaction waits in the queue; undefined if it would wait for itself, through others. */
+/** Queues the request. Returns undefined if that would be a deadlock. */
 export function enqueue(locks: Locks, request: LockRequest): Locks | undefined {
   // An upgrade goes first: all others would wait for its read lock anyway.
   const queue = upgrades(locks, request) ? [request, ...locks.queue] : [...locks.queue, request];
@@ -108,7 +108,7 @@ function requestsBefore(locks: Locks, request: LockRequest): readonly LockReques
   return isFirst ? [] : locks.queue.slice(0, place < 0 ? undefined : place);
 }
 
-/** Follows the graph from a request: a new circle must lead through it. */
+/** Follows the graph from a request: a new cycle must lead through it. */
 function isDeadlocked(locks: Locks, request: LockRequest): boolean {
   const reached = new Set<Tx>();
   const next = [request];
@@ -123,7 +123,7 @@ function isDeadlocked(locks: Locks, request: LockRequest): boolean {
   return false;
 }
 
-/** Two locks on a key conflict if one of them is to write. */
+/** Two locks on a key conflict if one of them is exclusive. */
 function conflicts(one: Lock, other: Lock): boolean {
   const meet = one.range.from < other.range.to && other.range.from < one.range.to;
   return meet && (one.mode === 'write' || other.mode === 'write');

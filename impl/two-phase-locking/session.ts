@@ -1,11 +1,11 @@
 /**
- * Requests of clients, as actions of the store. A session has one transaction at a time, and each request is carried out
- * once, however often it comes. A client whose transaction waits for a lock is answered when it has the lock.
+ * Maps the requests of clients to actions of the store. A session has one transaction at a time, and each request is executed
+ * at most once. A client whose transaction waits for a lock is answered when it has the lock.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { type Request, type Result, replyTo } from '../lib/transactions/message.ts';
 import { type Tx, txOf } from '../lib/transactions/names.ts';
-import { answerTo, carryOut, wait } from './accesses.ts';
+import { answerTo, execute, wait } from './accesses.ts';
 import { abort, breakDeadlock, commit } from './ends.ts';
 import {
   type Session,
@@ -14,8 +14,9 @@ import {
   type Transaction,
   withTransaction,
 } from './store.ts';
+import { acquire, withPriority } from './wounds.ts';
 
-/** Undefined: no answer now. */
+/** Returns undefined if the request is ignored. The client will repeat it. */
 export function serve(store: Store, request: Request): StoreStep | undefined {
   const { source, number } = request;
   const session = store.sessions.get(source);
@@ -24,7 +25,7 @@ export function serve(store: Store, request: Request): StoreStep | undefined {
   if (request.type === 'Begin') return begin(store, request);
   const tx = meantBy(store, request);
   const transaction = store.transactions.get(tx);
-  // Also after a crash of the store: it will never commit what it does not know.
+  // The transaction was aborted, or lost in a crash. It will never commit.
   if (transaction === undefined) return answer(store, request, { type: 'gone' });
   switch (request.type) {
     case 'Access':
@@ -36,19 +37,20 @@ export function serve(store: Store, request: Request): StoreStep | undefined {
   }
 }
 
-/** An abort ends the open transaction, whatever its number: a client that comes back after a crash no longer knows it. */
+/** The transaction of a request. An abort also ends an earlier one, because a restarted client no longer knows its number. */
 export function meantBy({ sessions }: Store, { type, source, number }: Request): Tx {
   const session = sessions.get(source);
-  return txOf(source, type === 'Abort' && session?.end === 'open' ? session.number : number);
+  const isAbort = type === 'Abort' && session?.end === 'open';
+  return txOf(source, isAbort ? Math.min(session.number, number) : number);
 }
 
-/** A new number ends what the session had begun before; then the request waits until it comes again. */
+/** A higher number first aborts the session's open transaction. The client then repeats the request. */
 function begin(store: Store, request: Request): StoreStep | undefined {
   const { source, number } = request;
   const tx = txOf(source, number);
   const session = store.sessions.get(source);
   if (store.transactions.has(tx)) return answer(store, request, { type: 'begun' });
-  // It had begun, and the store has ended it since.
+  // The transaction has already ended.
   if (session !== undefined && number <= session.number)
     return answer(store, request, { type: 'gone' });
   if (session?.end === 'open') return abort(store, { tx: txOf(source, session.number) });
@@ -56,7 +58,8 @@ function begin(store: Store, request: Request): StoreStep | undefined {
   const sessions = withEntry(store.sessions, source, opened);
   const transaction = { writes: new Map(), steps: 0, waits: null };
   const state = withTransaction({ ...store, sessions }, tx, transaction);
-  return answer(state, request, { type: 'begun' });
+  const isWoundWait = store.deadlocks === 'wound-wait';
+  return answer(isWoundWait ? withPriority(state, tx) : state, request, { type: 'begun' });
 }
 
 function access(
@@ -69,7 +72,8 @@ function access(
   if (waits !== null) return undefined;
   if (step < steps) return { state: store, effects: [answerTo(store, tx, step, wanted)] };
   const waiting = { tx, access: wanted };
-  return carryOut(store, tx, wanted) ?? wait(store, waiting) ?? breakDeadlock(store, { tx });
+  if (store.deadlocks === 'wound-wait') return acquire(store, waiting);
+  return execute(store, tx, wanted) ?? wait(store, waiting) ?? breakDeadlock(store, { tx });
 }
 
 function answer(state: Store, { type, source, number }: Request, result: Result): StoreStep {

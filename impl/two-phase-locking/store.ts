@@ -1,4 +1,4 @@
-/** The state of a store: what has committed, the locks, and the transactions that run. Only the log is durable. */
+/** The state of a store: the committed data, the locks, and the running transactions. Only the log is durable. */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Key, Value } from '../lib/transactions/keys.ts';
@@ -7,15 +7,24 @@ import type { Tx } from '../lib/transactions/names.ts';
 import type { Effect } from '../protocol.ts';
 import type { Locks } from './locks.ts';
 
-/** `read committed`: read locks are released after the read. For those who can live with lost updates and write skew. */
+/** `read committed`: read locks are released after the read. This allows lost updates and write skew. */
 export type Isolation = 'serializable' | 'read committed';
+
+/** `detection` aborts a transaction that would close a cycle in the wait-for graph. `wound-wait` prevents cycles. */
+export type DeadlockHandling = 'detection' | 'wound-wait';
+
+export interface StoreOptions {
+  readonly isolation: Isolation;
+  readonly deadlocks: DeadlockHandling;
+  readonly idleTicks: number;
+}
 
 export interface Transaction {
   /** Private until the commit. */
   readonly writes: ReadonlyMap<Key, Value>;
-  /** Accesses carried out: each of them once. */
+  /** The number of executed accesses. A repeated request is not executed again. */
   readonly steps: number;
-  /** What it waits to do. */
+  /** The access that waits for a lock. */
   readonly waits: Access | null;
 }
 
@@ -30,9 +39,14 @@ export interface Store {
   readonly locks: Locks;
   readonly transactions: ReadonlyMap<Tx, Transaction>;
   readonly sessions: ReadonlyMap<string, Session>;
+  readonly deadlocks: DeadlockHandling;
+  /** Under wound-wait: no transaction has a larger timestamp. */
+  readonly lastTimestamp: number;
+  /** The sessions whose last transaction was wounded, with its timestamp. */
+  readonly wounded: ReadonlyMap<string, number>;
 }
 
-/** A commit: what is in the log has happened. */
+/** A commit record. */
 export interface LogRecord {
   readonly tx: Tx;
   readonly writes: ReadonlyMap<Key, Value>;

@@ -1,6 +1,7 @@
-/** A store with locks and its clients, configured. */
+/** A store with strict two-phase locking, and its clients. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
+import { idleTicksOf } from '../lib/idle-timeout.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
@@ -8,16 +9,20 @@ import { storeName } from '../lib/transactions/message.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { twoPhaseLockingShapes } from './shapes.ts';
-import type { Isolation } from './store.ts';
+import type { DeadlockHandling, Isolation } from './store.ts';
 import { storeProgram } from './store-program.ts';
 
 export interface TwoPhaseLockingOptions {
-  /** Of which each is a session; no name ends with a digit. */
+  /** Each client is a session. No name may end with a digit. */
   readonly clients: readonly string[];
-  /** How often a client carries out one operation before it fails. */
+  /** How often a client tries a transaction before the operation fails. */
   readonly attemptsMax: number;
   /** Default: serializable. */
   readonly isolation?: Isolation;
+  /** Default: detection. */
+  readonly deadlocks?: DeadlockHandling;
+  /** The store aborts a transaction that makes no progress for this long, unless it waits for a lock. Default: 100. */
+  readonly idleTicks?: number;
   /**
    * How many numbers a client takes with one durable write, 1,000,000 by default: a crash skips those that are left
    * (impl/lib/client/request-numbers.ts).
@@ -30,14 +35,14 @@ export interface TwoPhaseLockingOptions {
 // biome-ignore lint/suspicious/noExplicitAny: store and clients have different states.
 type AnyProgram = Program<any, any, any, any, any, any>;
 
-/** Throws RangeError where names make no sense. */
+/** Throws RangeError for an invalid client name or number. */
 export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyProgram> {
-  const { clients, attemptsMax, isolation = 'serializable' } = options;
+  const { clients, attemptsMax, isolation = 'serializable', deadlocks = 'detection' } = options;
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
   const client = clientProgram({ attemptsMax, numbersAtOnce: blockOf(options.numbersAtOnce) });
   const store = withIncarnations(
-    storeProgram(clients, isolation),
+    storeProgram(clients, { isolation, deadlocks, idleTicks: idleTicksOf(options.idleTicks) }),
     options.checksIncarnation ?? true,
   );
   const protocol: Protocol<AnyProgram> = {

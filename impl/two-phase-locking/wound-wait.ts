@@ -35,7 +35,8 @@ export function acquire(locks: Locks, request: LockRequest, timestamp: number): 
   return { ...queued, ...grantWaiting(queued.locks) };
 }
 
-/** The transaction has voted to commit, and can no longer be wounded. Undefined if it is waiting for a lock. */
+/** The transaction has voted to commit, and can no longer be wounded. Undefined if it is waiting for a lock.
+ *  @spec WoundWait!Prepare */
 export function prepare(locks: Locks, tx: Tx): Locks | undefined {
   if (locks.queue.some((request) => request.tx === tx)) return undefined;
   return { ...locks, prepared: withEntry(locks.prepared, tx, true) };

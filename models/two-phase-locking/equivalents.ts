@@ -12,8 +12,10 @@ const onlyReads = 'only snapshot isolation treats transactions that only read in
 export const equivalents: Readonly<Record<string, string>> = {
   ...sharedEquivalents,
   'client.ts ask: every => some': onlyReads,
-  'ends.ts breakDeadlock: told, ...step.effects => ...step.effects, told': order,
-  'ends.ts commit: told, ...step.effects => ...step.effects, told': order,
+  'ends.ts breakDeadlock: rejection(tx), ...step.effects => ...step.effects, rejection(tx)': order,
+  'ends.ts commit: reply, ...step.effects => ...step.effects, reply': order,
+  'wounds.ts acquire: ...wounded.map(rejection), ...step.effects => ...step.effects, ...wounded.map(rejection)':
+    order,
   "ends.ts expire: store.transactions.get(tx)?.waits === null ? ended(store, tx, 'gone') : undefined => ended(store, tx, 'gone')":
     'its timer is not set while the transaction waits',
   'locks.ts competes: ahead, request => request, ahead': mutual,
@@ -27,6 +29,4 @@ export const equivalents: Readonly<Record<string, string>> = {
   'locks.ts waitsFor: one, request => request, one': mutual,
   "session.ts answer: type === 'Begin' ? 'begin' : 'end' => 'begin'":
     'a client that is told how its transaction ended does not look at the step',
-  "session.ts meantBy: type === 'Abort' && session?.end === 'open' => (session?.end === 'open')":
-    'requests of older transactions were lost with their connection',
 };

@@ -1,18 +1,26 @@
-/** What clients saw, judged as transactions. */
+/** Checks the clients' history against an isolation level. */
 import type { Condition, LevelName } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
 import { judgeAt, transactionsOf } from '../lib/transactions/judge.ts';
 import { settingOf } from './scopes.ts';
 
-/** Strict serializable is what the store guarantees. */
-export function isolation(level: LevelName = 'strict-serializable'): Condition {
+const guaranteed = {
+  serializable: 'strict-serializable',
+  'read committed': 'read-committed',
+} as const;
+
+/** By default the level is the one that the store guarantees. */
+export function isolation(level?: LevelName): Condition {
   return {
     name: 'isolation',
     judge({ world }) {
       const store = world.nodes.get(storeName)?.state as Store | undefined;
-      const { keys } = settingOf(world);
-      return judgeAt(level, transactionsOf(world, { keys, stored: store?.data }));
+      const { keys, isolation } = settingOf(world);
+      return judgeAt(
+        level ?? guaranteed[isolation],
+        transactionsOf(world, { keys, stored: store?.data }),
+      );
     },
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/two-phase-locking and specs/two-phase-locking/TwoPhaseLocking.tla meet. Locks of the code are on
- * ranges, those of the specification on keys. What became of a request is seen in the store after it.
+ * Maps the store with deadlock detection to TwoPhaseLocking.tla. Locks of the code are on ranges, those of the specification on
+ * keys. Under wound-wait this mapping stays in its initial state, and wound-wait-mapping.ts applies.
  */
 import {
   defineMapping,
@@ -19,7 +19,12 @@ import {
   storeName,
 } from '../../impl/lib/transactions/message.ts';
 import { numberOf, sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
-import { type Lock, type Locks, noLocks } from '../../impl/two-phase-locking/locks.ts';
+import {
+  type Lock,
+  type LockRequest,
+  type Locks,
+  noLocks,
+} from '../../impl/two-phase-locking/locks.ts';
 import { meantBy } from '../../impl/two-phase-locking/session.ts';
 import type { LogRecord, Store } from '../../impl/two-phase-locking/store.ts';
 import { settingOf } from './scopes.ts';
@@ -29,7 +34,7 @@ export const mapping = defineMapping({
 
   abstraction: (world) => {
     const { txs, keys } = settingOf(world);
-    const node = storeNode(world);
+    const node = isCompared(world) ? storeNode(world) : unused;
     const locks = (node.state as Store | undefined)?.locks ?? noLocks;
     const records = (node.records as readonly LogRecord[]).filter((record) => 'tx' in record);
     const locked = (mode: Lock['mode']) =>
@@ -41,11 +46,7 @@ export const mapping = defineMapping({
       log: records.map(({ tx, writes }) => ({ tx, keys: new Set(writes.keys()) })),
       shared: locked('read'),
       exclusive: locked('write'),
-      queue: locks.queue.map(({ tx, mode, range }) => ({
-        tx,
-        mode,
-        keys: new Set(keysIn(keys, range).filter((key) => isMissing(lockOn(locks, tx, key), mode))),
-      })),
+      queue: locks.queue.map((request) => missingLocks(locks, request, keys)),
       crashes: node.crashes,
     };
   },
@@ -61,13 +62,27 @@ export const mapping = defineMapping({
       node === storeName ? ['Expire', timerParts(event.timer)[1]] : stutter,
     crash: ({ node }) => (node === storeName ? ['Crash'] : stutter),
     restart: ({ node }) => (node === storeName ? ['Restart'] : stutter),
-    // What clients know, and what is under way between them and the store, is none of the store's state.
+    // The specification has neither clients nor messages.
     call: stutter,
   },
 });
 
+const unused = { up: true, state: undefined, records: [], crashes: 0 };
+
+/** Read committed needs other definitions, so read-committed.test.ts compares it with a configuration of its own. */
+function isCompared(world: World): boolean {
+  const { deadlocks, isolation } = settingOf(world);
+  return deadlocks === 'detection' && isolation === 'serializable';
+}
+
+/** A request of the specification has only the keys that are not locked yet. */
+export function missingLocks(locks: Locks, { tx, mode, range }: LockRequest, keys: readonly Key[]) {
+  const missing = keysIn(keys, range).filter((key) => isMissing(lockOn(locks, tx, key), mode));
+  return { tx, mode, keys: new Set(missing) };
+}
+
 /** The strongest lock that the transaction has on the key. */
-function lockOn({ held }: Locks, tx: Tx, key: Key): Lock['mode'] | undefined {
+export function lockOn({ held }: Locks, tx: Tx, key: Key): Lock['mode'] | undefined {
   const modes = (held.get(tx) ?? [])
     .filter(({ range }) => isIn(range, key))
     .map(({ mode }) => mode);
@@ -78,7 +93,7 @@ function isMissing(own: Lock['mode'] | undefined, wanted: Lock['mode']): boolean
   return own === undefined || (own === 'read' && wanted === 'write');
 }
 
-function keysIn(keys: readonly Key[], range: Range): readonly Key[] {
+export function keysIn(keys: readonly Key[], range: Range): readonly Key[] {
   return keys.filter((key) => isIn(range, key));
 }
 
@@ -90,7 +105,7 @@ function served(context: MappingContext, request: Request): Mapped {
     const older = [...store.transactions.keys()].find((one) => sessionOf(one) === request.source);
     return older === undefined || numberOf(older) >= request.number ? stutter : ['Abort', older];
   }
-  // It has ended, and its client is told how.
+  // The transaction has ended, and the store only reports its outcome.
   if (!store.transactions.has(tx) || isRefused(context, tx)) return stutter;
   return request.type === 'Access' ? accessed(context, tx, request.access) : [request.type, tx];
 }
@@ -102,7 +117,7 @@ function isRefused({ before, after }: MappingContext, tx: Tx): boolean {
   return transactionIn(before) === transactionIn(after);
 }
 
-/** What became of it is seen in the store after it. If that has crashed, the locks are gone anyway. */
+/** The state after the step shows which action it was. A crash in the step releases all locks anyway. */
 function accessed({ before, after }: MappingContext, tx: Tx, access: Access): Mapped {
   const store = storeNode(after).state as Store | undefined;
   if (store === undefined) return stutter;
@@ -115,6 +130,6 @@ function accessed({ before, after }: MappingContext, tx: Tx, access: Access): Ma
   return isRead ? ['Read', tx, wanted] : ['Write', tx, access.key];
 }
 
-function storeNode({ nodes }: World): NodeWorld {
+export function storeNode({ nodes }: World): NodeWorld {
   return nodes.get(storeName) as NodeWorld;
 }

@@ -1,14 +1,25 @@
-/** Two-phase locking: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, defineSettings, ok, usualFaults } from 'lockstep/model';
-import { noStepAcrossRestart } from '../lib/transactions/incarnations.ts';
+/** Two-phase locking: the configurations with TLC's answers, the scopes, and the minimum evidence. */
+import { defineModel, ok } from 'lockstep/model';
+import { defaultIdleTicks } from '../lib/idle-timeout.ts';
 import { equivalents } from './equivalents.ts';
 import { isolation } from './isolation.ts';
+import { lockTableScope } from './lock-table.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, replayed, unordered } from './scopes.ts';
+import {
+  attemptsMax,
+  refined,
+  refinedWoundWait,
+  refinedWoundWaitLarge,
+  replayed,
+  settings,
+  unordered,
+} from './scopes.ts';
 import { soak } from './soak.ts';
-import { clients, load, requests, settled } from './workload.ts';
+import { clients, load, requests, requestsWithRetries, settled } from './workload.ts';
+import { woundWaitMapping } from './wound-wait-mapping.ts';
 
 const configs = [
   { file: 'MCTwoPhaseLocking.cfg', expect: ok(892, 8146, 12) },
@@ -34,6 +45,16 @@ const configs = [
     file: 'MCTwoPhaseLockingBrokenNoDetection.cfg',
     expect: { violation: 'NoDeadlockInv', states: 4 },
   },
+  { file: 'MCWoundWait.cfg', expect: ok(2974, 27_291, 13) },
+  { file: 'MCWoundWaitLiveness.cfg', expect: ok(912, 7732, 12) },
+  {
+    file: 'MCWoundWaitDebugWaitsForPrepared.cfg',
+    expect: { violation: 'DebugWaitsForPrepared', states: 6 },
+  },
+  {
+    file: 'MCWoundWaitBrokenPreparedWounded.cfg',
+    expect: { violation: 'PreparedSurvivesProp', states: 6 },
+  },
 ] as const;
 
 export const model = defineModel({
@@ -45,9 +66,15 @@ export const model = defineModel({
     'Eswaran, Gray, Lorie and Traiger, The Notions of Consistency and Predicate Locks in a Database System, CACM 19(11), 1976',
     'Gray, Lorie, Putzolu and Traiger, Granularity of Locks and Degrees of Consistency in a Shared Data Base, 1976',
     'Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987, chapter 3',
+    'Rosenkrantz, Stearns and Lewis, System Level Concurrency Control for Distributed Database Systems, ACM TODS 3(2), 1978',
   ],
   configs,
   mapping,
+  mappings: [{ mapping: woundWaitMapping, config: 'MCWoundWaitReplay.cfg' }],
+  invariants,
+  stepProperties: stepProperties(attemptsMax, 'serializable'),
+  timed: timed(defaultIdleTicks),
+  fairness: { retransmits: true },
   replay: {
     config: 'MCTwoPhaseLockingCodeReplay.cfg',
     protocol: replayed,
@@ -63,17 +90,8 @@ export const model = defineModel({
     histories: 30,
     eventsMax: 200,
     settled,
-    // Messages are also reordered and duplicated.
-    settings: defineSettings({
-      draw: (fc) => fc.record({ clientsCrash: fc.boolean() }),
-      scope: ({ clientsCrash }) => ({
-        protocol: unordered,
-        options: { network: 'copies' },
-        faults: usualFaults,
-        crashable: clientsCrash ? unordered.nodes : ['store'],
-      }),
-      histories: 24,
-    }),
+    survives: [['b']],
+    settings,
   },
   refine: {
     config: 'MCTwoPhaseLockingCodeRefine.cfg',
@@ -84,8 +102,25 @@ export const model = defineModel({
     crashesMax: 1,
     worldsMax: 10_000,
   },
+  refineAlso: [
+    lockTableScope,
+    ...[
+      { config: 'MCWoundWaitRefine.cfg', protocol: refinedWoundWait },
+      { config: 'MCWoundWaitRefineLarge.cfg', protocol: refinedWoundWaitLarge },
+    ].map(
+      (scope) =>
+        ({
+          ...scope,
+          mapping: woundWaitMapping,
+          options: { network: 'set' },
+          workload: requestsWithRetries,
+          faults: ['crash'],
+          crashesMax: 1,
+          worldsMax: 100_000,
+        }) as const,
+    ),
+  ],
   run: { protocol: () => unordered, workload: load },
-  stepProperties: [noStepAcrossRestart],
   condition: isolation(),
   evidence: {
     operations: 150,

@@ -1,15 +1,18 @@
-/** Bugs with a history: the ways in which locks are got wrong, in the code and in the specification. */
+/** Known bugs of lock managers, in the code and in the specification. Each source ends with the harm to clients. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const locks = 'impl/two-phase-locking/locks.ts';
 const accesses = 'impl/two-phase-locking/accesses.ts';
 const ends = 'impl/two-phase-locking/ends.ts';
+const session = 'impl/two-phase-locking/session.ts';
+const wounds = 'impl/two-phase-locking/wounds.ts';
 const program = 'impl/two-phase-locking/store-program.ts';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'read locks are released after the read',
-    source: 'Gray et al. 1976: degree 2; the default of many databases, as read committed',
+    source:
+      'Gray et al. 1976: degree 2; the default of many databases, as read committed. Updates are lost.',
     code: [
       patch(
         locks,
@@ -23,7 +26,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'reads take no lock',
-    source: 'Berenson et al. 1995: degree 1, and what NOLOCK hints do',
+    source: 'Berenson et al. 1995: degree 1, and NOLOCK hints. Clients see write skew.',
     code: [
       patch(
         accesses,
@@ -37,7 +40,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'write locks are released before the commit',
-    source: 'Eswaran et al. 1976: not two-phase',
+    source: 'Eswaran et al. 1976: not two-phase. One commit overwrites another.',
     code: [
       patch(
         locks,
@@ -51,7 +54,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a scan locks only the rows that it found',
-    source: 'phantoms: Eswaran et al. 1976',
+    source: 'Eswaran et al. 1976. A scan misses a concurrent insert, a phantom.',
     code: [
       patch(
         accesses,
@@ -71,7 +74,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'locks are handed over before the write is visible',
-    source: 'a release that comes before the page is changed',
+    source: 'a release that comes before the page is changed. The next holder reads a stale value.',
     code: [
       patch(
         ends,
@@ -86,7 +89,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'nobody looks for deadlocks',
-    source: 'a store that leaves them to a timeout, and has none for those who wait',
+    source:
+      'a store that leaves them to a timeout, and has none for waiting transactions. Both clients wait for ever.',
     code: [
       patch(
         locks,
@@ -100,7 +104,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the deadlock of two upgrades is overlooked',
-    source: 'a wait-for graph without those who hold locks to read',
+    source: 'a wait-for graph without the holders of shared locks. Both clients wait for ever.',
     code: [
       patch(
         locks,
@@ -115,7 +119,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'readers overtake a waiting writer',
-    source: 'Courtois, Heymans and Parnas 1971: the first readers-writers problem starves writers',
+    source:
+      'Courtois, Heymans and Parnas 1971: the first readers-writers problem. A writer starves.',
     code: [
       patch(
         locks,
@@ -129,20 +134,20 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'only one waiter is woken',
-    source: 'signal in the place of broadcast',
+    source: 'signal instead of broadcast. A reader waits for a lock that is free.',
     code: [patch(ends, 'handOver', 'return access ?', 'return access && state === store ?')],
     shownBy: 'readers queue behind a waiting writer',
     spec: brokenSpec('MCTwoPhaseLockingBrokenForgotten.cfg', 'NoForgottenWaiterInv'),
   },
   {
     name: 'a vanished client keeps its locks',
-    source: 'PostgreSQL without idle_in_transaction_session_timeout',
+    source: 'PostgreSQL without idle_in_transaction_session_timeout. Other clients wait for ever.',
     code: [
       patch(
         program,
-        'timed',
-        '.filter((tx) => tx === heard || !was.includes(tx))',
-        ".filter((tx) => tx === '' && (tx === heard || !was.includes(tx)))",
+        'progressOf',
+        '[...transactions].filter(([, { waits }]) => waits === null)',
+        '[...transactions].slice(0, 0)',
       ),
     ],
     shownBy: 'a client vanishes with its locks',
@@ -150,13 +155,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a commit is confirmed before it is durable',
-    source: 'Gray and Reuter 1992: force the log at the commit',
+    source:
+      'Gray and Reuter 1992: force the log at the commit. A crash loses an acknowledged commit.',
     code: [
       patch(
         ends,
         'commit',
-        'effects: [...(writes.size === 0 ? [] : [record]), told, ...step.effects]',
-        'effects: [told, ...step.effects, ...(writes.size === 0 ? [] : [record])]',
+        'effects: [...(writes.size === 0 ? [] : [record]), reply, ...step.effects]',
+        'effects: [reply, ...step.effects, ...(writes.size === 0 ? [] : [record])]',
       ),
     ],
     shownBy: 'the store crashes before it can confirm a commit',
@@ -174,5 +180,45 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+  },
+  {
+    name: 'requests without progress restart the idle timeout',
+    source:
+      'a keepalive taken for progress. A client that cannot receive blocks all others for ever.',
+    code: [
+      patch(
+        'impl/lib/idle-timeout.ts',
+        'idleTimers',
+        '.filter((tx) => after.get(tx) !== before.get(tx))',
+        '',
+      ),
+    ],
+  },
+  {
+    name: 'a late Abort ends a later transaction',
+    source: 'a delayed duplicate. The client loses a transaction that had no conflict.',
+    code: [patch(session, 'meantBy', 'Math.min(session.number, number)', 'session.number')],
+  },
+  {
+    name: 'a wounded transaction retries with a new timestamp',
+    source:
+      'Rosenkrantz et al. 1978: a restart keeps its timestamp. Otherwise the client can starve.',
+    code: [patch(wounds, 'withPriority', 'store.wounded.get(sessionOf(tx)) ?? ', '')],
+    shownBy: 'refine',
+    spec: brokenSpec('MCWoundWaitBrokenNewTimestamp.cfg', 'NoStarvationProp'),
+  },
+  {
+    name: 'only the holders of exclusive locks are wounded',
+    source: 'wound-wait without shared locks. Two clients that upgrade a lock wait for ever.',
+    code: [
+      patch(
+        'impl/two-phase-locking/wound-wait.ts',
+        'woundAndEnqueue',
+        'conflictingHolders(locks, request)',
+        "conflictingHolders(locks, { ...request, mode: 'read' })",
+      ),
+    ],
+    shownBy: 'refine',
+    spec: brokenSpec('MCWoundWaitBrokenReadersSpared.cfg', 'WaitsForOlderInv'),
   },
 ];

@@ -39,7 +39,7 @@ const clients: readonly Scenario[] = [
     .play(call('a', write('x', 'a1')), turns('a', 2), giveUp('a'))
     .settle()
     .check(ending('info', 'a1')),
-  scenario('the store loses patience with a transaction twice, and its client gives up')
+  scenario('a transaction times out twice, and its client gives up')
     .from('a client that would try for ever')
     .play(call('a', write('x', 'a1')), turns('a', 1), timer('expire a1'), turns('a', 2))
     .play(timer('expire a2'), turns('a', 1))
@@ -192,7 +192,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c', write('z', 'c1')), turns('c', 3))
     .check(
       coming(
-        'a waits, c [null]; Begin 3 Reply 17 expire 16 Access 13 Commit 2 record 1',
+        'a waits, c [null]; Begin 3 Reply 17 expire 9 Access 13 Commit 2 record 1',
         'z=c1; a1 read y, write x, read x..z; expire a1',
       ),
     ),

@@ -1,37 +1,42 @@
-/** The two sizes of world in which the store is looked at: sessions with retries, and requests without a network. */
-import type { World } from 'lockstep/model';
-import type { Key, Range } from '../../impl/lib/transactions/keys.ts';
-import { type Tx, txOf } from '../../impl/lib/transactions/names.ts';
-import type { Isolation } from '../../impl/two-phase-locking/store.ts';
+/** The scopes of the model: clients with retries in fixed and drawn settings, and requests without a network for `refine`. */
+import { defineSettings, usualFaults, type World } from 'lockstep/model';
+import type { Tx } from '../../impl/lib/transactions/names.ts';
+import type { DeadlockHandling, Isolation } from '../../impl/two-phase-locking/store.ts';
 import { twoPhaseLocking } from '../../impl/two-phase-locking/two-phase-locking.ts';
+import {
+  drawKeys,
+  keyConstants,
+  rangesOf,
+  reader,
+  similarSessions,
+  txsOf,
+} from '../lib/transactions/names.ts';
+import type { WorkloadSetting } from '../lib/transactions/workload.ts';
+import { stepProperties, timed } from './properties.ts';
 
-interface Setting {
+interface Setting extends WorkloadSetting {
+  readonly sessions: readonly string[];
   readonly txs: readonly Tx[];
-  readonly keys: readonly Key[];
-  readonly ranges: readonly Range[];
+  readonly deadlocks: DeadlockHandling;
+  readonly isolation: Isolation;
 }
 
-/** A client carries an operation out so often at most, and has so many numbers for all of them. */
 export const attemptsMax = 2;
-export const numbersMax = 5;
-export const sessions = ['a', 'b', 'c', 'r'];
-/** It only reads. */
-export const reader = 'r';
+const sessions = ['a', 'b', 'c', reader];
 
 const replayedSetting: Setting = {
-  txs: sessions.flatMap((session) =>
-    Array.from({ length: numbersMax }, (_, index) => txOf(session, index + 1)),
-  ),
+  sessions,
+  txs: txsOf(sessions),
   keys: ['x', 'y', 'z'],
-  ranges: [
-    { from: 'x', to: 'z' },
-    { from: 'y', to: 'zz' },
-    { from: 'x', to: 'zz' },
-  ],
+  ranges: rangesOf(['x', 'y', 'z']),
+  attemptsMax,
+  deadlocks: 'detection',
+  isolation: 'serializable',
 };
 
-/** Nobody asks over a network. */
 const refinedSetting: Setting = {
+  ...replayedSetting,
+  sessions: ['a', 'b'],
   txs: ['a1', 'b1'],
   keys: ['x', 'y'],
   ranges: [{ from: 'x', to: 'z' }],
@@ -49,8 +54,57 @@ export const replayedWith = (isolation: Isolation) =>
 /** On any network. */
 export const unordered = twoPhaseLocking({ clients: sessions, attemptsMax, numbersAtOnce: 2 });
 export const replayed = replayedWith('serializable');
-export const refined = twoPhaseLocking({ clients: [], attemptsMax: 1, checksIncarnation: false });
 
-export function settingOf({ protocol }: World): Setting {
-  return protocol.clients.length === 0 ? refinedSetting : replayedSetting;
+const alone = { clients: [], attemptsMax: 1, checksIncarnation: false };
+export const refined = twoPhaseLocking(alone);
+const woundWait = twoPhaseLocking({ ...alone, deadlocks: 'wound-wait' });
+export const refinedWoundWait = { ...woundWait, name: 'wound-wait on one key' };
+export const refinedWoundWaitLarge = { ...woundWait, name: 'wound-wait on two keys' };
+
+/** By the name of the protocol, because a mutant's protocol is another object. */
+const woundWaitSettings = new Map<string, Setting>([
+  [refinedWoundWait.name, { ...refinedSetting, deadlocks: 'wound-wait', keys: ['x'], ranges: [] }],
+  [refinedWoundWaitLarge.name, { ...refinedSetting, deadlocks: 'wound-wait' }],
+]);
+
+/** Messages are also reordered and duplicated. */
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      clientsCrash: fc.boolean(),
+      deadlocks: fc.constantFrom<DeadlockHandling>('detection', 'wound-wait'),
+      isolation: fc.constantFrom<Isolation>(...Array(5).fill('serializable'), 'read committed'),
+      attemptsMax: fc.constantFrom(1, 2, 3),
+      numbersAtOnce: fc.constantFrom(1, 2),
+      idleTicks: fc.constantFrom(45, 70),
+      keys: drawKeys(fc),
+    }),
+  scope({ clientsCrash, keys, ...options }) {
+    const protocol = twoPhaseLocking({ ...options, clients: similarSessions });
+    return {
+      protocol,
+      options: { network: 'copies' },
+      faults: [...usualFaults, 'clock drift', 'pause'],
+      clock: { share: 0.4, drift: 0.05, pause: 40 },
+      crashable: clientsCrash ? protocol.nodes : ['store'],
+      survives: clientsCrash ? [['a'], ['ac', reader]] : [],
+      constants: {
+        ...keyConstants(keys),
+        'TwoPhaseLocking!Tx': new Set(txsOf(similarSessions)),
+        'WoundWait!Tx': new Set(similarSessions),
+      },
+      stepProperties: stepProperties(options.attemptsMax, options.isolation),
+      timed: timed(options.idleTicks),
+    };
+  },
+  histories: 48,
+});
+
+const similar = { sessions: similarSessions, txs: txsOf(similarSessions), repeats: true };
+
+export function settingOf(world: World): Setting {
+  const drawn = settings.of(world);
+  if (drawn !== undefined) return { ...drawn, ...similar, ranges: rangesOf(drawn.keys) };
+  const { name, clients } = world.protocol;
+  return woundWaitSettings.get(name) ?? (clients.length === 0 ? refinedSetting : replayedSetting);
 }

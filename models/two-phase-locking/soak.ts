@@ -1,27 +1,30 @@
 /** The soak of two-phase locking: transactions that deadlock, and clients that fail while they hold locks. */
 import { defineSoak, usualFaults } from 'lockstep/model';
-import type { Store } from '../../impl/two-phase-locking/store.ts';
+import type { DeadlockHandling, Store } from '../../impl/two-phase-locking/store.ts';
 import { twoPhaseLocking } from '../../impl/two-phase-locking/two-phase-locking.ts';
+import { defaultIdleTicks, retryTicks } from '../lib/idle-timeout.ts';
 import { lateCopies, type Memory, restarts } from '../lib/transactions/incarnations.ts';
-import {
-  bounds,
-  clients,
-  finalReads,
-  load,
-  retryTicks,
-  type Setting,
-} from '../lib/transactions/soak.ts';
+import { bounds, clients, finalReads, load, type Setting } from '../lib/transactions/soak.ts';
+import { stepProperties, timed } from './properties.ts';
 
-const expireTicks = 100;
+/** Five round trips, and the client's pause between calls. */
+const attemptTicks = 12;
 
-export const soak = defineSoak<Setting, Memory>({
+/**
+ * Under wound-wait a client waits at most for one transaction of each other client. The oldest transaction is never wounded,
+ * and commits in the attempt after its current one.
+ */
+const turnTicks = 2 * attemptTicks * clients.length;
+
+export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling }, Memory>({
   draw: (fc) =>
     fc.record({
       kind: fc.constantFrom('list-append', 'rw-register'),
       attemptsMax: fc.constantFrom(1, 3),
+      deadlocks: fc.constantFrom('detection', 'wound-wait'),
     }),
   memory: () => ({ restartsStore: false }),
-  cluster: ({ attemptsMax }) => twoPhaseLocking({ clients, attemptsMax }),
+  cluster: ({ attemptsMax, deadlocks }) => twoPhaseLocking({ clients, attemptsMax, deadlocks }),
   options: { link: () => ({ order: 'any', lossy: true, duplicating: true }) },
   load,
   operator: restarts,
@@ -30,16 +33,24 @@ export const soak = defineSoak<Setting, Memory>({
   survives: [
     { kind: 'node down', among: clients },
     { kind: 'node isolated', among: clients },
+    { kind: 'inbound partition', among: clients },
   ],
   recoversFrom: [lateCopies, 'all down', 'network outage'],
-  runs: 6,
+  runs: 7,
   bounds: {
     ...bounds,
+    starvationTicks: ({ deadlocks }) =>
+      deadlocks === 'wound-wait' ? turnTicks : bounds.starvationTicks,
     // The locks of a silent client expire. A request may be lost, and a `Begin` that ends an older transaction is repeated.
-    recoveryTicks: expireTicks + 2 * retryTicks,
-    failoverTicks: expireTicks + retryTicks,
+    // Under wound-wait both bounds hold for each client, which must also wait for its turn.
+    recoveryTicks: ({ deadlocks }) =>
+      defaultIdleTicks + 2 * retryTicks + (deadlocks === 'wound-wait' ? turnTicks : 0),
+    failoverTicks: ({ deadlocks }) =>
+      defaultIdleTicks + retryTicks + (deadlocks === 'wound-wait' ? turnTicks : 0),
   },
   condition: true,
+  stepProperties: ({ attemptsMax }) => stepProperties(attemptsMax, 'serializable'),
+  timed: timed(defaultIdleTicks),
   checks: [
     {
       name: 'no lock is left',

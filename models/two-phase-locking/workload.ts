@@ -1,78 +1,74 @@
-/** What clients ask of the store with locks: they read, write and wait, give up in the middle, and vanish. */
-import { callsOf, type Event, type NodeWorld, openOperation, type World } from 'lockstep/model';
-import type { Client } from '../../impl/lib/transactions/client.ts';
+/** The workloads: clients in generated histories, and requests without a network for `refine`. */
+import { type Event, openOperation, type World } from 'lockstep/model';
 import { type Access, type Request, storeName } from '../../impl/lib/transactions/message.ts';
-import { numberOf, sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
+import { numberOf, sessionOf, type Tx, txOf } from '../../impl/lib/transactions/names.ts';
 import { lockFor } from '../../impl/two-phase-locking/accesses.ts';
 import { includes } from '../../impl/two-phase-locking/locks.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
-import { kindOf } from '../lib/transactions/judge.ts';
-import { readingOperations, writingOperations } from '../lib/transactions/shapes.ts';
-import { attemptsMax, numbersMax, reader, settingOf } from './scopes.ts';
+import { numbersMax } from '../lib/transactions/names.ts';
+import { eventsOf } from '../lib/transactions/workload.ts';
+import { settingOf } from './scopes.ts';
 
-const impatient = 'c';
-
-/** With so many numbers for each client as the specification has. */
+/** Each client has as many transactions as the specification. */
 export const clients = (world: World): readonly Event[] => callsIn(world, numbersMax);
-/** Without an end. */
+/** An endless load. */
 export const load = (world: World): readonly Event[] => callsIn(world, Number.POSITIVE_INFINITY);
 
-function callsIn(world: World, numbers: number): readonly Event[] {
-  return world.protocol.clients.flatMap((client): readonly Event[] => {
-    const state = (world.nodes.get(client) as NodeWorld).state as Client | undefined;
-    if (state === undefined) return [];
-    const giveUp: Event = { type: 'input', node: client, input: { type: 'give up' } };
-    if (openOperation(world, client) !== undefined) {
-      // A client may time out while the store is down. One of them always gives up in the middle of a transaction.
-      const isDown = world.nodes.get(storeName)?.up === false;
-      return (isDown && state.step === 'end') || (client === impatient && state.step === 1)
-        ? [giveUp]
-        : [];
-    }
-    if (state.number + attemptsMax > numbers) return [];
-    return operations(world, client).map((operation) => ({
-      type: 'call',
-      node: client,
-      operation,
-    }));
-  });
+function callsIn(world: World, numbersMax: number): readonly Event[] {
+  const setting = { ...settingOf(world), numbersMax };
+  return world.protocol.clients.flatMap((client) => eventsOf(world, client, setting));
 }
 
-function operations(world: World, client: string) {
-  const { keys, ranges } = settingOf(world);
-  if (client === reader) return readingOperations(keys, ranges);
-  const at = world.protocol.clients.indexOf(client);
-  const value = `${client}${callsOf(world, client) + 1}`;
-  return writingOperations({ keys, ranges, at, value, kind: kindOf(world) });
-}
-
-/** Requests without a network: anything that the two transactions may still ask for. */
+/** Every request that the two transactions may still make. */
 export function requests(world: World): readonly Event[] {
   const store = world.nodes.get(storeName)?.state as Store | undefined;
   if (store === undefined) return [];
-  const { txs, keys, ranges } = settingOf(world);
+  return settingOf(world)
+    .txs.flatMap((tx) => requestsOf(world, store, tx))
+    .map(asInput);
+}
+
+/**
+ * WoundWait.tla has no log, and its transactions run again. Runs up to the first commit, with a second transaction after a
+ * wound, reach all of its steps.
+ */
+export function requestsWithRetries(world: World): readonly Event[] {
+  const node = world.nodes.get(storeName);
+  const store = node?.state as Store | undefined;
+  if (store === undefined || node?.crashes !== 0) return [];
+  const hasCommitted = [...store.sessions.values()].some(({ end }) => end === 'committed');
+  if (hasCommitted) return [];
+  const last = store.wounded.size > 0 ? 2 : 1;
+  return settingOf(world)
+    .sessions.flatMap((session) => {
+      const { number = 0, end } = store.sessions.get(session) ?? {};
+      return requestsOf(
+        world,
+        store,
+        txOf(session, end === 'open' ? number : Math.min(number + 1, last)),
+      );
+    })
+    .map(asInput);
+}
+
+const asInput = (input: Request): Event => ({ type: 'input', node: storeName, input });
+
+function requestsOf(world: World, store: Store, tx: Tx): readonly Request[] {
+  const named = { source: sessionOf(tx), dest: storeName, number: numberOf(tx) };
+  const transaction = store.transactions.get(tx);
+  if (transaction === undefined) {
+    const isUsed = (store.sessions.get(named.source)?.number ?? 0) >= named.number;
+    return isUsed ? [] : [{ type: 'Begin', ...named, readOnly: false }];
+  }
+  const { keys, ranges } = settingOf(world);
   const accesses: readonly Access[] = [
     ...keys.map((key): Access => ({ type: 'read', key })),
     ...ranges.map((range): Access => ({ type: 'scan', ...range })),
     ...keys.map((key): Access => ({ type: 'write', key, value: 'v' })),
   ];
-  return txs
-    .flatMap((tx) => requestsOf(store, tx, accesses))
-    .map((input) => ({
-      type: 'input',
-      node: storeName,
-      input,
-    }));
-}
-
-function requestsOf(store: Store, tx: Tx, accesses: readonly Access[]): readonly Request[] {
-  const named = { source: sessionOf(tx), dest: storeName, number: numberOf(tx) };
-  const transaction = store.transactions.get(tx);
-  if (transaction === undefined)
-    return store.sessions.has(named.source) ? [] : [{ type: 'Begin', ...named, readOnly: false }];
   const { steps } = transaction;
   const held = store.locks.held.get(tx) ?? [];
-  // What needs no new lock is left out, since it could go on for ever; a scan comes first, or not at all.
+  // An access that needs no new lock could be repeated for ever. A scan comes first, or not at all.
   const next = accesses.filter((access) => {
     const asked = lockFor(tx, access);
     return !held.some((one) => access.type === 'scan' || includes(one, asked));
@@ -84,7 +80,7 @@ function requestsOf(store: Store, tx: Tx, accesses: readonly Access[]): readonly
   ];
 }
 
-/** When the faults have stopped nobody waits, neither for an answer nor for a lock. */
+/** After the faults have stopped, no request waits for a lock, and every client that is up gets its answer. */
 export function settled(world: World): string | undefined {
   const store = world.nodes.get(storeName)?.state as Store | undefined;
   if (store === undefined) return 'the store is down';

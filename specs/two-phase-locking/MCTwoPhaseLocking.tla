@@ -9,7 +9,7 @@ Everything == {{k} : k \in Key} \cup {Key}
 Symmetry == Permutations(Tx) \cup Permutations(Key)
 
 ----------------------------------------------------------------------------
-\* Nobody looks for circles.
+\* There is no deadlock detection.
 Unnoticed(r) == FALSE
 
 \* The wait-for graph has no edges to readers.  Two transactions that have
@@ -25,13 +25,13 @@ AmongWriters(r) ==
 ReadersFirst(r) ==
   IF r.mode = "read" \/ Upgrades(r) THEN <<r>> \o queue ELSE Append(queue, r)
 
-\* Only the first of those who could go on is woken.
+\* Only the first unblocked request is granted.
 ServedFirst(t) ==
   LET Is(i) == queue[i].tx # t /\ WaitsFor(queue, queue[i]) \subseteq {t}
   IN  {queue[i] : i \in {j \in DOMAIN queue :
                            Is(j) /\ \A k \in 1 .. j - 1 : ~Is(k)}}
 
-\* The store waits for clients that have vanished.
+\* There is no idle timeout.
 Patience == TRUE
 
 \* For models that look for a way to a state; each is expected to fail.

@@ -9,9 +9,9 @@
 (* A lock is on keys, whether they exist or not.  So a scan also locks the *)
 (* gaps between the keys that it finds, and nobody can insert a phantom.   *)
 (*                                                                         *)
-(* A transaction that would close a circle of waits is aborted instead.  A *)
-(* client may vanish at any time: the store aborts a transaction that it   *)
-(* does not hear of (Expire).                                              *)
+(* A transaction that would close a cycle in the wait-for graph is aborted *)
+(* instead; WoundWait.tla has the alternative.  A client may fail at any   *)
+(* time, so the store has an idle timeout (Expire).                        *)
 (*                                                                         *)
 (* Not here: values, and what is read (LockingHistory.tla has it), and the *)
 (* messages between clients and the store.  A transaction that was aborted *)
@@ -30,9 +30,9 @@ ASSUME Range \subseteq SUBSET Key
 VARIABLES
   up,
   log,        \* durable: the commits in their order, [tx, keys]
-  shared,     \* [Tx -> keys that it has locked to read]
-  exclusive,  \* [Tx -> keys that it has locked to write]
-  queue,      \* who waits for locks: [tx, mode, keys]; the first goes first
+  shared,     \* [Tx -> keys on which it holds a shared lock]
+  exclusive,  \* [Tx -> keys on which it holds an exclusive lock]
+  queue,      \* the blocked requests in order, [tx, mode, keys]
   crashes
 
 locks == <<shared, exclusive, queue>>
@@ -58,7 +58,7 @@ Init ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Who waits for whom.                                                     *)
+(* The wait-for graph.                                                     *)
 (***************************************************************************)
 Elements(s) == {s[i] : i \in DOMAIN s}
 Waiting == {r.tx : r \in Elements(queue)}
@@ -73,7 +73,7 @@ Ask(t, mode, keys) ==
   [tx |-> t, mode |-> mode,
    keys |-> keys \ (exclusive[t] \cup IF mode = "read" THEN shared[t] ELSE {})]
 
-\* Two locks on a key conflict if one of them is to write.
+\* Two locks on a key conflict if one of them is exclusive.
 Holders(r) ==
   {u \in Tx \ {r.tx} :
      r.keys \cap (exclusive[u] \cup IF r.mode = "write" THEN shared[u] ELSE {})
@@ -138,7 +138,7 @@ Read(t, keys) ==
   /\ shared' = [shared EXCEPT ![t] = @ \cup Kept(r.keys)]
   /\ UNCHANGED <<up, log, exclusive, queue, crashes>>
 
-\* A lock to read becomes one to write.
+\* A shared lock is upgraded to an exclusive one.
 Write(t, k) ==
   LET r == Ask(t, "write", {k}) IN
   /\ Free(t)
@@ -156,7 +156,7 @@ Wait(t, mode, keys) ==
   /\ queue' = Queued(r)
   /\ UNCHANGED <<up, log, shared, exclusive, crashes>>
 
-\* It would close a circle, and is aborted instead.  The others go on.
+\* The request would close a cycle, so its transaction is aborted.
 BreakDeadlock(t, mode, keys) ==
   LET r == Ask(t, mode, keys) IN
   /\ Free(t)
@@ -188,7 +188,7 @@ Abort(t) ==
   /\ queue' = QueueAfter(t)
   /\ UNCHANGED <<up, log, crashes>>
 
-\* The store has not heard of the client for a while.
+\* The idle timeout.
 Expire(t) ==
   /\ t \in Holding \ Waiting
   /\ shared' = SharedAfter(t)
@@ -226,19 +226,19 @@ Next ==
        \/ Commit(t) \/ Abort(t) \/ Expire(t)
   \/ Crash \/ Restart
 
-\* Clients need not do anything.  It is enough that the store stops waiting.
+\* Clients need not do anything: the idle timeout is enough.
 Fairness == \A t \in Tx : WF_vars(Expire(t))
 
 Spec == Init /\ [][Next]_vars
 FairSpec == Spec /\ Fairness
 
 ----------------------------------------------------------------------------
-\* A key that one transaction may write is locked by no other.
+\* An exclusive lock excludes all other locks on its key.
 LockCompatibilityInv ==
   \A t, u \in Tx :
     t # u => exclusive[t] \cap (shared[u] \cup exclusive[u]) = {}
 
-\* There is no circle of waits.
+\* The wait-for graph has no cycle.
 NoDeadlockInv == ~Deadlocked(queue)
 
 \* Every request in the queue waits for another transaction: none was

@@ -1,10 +1,9 @@
 /**
- * A client: one operation after another, each a whole transaction. If the store rejects it, or has forgotten it in a
- * crash, all of it is carried out once more under the next number, from the first read on: what it read before may be what
- * was wrong with it. A client that has asked for the commit waits until the store can say how it ended.
+ * A client whose operations are whole transactions. If the store aborts one or loses it in a crash, the client executes all of
+ * it again under the next number, since its earlier reads may be stale. After sending `Commit` it waits for the outcome.
  *
- * A client that comes back after a crash does not know what it had begun: it has the store abort it. If that is lost, its
- * next transaction ends the old one.
+ * A restarted client asks the store to abort its open transaction. If that request is lost, the client's next transaction or
+ * the store's idle timeout aborts it.
  */
 import type { Effect, GiveUp, NamedValues, Outcome, Program, Step } from '../../protocol.ts';
 import type { BlockTaken } from '../client/request-numbers.ts';
@@ -118,7 +117,7 @@ function hear(options: ClientOptions, client: Client, reply: Reply): ClientStep 
   return sendRequest<Client, Message>({ ...client, step: next, outputs, incarnation }, rules);
 }
 
-/** Only a client that never asked for the commit can say that it has not happened. */
+/** The outcome is unknown once `Commit` was sent. */
 function giveUp(client: Client): ClientStep {
   if (client.step === 'end') return end(client, { type: 'info', reason: 'no answer' });
   const ended = end(client, { type: 'fail', reason: 'given up' });

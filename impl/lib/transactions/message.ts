@@ -30,7 +30,7 @@ export type Request =
   | (Numbered & { readonly type: 'Begin'; readonly readOnly: boolean })
   | (Numbered & { readonly type: 'Access'; readonly step: number; readonly access: Access })
   | (Numbered & { readonly type: 'Commit' })
-  /** Of what the session has open. */
+  /** Aborts the session's open transaction, unless that has a higher number. */
   | (Numbered & { readonly type: 'Abort' });
 
 /** `rejected`: it has not happened. `gone`: the store does not know the transaction, and will not commit it. */

@@ -1,7 +1,8 @@
 /** Checks of impl/lib/transactions/incarnations.ts: a step property, and a fault for soaks that makes late copies common. */
 import { crash, type Event, restart, type SoakView, stepProperty } from 'lockstep/model';
 import { type Message, storeName } from '../../../impl/lib/transactions/message.ts';
-import { clients, retryTicks } from './soak.ts';
+import { retryTicks } from '../idle-timeout.ts';
+import { clients } from './soak.ts';
 
 interface Store {
   readonly incarnation?: number;

@@ -54,3 +54,22 @@ export function writingOperations(writing: Writing): readonly Operation[] {
     return shapes.map((accesses) => ({ accesses }));
   });
 }
+
+/** Transactions that access a key several times, and so must see their own writes. The last one has no access at all. */
+export function repeatingOperations(writing: Writing): readonly Operation[] {
+  const { keys, ranges, at, value, kind = 'list-append' } = writing;
+  const one = keys[at % keys.length] as Key;
+  const write = (suffix: string): Access => ({
+    type: writes[kind],
+    key: one,
+    value: value + suffix,
+  });
+  const shapes = [
+    [write('i'), write('ii'), read(one)],
+    [write('i'), scan(ranges, 2), scan(ranges, at)],
+    [scan(ranges, at), scan(ranges, 2), write('i'), read(one)],
+    [read(one), read(one), scan(ranges, at + 1)],
+    [],
+  ];
+  return shapes.map((accesses) => ({ accesses }));
+}

@@ -1,6 +1,7 @@
 /** What the soaks of the transactional stores share: an endless load on three keys, and the bounds that follow from the client. */
 import type { SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../../impl/lib/transactions/client.ts';
+import { rangesOf, reader, similarSessions } from './names.ts';
 import { readingOperations, writingOperations } from './shapes.ts';
 
 export interface Setting {
@@ -8,19 +9,13 @@ export interface Setting {
   readonly attemptsMax: number;
 }
 
-export const clients = ['a', 'b', 'c', 'r'];
-export const retryTicks = 30;
+export const clients = similarSessions;
 
 const keys = ['x', 'y', 'z'];
-const ranges = [
-  { from: 'x', to: 'z' },
-  { from: 'y', to: 'zz' },
-  { from: 'x', to: 'zz' },
-];
+const ranges = rangesOf(keys);
 
-/** The client `r` only reads. */
 export function load({ setting, client, random, sequence }: SoakClientView<Setting>): Operation {
-  if (client === 'r') return random.pick(readingOperations(keys, ranges));
+  if (client === reader) return random.pick(readingOperations(keys, ranges));
   const [at, value] = [random.below(keys.length), `v${sequence}`];
   return random.pick(writingOperations({ keys, ranges, at, value, kind: setting.kind }));
 }
@@ -30,11 +25,25 @@ export const finalReads = (): readonly Operation[] => readingOperations(keys, ra
 const growth = ({ kind }: Setting) =>
   kind === 'list-append' ? { waived: 'every append adds data' } : { factor: 1.5, slackBytes: 500 };
 
+// An attempt has up to five round trips. Of the attempts that conflict, one succeeds.
+const messagesPerOperation = 10 * clients.length;
+
+/** A message has an envelope and at most three short values. */
+const bytesPerOperation = ({ kind }: Setting) =>
+  kind === 'list-append'
+    ? { waived: 'a read returns a list that grows' }
+    : 200 * messagesPerOperation;
+
 export const bounds = {
   starvationTicks: { waived: 'a transaction may lose any number of conflicts in a row' },
   errorRate: { waived: 'conflicts abort transactions' },
-  // An attempt has up to five round trips. Of the attempts that conflict, one succeeds.
-  messagesPerOperation: 10 * clients.length,
+  errorRateWithFault: { waived: 'conflicts abort transactions' },
+  messagesPerOperation,
+  messagesPerOperationWithFault: messagesPerOperation,
+  bytesPerOperation,
+  bytesPerOperationWithFault: bytesPerOperation,
+  // Each client has one open request, and a round trip takes at least one tick.
+  messagesPerTickInOutage: 2 * clients.length,
   messagesPerTickAtRest: 0,
   openCallsAtRest: 0,
   stateGrowth: growth,

@@ -63,7 +63,15 @@ describe('generated histories without kept locks', () => {
     const { settings: _settings, ...fixed } = model.replay;
     const scope = { ...fixed, config, protocol: replayedWith('read committed') };
     const { scenarios: _, ...others } = model;
-    const looser = { ...others, replay: scope, condition: isolation(level) };
+    const looser = {
+      ...others,
+      replay: scope,
+      condition: isolation(level),
+      // Only a drawn setting has wound-wait, a clock or duplicates.
+      mappings: [],
+      timed: [],
+      stepProperties: [],
+    };
     return replay(looser, spec, { histories, buildsReport: false, shrinkTriesMax: 0 });
   };
 

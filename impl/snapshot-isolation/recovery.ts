@@ -1,4 +1,4 @@
-/** After a crash: the log is carried out, and everybody who had not committed is forgotten. */
+/** Recovery replays the log. Uncommitted transactions are lost. */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { numberOf, sessionOf } from '../lib/transactions/names.ts';
 import type { Checkpoint, LogRecord, Session, Store, StoreStep } from './store.ts';
@@ -7,8 +7,8 @@ import type { Chain, Version } from './versions.ts';
 const noCheckpoint: Checkpoint = { type: 'checkpoint', clock: 0, versions: [], sessions: [] };
 
 /**
- * There are no snapshots: of each key the last version is enough. A session remembers its last commit, so that who asks
- * again is told the truth.
+ * There are no snapshots: of each key the last version is enough. A session remembers its last commit, so that a repeated
+ * `Commit` gets the right answer.
  * @spec SnapshotIsolation!Restart
  */
 export function restart(records: readonly LogRecord[]): StoreStep {

@@ -1,6 +1,7 @@
-/** A store of versions and its clients, configured. How the store isolates is decided while it runs, once (`configure`). */
+/** A multi-version store and its clients. The operator chooses the isolation mode once, with the input `configure`. */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
+import { idleTicksOf } from '../lib/idle-timeout.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
@@ -11,10 +12,12 @@ import { snapshotIsolationShapes } from './shapes.ts';
 import { storeProgram } from './store-program.ts';
 
 export interface SnapshotIsolationOptions {
-  /** Of which each is a session; no name ends with a digit. */
+  /** Each client is a session. No name may end with a digit. */
   readonly clients: readonly string[];
-  /** How often a client carries out one operation before it fails. */
+  /** How often a client tries a transaction before the operation fails. */
   readonly attemptsMax: number;
+  /** The store aborts a client's transaction that makes no progress for this long. Default: 100. */
+  readonly idleTicks?: number;
   /**
    * How many numbers a client takes with one durable write, 1,000,000 by default: a crash skips those that are left
    * (impl/lib/client/request-numbers.ts).
@@ -27,13 +30,16 @@ export interface SnapshotIsolationOptions {
 // biome-ignore lint/suspicious/noExplicitAny: store and clients have different states.
 type AnyProgram = Program<any, any, any, any, any, any>;
 
-/** Throws RangeError where names make no sense. */
+/** Throws RangeError for an invalid client name or number. */
 export function snapshotIsolation(options: SnapshotIsolationOptions): Protocol<AnyProgram> {
   const { clients, attemptsMax } = options;
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
   const client = clientProgram({ attemptsMax, numbersAtOnce: blockOf(options.numbersAtOnce) });
-  const store = withIncarnations(storeProgram(clients), options.checksIncarnation ?? true);
+  const store = withIncarnations(
+    storeProgram(clients, idleTicksOf(options.idleTicks)),
+    options.checksIncarnation ?? true,
+  );
   const protocol: Protocol<AnyProgram> = {
     name: 'snapshot-isolation',
     nodes: [storeName, ...clients],

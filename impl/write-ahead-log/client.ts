@@ -1,9 +1,9 @@
 /**
- * A client: one operation after another, each a transaction of some puts, or a read. Every request is sent again until it
- * is answered. If a crash took what had been put, the transaction is put once more, under the same number: it commits
- * once at most. Only a client that never asked for the commit can say that it failed.
+ * A client whose operations are transactions of several puts, or reads. It repeats each request until it is answered. If the
+ * store lost the puts or rolled them back, the client repeats them under the same number, so the transaction commits at most
+ * once. An operation can fail only as long as `Commit` was never sent.
  *
- * A client that comes back after a crash does not know what it had begun: it has the store roll it back.
+ * A restarted client asks the store to roll back its open transaction.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -67,7 +67,7 @@ export function clientProgram(
 
 const abortTimer = 'abort';
 
-/** Its locks would else be held until it writes again. */
+/** Releases the locks of the transaction from before the crash, sooner than the store's idle timeout. */
 function abortOld(client: Client): ClientStep {
   const { self: source, store: dest, old: number } = client;
   const request = send({ type: 'AbortOld', source, dest, number, step: 0 });
@@ -102,7 +102,7 @@ function hear(client: Client, { number, step, result }: Reply): ClientStep | und
     return { state: client, effects: [cancelTimer(abortTimer)] };
   }
   if (client.open === undefined || number !== client.number) {
-    // A put that came late has begun what nobody waits for, and would keep its lock.
+    // A late put has started a transaction that this client has abandoned.
     return result.type === 'done' ? withdraw(client, number) : undefined;
   }
   if (result.type === 'committed') return end(client, { type: 'ok', output: null });
@@ -117,12 +117,12 @@ function hear(client: Client, { number, step, result }: Reply): ClientStep | und
     case 'refused':
       return abandon(client, result.reason);
     case 'locked':
-      // Asked to commit once, it might yet be: then it tries again later, and holds no lock while it waits.
+      // An earlier `Commit` may still arrive, so the operation cannot fail. It releases its locks and retries later.
       return client.askedToCommit ? withdraw(client, number) : abandon(client, 'locked');
   }
 }
 
-/** The store is to take back what it has of this transaction. */
+/** Asks the store to roll the transaction back. If the request is lost, the store's idle timeout does it. */
 function withdraw(client: Client, number: number): ClientStep {
   const { self: source, store: dest, step } = client;
   return { state: client, effects: [send({ type: 'Abort', source, dest, number, step })] };

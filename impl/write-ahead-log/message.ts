@@ -1,6 +1,6 @@
 /**
  * What clients and the store say to each other. A request carries the number of its transaction and the step within it;
- * its answer carries both back, so that late and doubled answers are known for what they are.
+ * its answer carries both back, so that late and duplicated replies are recognised.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -19,7 +19,7 @@ export type Request =
   /** `writes`: how many puts the transaction consists of. With fewer there is nothing to commit: a crash took them. */
   | (Numbered & { readonly type: 'Commit'; readonly writes: number })
   | (Numbered & { readonly type: 'Abort' })
-  /** Of a client that comes back after a crash: nothing that its session began up to this number is to go on. */
+  /** From a restarted client: rolls back its session's open transaction, up to this number. */
   | (Numbered & { readonly type: 'AbortOld' })
   | (Numbered & { readonly type: 'Read'; readonly pages: readonly Page[] });
 

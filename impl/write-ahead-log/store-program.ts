@@ -1,10 +1,11 @@
 /**
- * What a store does and when: messages, timers and ended syncs to actions. A timer is set exactly while its action is
- * enabled, so which timers are set follows from the state. Every guard is in the actions.
+ * The program of the store: it maps messages, timers and completed syncs to actions. A timer is set exactly while its action
+ * is enabled. The guards are in the actions.
  */
 
 import { controlFileSync, controlNameSync } from '../lib/control-file.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
+import { idleTimers, type Progress } from '../lib/idle-timeout.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step, SyncOutcome } from '../protocol.ts';
 import {
@@ -18,30 +19,35 @@ import {
 } from './durability.ts';
 import { logSync, segmentSync } from './log.ts';
 import type { Message, WalEffect } from './message.ts';
-import type { Page, Tx, Value } from './record.ts';
+import { type Page, sessionOf, type Tx, type Value } from './record.ts';
 import { formatted, restart, segmentSynced } from './recovery.ts';
-import { serve, tellCommitted } from './session.ts';
-import { loggedPages, pageSync, type Store, type StoreOptions } from './store.ts';
+import { commitReplies, serve } from './session.ts';
+import { loggedPages, pageSync, type Store, type StoreOptions, updatesOf } from './store.ts';
 import { abort, commit, endAbort, undo, update } from './transactions.ts';
 
-/** The same transactions without a session, for who has the store in the same process. */
+/** Transactions of a program in the store's own process, without a session. */
 export type StoreInput =
   | { readonly type: 'update'; readonly tx: Tx; readonly page: Page; readonly value: Value }
   | { readonly type: 'commit' | 'abort'; readonly tx: Tx };
 
 type ProgramStep = Step<Store, WalEffect>;
 
-/** In ticks: a commit waits for others to share its sync, but not long; pages and cuts of the log can wait. */
+/** In ticks: a commit waits for others to share its sync, but not long; flushes and checkpoints can wait. */
 const ticks = { sync: 2, undo: 1, flush: 12, checkpoint: 20 } as const;
 
 export function storeProgram(
   options: StoreOptions,
   clients: readonly NodeId[],
 ): Program<Store, Message, never, never, StoreInput, WalEffect> {
-  const timed = (before: Store | undefined, step: ProgramStep | undefined, fired?: string) =>
+  const idle = (store: Store) => progressOf(store, clients);
+  const timed = (before: Store, step: ProgramStep | undefined, fired?: string) =>
     step && {
       state: step.state,
-      effects: [...step.effects, ...retime(options, before, step.state, fired)],
+      effects: [
+        ...step.effects,
+        ...retime(options, before, step.state, fired),
+        ...idleTimers(idle(before), idle(step.state), options.idleTicks),
+      ],
     };
   return {
     start: (_self, _records, files) => {
@@ -59,6 +65,14 @@ export function storeProgram(
   };
 }
 
+/** The active transactions of remote clients. An `Abort` may be lost, and a late `Put` may start one that no client knows of. */
+function progressOf(store: Store, clients: readonly NodeId[]): Progress {
+  const idle = [...store.st].filter(
+    ([tx, phase]) => phase === 'active' && clients.includes(sessionOf(tx)),
+  );
+  return new Map(idle.map(([tx]) => [tx, updatesOf(store, tx).length]));
+}
+
 function timeout(options: StoreOptions, store: Store, timer: string) {
   const [what, name] = timerParts(timer);
   switch (what) {
@@ -68,14 +82,16 @@ function timeout(options: StoreOptions, store: Store, timer: string) {
       return flush(store, { options, page: name });
     case 'checkpoint':
       return checkpoint(store);
+    case 'expire':
+      return abort(store, { tx: name });
     default:
       return undo(store, { options, tx: name }) ?? endAbort(store, { options, tx: name });
   }
 }
 
 /**
- * After a failed sync the process stops, and does not ask again: the next sync could be answered well although the data
- * was thrown away (PostgreSQL's fsyncgate, 2018; Rebello et al., ATC 2020).
+ * After a failed sync the process halts and does not retry: the next fsync could succeed although the data
+ * was discarded (PostgreSQL's fsyncgate, 2018; Rebello et al., ATC 2020).
  */
 function syncEnded(
   options: StoreOptions,
@@ -106,7 +122,7 @@ function withReplies(
   { state, effects }: ProgramStep,
   clients: readonly NodeId[],
 ): ProgramStep {
-  const replies = tellCommitted(before, state, storeName).filter(({ dest }) =>
+  const replies = commitReplies(before, state, storeName).filter(({ dest }) =>
     clients.includes(dest),
   );
   return { state, effects: [...effects, ...replies.map(send)] };
@@ -128,11 +144,11 @@ function decide(options: StoreOptions, store: Store, input: StoreInput) {
 /** The timers of the actions that are enabled now and were not, and of those that are no longer. */
 function retime(
   options: StoreOptions,
-  before: Store | undefined,
+  before: Store,
   after: Store,
   fired: string | undefined,
 ): readonly WalEffect[] {
-  const was = before === undefined ? [] : due(options, before).filter((timer) => timer !== fired);
+  const was = due(options, before).filter((timer) => timer !== fired);
   const is = due(options, after);
   const isBehind = loggedPages(options, after).length > backlogMax;
   const sets = is

@@ -28,14 +28,15 @@ export interface StoreOptions {
   readonly pageBytes: number;
   /** In UTF-8. */
   readonly valueBytesMax: number;
-  /** No frame gets a larger number; for worlds that are to be small. */
+  /** The largest LSN. It bounds the state space for `refine`. */
   readonly lsnMax: Lsn;
+  readonly idleTicks: number;
 }
 
 export type Phase = 'active' | 'committing' | 'rolling back';
 
 export interface Store {
-  /** `refused`: the disk holds what no crash leaves there; for ever. */
+  /** `refused`: the disk is damaged in a way that no crash explains, and the store has halted. */
   readonly mode: 'formatting' | 'opening' | 'relogging' | 'running' | 'refused';
   /** `start`, `log`, `synced` and `syncing`. */
   readonly log: Log<LogRecord>;
@@ -108,7 +109,7 @@ export function committedNumbers(
   return sortedMap(numbers);
 }
 
-/** Has it, or a later one of its session? Then it will not be done again. */
+/** Whether this transaction or a later one of its session has committed. It is then never executed again. */
 export function hasCommitted(store: Store, tx: Tx): boolean {
   return numberOf(tx) <= (committedNumbers(store).get(sessionOf(tx)) ?? 0);
 }
@@ -119,7 +120,7 @@ export function canAppend({ log: ring, lsnMax }: StoreOptions, { mode, log }: St
 
 /**
  * Is there room for the ends of all that is open, if each is rolled back: an undo for each update, and an abort? Without it
- * a full log could not be cut, since what is open needs its records, and nobody could end.
+ * a full log could not be cut, since open transactions need their records, and none of them could end.
  */
 export function canEnd({ log: ring }: StoreOptions, store: Store): boolean {
   let records = store.log.entries.length;
@@ -148,7 +149,7 @@ export function pageWrite({ pageIndex, pageBytes }: StoreOptions, page: Page, im
   return { kind: 'write', file: pageFile, offset, bytes } satisfies StorageEffect;
 }
 
-/** Why this can never be put; undefined if it can. */
+/** The reason why this put can never succeed, or undefined. */
 export function refusal(
   { pageIndex, valueBytesMax }: StoreOptions,
   page: Page,

@@ -4,6 +4,7 @@
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { toUtf8 } from '../lib/codec/utf8.ts';
+import { idleTicksOf } from '../lib/idle-timeout.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
@@ -15,14 +16,16 @@ import { storeName, storeProgram } from './store-program.ts';
 
 export interface WalOptions {
   readonly pages: readonly Page[];
-  /** Of which each is a session; no name ends with a digit. */
+  /** Each client is a session. No name may end with a digit. */
   readonly clients: readonly string[];
   readonly segments: number;
   readonly segmentFrames: number;
   /** Of a frame and of a page, 512 by default. Two values have to fit into a frame: the old one is logged, too. */
   readonly blockBytes?: number;
-  /** Default: any number. */
+  /** The largest LSN. Default: no limit. */
   readonly lsnMax?: number;
+  /** The store rolls back a client's transaction that makes no progress for this long. Default: 100. */
+  readonly idleTicks?: number;
   /**
    * How many numbers a client takes with one durable write, 1,000,000 by default: a crash skips those that are left
    * (impl/lib/client/request-numbers.ts).
@@ -33,7 +36,7 @@ export interface WalOptions {
 // biome-ignore lint/suspicious/noExplicitAny: store and clients have different states.
 type WalProgram = Program<any, any, any, any, any, any>;
 
-/** Throws RangeError where names or sizes make no sense. */
+/** Throws RangeError for an invalid name or size. */
 export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
   const { clients, pages } = wal;
   const wrong = clients.find((client) => /\d$/.test(client) || client === storeName);
@@ -71,6 +74,7 @@ export function storeOptions(wal: WalOptions): StoreOptions {
     pageBytes: blockBytes,
     valueBytesMax: valueBytesMax(wal, blockBytes),
     lsnMax,
+    idleTicks: idleTicksOf(wal.idleTicks),
   };
 }
 

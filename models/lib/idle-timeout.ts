@@ -6,6 +6,9 @@ import { isTimer } from './step-io.ts';
 export const defaultIdleTicks = 100;
 export const retryTicks = 30;
 
+/** Properties that try late messages on a state are costly, so they cover only a session's first transactions. */
+export const probedMax = 12;
+
 /** The timeout fires rarely in histories without a clock. Otherwise few transactions would commit. */
 export const isIdleTimer = (timer: string): boolean => timer.startsWith('expire ');
 

@@ -2,6 +2,7 @@
 import type { FinishedRun } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { Store } from '../../impl/snapshot-isolation/store.ts';
+import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { comingWith } from '../lib/transactions/checks.ts';
 
 /** What the store keeps: versions of each key, locks of old readers, those who run. */
@@ -16,8 +17,8 @@ function keptIn({ world }: FinishedRun): string {
     ...[...oldReads.ranges.values()].map(({ from }) => `${from}..`),
   ];
   const running = [...transactions].map(([tx, { phase }]) => `${tx} ${phase}`);
-  const timers = [...(node?.timers.keys() ?? [])];
+  const timers = [...(node?.timers.keys() ?? [])].filter((timer) => !isIdleTimer(timer));
   return `${clock}: ${[...versions, ...locks, ...running, ...timers].join(' ')}`;
 }
 
-export const coming = comingWith(keptIn);
+export const coming = comingWith(keptIn, ['retry', 'expire']);

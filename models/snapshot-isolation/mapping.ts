@@ -1,5 +1,5 @@
 /**
- * Where the world of impl/snapshot-isolation and specs/snapshot-isolation/SnapshotIsolation.tla meet. Variables of the spec
+ * Maps the store to SnapshotIsolation.tla. Variables of the spec
  * are functions of all transactions and keys, fields of the code are of those that there are; values are the code's own.
  * The log is the disk. A request that finds nothing to do, because it was done before, changes nothing.
  */
@@ -38,9 +38,8 @@ export const mapping = defineMapping({
 
   abstraction: (world) => {
     const node = storeNode(world);
-    const known = abstractions.get(node) ?? abstractionOf(world, node);
-    abstractions.set(node, known);
-    return known;
+    // A step of a client or of the network leaves the store's node the same object.
+    return remembered(settingOf(world), node, () => abstractionOf(world, node));
   },
 
   actions: {
@@ -53,7 +52,7 @@ export const mapping = defineMapping({
     timer: (context) => due(context, context.event.timer),
     crash: ({ node }) => (node === storeName ? ['Crash'] : stutter),
     restart: ({ node }) => (node === storeName ? ['Restart'] : stutter),
-    // What clients know, and what is under way between them and the store, is none of the store's state.
+    // The specification has neither clients nor messages.
     call: stutter,
   },
 });
@@ -61,9 +60,6 @@ export const mapping = defineMapping({
 type Abstract = Readonly<Record<string, unknown>>;
 
 const { state: empty } = restart([]);
-
-/** What only clients and the network do leaves the store as it is, and so all of this. */
-const abstractions = new WeakMap<NodeWorld, Abstract>();
 
 /** Of a store that is down nothing is left but what it starts from. */
 function abstractionOf(world: World, node: NodeWorld): Abstract {
@@ -243,6 +239,8 @@ function due({ before, node }: MappingContext, timer: string): Mapped {
       return ['Commit', storeOf(before).pending[0]?.tx];
     case 'safe':
       return ['SafeSnapshot', name];
+    case 'expire':
+      return ['Abort', name];
     case 'vacuum':
       return ['Vacuum', name];
     default:

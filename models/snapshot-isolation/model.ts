@@ -1,11 +1,22 @@
-/** Snapshot isolation: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Snapshot isolation: the configurations with TLC's answers, the scopes, and the minimum evidence. */
 import { defineModel, ok } from 'lockstep/model';
+import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
+import { sessionProperties } from '../lib/transactions/properties.ts';
 import { equivalents } from './equivalents.ts';
 import { isolation } from './isolation.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedLarge, refinedOneKey, replayed, unordered } from './scopes.ts';
+import {
+  attemptsMax,
+  refined,
+  refinedLarge,
+  refinedOneKey,
+  replayed,
+  settings,
+  unordered,
+} from './scopes.ts';
 import { soak } from './soak.ts';
 import { firstMode, owner, sessions, settled } from './workload.ts';
 
@@ -41,6 +52,7 @@ const configs = [
     expect: { violation: 'EventuallyInstalledProp' },
   },
   { file: 'MCSnapshotIsolationBrokenNotCollected.cfg', expect: { violation: 'CollectedProp' } },
+  { file: 'MCIdleTimeout.cfg', expect: ok(244, 812, 14) },
 ] as const;
 
 export const model = defineModel({
@@ -58,6 +70,10 @@ export const model = defineModel({
   ],
   configs,
   mapping,
+  invariants,
+  stepProperties: sessionProperties(attemptsMax),
+  timed: timed(defaultIdleTicks),
+  fairness: { retransmits: true },
   replay: {
     config: 'MCSnapshotIsolationCodeReplay.cfg',
     protocol: replayed,
@@ -73,6 +89,9 @@ export const model = defineModel({
     histories: 45,
     eventsMax: 200,
     settled,
+    isRare: isIdleTimer,
+    survives: [['b']],
+    settings,
   },
   refine: {
     config: 'MCSnapshotIsolationCodeRefine.cfg',

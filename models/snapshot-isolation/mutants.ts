@@ -1,4 +1,4 @@
-/** Bugs with a history: the ways in which isolation is got wrong, in the code and in the spec. */
+/** Known bugs of isolation, in the code and in the specification. Each source ends with the harm to clients. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const conflicts = 'impl/snapshot-isolation/conflicts.ts';
@@ -24,7 +24,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a commit that is not installed yet is overlooked',
-    source: 'a commit timestamp that is given before its versions are visible, and not looked at',
+    source:
+      'a commit timestamp that is given before its versions are visible, and not looked at. An update is lost.',
     code: [
       patch(
         store,
@@ -38,7 +39,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'only the committing transaction is looked at as a pivot',
-    source: 'Cahill et al. 2008, section 3.2: both neighbours may have committed before',
+    source:
+      'Cahill et al. 2008, section 3.2: both neighbours may have committed before. Three transactions commit in a cycle.',
     code: [
       patch(
         conflicts,
@@ -52,7 +54,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'reads see what is there now, not the snapshot',
-    source: 'read committed under the name of snapshot isolation',
+    source:
+      'read committed under the name of snapshot isolation. A client sees half of another transaction.',
     code: [
       patch(
         transactions,
@@ -66,7 +69,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an insert ignores readers who found nothing',
-    source: 'PostgreSQL 12.3: G2-item through INSERT ... ON CONFLICT, Jepsen 2020-06-12',
+    source:
+      'PostgreSQL 12.3: G2-item through INSERT ... ON CONFLICT, Jepsen 2020-06-12. Two inserts commit although each checked for the other.',
     code: [
       patch(
         transactions,
@@ -81,7 +85,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a range read locks only the rows that it found',
-    source: 'phantoms: Eswaran et al. 1976; Ports and Grittner 2012, section 5.2 on index ranges',
+    source:
+      'phantoms: Eswaran et al. 1976; Ports and Grittner 2012, section 5.2 on index ranges. A scan misses a concurrent insert.',
     code: [
       patch(
         conflicts,
@@ -101,14 +106,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'transactions that only read are left out of the search for anomalies',
-    source: "Fekete, O'Neil and O'Neil, SIGMOD Record 2004: the read-only anomaly",
+    source:
+      "Fekete, O'Neil and O'Neil, SIGMOD Record 2004: the read-only anomaly. A reader sees a state that no serial order has.",
     code: [patch(conflicts, 'boundOfReader', 'return snapshot;', 'return Math.min(0, snapshot);')],
     shownBy: 'the read-only anomaly: its reader is never safe',
     spec: brokenSpec('MCSnapshotIsolationBrokenReadOnlyAnomaly.cfg', 'SerializableInv'),
   },
   {
     name: 'SIREAD locks are released at the commit of their holder',
-    source: 'what every other lock does; Cahill et al. 2008, section 3.3, keep them',
+    source:
+      'what every other lock does; Cahill et al. 2008, section 3.3, keep them. Write skew commits under SSI.',
     code: [
       patch(
         conflicts,
@@ -122,7 +129,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a snapshot is called safe while older writers run',
-    source: 'Ports and Grittner 2012, section 4.2, with the wait left out',
+    source:
+      'Ports and Grittner 2012, section 4.2, with the wait left out. A reader sees a state that no serial order has.',
     code: [
       patch(
         conflicts,
@@ -136,7 +144,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'vacuum removes versions that a reader still needs',
-    source: 'a horizon of transaction numbers, which readers do not have (snapshot too old)',
+    source:
+      'a horizon of transaction numbers, which readers do not have (snapshot too old). A reader finds a key missing.',
     code: [
       patch(
         store,
@@ -151,7 +160,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'OCC validates and installs in two steps, and looks at what is installed',
-    source: 'Kung and Robinson 1981, section 5: the active set, left out',
+    source: 'Kung and Robinson 1981, section 5: the active set, left out. An update is lost.',
     code: [
       patch(
         validation,
@@ -165,7 +174,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'recovery skips the last commit',
-    source: 'the last record of a log taken for one that is not to be trusted',
+    source:
+      'the last record of a log taken for one that is not to be trusted. A crash loses an acknowledged commit.',
     code: [
       patch(
         recovery,
@@ -179,7 +189,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed counts its transactions from 1 again',
-    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    source:
+      'Liskov and Cowling 2012: a client that recovers goes on with larger numbers. A write is acknowledged and never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a restarted client is not told of a commit from before its crash',
   },
@@ -208,5 +219,20 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+  },
+  {
+    name: 'the store has no idle timeout',
+    source:
+      'PostgreSQL without idle_in_transaction_session_timeout. One failed client stops vacuum, until memory runs out.',
+    code: [
+      patch(
+        'impl/snapshot-isolation/store-program.ts',
+        'progressOf',
+        'clients.includes(sessionOf(tx))',
+        'false',
+      ),
+    ],
+    shownBy: 'a client fails, and the idle timeout lets vacuum go on',
+    spec: brokenSpec('MCIdleTimeoutBrokenNoTimeout.cfg', 'GarbageCollectedProp'),
   },
 ];

@@ -1,49 +1,49 @@
-/** The sizes of world in which the store is looked at: sessions with retries, and bare transactions. */
-import type { World } from 'lockstep/model';
-import type { Key, Range } from '../../impl/lib/transactions/keys.ts';
-import { type Tx, txOf } from '../../impl/lib/transactions/names.ts';
+/** The scopes of the model: clients with retries in fixed and drawn settings, and transactions without a network for `refine`. */
+import { defineSettings, usualFaults, type World } from 'lockstep/model';
+import type { Tx } from '../../impl/lib/transactions/names.ts';
 import { snapshotIsolation } from '../../impl/snapshot-isolation/snapshot-isolation.ts';
 import type { Mode } from '../../impl/snapshot-isolation/store.ts';
+import {
+  drawKeys,
+  keyConstants,
+  rangesOf,
+  reader,
+  sessionOrder,
+  similarSessions,
+  txsOf,
+} from '../lib/transactions/names.ts';
+import { sessionProperties } from '../lib/transactions/properties.ts';
+import type { WorkloadSetting } from '../lib/transactions/workload.ts';
+import { timed } from './properties.ts';
 
-export interface Setting {
+export interface Setting extends WorkloadSetting {
   readonly txs: readonly Tx[];
-  readonly keys: readonly Key[];
-  readonly ranges: readonly Range[];
   readonly readers: readonly string[];
-  /** That the operator may choose. */
+  /** The modes that the operator may choose. */
   readonly modes: readonly Mode[];
 }
 
 const modes: readonly Mode[] = ['OCC', 'SI', 'SSI'];
 
-/** A client carries an operation out twice at most, and has so many numbers for all of them. */
 export const attemptsMax = 2;
-export const numbersMax = 5;
-const sessions = ['a', 'b', 'c', 'r'];
+const sessions = ['a', 'b', 'c', reader];
 
 const replayedSetting: Setting = {
-  txs: [
-    ...sessions.flatMap((session) =>
-      Array.from({ length: numbersMax }, (_, index) => txOf(session, index + 1)),
-    ),
-    // One that only reads, in the store's own process.
-    's1',
-  ],
+  // s1 only reads, in the store's own process.
+  txs: [...txsOf(sessions), 's1'],
   keys: ['x', 'y', 'z'],
-  ranges: [
-    { from: 'x', to: 'z' },
-    { from: 'y', to: 'zz' },
-    { from: 'x', to: 'zz' },
-  ],
+  ranges: rangesOf(['x', 'y', 'z']),
+  attemptsMax,
   readers: ['r'],
   modes,
 };
 
-/** Nobody asks from outside; each transaction reads and writes two keys at most. */
+/** There are no clients. Each transaction reads and writes two keys at most. */
 const largeSetting: Setting = {
   txs: ['a1', 'b1'],
   keys: ['x', 'y'],
   ranges: [{ from: 'x', to: 'z' }],
+  attemptsMax: 1,
   readers: [],
   modes,
 };
@@ -64,12 +64,60 @@ export const refinedOneKey = { ...bare, name: 'one key' };
 export const refinedLarge = { ...bare, name: 'all modes' };
 
 /** By the name of the protocol: a mutant's is another object. */
-const settings = new Map([
+const fixedSettings = new Map([
   [refined.name, refinedSetting],
   [refinedOneKey.name, oneKeySetting],
   [refinedLarge.name, largeSetting],
 ]);
 
-export function settingOf({ protocol }: World): Setting {
-  return settings.get(protocol.name) ?? replayedSetting;
+const similarTxs = txsOf(similarSessions);
+
+/** Messages are also reordered and duplicated, names are nearly alike, and some histories run on a clock. */
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      mode: fc.constantFrom<Mode>('OCC', 'SI', 'SSI', 'SSI'),
+      attemptsMax: fc.constantFrom(1, 2, 3),
+      numbersAtOnce: fc.constantFrom(1, 2),
+      idleTicks: fc.constantFrom(45, 70),
+      keys: drawKeys(fc),
+    }),
+  scope({ mode: _, keys, ...options }) {
+    const protocol = snapshotIsolation({ ...options, clients: similarSessions });
+    return {
+      protocol,
+      options: { network: 'copies' },
+      faults: [...usualFaults, 'clock drift', 'pause'],
+      clock: { share: 0.4, drift: 0.05, pause: 40 },
+      crashable: protocol.nodes,
+      survives: [['a'], ['ac', reader]],
+      constants: {
+        ...keyConstants(keys),
+        Tx: new Set(similarTxs),
+        ReadOnly: new Set(txsOf([reader])),
+        Older: sessionOrder(similarSessions),
+      },
+      stepProperties: sessionProperties(options.attemptsMax),
+      timed: timed(options.idleTicks),
+    };
+  },
+  histories: 24,
+});
+
+/** The mapping caches by the identity of a setting. */
+const drawnSettings = new WeakMap<object, Setting>();
+
+export function settingOf(world: World): Setting {
+  const drawn = settings.of(world);
+  if (drawn === undefined) return fixedSettings.get(world.protocol.name) ?? replayedSetting;
+  const setting = drawnSettings.get(drawn) ?? {
+    ...drawn,
+    txs: similarTxs,
+    ranges: rangesOf(drawn.keys),
+    readers: [reader],
+    modes: [drawn.mode],
+    repeats: true,
+  };
+  drawnSettings.set(drawn, setting);
+  return setting;
 }

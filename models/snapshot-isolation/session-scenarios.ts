@@ -1,6 +1,6 @@
 /** Clients that crash: what they had begun, and what they are told when they come back. */
 import { type Scenario, scenario } from 'lockstep/model';
-import { call, calling, read, reboot, turns, write } from '../lib/transactions/moves.ts';
+import { call, calling, read, reboot, timer, turns, write } from '../lib/transactions/moves.ts';
 import { coming } from './checks.ts';
 import { committed, configure } from './moves.ts';
 
@@ -29,6 +29,17 @@ export const sessionScenarios: readonly Scenario[] = [
       coming(
         'a info the client crashed, a [null], b ["a1"]; record 2 Abort 1 Begin 2 Reply 7 Access 2 Commit 2 install 1',
         '1: x1',
+      ),
+    ),
+  scenario('a client fails, and the idle timeout lets vacuum go on')
+    .from('PostgreSQL: a session that is idle in a transaction bloats every table')
+    .play(configure('SI'), committed('b', write('x', 'b1')))
+    .play(call('a', read('x'), write('x', 'a1')), turns('a', 1), { type: 'crash', node: 'a' })
+    .play(committed('b', write('x', 'b2')), timer('expire a1'), timer('vacuum x'))
+    .check(
+      coming(
+        'b [null], a info the client crashed, b [null]; record 3 Begin 3 Reply 7 Access 3 Commit 2 install 2 vacuum 1',
+        '2: x1',
       ),
     ),
   scenario('a client crashes and comes back, and its transaction is aborted')

@@ -1,17 +1,16 @@
 /** What clients and operators ask of the store of versions. One client only reads, and says so. */
-import { callsOf, type Event, type NodeWorld, openOperation, type World } from 'lockstep/model';
-import type { Client, Operation } from '../../impl/lib/transactions/client.ts';
+import { type Event, isFree, openOperation, type World } from 'lockstep/model';
 import { isIn, type Key } from '../../impl/lib/transactions/keys.ts';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import { hasRead, type Store } from '../../impl/snapshot-isolation/store.ts';
 import type { StoreInput } from '../../impl/snapshot-isolation/store-program.ts';
-import { kindOf } from '../lib/transactions/judge.ts';
-import { readingOperations, writingOperations } from '../lib/transactions/shapes.ts';
-import { accessesMax, attemptsMax, numbersMax, settingOf } from './scopes.ts';
+import { numbersMax } from '../lib/transactions/names.ts';
+import { eventsOf, givingUp, quitter } from '../lib/transactions/workload.ts';
+import { accessesMax, settingOf } from './scopes.ts';
 
 const input = (content: StoreInput): Event => ({ type: 'input', node: storeName, input: content });
 
-/** A store that was not told how to isolate is told the strictest way. */
+/** A real run chooses the mode SSI. */
 export function firstMode({ nodes }: World): readonly Event[] {
   const store = nodes.get(storeName)?.state as Store | undefined;
   return store?.mode === null ? [input({ type: 'configure', mode: 'SSI' })] : [];
@@ -20,47 +19,15 @@ export function firstMode({ nodes }: World): readonly Event[] {
 const configurations = (world: World) =>
   settingOf(world).modes.map((mode) => input({ type: 'configure', mode }));
 
-const impatient = 'c';
-
-/** First the operator decides how to isolate; then clients that wait for nothing call. */
+/** The operator chooses the mode, and then the clients call. */
 export function sessions(world: World): readonly Event[] {
   const store = world.nodes.get(storeName)?.state as Store | undefined;
   if (store?.mode === null) return configurations(world);
-  return world.protocol.clients.flatMap((client): readonly Event[] => {
-    const state = (world.nodes.get(client) as NodeWorld).state as Client | undefined;
-    if (state === undefined) return [];
-    const { step, number } = state;
-    if (openOperation(world, client) !== undefined) {
-      // Who waits for a commit may find that it takes too long, most likely while the store is down. One goes away
-      // in the middle of a transaction.
-      const isWaiting = store === undefined && step === 'end';
-      const givesUp = isWaiting || (client === impatient && step === 1);
-      return givesUp ? [givingUp(client)] : [];
-    }
-    // Too late: it has just been answered.
-    const late: readonly Event[] = client === impatient ? [givingUp(client)] : [];
-    if (number + attemptsMax > numbersMax) return late;
-    const calls = operations(world, client, callsOf(world, client) + 1).map(
-      (operation): Event => ({ type: 'call', node: client, operation }),
-    );
-    return [...late, ...calls];
-  });
-}
-
-function givingUp(node: string): Event {
-  return { type: 'input', node, input: { type: 'give up' } };
-}
-
-function operations(world: World, client: string, number: number): readonly Operation[] {
-  const { keys, ranges, readers } = settingOf(world);
-  if (readers.includes(client)) return readingOperations(keys, ranges);
-  const value = `${client}${number}`;
-  return writingOperations({
-    keys,
-    ranges,
-    at: world.protocol.clients.indexOf(client),
-    value,
-    kind: kindOf(world),
+  const setting = { ...settingOf(world), numbersMax };
+  return world.protocol.clients.flatMap((client) => {
+    // Giving up may also come too late, just after the answer.
+    const late = client === quitter && isFree(world, client) ? [givingUp(client)] : [];
+    return [...late, ...eventsOf(world, client, setting)];
   });
 }
 

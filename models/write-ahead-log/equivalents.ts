@@ -17,7 +17,7 @@ const neverFalse = {
     'before the store runs nobody is active: recovery leaves losers alone, and they are rolling back',
   "transactions.ts endAbort: store.st.get(tx) !== 'rolling back' => false":
     'who is open and not rolling back has an update that is not undone, which the next guard asks',
-  "session.ts tellCommitted: before.st.get(tx) === 'committing' && !after.st.has(tx) => !after.st.has(tx)":
+  "session.ts commitReplies: before.st.get(tx) === 'committing' && !after.st.has(tx) => !after.st.has(tx)":
     'in the end of a sync only commits end',
   'log.ts entryAt: lsn - start => (lsn + start)':
     'for others who have the log alone (Raft); the store never asks',

@@ -1,5 +1,5 @@
 /**
- * Where the world of impl/write-ahead-log and specs/write-ahead-log/WriteAheadLog.tla meet. Variables of the process are
+ * Maps the store to WriteAheadLog.tla. Variables of the process are
  * fields of its state. The disk is decoded place by place, three times: as it is read, as a power failure would leave it
  * at the worst, and at the best; what is read and could not be left at the best was dropped by a failed sync.
  */
@@ -95,7 +95,7 @@ export const mapping = defineMapping({
         : ['SyncFails', beingSynced(context, context.event.tag)],
     crash: (context) => (context.node === storeName ? crashed(context) : stutter),
     restart: ({ node }) => (node === storeName ? ['Restart'] : stutter),
-    // What clients know, and what is under way between them and the store, is none of the store's state.
+    // The specification has neither clients nor messages.
     call: stutter,
   },
 });
@@ -131,6 +131,8 @@ function due({ before }: MappingContext, timer: string): Mapped {
       return ['Flush', name];
     case 'checkpoint':
       return ['Checkpoint'];
+    case 'expire':
+      return ['Abort', name];
     case 'undo': {
       const isDone = toUndo(storeOf(before) as Store, name).length === 0;
       return [isDone ? 'EndAbort' : 'Undo', name];
@@ -221,14 +223,14 @@ interface Held {
 }
 type AbstractDisk = ReadonlyMap<Place, Held>;
 
-const disks = new WeakMap<Disk, AbstractDisk>();
+const disks = new WeakMap<StoreOptions, WeakMap<Disk, AbstractDisk>>();
 
 function diskOf(world: World, disk: Disk): AbstractDisk {
-  let known = disks.get(disk);
-  if (known === undefined) {
-    known = decodedDisk(optionsOf(world), disk);
-    disks.set(disk, known);
-  }
+  const options = optionsOf(world);
+  const decoded = disks.get(options) ?? new WeakMap<Disk, AbstractDisk>();
+  disks.set(options, decoded);
+  const known = decoded.get(disk) ?? decodedDisk(options, disk);
+  decoded.set(disk, known);
   return known;
 }
 

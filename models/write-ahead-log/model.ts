@@ -1,11 +1,13 @@
-/** The write-ahead log: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The write-ahead log: the configurations with TLC's answers, the scopes, and the minimum evidence. */
 import { defineModel, ok } from 'lockstep/model';
+import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedPair, replayed, sectorBytes } from './scopes.ts';
+import { refined, refinedPair, replayed, replayedWal, sectorBytes, settings } from './scopes.ts';
 import { soak } from './soak.ts';
 import { atomicMap, owner, sessions, settled } from './workload.ts';
 
@@ -26,6 +28,7 @@ const configs = [
   { file: 'MCWriteAheadLogDebugStolen.cfg', expect: { violation: 'DebugStolen', states: 10 } },
   { file: 'MCWriteAheadLogDebugGarbage.cfg', expect: { violation: 'DebugGarbage', states: 9 } },
   { file: 'MCWriteAheadLogDebugWrapped.cfg', expect: { violation: 'DebugWrapped', states: 18 } },
+  { file: 'MCIdleTimeout.cfg', expect: ok(584, 1_251, 27) },
 ] as const;
 
 export const model = defineModel({
@@ -39,6 +42,10 @@ export const model = defineModel({
   ],
   configs,
   mapping,
+  invariants,
+  stepProperties: stepProperties(replayedWal.segments * replayedWal.segmentFrames),
+  timed: timed(defaultIdleTicks),
+  fairness: { retransmits: true },
   replay: {
     config: 'MCWriteAheadLogReplay.cfg',
     protocol: replayed,
@@ -59,6 +66,9 @@ export const model = defineModel({
     histories: 48,
     eventsMax: 240,
     settled,
+    isRare: isIdleTimer,
+    survives: [['b']],
+    settings,
   },
   refine: {
     config: 'MCWriteAheadLogRefine.cfg',

@@ -1,12 +1,14 @@
-/** The sizes of world in which the store is looked at, and the names of the transactions in each. */
-import type { World } from 'lockstep/model';
-import { type Tx, txOf } from '../../impl/write-ahead-log/record.ts';
+/** The scopes of the model, fixed and drawn, with the names of their transactions. */
+import { defineSettings, similarNames, type World } from 'lockstep/model';
+import type { Tx } from '../../impl/write-ahead-log/record.ts';
 import type { StoreOptions } from '../../impl/write-ahead-log/store.ts';
 import {
   storeOptions,
   type WalOptions,
   writeAheadLog,
 } from '../../impl/write-ahead-log/write-ahead-log.ts';
+import { sessionOrder, txsOf } from '../lib/transactions/names.ts';
+import { stepProperties, timed } from './properties.ts';
 
 /** Of one sector each: frames, pages and control files. */
 export const sectorBytes = 64;
@@ -26,12 +28,10 @@ export const replayedWal: Setting = {
   segmentFrames: 6,
   blockBytes: sectorBytes,
   numbersAtOnce: 1,
-  txs: sessions.flatMap((session) =>
-    Array.from({ length: operationsMax }, (_, index) => txOf(session, index + 1)),
-  ),
+  txs: txsOf(sessions, operationsMax),
 };
 
-/** The store in the process of those who use it, and two transactions. */
+/** The store without remote clients, and two transactions. */
 const pairWal: Setting = {
   pages: ['p'],
   clients: [],
@@ -49,18 +49,61 @@ export const refined = { ...bare, name: 'one transaction' };
 export const refinedPair = { ...bare, name: 'two transactions' };
 
 /** By the name of the protocol: a mutant's is another object. */
-const settings = new Map([
+const fixedSettings = new Map([
   [refined.name, refinedWal],
   [refinedPair.name, pairWal],
 ]);
 
-export function settingOf({ protocol }: World): Setting {
-  return settings.get(protocol.name) ?? replayedWal;
+const similarSessions = ['a', 'ac', 'c'];
+const similarTxs = txsOf(similarSessions, operationsMax);
+const similar = { clients: similarSessions, blockBytes: sectorBytes, txs: similarTxs };
+
+/** Rings from the smallest that three pages allow, names that are nearly alike, and histories on a clock. */
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc
+      .record({
+        ring: fc.constantFrom([1, 7], [3, 3], [8, 1], [2, 5]),
+        pages: similarNames(fc, 3, { stem: 'p', separators: ' .' }),
+        numbersAtOnce: fc.constantFrom(1, 2),
+        idleTicks: fc.constantFrom(45, 70),
+      })
+      .map(({ ring: [segments, segmentFrames], ...rest }) => ({
+        segments,
+        segmentFrames,
+        ...rest,
+      })),
+  scope(setting) {
+    const protocol = writeAheadLog({ ...setting, ...similar });
+    return {
+      protocol,
+      crashable: protocol.nodes,
+      survives: [['a'], ['ac', 'c']],
+      clock: { share: 0.5 },
+      constants: {
+        Tx: new Set(similarTxs),
+        Older: sessionOrder(similarSessions, operationsMax),
+        Page: new Set(setting.pages),
+        Segments: setting.segments,
+        SegmentFrames: setting.segmentFrames,
+      },
+      stepProperties: stepProperties(setting.segments * setting.segmentFrames),
+      timed: timed(setting.idleTicks),
+    };
+  },
+  histories: 16,
+});
+
+export function settingOf(world: World): Setting {
+  const drawn = settings.of(world);
+  return drawn ? { ...drawn, ...similar } : (fixedSettings.get(world.protocol.name) ?? replayedWal);
 }
 
-/** How many transactions there are makes no difference to the store. */
-const options = { replayed: storeOptions(replayedWal), bare: storeOptions(pairWal) };
+const options = new WeakMap<object, StoreOptions>();
 
-export function optionsOf({ protocol }: World): StoreOptions {
-  return protocol.clients.length === 0 ? options.bare : options.replayed;
+export function optionsOf(world: World): StoreOptions {
+  const setting = settings.of(world) ?? settingOf(world);
+  const known = options.get(setting) ?? storeOptions(settingOf(world));
+  options.set(setting, known);
+  return known;
 }

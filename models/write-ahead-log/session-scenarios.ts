@@ -135,6 +135,14 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(write('b', { p: 'b1' }))
     .settle()
     .check(saying(outcomes, 'a info no answer, b null')),
+  scenario('an abort is lost, and the idle timeout releases the locks')
+    .from('PostgreSQL: idle_in_transaction_session_timeout')
+    .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), drop('Put', 'a', storeName))
+    .play(giveUp('a'), drop('Abort', 'a', storeName))
+    .settle()
+    .play(write('b', { p: 'b1' }))
+    .settle()
+    .check(saying(outcomes, 'a fail given up, b null')),
   scenario('an answer that comes twice is heard once')
     .from("the Sorcerer's Apprentice Syndrome of TFTP: RFC 1123, section 4.2.3.1")
     .play(ready, write('a', { p: 'a1', q: 'a1' }), deliver('Put', 'a', storeName))

@@ -2,6 +2,8 @@
 import { defineSoak, nodeNames } from 'lockstep/model';
 import type { Store } from '../../impl/write-ahead-log/store.ts';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
+import { defaultIdleTicks, retryTicks } from '../lib/idle-timeout.ts';
+import { stepProperties } from './properties.ts';
 
 interface Setting {
   readonly pages: number;
@@ -9,18 +11,26 @@ interface Setting {
   readonly spareFrames: number;
 }
 
-const clients = ['a', 'b', 'c'];
+const clients = ['a', 'ac', 'c'];
 /** The most pages in an operation of the load. The final reads have more. */
 const pagesMax = 3;
 const blockBytes = 128;
 const pagesOf = ({ pages }: Setting): readonly string[] => nodeNames('p', pages);
 
-/** The timers of the client and the store, and the longest sync. */
-const [retryTicks, flushTicks, checkpointTicks, syncTicks] = [30, 12, 20, 1];
+/** The timers of the store, and the longest sync. */
+const [flushTicks, checkpointTicks, syncTicks] = [12, 20, 1];
 
 /** A full log is cut after its pages are flushed and a checkpoint is written. Then a client repeats its request. */
 const cutTicks = ({ pages }: Setting): number =>
   pages * (flushTicks + syncTicks) + checkpointTicks + 2 * syncTicks + retryTicks;
+
+const segmentFramesOf = ({ pages, segments, spareFrames }: Setting): number =>
+  Math.ceil((2 * pages + spareFrames) / segments);
+
+const conflicts = { waived: 'an operation that finds a page locked fails at once' };
+const failedAttempts = {
+  waived: 'any number of operations may fail on a lock between two commits',
+};
 
 export const soak = defineSoak<Setting>({
   draw: (fc) =>
@@ -30,8 +40,8 @@ export const soak = defineSoak<Setting>({
       spareFrames: fc.constantFrom(8, 24),
     }),
   cluster(setting) {
-    const { pages, segments, spareFrames } = setting;
-    const segmentFrames = Math.ceil((2 * pages + spareFrames) / segments);
+    const { segments } = setting;
+    const segmentFrames = segmentFramesOf(setting);
     return writeAheadLog({ pages: pagesOf(setting), clients, segments, segmentFrames, blockBytes });
   },
   options: { sectorBytes: blockBytes / 2 },
@@ -49,16 +59,27 @@ export const soak = defineSoak<Setting>({
     type === 'ok' && (operation.type === 'write' || operation.pages.length > pagesMax),
   finalReads: ({ setting }) => [{ type: 'read', pages: pagesOf(setting) }],
   faults: { diskFaultsMax: 2 },
-  recoversFrom: [
-    'all down',
-    'network outage',
+  survives: [
     { name: 'a client is down', kind: 'node down', among: clients },
+    { name: 'a client cannot receive', kind: 'inbound partition', among: clients },
   ],
+  recoversFrom: ['all down', 'network outage'],
+  stepProperties: (setting) => stepProperties(setting.segments * segmentFramesOf(setting)),
   ticks: 300,
   bounds: {
     // Recovery, or the abort of a restarted client's transaction, comes before a cut of the log.
     recoveryTicks: (setting) => retryTicks + 2 * cutTicks(setting),
-    starvationTicks: { waived: 'an operation that finds a page locked fails at once' },
+    // The failed client's transaction times out, and may have kept the log from being cut until then.
+    failoverTicks: (setting) => defaultIdleTicks + cutTicks(setting),
+    starvationTicks: conflicts,
+    errorRate: conflicts,
+    errorRateWithFault: conflicts,
+    messagesPerOperation: failedAttempts,
+    messagesPerOperationWithFault: failedAttempts,
+    bytesPerOperation: failedAttempts,
+    bytesPerOperationWithFault: failedAttempts,
+    // Each client repeats one request, and perhaps the rollback after its restart. The store may answer each.
+    messagesPerTickInOutage: (4 * clients.length) / retryTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 1000 },

@@ -4,7 +4,6 @@
  * value tells who wrote it.
  */
 import {
-  callsOf,
   type Event,
   type NodeWorld,
   openOperation,
@@ -13,8 +12,9 @@ import {
 } from 'lockstep/model';
 import type { Client, Operation } from '../../impl/write-ahead-log/client.ts';
 import { txOf, type Value } from '../../impl/write-ahead-log/record.ts';
+import type { Store } from '../../impl/write-ahead-log/store.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
-import { operationsMax, settingOf } from './scopes.ts';
+import { operationsMax, settingOf, settings } from './scopes.ts';
 
 type State = ReadonlyMap<string, Value>;
 type Output = Readonly<Record<string, Value>> | null;
@@ -62,10 +62,12 @@ export function sessions(world: World): readonly Event[] {
     if (openOperation(world, client) !== undefined) {
       // A client that waits for a commit may find that it takes too long, most likely while the store is down.
       const isDown = world.nodes.get(storeName)?.up !== true;
-      const givesUp = isDown && askedToCommit;
+      // In a drawn setting one client also gives up between its puts.
+      const quits = client === 'c' && state.step === 1 && settings.of(world) !== undefined;
+      const givesUp = (isDown && askedToCommit) || quits;
       return givesUp ? [{ type: 'input', node: client, input: { type: 'give up' } }] : [];
     }
-    if (callsOf(world, client) >= operationsMax) return [];
+    if (number >= operationsMax) return [];
     return operations(world, client, number + 1).map((operation) => ({
       type: 'call',
       node: client,
@@ -99,11 +101,13 @@ export function owner(world: World): readonly Event[] {
   ]);
 }
 
-/** When the faults have stopped every operation has a result. */
+/** After the faults have stopped, every operation has a result and every transaction ends. */
 export function settled(world: World): string | undefined {
-  const store = world.nodes.get(storeName)?.state as { readonly mode: string } | undefined;
+  const store = world.nodes.get(storeName)?.state as Store | undefined;
   if (store?.mode !== 'running')
     return `the store is ${store?.mode ?? 'down'}: RecoveryTerminatesProp`;
+  const [open] = store.st.keys();
+  if (open !== undefined) return `${open} keeps its locks: LocksReleasedProp`;
   const waiting = world.protocol.clients.find(
     (client) => openOperation(world, client) !== undefined,
   );

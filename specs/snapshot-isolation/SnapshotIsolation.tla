@@ -34,7 +34,7 @@ Configure(m) ==
   /\ mode' = m
   /\ UNCHANGED <<up, log, storeVars, txVars, ssiVars, crashes>>
 
-\* Who begins in a session has ended what came before it.
+\* A transaction begins only after the earlier ones of its session.
 OlderThan(t) == {u \in Tx : <<u, t>> \in Older}
 
 Begin(t) ==
@@ -50,7 +50,7 @@ Begin(t) ==
 MayDo(t, n) ==
   Running(t) /\ Cardinality(rs[t]) + Cardinality(ws[t]) + n <= OpsMax
 
-\* Writers that a reader does not see are ones that it comes before.
+\* A reader has an rw-antidependency to each writer that it does not see.
 Overtaken(t, keys) ==
   IF mode # "SSI" \/ st[t] = "safe"
   THEN UNCHANGED <<conflicts, outFirst, outSecond>>
@@ -161,7 +161,7 @@ End(t) ==
   /\ outSecond' = [outSecond EXCEPT ![t] = 0]
   /\ UNCHANGED <<mode, up, log, storeVars, crashes>>
 
-\* It did not happen; the client may carry it out once more, as another one.
+\* Validation fails. The client may retry, as another transaction.
 Reject(t) ==
   /\ Running(t)
   /\ ~CanCommit(t)
@@ -237,7 +237,7 @@ Crash ==
 
 Recovered(k) == Commits(k)
 
-\* The log is carried out. There are no snapshots: one version is enough.
+\* The log is replayed. There are no snapshots: one version is enough.
 Restart ==
   /\ ~up
   /\ up' = TRUE
@@ -279,7 +279,7 @@ Others ==
 
 Next == (\E t \in Tx : Validate(t)) \/ Others
 
-\* Clients owe nothing to anybody: a transaction may be left open for ever.
+\* Clients have no fairness. IdleTimeout.tla ends abandoned transactions.
 Fairness ==
   /\ WF_vars(\E t \in Tx : Commit(t))
   /\ WF_vars(Restart)

@@ -32,7 +32,7 @@ SnapshotReadInv ==
   mode \in {"SI", "SSI"} =>
     \A t \in Tx : \A read \in rs[t] : read[2] = InSnapshot(read[1], snap[t])
 
-\* Vacuum takes nothing that somebody may still read or be overtaken by.
+\* Vacuum deletes no version that a transaction may read or conflict with.
 VacuumKeepsVisibleInv ==
   up =>
     \A k \in Key :

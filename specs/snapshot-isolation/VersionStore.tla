@@ -76,14 +76,14 @@ Commits(k) == {i \in DOMAIN log : k \in log[i].keys}
 
 KeysRead(t) == {read[1] : read \in rs[t]}
 
-\* Nobody's snapshot is older than this.
+\* The oldest snapshot of the running transactions.
 Horizon ==
   IF mode = "OCC" THEN clock
   ELSE Min({clock} \cup {snap[t] : t \in {u \in Tx : Running(u)}})
 
 (***************************************************************************)
-(* Anti-dependencies: a reader comes before whoever overwrites what it has *)
-(* read. A predicate read is a read of all its keys, there or not.         *)
+(* rw-antidependencies: a writer "overtakes" the concurrent readers of its *)
+(* keys. A predicate read is a read of all its keys, present or not.       *)
 (***************************************************************************)
 Locked(t) == KeysRead(t)
 ReadersOf(t, k) == {u \in Tx \ {t} : st[u] = "active" /\ k \in Locked(u)}

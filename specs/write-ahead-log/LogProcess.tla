@@ -18,7 +18,7 @@ VARIABLES
   ended,      \* transactions that committed before the start
   log,        \* the frames from 1 on, as the process knows them
   synced,     \* frames up to here are known to be durable
-  syncing,    \* a sync is under way: of the log up to here, or, while the
+  syncing,    \* the sync in progress: of the log up to here, or, while the
               \* ring is written once more, of this segment
   mem,        \* [Page -> [value, lsn]], the buffer pool
   home,       \* [Page -> lsn], the image that is known to be durable
@@ -75,7 +75,7 @@ Commit(t) ==
   /\ st' = [st EXCEPT ![t] = "committing"]
   /\ UNCHANGED <<mode, controlVars, synced, syncing, pageVars, faultVars>>
 
-\* The client has changed its mind.
+\* The client aborts, or the store does (IdleTimeout.tla).
 Abort(t) ==
   /\ mode = "running"
   /\ st[t] = "active"
@@ -106,8 +106,8 @@ EndAbort(t) ==
   /\ UNCHANGED <<mode, controlVars, synced, syncing, pageVars, faultVars>>
 
 (***************************************************************************)
-(* The log becomes durable, for all that wait for it together, and whoever *)
-(* waits for a commit hears of it. A sync is of a whole file: where the    *)
+(* Group commit: one sync makes all written records durable, and their     *)
+(* commits are acknowledged. A sync is of a whole file: where the          *)
 (* ring has come round, newer frames in it may become durable before their *)
 (* turn, and the process does not count on them.                           *)
 (***************************************************************************)

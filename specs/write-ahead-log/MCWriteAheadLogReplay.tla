@@ -3,7 +3,7 @@
 (* Sessions with their transactions, for the histories of the code that    *)
 (* MCWriteAheadLogReplay.cfg judges.                                       *)
 (***************************************************************************)
-EXTENDS MCWriteAheadLog
+EXTENDS MCWriteAheadLog, IdleTimeout
 
 CONSTANTS a1, a2, a3, a4, a5, a6, b1, b2, b3, b4, b5, b6,
           c1, c2, c3, c4, c5, c6

@@ -6,7 +6,7 @@
 (* that may crash and begin again. The disk is that of Disk.tla; what lies *)
 (* on it, and how it is read, is in LogOnDisk.tla.                         *)
 (*                                                                         *)
-(* After a failed sync the process stops. Whoever starts again writes what *)
+(* After a failed sync the process stops. On its restart it writes what    *)
 (* it has read once more, since reading does not prove it durable: first   *)
 (* the control file, then all of the ring, and with it the erasure of      *)
 (* frames that survived behind a hole. Only then is anything new written.  *)
@@ -97,7 +97,7 @@ ProcessFails ==
   /\ Stop
   /\ UNCHANGED <<disk, failures>>
 
-\* The files that a sync is under way of: their places, as far as it goes.
+\* For each sync in progress, the places that it covers.
 BeingSynced ==
   (IF mode = "formatting" THEN {{}} ELSE {})
   \cup (IF syncing = 0 THEN {}
@@ -107,7 +107,7 @@ BeingSynced ==
   \cup (IF cutting = None THEN {} ELSE
          {IF cutting.phase = "file" THEN {} ELSE {Control}})
 
-\* The process stops at once, and does not ask again.
+\* The process halts at once, and does not retry the sync.
 SyncFails(places) ==
   /\ failures < MaxFailure
   /\ places \in BeingSynced
@@ -151,7 +151,7 @@ Faults ==
 
 Next == (\E t \in Tx : Transaction(t)) \/ Work \/ Recovery \/ Faults
 
-\* Clients, checkpoints and faults owe nothing to anybody.
+\* Clients, checkpoints and faults have no fairness.
 Fairness ==
   /\ WF_vars(Recovery)
   /\ WF_vars(ControlWritten \/ ControlSynced)

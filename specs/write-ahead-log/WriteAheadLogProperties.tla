@@ -49,7 +49,7 @@ CommittedNow == Once(CommittedIn, Durable(disk))
 AtomicInv ==
   \A p \in Page : Values[p] = None \/ Values[p] \in CommittedNow
 
-\* Who was told of a commit was told the truth.
+\* An acknowledged commit is durable.
 DurableInv ==
   mode = "running" =>
     \A t \in Tx : (HasCommitted(log, t) /\ ~IsOpen(t)) => t \in CommittedNow
@@ -82,7 +82,7 @@ TornPageInv ==
   \A p \in Page : disk[Home(p)].durable = Torn =>
     Changes(ReadLog(Durable(disk)), p) # {}
 
-\* Whoever reads a page that nobody has locked reads what a crash would leave.
+\* A read of an unlocked page returns what a crash would leave.
 ReadsInv ==
   mode = "running" =>
     \A p \in Page :

@@ -12,10 +12,18 @@ export const reader = 'r';
 /** Sessions whose names are prefixes and suffixes of each other. */
 export const similarSessions = ['a', 'ac', 'c', reader];
 
-export const txsOf = (sessions: readonly string[]): readonly Tx[] =>
-  sessions.flatMap((session) =>
-    Array.from({ length: numbersMax }, (_, index) => txOf(session, index + 1)),
-  );
+export const txsOf = (sessions: readonly string[], length = numbersMax): readonly Tx[] =>
+  sessions.flatMap((session) => Array.from({ length }, (_, index) => txOf(session, index + 1)));
+
+/** The constant `Older`: the pairs of transactions of one session, in their order. */
+export function sessionOrder(
+  sessions: readonly string[],
+  length = numbersMax,
+): ReadonlySet<readonly Tx[]> {
+  const pairsIn = (txs: readonly Tx[]) =>
+    txs.flatMap((tx, index) => txs.slice(index + 1).map((later) => [tx, later]));
+  return new Set(sessions.flatMap((session) => pairsIn(txsOf([session], length))));
+}
 
 export const drawKeys = (fc: Parameters<typeof similarNames>[0]) =>
   similarNames(fc, 3, { stem: 'k' }).map((keys) => keys.sort());

@@ -3,6 +3,7 @@ import { type NodeStep, type StepProperty, stepProperty, type World } from 'lock
 import type { Client } from '../../../impl/lib/transactions/client.ts';
 import type { Access, Message, Reply } from '../../../impl/lib/transactions/message.ts';
 import { storeName } from '../../../impl/lib/transactions/message.ts';
+import { probedMax } from '../idle-timeout.ts';
 import { messageReaders, outcomeIn } from '../step-io.ts';
 import { noStepAcrossRestart } from './incarnations.ts';
 
@@ -53,7 +54,11 @@ function lateRequests({ dest: source, number, incarnation }: Reply): readonly Me
 const storeProperties: readonly StepProperty[] = [
   stepProperty<Store>(
     'a request of another transaction or incarnation would change nothing',
-    (step) => !!received(step, 'Begin') && sent(step, 'Reply')[0]?.result.type === 'begun',
+    (step) =>
+      !!received(step, 'Begin') &&
+      sent(step, 'Reply').some(
+        ({ result, number }) => result.type === 'begun' && number <= probedMax,
+      ),
     (step) =>
       lateRequests(sent(step, 'Reply')[0] as Reply).every((request) => {
         const next = step.world.protocol.program(storeName).receive?.(step.after, request);
@@ -131,7 +136,9 @@ function clientProperties(attemptsMax: number): readonly StepProperty[] {
   return [
     stepProperty<Client>(
       'a client would ignore a reply to another transaction, step or incarnation',
-      (step) => sent(step, 'Access').length > 0 && step.event.type === 'deliver',
+      (step) =>
+        sent(step, 'Access').some(({ number }) => number <= probedMax) &&
+        step.event.type === 'deliver',
       ({ node, after, world }) =>
         staleReplies(after).every(
           (reply) => world.protocol.program(node).receive?.(after, reply) === undefined,

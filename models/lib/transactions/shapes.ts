@@ -55,7 +55,7 @@ export function writingOperations(writing: Writing): readonly Operation[] {
   });
 }
 
-/** Transactions that access a key several times, and so must see their own writes. The last one has no access at all. */
+/** Transactions that access a key several times, and so must see their own writes. */
 export function repeatingOperations(writing: Writing): readonly Operation[] {
   const { keys, ranges, at, value, kind = 'list-append' } = writing;
   const one = keys[at % keys.length] as Key;
@@ -68,8 +68,7 @@ export function repeatingOperations(writing: Writing): readonly Operation[] {
     [write('i'), write('ii'), read(one)],
     [write('i'), scan(ranges, 2), scan(ranges, at)],
     [scan(ranges, at), scan(ranges, 2), write('i'), read(one)],
-    [read(one), read(one), scan(ranges, at + 1)],
-    [],
+    [read(one), read(one), write('i')],
   ];
   return shapes.map((accesses) => ({ accesses }));
 }

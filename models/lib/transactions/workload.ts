@@ -11,7 +11,7 @@ export interface WorkloadSetting {
   readonly keys: readonly Key[];
   readonly ranges: readonly Range[];
   readonly attemptsMax: number;
-  /** Whether transactions may also access a key several times. */
+  /** Whether transactions may also access a key several times, or none at all. */
   readonly repeats?: boolean;
 }
 
@@ -46,7 +46,8 @@ export function eventsOf(
 
 function operations(world: World, client: string, setting: WorkloadSetting): readonly Operation[] {
   const { keys, ranges, repeats } = setting;
-  if (client === reader) return readingOperations(keys, ranges);
+  if (client === reader)
+    return [...readingOperations(keys, ranges), ...(repeats ? [{ accesses: [] }] : [])];
   const at = world.protocol.clients.indexOf(client);
   const value = `${client}${callsOf(world, client) + 1}`;
   const writing = { keys, ranges, at, value, kind: kindOf(world) };

@@ -1,5 +1,5 @@
 /** Properties of every cache and all its pages; the specification looks at one page of one cache. */
-import { nodeInvariant } from 'lockstep/model';
+import { nodeInvariant, stepProperty } from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import type { Stored } from '../../impl/http-cache/store.ts';
 
@@ -28,3 +28,15 @@ export const invariants = [
     ),
   ),
 ];
+
+/** Otherwise the last of n users would wait for n responses, or for n timeouts. */
+export const collapsedOnce = stepProperty<Cache>(
+  'a request that has waited for the request of another user is not collapsed again',
+  ({ node, before, after }) =>
+    node !== 'origin' &&
+    [...before.open].some(([id, { askers }]) => askers.length > 1 && !after.open.has(id)),
+  ({ before, after }) =>
+    [...after.open].every(
+      ([id, { askers }]) => askers.length <= (before.open.get(id)?.askers.length ?? 1),
+    ),
+);

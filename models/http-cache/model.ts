@@ -3,7 +3,7 @@ import { defineModel, type LinkAssumption, ok } from 'lockstep/model';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { honestCaches } from './condition.ts';
 import { equivalents } from './equivalents.ts';
-import { invariants } from './invariants.ts';
+import { collapsedOnce, invariants } from './invariants.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { site } from './pages.ts';
@@ -103,6 +103,7 @@ export const model = defineModel({
   ],
   condition: honestCaches,
   invariants,
+  stepProperties: [collapsedOnce],
   soak,
   evidence: {
     operations: 300,

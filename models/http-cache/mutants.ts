@@ -105,7 +105,7 @@ export const mutants: readonly Mutant[] = [
     name: 'after a failure the waiting requests are collapsed again',
     source: 'request serialization, as Varnish calls it: the last of n users waits for n timeouts',
     code: [patch(cache, 'giveUp', 'forward(then, asker)', 'serveOrAsk(then, asker)')],
-    shownBy: 'soak',
+    shownBy: 'a collapsed request times out, and each waiting user is forwarded',
   },
   {
     name: 'stale-if-error serves only the first waiting request',

@@ -196,6 +196,13 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Response origin proxy', 'Response proxy carol'))
     .play(second('bob'), get('bob'), arrive('Request bob', 'Response proxy bob'))
     .check(aged('+ 1 + 0')),
+  scenario('a collapsed request times out, and each waiting user is forwarded')
+    .from('request serialization, as Varnish calls it')
+    .play(
+      ['alice', 'bob', 'carol'].flatMap((user) => [get(user), ...arrive(`Request ${user} proxy`)]),
+    )
+    .play(timer('proxy', 'wait 0.1'), talk)
+    .check(textIs(summary, 'alice: status 504, bob: first, carol: first; 3 asked')),
   scenario('a page that is another one each time is not kept')
     .from(`${rfc} 4.1: Vary: *`)
     .play(call('carol', { ...putRequest('carol', 'open', 'now', { uri: 'y' }), ...anyChoice }))

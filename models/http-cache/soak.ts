@@ -11,6 +11,7 @@ import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { type Message, type Request, type Response, ticks } from '../../impl/http-cache/message.ts';
 import { type Fields, fieldOf } from '../../impl/lib/http-fields/fields.ts';
+import { collapsedOnce } from './invariants.ts';
 import { answeredInTime, ownPages, preconditions, servedOnFailure } from './soak-checks.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];
@@ -126,7 +127,7 @@ export const soak = defineSoak({
   ticks: ticks.wait,
   runs: 7,
   condition: ownPages,
-  stepProperties: [preconditions, servedOnFailure],
+  stepProperties: [preconditions, servedOnFailure, collapsedOnce],
   timed: [answeredInTime],
   bounds: {
     // The open call fails, and the next one may join a request that was lost.

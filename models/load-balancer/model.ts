@@ -5,6 +5,7 @@ import { deregistering, deregistrationMapping } from './deregistration.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { timeoutIsError } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { checked, leaving, leavingTwo, replayed, retried, threeBalancers } from './scopes.ts';
 import { soak } from './soak.ts';
@@ -101,6 +102,7 @@ export const model = defineModel({
     },
   ],
   condition: served,
+  stepProperties: [timeoutIsError],
   soak,
   evidence: {
     operations: 45,

@@ -118,7 +118,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a timeout does not count as an error',
     source: 'Envoy, Outlier detection: a backend that hangs keeps its share of the requests',
     code: [patch(balancer, 'timeOut', '.errors + 1', '.errors')],
-    shownBy: 'soak',
+    shownBy: 'a backend dies when it has done a request: nobody is told that it failed',
   },
   {
     name: 'a removal waits for a balancer that is dead',

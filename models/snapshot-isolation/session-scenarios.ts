@@ -1,8 +1,8 @@
 /** Clients that crash: what they had begun, and what they are told when they come back. */
-import { type Scenario, scenario } from 'lockstep/model';
+import { input, type Scenario, scenario } from 'lockstep/model';
 import { call, calling, read, reboot, timer, turns, write } from '../lib/transactions/moves.ts';
 import { coming } from './checks.ts';
-import { committed, configure } from './moves.ts';
+import { committed, configure, reads } from './moves.ts';
 
 const recovering = 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers';
 
@@ -31,6 +31,12 @@ export const sessionScenarios: readonly Scenario[] = [
         '1: x1',
       ),
     ),
+  scenario("a program in the store's process reads, scans and commits")
+    .from('an embedded store, as SQLite is')
+    .play(configure('SI'), reads('s1'), input('store', { type: 'read', tx: 's1', key: 'x' }))
+    .play(input('store', { type: 'scan', tx: 's1', range: { from: 'y', to: 'zz' } }))
+    .play(input('store', { type: 'commit', tx: 's1' }))
+    .check(coming('; record 1', '0: ')),
   scenario('a client fails, and the idle timeout lets vacuum go on')
     .from('PostgreSQL: a session that is idle in a transaction bloats every table')
     .play(configure('SI'), committed('b', write('x', 'b1')))

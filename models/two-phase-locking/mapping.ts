@@ -107,7 +107,8 @@ function served(context: MappingContext, request: Request): Mapped {
   }
   // The transaction has ended, and the store only reports its outcome.
   if (!store.transactions.has(tx) || isRefused(context, tx)) return stutter;
-  return request.type === 'Access' ? accessed(context, tx, request.access) : [request.type, tx];
+  if (request.type === 'Access') return accessed(context, tx, request.access);
+  return [request.type === 'Commit' ? 'Commit' : 'Abort', tx];
 }
 
 /** A late or repeated request has left the transaction as it was. */

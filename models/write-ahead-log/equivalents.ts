@@ -71,6 +71,8 @@ const sameResult = {
   'log.ts placesOf: 1 => 2':
     'of a longer piece the first block is read, or it looks torn and not empty: the log ends there in both cases',
   'record.ts decodeControl: 2 => 3 #3': 'nothing is behind the block in a control file',
+  'write-ahead-log.ts valueBytesMax: bytes > 0 => (bytes >= 0)':
+    'both 0 and -1 are refused as too small',
   'bytes.ts table: 256 => 257': 'no byte is 256',
 } as const;
 

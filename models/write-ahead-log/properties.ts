@@ -62,7 +62,22 @@ function lateRequests({ dest: source, number }: Reply, page: string): readonly M
 const repliesOf = (step: NodeStep, type: Reply['result']['type']): readonly Reply[] =>
   sent(step, 'Reply').filter(({ result }) => result.type === type);
 
+const flushDelays = ({ effects }: NodeStep): readonly number[] =>
+  effects.flatMap((effect) =>
+    effect.kind === 'setTimer' && effect.timer.startsWith('flush ') ? [effect.ticks] : [],
+  );
+
 const storeProperties = [
+  stepProperty<Store>(
+    'a flush is delayed unless the log holds more than eight pages',
+    (step) => flushDelays(step).length > 0,
+    (step) => {
+      const pages = step.after.log.entries.flatMap((record) =>
+        'page' in record ? [record.page] : [],
+      );
+      return flushDelays(step).every((ticks) => (ticks === 0) === new Set(pages).size > 8);
+    },
+  ),
   stepProperty<Store>(
     'a commit is acknowledged if and only if its record has become durable, and again on request',
     (step) => step.node === storeName && (step.event.type === 'sync' || !!received(step, 'Commit')),

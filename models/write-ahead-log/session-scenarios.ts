@@ -226,6 +226,17 @@ export const sessionScenarios: readonly Scenario[] = [
     .from(exactlyOnce)
     .play(ready, committing('a', 'p'), sync)
     .check(refusing(update('a1', 'q'))),
+  scenario("a program in the store's process aborts, and its page is restored at once")
+    .from('Mohan et al. 1992, section 1.2: rollback')
+    .play(
+      ready,
+      update('a1', 'p'),
+      own({ type: 'abort', tx: 'a1' }),
+      timer('undo a1'),
+      timer('undo a1'),
+    )
+    .play(read('b', 'p'), deliver('Read', 'b', storeName), hear('b'))
+    .check(saying(outcomes, 'b {"p":null}')),
   scenario('a client changes its own page twice')
     .from('locks that their holder may ask for again: Gray and Reuter 1992, chapter 8')
     .play(ready, update('a1', 'p'))

@@ -11,9 +11,9 @@ import type { Claim, Setting, Status, SwimEffect } from './message.ts';
 export interface Member {
   readonly status: Status;
   readonly incarnation: number;
-  /** For how many beats of the observer the node has been suspect. */
+  /** For how many of the observer's protocol periods (beats) the node has been suspect. */
   readonly beats: number;
-  /** How often this was passed on. */
+  /** How often this update has been gossiped. */
   readonly told: number;
 }
 
@@ -37,7 +37,7 @@ export interface Detector {
   /** The node that was probed last, and the lost node that was called last. */
   readonly probed: NodeId;
   readonly called: NodeId;
-  /** How much it doubts itself. It grows when a probe fails and no helper answers either, and shrinks with each answer. */
+  /** Lifeguard's local health multiplier. It grows when a probe fails and no helper answers either, and shrinks with each answer. */
   readonly doubt: number;
 }
 
@@ -47,7 +47,7 @@ export function own({ members, self }: Detector): Member {
   return members.get(self) as Member;
 }
 
-/** Whether it has not left. */
+/** Whether the node has not left. */
 export function isMember(state: Detector): boolean {
   return own(state).status === 'alive';
 }
@@ -86,7 +86,7 @@ export function hear(state: Detector, claim: Claim): SwimStep | undefined {
 }
 
 /**
- * It hears a claim about itself that is not its own. It begins the incarnation after the claimed one, which may be newer than its own
+ * The node hears that it is suspect or dead. It begins the incarnation after the claimed one, which may be newer than its own
  * if its disk was lost.
  * @spec Swim!Refute
  */
@@ -127,7 +127,7 @@ export function roundsOf({ members }: Detector): number {
   return Math.ceil(Math.log2(members.size));
 }
 
-/** How many beats a suspicion lasts: more in a larger group, and more if the observer doubts itself. */
+/** How many beats a suspicion lasts: more in a larger group, and more with the local health multiplier. */
 export function windowOf(state: Detector): number {
   return (state.setting.windowBeats + roundsOf(state) - 1) * (1 + state.doubt);
 }

@@ -1,6 +1,6 @@
 /**
- * The messages of a group. Every message carries claims: that its sender is alive, and what it believes of others. So news needs
- * no messages of its own.
+ * The messages of SWIM. Every message piggybacks membership updates (claims): that its sender is alive, and what it believes of
+ * others. So gossip needs no messages of its own.
  */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
@@ -18,13 +18,13 @@ type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Rea
   >;
 
 export type Message =
-  /** Are you there? `asker`: the node that wants to know. It is the sender, or has asked the sender to help. */
+  /** A probe. `asker` began it: the sender, or the node for which the sender probes indirectly. */
   | Of<'Ping', { asker: NodeId; number: number }>
-  /** `node` is there. */
+  /** `node` is alive. */
   | Of<'Ack', { node: NodeId; asker: NodeId; number: number }>
-  /** To a helper: please probe `node`, which does not answer me. */
+  /** SWIM's ping-req: asks a helper for an indirect probe of `node`. */
   | Of<'PingRequest', { node: NodeId; number: number }>
-  /** All that the sender knows. It asks for all that the receiver knows. */
+  /** A push-pull exchange: the sender's whole list. `News` returns the receiver's. */
   | Of<'Join', object>
   | Of<'News', object>;
 
@@ -43,17 +43,17 @@ export type SwimEffect = Effect<Message, Begun, readonly Claim[] | null>;
 export interface Setting {
   /** The nodes that a new node asks for the others. */
   readonly seeds: readonly NodeId[];
-  /** The length of a beat. A message should arrive within one. */
+  /** The length of a protocol period (a beat). A message should arrive within one. */
   readonly beatTicks: number;
   /** How many beats a suspicion lasts in a group of two. Four are enough for a refutation, even if the observer is paused once. */
   readonly windowBeats: number;
-  /** An observer that doubts itself waits up to `1 + doubtMax` times as long. */
+  /** The limit of the local health multiplier: a suspicion lasts up to `1 + doubtMax` times as long. */
   readonly doubtMax: number;
   /** How many helpers are asked if a probe fails. */
   readonly helpers: number;
-  /** How often each piece of news is passed on, for each doubling of the group. */
+  /** How often each update is gossiped, for each doubling of the group. */
   readonly copies: number;
-  /** How many pieces of news travel with a message. */
+  /** How many updates a message piggybacks. */
   readonly claimsMax: number;
   /** Probes are numbered modulo this. */
   readonly numbers: number;

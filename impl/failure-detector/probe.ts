@@ -1,5 +1,5 @@
 /**
- * With each beat a node probes the next member. It also calls one of the lost nodes: that one may be back, or alive and not yet know
+ * In each protocol period (beat) a node probes the next member. It also calls one of the lost nodes: that one may be back, or alive and not yet know
  * that it was declared dead.
  */
 
@@ -93,8 +93,8 @@ function helpersFor(state: Detector, node: NodeId): readonly NodeId[] {
 /** The next seed that it does not know yet, or dead node. After a partition each side believes that the other is dead. */
 export const callLost: Move = (state) => {
   const { setting, members, self: source, called } = state;
-  const strangers = setting.seeds.filter((seed) => !members.has(seed));
-  const lost = [...strangers, ...othersThat(state, ({ status }) => status === 'dead')].sort();
+  const unknown = setting.seeds.filter((seed) => !members.has(seed));
+  const lost = [...unknown, ...othersThat(state, ({ status }) => status === 'dead')].sort();
   const dest = nextOf(lost, called);
   if (dest === undefined) return undefined;
   const message = { type: 'Join', source, dest, claims: everything(state) } as const;

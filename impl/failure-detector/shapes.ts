@@ -7,3 +7,7 @@ import type { Operation } from './message.ts';
 export const failureDetectorShapes = {
   operations: variants<Operation>({ members: {}, leave: {} }),
 } satisfies Shapes;
+
+export const heartbeatShapes = {
+  operations: variants<{ readonly type: 'members' }>({ members: {} }),
+} satisfies Shapes;

@@ -7,7 +7,7 @@ export const equivalents: Readonly<Record<string, string>> = {
     'a status that is not in the list ranks below all others, as this one does',
   'membership.ts isNewer: claim.incarnation > old.incarnation => claim.incarnation >= old.incarnation':
     'the line before has answered for those that are equal',
-  "probe.ts callLost: ...strangers, ...othersThat(state, ({ status }) => status === 'dead') => ...othersThat(state, ({ status }) => status === 'dead'), ...strangers":
+  "probe.ts callLost: ...unknown, ...othersThat(state, ({ status }) => status === 'dead') => ...othersThat(state, ({ status }) => status === 'dead'), ...unknown":
     'they are sorted before anybody looks at them',
   'gossip.ts gossip: self, ...about => ...about, self': 'it is a set',
   'probe.ts beat: probeNext, callLost => callLost, probeNext':

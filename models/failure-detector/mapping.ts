@@ -50,6 +50,18 @@ export const mapping = spec.mapping({
   },
 });
 
+/** A group of heartbeat detectors stays in the initial state of Swim.tla, whose configuration has these nodes. */
+export const idleMapping = spec.mapping({ abstraction: () => initial, actions: {} });
+
+const group = ['a', 'b', 'c', 'd'];
+const entries = (i: NodeId) =>
+  new Map(group.map((j) => [j, { status: i === j ? 'alive' : 'unknown', inc: i === j ? 1 : 0 }]));
+const initial = {
+  inc: new Map(group.map((node) => [node, 1])),
+  view: new Map(group.map((node) => [node, entries(node)])),
+  told: new Set(),
+};
+
 /** Undefined while the node is down. */
 export function detectorOf({ nodes }: World, node: NodeId): Detector | undefined {
   return nodes.get(node)?.state as Detector | undefined;

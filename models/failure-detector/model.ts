@@ -1,13 +1,15 @@
 /** Failure detection: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { defineModel, nodeNames, ok } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
 import { honestDetectors } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { heartbeatMapping } from './heartbeat-mapping.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, timed } from './properties.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { returning, watching } from './scopes.ts';
+import { clock, clockFaults, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, goodbye, settled } from './workload.ts';
 
@@ -27,14 +29,16 @@ export const model = defineModel({
     'Das, Gupta and Motivala, SWIM, DSN 2002',
     'Dadgar, Phillips and Currey, Lifeguard, 2017',
     'Chandra and Toueg, Unreliable failure detectors for reliable distributed systems, JACM 43, 1996',
+    'Hayashibara, Defago, Yared and Katayama, The phi accrual failure detector, SRDS 2004',
   ],
   configs: [
-    { file: 'MCHeartbeatDetector.cfg', expect: ok(120, 326, 20) },
+    { file: 'MCHeartbeatDetector.cfg', expect: ok(464, 3112, 14) },
     { file: 'MCSwim.cfg', expect: ok(1_531, 12_966, 14) },
     { file: 'MCSwimRestarts.cfg', expect: ok(1_399, 7_199, 18) },
     { file: 'MCSwimLeaves.cfg', expect: ok(3_003, 7_132, 27) },
     { file: 'MCSwimLarge.cfg', expect: ok(27_795, 174_933, 23) },
     { file: 'MCSwimLiveness.cfg', expect: ok(820, 3_307, 15) },
+    { file: 'MCSwimLivenessLeaves.cfg', expect: ok(441, 1147, 13) },
     { file: 'MCRefutationWindow.cfg', expect: ok(1_206, 2_634, 19) },
     { file: 'MCRefutationWindowAwake.cfg', expect: ok(207, 401, 12) },
     {
@@ -42,15 +46,12 @@ export const model = defineModel({
       expect: { violation: 'DebugNeverWrong', states: 3 },
     },
     {
-      file: 'MCHeartbeatDetectorBrokenFixed.cfg',
-      expect: { violation: 'EventualStrongAccuracyProp' },
-    },
-    {
       file: 'MCSwimDebugComesBack.cfg',
       expect: { violation: 'DebugNobodyComesBack', states: 5 },
     },
   ],
   mapping,
+  mappings: [{ mapping: heartbeatMapping, config: 'MCHeartbeatDetectorReplay.cfg' }],
   replay: {
     config: 'MCSwimReplay.cfg',
     protocol: failureDetector({
@@ -63,7 +64,10 @@ export const model = defineModel({
     }),
     options: { network: 'copies' },
     workload: anything,
-    faults: usualFaults,
+    faults: clockFaults,
+    clock: { ...clock, share: 0.2 },
+    settings,
+    survives: [['b'], ['b', 'c']],
     crashesMax: 4,
     histories: 56,
     eventsMax: 500,
@@ -115,6 +119,7 @@ export const model = defineModel({
     },
   },
   invariants,
+  stepProperties,
   timed,
   soak,
   fairness: {},

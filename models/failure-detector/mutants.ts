@@ -3,10 +3,33 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const membership = 'impl/failure-detector/membership.ts';
 const probe = 'impl/failure-detector/probe.ts';
+const heartbeat = 'impl/failure-detector/heartbeat-detector.ts';
 const swim = 'Das, Gupta and Motivala, SWIM, DSN 2002';
 const lifeguard = 'Dadgar, Phillips and Currey, Lifeguard, 2017';
 
 export const mutants: readonly Mutant[] = [
+  {
+    name: 'the heartbeat detector does not learn from false positives',
+    source: 'Chandra and Toueg 1996: a slow but live node is suspected again and again',
+    code: [patch(heartbeat, 'hear', '!hasRestarted ? 1 : 0', '!hasRestarted ? 0 : 0')],
+    spec: brokenSpec('MCHeartbeatDetectorBrokenFixed.cfg', 'EventualStrongAccuracyProp'),
+  },
+  {
+    name: 'heartbeats are timed by the wall clock',
+    source: 'a step of the system time distorts the intervals, and live nodes are suspected',
+    code: [patch(heartbeat, 'hear', 'heardAt: now.monotonic', 'heardAt: now.wall')],
+  },
+  {
+    name: 'phi has no least deviation',
+    source:
+      "Akka's min-std-deviation: after regular heartbeats, the smallest delay is a false positive",
+    code: [patch(heartbeat, 'estimate', 'setting.deviationMinTicks', '0.01')],
+  },
+  {
+    name: 'a duplicate heartbeat is sampled',
+    source: 'intervals of zero shorten the timeout, and live nodes are suspected',
+    code: [patch(heartbeat, 'hear', 'sequence <= old.sequence', 'sequence < old.sequence')],
+  },
   {
     name: 'there is no suspicion: a node that does not answer is dead',
     source: `${swim}, section 4.2: the basic protocol, before it had suspicions`,

@@ -1,11 +1,15 @@
 /** Checks of what Swim.tla leaves out: the limit of the local health multiplier, and the durations of beats and suspicions. */
 import { nodeInvariant, notBefore, within } from 'lockstep/model';
 import { type Detector, isMember } from '../../impl/failure-detector/membership.ts';
+import { heartbeatSteps, heartbeatTimed } from './heartbeat-checks.ts';
+import { isSwim, probeSteps } from './probe-checks.ts';
+
+export const stepProperties = [...probeSteps, ...heartbeatSteps];
 
 export const invariants = [
   nodeInvariant<Detector>(
     'the local health multiplier stays within its limits',
-    () => true,
+    isSwim,
     ({ doubt, setting }) => doubt >= 0 && doubt <= setting.doubtMax,
   ),
 ];
@@ -18,12 +22,26 @@ function suspicions({ members }: Detector): readonly string[] {
 }
 
 export const timed = [
+  ...heartbeatTimed,
+  notBefore<Detector>('a protocol period lasts beatTicks', {
+    appliesTo: isSwim,
+    opens: ({ event }) => event.type === 'timer' || event.type === 'restart',
+    forbids: ({ event }) => event.type === 'timer',
+    ticks: ({ setting }) => setting.beatTicks,
+  }),
   within<Detector>('a member begins a protocol period every beatTicks', {
+    appliesTo: isSwim,
     pending: isMember,
     closes: ({ event }) => event.type === 'timer',
     ticks: ({ setting }) => setting.beatTicks,
   }),
+];
+
+/** Only the soak has silences that are long enough to decide this. */
+export const soakTimed = [
+  ...timed.filter((property) => !heartbeatTimed.includes(property)),
   notBefore<Detector>('a node does not confirm its suspicion before the suspicion timeout', {
+    appliesTo: isSwim,
     pending: suspicions,
     // A message may end a suspicion at any time. The first beat may come at once.
     cancels: ({ event, before, after }) =>

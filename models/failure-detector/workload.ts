@@ -9,8 +9,9 @@ const leave = { type: 'leave' } satisfies Operation;
 /** Clients ask every node for the members, and one node leaves now and then. */
 export function anything(world: World): readonly Event[] {
   const asked = world.protocol.nodes.filter((node) => callsOf(world, node) < callsMax);
-  const calls = callsOf(world, 'd');
-  const leaves = calls > 1 && calls < callsMax ? [call('d', leave)] : [];
+  const last = world.protocol.nodes.at(-1) as NodeId;
+  const calls = callsOf(world, last);
+  const leaves = calls > 1 && calls < callsMax ? [call(last, leave)] : [];
   return [...asked.map((node) => call(node, ask)), ...leaves];
 }
 const callsMax = 6;
@@ -20,14 +21,21 @@ export function settled(world: World): string | undefined {
   const { nodes } = world.protocol;
   const own = (node: NodeId) => detectorOf(world, node)?.members.get(node);
   const members = nodes.filter((node) => own(node)?.status === 'alive');
+  // Helpers may be among the nodes that are down, so only a whole group must regain its health.
+  const isAnyDown = nodes.some((node) => own(node) === undefined);
   for (const i of members) {
-    if (members.length > 1 && detectorOf(world, i)?.doubt !== 0) return `${i} still has doubts`;
+    if (members.length > 1 && !isAnyDown && detectorOf(world, i)?.doubt !== 0)
+      return `${i} still has doubts`;
     for (const j of nodes) {
       const [told, is] = [detectorOf(world, i)?.members.get(j), own(j)];
+      if (is === undefined) {
+        if (told?.status !== 'alive' && told?.status !== 'suspect') continue;
+        return `${i} says that ${j} is ${told.status}, and it is down: StrongCompletenessProp`;
+      }
       // A node that has left twice is gone, by either announcement.
-      const isSameLife = is?.status === 'left' || told?.incarnation === is?.incarnation;
-      if (told?.status === is?.status && isSameLife) continue;
-      return `${i} says that ${j} is ${told?.status ?? 'unknown'}, and it is ${is?.status}: ConvergesProp`;
+      const isSameLife = is.status === 'left' || told?.incarnation === is.incarnation;
+      if (told?.status === is.status && isSameLife) continue;
+      return `${i} says that ${j} is ${told?.status ?? 'unknown'}, and it is ${is.status}: ConvergesProp`;
     }
   }
   return undefined;

@@ -1,100 +1,139 @@
 -------------------------- MODULE HeartbeatDetector --------------------------
 (***************************************************************************)
-(* The smallest detector that is right in the end.  Every process sends    *)
-(* heartbeats.  An observer suspects a process that has been silent for    *)
-(* too long.  If it was wrong, it waits longer from then on.  Chandra and  *)
-(* Toueg, "Unreliable failure detectors for reliable distributed systems", *)
-(* JACM 43, 1996, call this an eventually perfect detector.                *)
+(* An eventually perfect failure detector: Chandra and Toueg, "Unreliable  *)
+(* failure detectors for reliable distributed systems", JACM 43, 1996.     *)
+(* Every process sends heartbeats.  An observer suspects a process whose   *)
+(* silence has reached a timeout.                                          *)
 (*                                                                         *)
-(* The network is partially synchronous: from some moment on, at most Gap  *)
-(* ticks pass between two heartbeats of a live process.  The observer      *)
-(* knows neither the moment nor Gap.                                       *)
+(* Any estimator may choose the timeouts; the code uses phi accrual.  The  *)
+(* one rule is that a timeout exceeds the number of false positives so     *)
+(* far, so that false positives cannot go on for ever.                     *)
+(*                                                                         *)
+(* The network is partially synchronous: from the global stabilization     *)
+(* time on, at most Gap ticks pass between two heartbeats of a live        *)
+(* process.  The observer knows neither that time nor Gap.  There is one   *)
+(* observer here, and ticks are those of its clock.                        *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS
     Process,  \* the processes that are observed
-    Gap       \* the longest silence of a live process, in the end
+    Gap,      \* the longest silence of a live process, once stable
+    MaxInc    \* a bound: how often a process starts
 
 VARIABLES
-    up,         \* the processes that have not crashed
-    isStable,   \* whether that moment has come
+    up,         \* the processes that are running
+    inc,        \* inc[p]: the incarnation of p, which counts its starts
+    isStable,   \* whether the global stabilization time has come
+    known,      \* known[p]: the incarnation that the observer last heard, or 0
     silence,    \* silence[p]: ticks since the last heartbeat of p
-    patience,   \* patience[p]: after so many silent ticks p is suspected
+    timeout,    \* timeout[p]: the silence at which p is suspected
+    mistakes,   \* mistakes[p]: the false positives about p
     suspected   \* the processes that the observer suspects
 
-vars == <<up, isStable, silence, patience, suspected>>
+system == <<up, inc, isStable>>
+observer == <<known, silence, timeout, mistakes, suspected>>
+vars == <<system, observer>>
 
 \* All larger numbers of ticks count as this one.
 Enough == Gap + 1
-More(n) == IF n < Enough THEN n + 1 ELSE n
+Min(m, n) == IF m < n THEN m ELSE n
+All(n) == [p \in Process |-> n]
 
 TypeOK ==
     /\ up \subseteq Process
+    /\ inc \in [Process -> 1..MaxInc]
     /\ isStable \in BOOLEAN
+    /\ known \in [Process -> 0..MaxInc]
     /\ silence \in [Process -> 0..Enough]
-    /\ patience \in [Process -> 1..Enough]
+    /\ timeout \in [Process -> 1..Enough]
+    /\ mistakes \in [Process -> 0..Gap]
     /\ suspected \subseteq Process
 
 Init ==
-    /\ up = Process
-    /\ isStable = FALSE
-    /\ silence = [p \in Process |-> 0]
-    /\ patience = [p \in Process |-> 1]
-    /\ suspected = {}
+    /\ up = Process /\ inc = All(1) /\ isStable = FALSE
+    /\ known = All(0) /\ silence = All(0) /\ timeout = All(1)
+    /\ mistakes = All(0) /\ suspected = {}
 
-Tick ==
-    /\ isStable => \A p \in up : silence[p] < Gap
-    /\ silence' = [p \in Process |-> More(silence[p])]
-    /\ UNCHANGED <<up, isStable, patience, suspected>>
+----------------------------------------------------------------------------
+Elapse(ticks) ==
+    /\ isStable => \A p \in up : silence[p] + ticks <= Gap
+    /\ silence' = [p \in Process |-> Min(silence[p] + ticks, Enough)]
+    /\ UNCHANGED <<system, known, timeout, mistakes, suspected>>
 
 Suspect(p) ==
     /\ p \notin suspected
-    /\ silence[p] >= patience[p]
+    /\ silence[p] >= timeout[p]
     /\ suspected' = suspected \cup {p}
-    /\ UNCHANGED <<up, isStable, silence, patience>>
+    /\ UNCHANGED <<system, known, silence, timeout, mistakes>>
 
-\* After each mistake the observer waits longer.
-Learn(n) == More(n)
+Learn(count) == Min(count + 1, Gap)
 
-Hear(p) ==
-    /\ p \in up
-    /\ silence' = [silence EXCEPT ![p] = 0]
-    /\ suspected' = suspected \ {p}
-    /\ patience' = IF p \in suspected
-        THEN [patience EXCEPT ![p] = Learn(@)] ELSE patience
-    /\ UNCHANGED <<up, isStable>>
+\* A heartbeat of incarnation n arrives, and the observer chooses the next
+\* timeout.  To have suspected a process that has restarted was no mistake.
+Hear(p, n, next) ==
+    LET count == IF p \in suspected /\ n = known[p]
+                 THEN Learn(mistakes[p]) ELSE mistakes[p]
+    IN  /\ known[p] <= n /\ n <= inc[p]
+        /\ isStable => p \in up
+        /\ next > count
+        /\ known' = [known EXCEPT ![p] = n]
+        /\ silence' = [silence EXCEPT ![p] = 0]
+        /\ timeout' = [timeout EXCEPT ![p] = next]
+        /\ mistakes' = [mistakes EXCEPT ![p] = count]
+        /\ suspected' = suspected \ {p}
+        /\ UNCHANGED system
 
+----------------------------------------------------------------------------
 Crash(p) ==
     /\ p \in up
     /\ up' = up \ {p}
-    /\ UNCHANGED <<isStable, silence, patience, suspected>>
+    /\ UNCHANGED <<inc, isStable, observer>>
+
+Restart(p) ==
+    /\ p \notin up
+    /\ inc[p] < MaxInc
+    /\ up' = up \cup {p}
+    /\ inc' = [inc EXCEPT ![p] = @ + 1]
+    /\ UNCHANGED <<isStable, observer>>
+
+\* The observer crashes, and forgets everything.
+Forget ==
+    /\ ~isStable
+    /\ known' = All(0) /\ silence' = All(0) /\ timeout' = All(1)
+    /\ mistakes' = All(0) /\ suspected' = {}
+    /\ UNCHANGED system
 
 Stabilize ==
     /\ ~isStable
     /\ isStable' = TRUE
-    /\ UNCHANGED <<up, silence, patience, suspected>>
+    /\ UNCHANGED <<up, inc, observer>>
+
+----------------------------------------------------------------------------
+Time == \E ticks \in 1..Enough : Elapse(ticks)
+Heartbeat(p) == \E n \in 1..MaxInc, next \in 1..Enough : Hear(p, n, next)
 
 Next ==
-    \/ Tick \/ Stabilize
-    \/ \E p \in Process : Suspect(p) \/ Hear(p) \/ Crash(p)
+    \/ Time \/ Stabilize
+    \/ \E p \in Process : Suspect(p) \/ Heartbeat(p)
+    \/ Forget \/ \E p \in Process : Crash(p) \/ Restart(p)
 
 Fairness ==
-    /\ WF_vars(Tick) /\ WF_vars(Stabilize)
-    /\ \A p \in Process : WF_vars(Suspect(p)) /\ WF_vars(Hear(p))
+    /\ WF_vars(Time) /\ WF_vars(Stabilize)
+    /\ \A p \in Process : WF_vars(Suspect(p)) /\ WF_vars(Heartbeat(p))
 
 Spec == Init /\ [][Next]_vars /\ Fairness
 
 ----------------------------------------------------------------------------
-\* In the end every process that has crashed is suspected for ever ...
+\* Eventually every crashed process is suspected for ever.
 StrongCompletenessProp ==
     \A p \in Process : <>[](p \notin up => p \in suspected)
 
-\* ... and no other is.
+\* Eventually no live process is suspected.
 EventualStrongAccuracyProp ==
     \A p \in Process : <>[](p \in up => p \notin suspected)
 
-\* Expected to fail: at first the observer can be wrong.
+\* Expected to fail: before stabilization there are false positives.
 DebugNeverWrong == up \cap suspected = {}
 
 ============================================================================

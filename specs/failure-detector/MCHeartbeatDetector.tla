@@ -1,6 +1,6 @@
 ------------------------ MODULE MCHeartbeatDetector ------------------------
 EXTENDS HeartbeatDetector
 
-\* The timeout is fixed: if it is too short, it remains so.
+\* False positives are not counted, so a timeout may stay too short.
 LearnNothing(n) == n
 =============================================================================

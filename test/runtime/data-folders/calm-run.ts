@@ -5,7 +5,7 @@
 import type { Model } from '../../../harness/conformance/model.ts';
 import { emptyDisk } from '../../../harness/simulation/disk.ts';
 import type { World } from '../../../harness/simulation/world.ts';
-import type { NodeId, Outcome, Protocol, Step } from '../../../impl/protocol.ts';
+import type { NodeId, Outcome, Protocol, Step, Time } from '../../../impl/protocol.ts';
 
 /** What the runtime passes to `Program.start`. */
 export interface Stored {
@@ -35,7 +35,7 @@ export class CalmRun {
     this.#crashes = disks.size === 0 ? 0 : 1;
     for (const node of protocol.nodes) {
       const { records = [], files = new Map() } = disks.get(node) ?? {};
-      this.#apply(node, protocol.program(node).start(node, records, files));
+      this.#apply(node, protocol.program(node).start(node, records, files, this.#time()));
     }
     this.#run(warmUpTicks, () => false);
   }
@@ -58,11 +58,17 @@ export class CalmRun {
   /** Undefined if the node refuses the operation or does not answer. */
   call(node: NodeId, operation: unknown): Outcome | undefined {
     this.#outcomes.delete(node);
-    const step = this.#protocol.program(node).call?.(this.#states.get(node), operation);
+    const step = this.#protocol
+      .program(node)
+      .call?.(this.#states.get(node), operation, this.#time());
     if (step === undefined) return undefined;
     this.#apply(node, step);
     this.#run(callTicks, () => this.#outcomes.has(node) && this.#queue.length === 0);
     return this.#outcomes.get(node);
+  }
+
+  #time(): Time {
+    return { monotonic: this.#now, wall: this.#now };
   }
 
   #run(ticks: number, isDone: () => boolean): void {
@@ -80,7 +86,10 @@ export class CalmRun {
     if (first !== undefined && first[1].due <= this.#now) {
       const [key, { node, timer }] = first;
       this.#timers.delete(key);
-      this.#apply(node, this.#protocol.program(node).timeout?.(this.#states.get(node), timer));
+      this.#apply(
+        node,
+        this.#protocol.program(node).timeout?.(this.#states.get(node), timer, this.#time()),
+      );
       return;
     }
     this.#now += 1;
@@ -88,7 +97,10 @@ export class CalmRun {
     for (const event of this.#model.run?.operator?.(this.world()) ?? []) {
       if (event.type !== 'input') continue;
       const { node, input } = event;
-      this.#apply(node, this.#protocol.program(node).input?.(this.#states.get(node), input));
+      this.#apply(
+        node,
+        this.#protocol.program(node).input?.(this.#states.get(node), input, this.#time()),
+      );
     }
   }
 
@@ -100,7 +112,11 @@ export class CalmRun {
         const program = this.#protocol.program(at);
         this.#apply(
           at,
-          Reflect.apply(program[handler] ?? (() => {}), program, [this.#states.get(at), ...input]),
+          Reflect.apply(program[handler] ?? (() => {}), program, [
+            this.#states.get(at),
+            ...input,
+            this.#time(),
+          ]),
         );
       });
     };

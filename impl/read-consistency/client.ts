@@ -1,6 +1,6 @@
 /**
- * A client: one operation after another, sent again to one replica or another until it is answered. Its session is a number: how
- * much of the log it has seen. A replica that has less lets the read wait, and after a while the client asks another one.
+ * A client: one operation at a time, retried at one replica after another. Its session token is the highest revision that it has
+ * seen. Writes are requests of Raft's sessions, which execute each at most once.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -14,15 +14,15 @@ import {
   retryRequest,
   startClient,
 } from '../lib/client/retrying-client.ts';
-import type { NodeId, Program, Step } from '../protocol.ts';
-import type { Message, Operation, Output, ReadEffect, Setting } from './message.ts';
+import type { Effect, NodeId, Program, Step } from '../protocol.ts';
+import type { Message, Operation, Output, Setting } from './message.ts';
 
 export interface Client extends ClientState<Asked> {
-  /** How much of the log its answers have shown. A crash ends the session, and the next one begins with nothing. */
+  /** The session token. A crash ends the session, and the next one begins with 0. */
   readonly seen: number;
-  /** Where the log was when the store forgot this client, or 0. The next write tells that, and begins another session there. */
-  readonly forgotten: number;
-  /** As far as this client was told. */
+  /** The log index at which its Raft session began: see impl/raft/machine.ts. */
+  readonly opened: number;
+  /** The presumed leader. */
   readonly leader: NodeId;
 }
 
@@ -41,18 +41,18 @@ export interface ClientSetting extends Pick<Setting, 'replicas'> {
   readonly retryTicks: number;
 }
 
+type ReadEffect = Effect<Message, BlockTaken, Output>;
 type ClientStep = Step<Client, ReadEffect> | undefined;
 
 function ask(client: Client, { operation, replica: dest }: Asked): Message {
-  const { self: source, number, seen, forgotten } = client;
+  const { self: source, number, seen, opened } = client;
   if (operation.type === 'read') {
     const { level, keys } = operation;
     return { type: 'Read', source, dest, number, level, keys, token: seen };
   }
   const { type, key, value } = operation;
-  const opened = Math.max(seen, forgotten);
-  const request = { client: source, number, operation: { type, key, value }, opened };
-  return { type: 'Put', source, dest, request };
+  const request = { client: source, number, operation: { type, key, value } };
+  return { type: 'ClientRequest', source, dest, request, opened };
 }
 
 /** The rules for steps other than calls and retries. A redirect does not restart the timer. */
@@ -62,7 +62,7 @@ const untimed: RequestRules<Client, Message> = {
   request: ask,
 };
 
-/** An old answer takes nothing back: the session goes on from the most that the client has seen. */
+/** A stale reply does not set the session back. */
 function show(client: Client, at: number, output: Output): ClientStep {
   const seen = Math.max(client.seen, at);
   return endRequest({ ...client, seen }, { type: 'ok', output }, untimed);
@@ -71,24 +71,29 @@ function show(client: Client, at: number, output: Output): ClientStep {
 function hear(client: Client, message: Message): ClientStep {
   const { open } = client;
   if (open === undefined) return undefined;
-  if (!('number' in message) || message.number !== client.number) return undefined;
+  const number =
+    message.type === 'ClientResponse'
+      ? message.request.number
+      : 'number' in message && message.number;
+  if (number !== client.number) return undefined;
   switch (message.type) {
-    case 'Written':
-      return show({ ...client, leader: message.source }, message.at, { at: message.at });
+    case 'ClientResponse':
+      return show({ ...client, leader: message.source }, message.answer, { at: message.answer });
     case 'Value': {
       const { at, values } = message;
       return show(client, at, { at, values });
     }
-    case 'Elsewhere': {
+    case 'Redirect': {
       const { leader } = message;
+      if (leader === null) return undefined;
       return followRedirect<Client, Message>(
         { ...client, leader, open: { ...open, replica: leader } },
         untimed,
       );
     }
-    case 'Expired': {
-      const reason = 'the store has forgotten this client';
-      return endRequest({ ...client, forgotten: message.ended }, { type: 'info', reason }, untimed);
+    case 'SessionExpired': {
+      const reason = 'the session has expired';
+      return endRequest({ ...client, opened: message.opened }, { type: 'info', reason }, untimed);
     }
     default:
       return undefined;
@@ -119,7 +124,7 @@ export function clientProgram(setting: ClientSetting): ClientProgram {
     replicas[(clients.indexOf(self) + 1) % replicas.length] as NodeId;
   return {
     start: (self, records) => ({
-      state: { ...startClient(self, records), seen: 0, forgotten: 0, leader: first },
+      state: { ...startClient(self, records), seen: 0, opened: 0, leader: first },
       effects: [],
     }),
     call(client, operation) {

@@ -1,188 +1,202 @@
 /**
- * Reads. Each waits until its level allows an answer from the store as this replica has it: `mayAnswer` says when, and is
- * looked at after every step. The levels differ in who has to agree: a majority for each read, a majority for a while, the client
- * by the number that it carries, or nobody.
+ * The read paths, as the host of a Raft server. A read waits until its level allows a reply from this replica's store. The levels
+ * differ in who must agree: a majority for each read, a majority for a while, the leader for a while, the session token, or nobody.
  */
-import { takeBlock } from '../lib/client/request-numbers.ts';
-import { withEntry } from '../lib/collections/sorted-map.ts';
-import { send } from '../lib/effects.ts';
+import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
+import { cancelTimer, send, setTimer } from '../lib/effects.ts';
+import type { NodeId } from '../protocol.ts';
 import {
-  hasLeases,
-  type MessageOf,
-  ownerOf,
-  promiseTicks,
-  type ReadEffect,
-  type ReadRequest,
-} from './message.ts';
-import {
-  isMajority,
-  knowsCommitted,
-  leads,
-  othersOf,
+  type Host,
+  type HostStep,
+  type RaftEvent,
   type Replica,
-  type ReplicaStep,
-  type Waiting,
-} from './replica.ts';
+  readIndex,
+} from '../raft/embedded-server.ts';
+import { needsLeader, type Read, type ReadReply, type Setting } from './message.ts';
+import { revisionOf, type Store, valueIn, type Write } from './store.ts';
 
-function mayAnswer(state: Replica, read: Waiting): boolean {
+export interface Waiting extends Read {
+  /** The id of its read index request. */
+  readonly round?: number;
+  readonly isConfirmed?: true;
+}
+
+export interface Reader {
+  readonly setting: Setting;
+  readonly reads: readonly Waiting[];
+  /** The id of the last read index request. */
+  readonly round: number;
+  /** The number of the last request to the leader. It is not used twice, even after a crash. */
+  readonly number: number;
+  /**
+   * The lease and the bound count from their request, on the monotonic clock. A timer removes each, but after a pause a read may
+   * come before the overdue timer, so `until` decides.
+   */
+  readonly lease:
+    | { readonly round: number; readonly until: number; readonly isConfirmed: boolean }
+    | undefined;
+  readonly bound:
+    | { readonly number: number; readonly until: number; readonly revision?: number }
+    | undefined;
+  /** The last term in which this replica began a leadership transfer. It holds no lease in that term: see promises.ts. */
+  readonly handoverTerm: number;
+  /** Whether it has promised the leader not to vote: see promises.ts. */
+  readonly hasPromised: boolean;
+}
+
+type ReaderStep = HostStep<Reader, Write>;
+type View = Replica<Store>;
+
+/** @spec ReadConsistency!MayReply */
+function mayReply(state: Reader, read: Waiting, replica: View): boolean {
   switch (read.level) {
     case 'strong':
-      return offer(state, read);
+      return read.isConfirmed === true;
     case 'lease':
-      return knowsCommitted(state) && hasLease(state);
+      return read.isConfirmed === true || hasLease(state, replica);
     case 'bounded':
-      return hasBound(state);
+      return isWithinBound(state, replica);
     case 'session':
-      return readSession(state, read);
-    case 'any':
+      return revisionOf(replica.state) >= read.token;
+    default:
       return true;
   }
 }
 
-/** Since the read began, a majority has known no later leader: so nobody can have seen more than is committed here.
- *  @spec ReadConsistency!Offer */
-function offer(state: Replica, { sure }: Waiting): boolean {
-  return knowsCommitted(state) && isMajority(state, sure);
+function hasLease({ lease }: Reader, { leadingTerm, now }: View): boolean {
+  return leadingTerm !== null && lease?.isConfirmed === true && now.monotonic < lease.until;
 }
 
-/** @spec ReadClocks!HasLease */
-function hasLease(state: Replica): boolean {
-  return state.lease !== undefined && isMajority(state, state.lease.promised);
+function isWithinBound({ bound }: Reader, { state: store, now }: View): boolean {
+  if (bound?.revision === undefined) return false;
+  return now.monotonic < bound.until && revisionOf(store) >= bound.revision;
 }
 
-/** It has all that was committed when it last asked.
- *  @spec ReadClocks!HasBound */
-function hasBound({ bound, log }: Replica): boolean {
-  return bound?.commit !== undefined && log.commit >= bound.commit;
+/** Replies to the reads that are ready, and asks for what the others need. */
+function serve(state: Reader, replica: View): ReaderStep {
+  let next: Reader = { ...state, reads: [] };
+  const effects: ReaderStep['effects'][number][] = [];
+  for (const read of state.reads) {
+    const step = mayReply(next, read, replica)
+      ? reply(next, read, replica)
+      : wait(next, read, replica);
+    next = step.state;
+    effects.push(...step.effects);
+  }
+  return { state: next, effects };
 }
 
-/** @spec ReadConsistency!ReadSession */
-function readSession({ log }: Replica, { token }: Waiting): boolean {
-  return log.commit >= token;
+/** @spec ReadConsistency!Reply */
+function reply(state: Reader, { source: dest, number, keys }: Waiting, replica: View): ReaderStep {
+  const { self: source, state: store } = replica;
+  const values = keys.map((key) => valueIn(store, key));
+  const at = revisionOf(store);
+  return { state, effects: [send({ type: 'Value', source, dest, number, at, values })] };
 }
 
-export function begin(state: Replica, asked: ReadRequest): ReplicaStep {
-  // Without leases such a read is a strong one.
-  const level = asked.level === 'lease' && !hasLeases(state.setting) ? 'strong' : asked.level;
-  const { source: reader } = asked;
-  if ((level === 'strong' || level === 'lease') && !leads(state)) return elsewhere(state, asked);
-  const read: Waiting = { ...asked, level, sure: new Map() };
-  const others = state.reads.filter((one) => one.source !== reader);
-  const reads = [...others, read].slice(-state.setting.readsMax);
-  const next = { ...state, reads };
-  if (level === 'strong') return { state: next, effects: confirmation(next, read) };
-  if (level === 'lease') return next.lease === undefined ? askLease(next) : nothing(next);
-  return level === 'bounded' && next.bound === undefined ? askBound(next) : nothing(next);
+function wait(state: Reader, read: Waiting, replica: View): ReaderStep {
+  const { self: source, leader, leadingTerm } = replica;
+  const waiting = { ...state, reads: [...state.reads, read] };
+  if (read.level === 'bounded' && state.bound === undefined && leader !== null)
+    return askBound(waiting, leader, replica);
+  if (!needsLeader(read.level)) return { state: waiting, effects: [] };
+  if (leader !== source) {
+    const { source: dest, number } = read;
+    return { state, effects: [send({ type: 'Redirect', source, dest, number, leader })] };
+  }
+  // A new leader does not know what is committed until an entry of its own is.
+  if (leadingTerm === null || read.round !== undefined) return { state: waiting, effects: [] };
+  return askReadIndex(state, read, replica);
 }
 
-const nothing = (state: Replica): ReplicaStep => ({ state, effects: [] });
-
-export function elsewhere(state: Replica, { source: dest, number }: Asked): ReplicaStep {
-  const { self: source, setting, epoch } = state;
-  const leader = ownerOf(setting, epoch);
-  return { state, effects: [send({ type: 'Elsewhere', source, dest, number, leader })] };
-}
-type Asked = Pick<ReadRequest, 'source' | 'number'>;
-
-/** Answers all reads that may be answered now. */
-export function answerReads(state: Replica): ReplicaStep {
-  const ready = state.reads.filter((read) => mayAnswer(state, read));
-
-  const { self: source, log } = state;
-  const answers = ready.map(({ source: dest, number, keys }) => {
-    const values = keys.map((key) => log.machine.store.get(key) ?? null);
-    return send({ type: 'Value', source, dest, number, at: log.commit, values });
-  });
-  const reads = state.reads.filter((read) => !ready.includes(read));
-  return { state: { ...state, reads }, effects: answers };
+/** A lease read without a lease is a strong read, whose confirmation also grants the next lease. */
+function askReadIndex(state: Reader, read: Waiting, replica: View): ReaderStep {
+  const round = state.round + 1;
+  const next = { ...state, round, reads: [...state.reads, { ...read, round }] };
+  const mayLease = state.setting.leaseTicks > 0 && state.handoverTerm !== replica.leadingTerm;
+  const wantsLease = read.level === 'lease' && state.lease === undefined && mayLease;
+  const step = wantsLease ? askLease(next, replica) : { state: next, effects: [] };
+  return { state: step.state, effects: [...step.effects, readIndex(round)] };
 }
 
-function confirmation(state: Replica, { source: reader, number }: Waiting): readonly ReadEffect[] {
-  const { self: source, epoch } = state;
-  return othersOf(state).map((dest) =>
-    send({ type: 'Confirm', source, dest, epoch, reader, number }),
-  );
+function askLease(state: Reader, { now }: View): ReaderStep {
+  const ticks = state.setting.leaseTicks;
+  const lease = { round: state.round, until: now.monotonic + ticks, isConfirmed: false };
+  return { state: { ...state, lease }, effects: [setTimer('lease', ticks)] };
 }
 
-/** @spec ReadConsistency!Confirm */
-export function confirm(state: Replica, message: MessageOf<'Confirm'>): ReplicaStep | undefined {
-  const { source: dest, dest: source } = message;
-  if (message.epoch < state.epoch) return undefined;
-  return { state, effects: [send({ ...message, type: 'Confirmed', source, dest })] };
-}
-
-export function hearConfirmed(
-  state: Replica,
-  message: MessageOf<'Confirmed'>,
-): ReplicaStep | undefined {
-  const { source, epoch, reader, number } = message;
-  if (epoch !== state.epoch) return undefined;
-  const reads = state.reads.map((read) =>
-    read.source === reader && read.number === number
-      ? { ...read, sure: withEntry(read.sure, source, message) }
-      : read,
-  );
-  return nothing({ ...state, reads });
-}
-
-/** The time of the lease begins here, and not with the answers.
- *  @spec ReadClocks!AskLease */
-function askLease(state: Replica): ReplicaStep {
-  const { self: source, epoch, setting } = state;
+/** A follower read: asks for the leader's revision, by a strong read of no keys. */
+function askBound(state: Reader, dest: NodeId, { self: source, now }: View): ReaderStep {
+  const ticks = state.setting.boundTicks;
   const number = state.number + 1;
-  const asks = othersOf(state).map((dest) =>
-    send({ type: 'AskLease', source, dest, epoch, number }),
-  );
-  const timer: ReadEffect = { kind: 'setTimer', timer: 'lease', ticks: setting.leaseTicks };
+  const request: Read = { type: 'Read', source, dest, number, level: 'strong', keys: [], token: 0 };
   return {
-    state: { ...state, number, lease: { number, promised: new Map() } },
-    effects: [...takeBlock(number), timer, ...asks],
+    state: { ...state, number, bound: { number, until: now.monotonic + ticks } },
+    effects: [...takeBlock(number), setTimer('bound', ticks), send(request)],
   };
 }
 
-/** Promises to grant no later epoch for a while.
- *  @spec ReadClocks!Promise */
-export function promise(state: Replica, message: MessageOf<'AskLease'>): ReplicaStep | undefined {
-  const { source: dest, dest: source } = message;
-  if (message.epoch < state.epoch) return undefined;
-  const answer = send({ ...message, type: 'Promised', source, dest });
-  return { state: { ...state, hasPromised: true }, effects: [keepPromise(state), answer] };
+/** A client has one read at a time, so a later one replaces the one that waits. */
+function receiveRead(state: Reader, read: Read, replica: View): ReaderStep | undefined {
+  const { reads, setting } = state;
+  if (reads.some(({ source, number }) => source === read.source && number > read.number))
+    return undefined;
+  const others = reads.filter(({ source }) => source !== read.source);
+  const step = serve({ ...state, reads: [...others, read] }, replica);
+  return { ...step, state: { ...step.state, reads: step.state.reads.slice(-setting.readsMax) } };
 }
 
-export function keepPromise({ setting }: Replica): ReadEffect {
-  return { kind: 'setTimer', timer: 'promise', ticks: promiseTicks(setting) };
+function receiveBound(state: Reader, message: ReadReply, replica: View): ReaderStep | undefined {
+  if (state.bound?.number !== message.number) return undefined;
+  return serve({ ...state, bound: { ...state.bound, revision: message.at } }, replica);
 }
 
-export function hearPromised(
-  state: Replica,
-  message: MessageOf<'Promised'>,
-): ReplicaStep | undefined {
+function confirmed(state: Reader, round: number | string): Reader {
   const { lease } = state;
-  const { source, number } = message;
-  if (lease?.number !== number) return undefined;
-  const promised = withEntry(lease.promised, source, message);
-  return nothing({ ...state, lease: { number, promised } });
-}
-
-/** Asks the leader how much is committed, by a strong read of no keys.
- *  @spec ReadClocks!AskBound */
-function askBound(state: Replica): ReplicaStep {
-  const { self: source, epoch, setting } = state;
-  const number = state.number + 1;
-  const dest = ownerOf(setting, epoch);
-  const timer: ReadEffect = { kind: 'setTimer', timer: 'bound', ticks: setting.boundTicks };
-  const ask = { type: 'Read', source, dest, number, level: 'strong', keys: [], token: 0 } as const;
   return {
-    state: { ...state, number, bound: { number } },
-    effects: [...takeBlock(number), timer, send(ask)],
+    ...state,
+    reads: state.reads.map((read) =>
+      read.round === round ? { ...read, isConfirmed: true } : read,
+    ),
+    lease: lease?.round === round ? { ...lease, isConfirmed: true } : lease,
   };
 }
 
-/** @spec ReadClocks!HearBound */
-export function hearBound(
-  state: Replica,
-  { number, at }: MessageOf<'Value'>,
-): ReplicaStep | undefined {
-  if (state.bound?.number !== number) return undefined;
-  return nothing({ ...state, bound: { number, commit: at } });
+function onEvent(state: Reader, event: RaftEvent<Store, Write, number>, replica: View): ReaderStep {
+  if (event.type === 'readIndex') return serve(confirmed(state, event.id), replica);
+  if (event.type !== 'stoppedLeading') return serve(state, replica);
+  // The leader is told that it has stopped leading: its lease is void, and its readers are redirected.
+  const step = serve({ ...state, lease: undefined }, replica);
+  return { ...step, effects: [cancelTimer('lease'), ...step.effects] };
+}
+
+export function readingHost(
+  setting: Setting,
+): Host<Reader, Store, Write, number, Read | ReadReply> {
+  return {
+    messageTypes: ['Read', 'Value'],
+    start: (_replica, blocks: readonly BlockTaken[]) => ({
+      state: {
+        setting,
+        reads: [],
+        round: 0,
+        number: lastNumber(blocks),
+        lease: undefined,
+        bound: undefined,
+        handoverTerm: 0,
+        hasPromised: false,
+      },
+      effects: [],
+    }),
+    receive: (state, message, replica) =>
+      message.type === 'Read'
+        ? receiveRead(state, message, replica)
+        : receiveBound(state, message, replica),
+    onEvent,
+    timeout: (state, timer, replica) =>
+      serve(
+        timer === 'lease' ? { ...state, lease: undefined } : { ...state, bound: undefined },
+        replica,
+      ),
+  };
 }

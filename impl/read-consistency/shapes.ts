@@ -1,17 +1,32 @@
 /** The operations and inputs that read-consistency accepts. */
 
-import { list, name, nullable, oneOf, optional, text, variants } from '../lib/validation/shape.ts';
+import {
+  list,
+  name,
+  nameBytesMax,
+  nullable,
+  oneOf,
+  optional,
+  text,
+  textBytesMax,
+  variants,
+} from '../lib/validation/shape.ts';
 import type { Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Level, Operation } from './message.ts';
-import type { Elected } from './replica-program.ts';
+import type { Elected } from './promises.ts';
 
 const level = oneOf(['strong', 'lease', 'bounded', 'session', 'any'] satisfies Level[]);
 
-export function readConsistencyShapes(replicas: readonly NodeId[]): Shapes {
+/** `room`: the bytes of a log record that a key and its value may take. */
+export function readConsistencyShapes(replicas: readonly NodeId[], room: number): Shapes {
   return {
     operations: variants<Operation>({
-      put: { key: name, value: nullable(text()), at: optional(oneOf(replicas)) },
+      put: {
+        key: text(Math.min(nameBytesMax, room >> 2)),
+        value: nullable(text(Math.min(textBytesMax, room >> 1))),
+        at: optional(oneOf(replicas)),
+      },
       read: { keys: list(name), level, at: optional(oneOf(replicas)) },
     }),
     inputs: [[replicas, variants<Elected>({ elected: {} })]],

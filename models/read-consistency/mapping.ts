@@ -1,224 +1,135 @@
-/**
- * Where the world of impl/read-consistency and specs/read-consistency/ReadConsistency.tla meet. What replicas know is read from
- * their disks, and what clients know from their states.
- */
+/** Maps worlds of impl/read-consistency to ReadConsistency.tla. What is committed is read from Raft's messages, and not from any replica. */
 import {
   type ActionOf,
   defineSignature,
-  type Effect,
   type MappingContext,
   type NodeId,
-  stutter,
+  openOperation,
+  type RecordedOperation,
   type World,
 } from 'lockstep/model';
+import type { Command } from '../../impl/raft/command.ts';
+import { applied, type Machine } from '../../impl/raft/machine.ts';
 import type { Client } from '../../impl/read-consistency/client.ts';
-import type {
-  LogRecord,
-  Message,
-  MessageOf,
-  Output,
-  Taken,
-} from '../../impl/read-consistency/message.ts';
-import type { Replica } from '../../impl/read-consistency/replica.ts';
-import { diskOf, lengthOf, linesOf, ownerOf, replicasOf } from './records.ts';
+import type { Message, Operation, Output } from '../../impl/read-consistency/message.ts';
+import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { committedCommands } from '../lib/raft-group.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { replayedOptions, replicasOf } from './scopes.ts';
+import { settings } from './settings.ts';
+import { replicaIn } from './workload.ts';
 
 const spec = defineSignature({
   module: 'ReadConsistency',
-  variables: [
-    'granted',
-    'line',
-    'took',
-    'said',
-    'commit',
-    'seen',
-    'shown',
-    'asks',
-    'sure',
-    'offered',
-  ] as const,
+  variables: ['writes', 'revision', 'applied', 'latest', 'token', 'open', 'floor', 'replies'],
   actions: {
-    Campaign: ['r', 'e'],
-    Grant: ['r', 'e'],
-    Lead: ['e', 'Q'],
-    Write: ['e', 'c'],
-    Hear: ['r', 'e', 'n', 'k'],
-    Commit: ['e', 'n'],
-    Written: ['c', 'r', 'n'],
-    ReadSession: ['c', 'r', 'n'],
-    ReadAny: ['c', 'r', 'n'],
-    Forget: ['c'],
-    AskStrong: ['c'],
-    Confirm: ['c', 'e', 'r'],
-    Offer: ['c', 'e'],
-    ReadStrong: ['c', 'n'],
+    Commit: [],
+    Apply: ['r', 'n'],
+    Reply: ['c', 'r'],
+    Invoke: ['c', 'kind'],
+    Return: ['c', 'n'],
     GiveUp: ['c'],
+    Forget: ['c'],
+    Crash: ['r'],
   },
 });
 type Action = ActionOf<typeof spec>;
-type Context = MappingContext;
-
-/** Small worlds have two epochs, and no leases. */
-function isSmall({ protocol }: World): boolean {
-  return protocol.clients.length < 3;
-}
-
-/** As many epochs as the specification's MaxEpoch. */
-export function epochsOf(world: World): number {
-  return isSmall(world) ? 2 : 7;
-}
+const { sent } = messageReaders<Message>();
 
 export const mapping = spec.mapping({
-  abstraction: (world) => {
-    const epochs = Array.from({ length: epochsOf(world) }, (_, index) => index + 1);
-    const replicas = replicasOf(world);
-    const { clients } = world.protocol;
-    const byEpoch = (values: ReadonlyMap<number, number>) =>
-      epochs.map((epoch) => values.get(epoch) ?? 0);
-    const ofReplicas = (of: (replica: NodeId) => unknown) =>
-      new Map(replicas.map((replica) => [replica, of(replica)]));
-    const ofClients = (of: (client: NodeId) => unknown) =>
-      new Map(clients.map((client) => [client, of(client)]));
+  abstraction(world) {
+    const ofClients = (pick: (client: NodeId) => unknown) =>
+      new Map(world.protocol.clients.map((client) => [client, pick(client)]));
     return {
-      granted: ofReplicas((replica) => byEpoch(diskOf(world, replica).granted)),
-      line: linesOf(world, epochs.length).map((entries) =>
-        entries.map(({ epoch, command }) => ({
-          epoch,
-          by: command === 'NoOp' ? 'Nobody' : command.client,
-        })),
-      ),
-      took: ofReplicas((replica) => byEpoch(diskOf(world, replica).took)),
-      said: epochs.map(
-        (epoch) => diskOf(world, ownerOf(world, epoch)).said.get(epoch) ?? new Set(),
-      ),
-      commit: ofReplicas((replica) => diskOf(world, replica).commit),
-      seen: ofClients((client) => clientOf(world, client)?.seen ?? 0),
-      shown: ofClients((client) => lastShown(world, client)),
-      asks: new Set(clients.filter((client) => asksStrongly(world, client))),
-      sure: ofClients(
-        (client) =>
-          new Set(
-            answersTo(world, client, 'Confirmed').map(({ epoch, source }) => [epoch, source]),
-          ),
-      ),
-      offered: ofClients(
-        (client) => new Set(answersTo(world, client, 'Value').map(({ at }) => at)),
-      ),
+      writes: world.history.filter((entry) => kindOf(world, entry) === 'write').length,
+      revision: committedRevision(world),
+      applied: new Map(replicasOf(world).map((node) => [node, appliedAt(world, node)])),
+      latest: seenBefore(world, Number.POSITIVE_INFINITY),
+      token: ofClients((client) => clientOf(world, client)?.seen ?? 0),
+      open: ofClients((client) => kindOf(world, openOperation(world, client))),
+      floor: ofClients((client) => seenBefore(world, openOperation(world, client)?.invoke ?? 0)),
+      replies: ofClients((client) => repliesTo(world, client)),
     };
   },
-
   actions: {
-    deliver: shown,
-    timer: shown,
-    input: shown,
-    call: ({ node, after }) => (asksStrongly(after, node) ? ['AskStrong', node] : stutter),
-    crash: ({ node, before }) => {
-      if (!before.protocol.clients.includes(node)) return stutter;
-      return asksStrongly(before, node)
-        ? [
-            ['GiveUp', node],
-            ['Forget', node],
-          ]
-        : ['Forget', node];
-    },
-    // What replicas know is on their disks. Messages that are lost are not received.
-    restart: stutter,
+    deliver: actionsOf,
+    timer: actionsOf,
+    sync: actionsOf,
+    input: actionsOf,
+    restart: actionsOf,
+    call: ({ node, after }) => ['Invoke', node, kindOf(after, after.history.at(-1))],
+    crash: ({ node, after }) => [after.protocol.clients.includes(node) ? 'Forget' : 'Crash', node],
   },
 });
 
-/** A step is named by what it writes down, by what it says, and by how it ends a client's operation. */
-function shown(context: Context): readonly Action[] {
-  return context.effects.flatMap((effect) => actionOf(context, effect) ?? []);
+function actionsOf(step: MappingContext): readonly Action[] {
+  const { node, before, after } = step;
+  const outcome = outcomeIn(step);
+  if (outcome?.type === 'ok') return [['Return', node, (outcome.output as Output).at]];
+  if (outcome !== undefined) return [['GiveUp', node]];
+  if (after.protocol.clients.includes(node)) return [];
+  const length = committedRevision(after) - committedRevision(before);
+  const actions = Array.from({ length }, (): Action => ['Commit']);
+  const replies = sent(step, 'Value').filter((reply) => isAwaited(before, reply));
+  const revision = appliedAt(after, node) || replies[0]?.at;
+  if (revision !== undefined && revision !== appliedAt(before, node))
+    actions.push(['Apply', node, revision]);
+  return [...actions, ...replies.map(({ dest }): Action => ['Reply', dest, node])];
 }
 
-function actionOf(context: Context, effect: Effect): readonly Action[] | undefined {
-  if (effect.kind === 'persist') return written(context, effect.record as LogRecord);
-  if (effect.kind === 'complete') return [ended(context, effect)].filter((one) => one !== stutter);
-  return effect.kind === 'send' ? said(context, effect.message as Message) : undefined;
+function kindOf(world: World, entry: RecordedOperation | undefined): string {
+  if (entry === undefined) return 'none';
+  const operation = entry.operation as Operation;
+  if (operation.type === 'put') return 'write';
+  if (operation.level === 'lease') return settings.of(world)?.leaseTicks === 0 ? 'strong' : 'any';
+  return operation.level === 'bounded' ? 'any' : operation.level;
 }
 
-function written({ node, event, before }: Context, record: LogRecord) {
-  if (typeof record === 'string') return undefined;
-  const { epoch } = record;
-  if (record.type === 'joined')
-    return [[event.type === 'input' ? 'Campaign' : 'Grant', node, epoch]] as const;
-  if (ownerOf(before, epoch) === node) return led(before, node, record, event);
-  const { commit } = messageOf(event) as MessageOf<'Append'>;
-  return [['Hear', node, epoch, lengthOf(record), commit]] as const;
+function appliedAt(world: World, node: NodeId): number {
+  const replica = replicaIn(world, node);
+  return replica === undefined ? 0 : revisionOf(replica.raft.stable.machine.store);
 }
 
-function led(before: World, node: NodeId, record: Taken, event: Context['event']) {
-  const { epoch, piece, commit } = record;
-  const written = piece.entries.at(-1);
-  if (written === undefined) return [['Commit', epoch, commit]] as const;
-  if (written.command !== 'NoOp') return [['Write', epoch, written.command.client]] as const;
-  // One replica alone needs nobody.
-  const last = event.type === 'deliver' ? [messageOf(event).source] : [];
-  const granted = [...replicaOf(before, node).grants.keys(), ...last];
-  return [['Lead', epoch, new Set([node, ...granted])]] as const;
+const revisions = new WeakMap<readonly Command[], number>();
+
+/** Counts the committed writes that Raft's sessions let through. */
+function committedRevision(world: World): number {
+  const commands = committedCommands(world, replicasOf(world).length);
+  const known = revisions.get(commands);
+  if (known !== undefined) return known;
+  const { sessionsMax } = settings.of(world) ?? replayedOptions;
+  const apply = (count: number) => ({ state: count + 1, output: null });
+  const { store } = commands.reduce<Machine<number>>(
+    (machine, command, offset) =>
+      applied(machine, command, { index: offset + 1, sessionsMax, apply }),
+    { store: 1, sessions: new Map(), ended: 0 },
+  );
+  revisions.set(commands, store);
+  return store;
 }
 
-function messageOf(event: Context['event']): Message {
-  if (event.type !== 'deliver') throw new Error(`no message came with ${event.type}`);
-  return event.message as Message;
+/** The highest revision of the operations that had ended at this point of the history. */
+function seenBefore({ history }: World, point: number): number {
+  let seen = 0;
+  for (const { outcome, return: end = point } of history)
+    if (outcome?.type === 'ok' && end < point) seen = Math.max(seen, (outcome.output as Output).at);
+  return seen;
 }
 
-/** Of one that is up. */
-function replicaOf({ nodes }: World, replica: NodeId): Replica {
-  return nodes.get(replica)?.state as Replica;
-}
-
-/** Of the answers to strong reads, and of those who confirm them, the specification keeps the present ones. */
-function said({ before }: Context, message: Message): readonly Action[] | undefined {
-  const { type, source, dest } = message;
-  if (type === 'Value' && isPresent(before, dest, message.number))
-    return [['Offer', dest, replicaOf(before, source).epoch]];
-  if (type === 'Confirmed' && isPresent(before, message.reader, message.number))
-    return [['Confirm', message.reader, message.epoch, source]];
-  return undefined;
-}
-
-function ended({ node, before, event }: Context, effect: Extract<Effect, { kind: 'complete' }>) {
-  const { outcome } = effect;
-  const isStrong = asksStrongly(before, node);
-  if (outcome.type !== 'ok') return isStrong ? (['GiveUp', node] as const) : stutter;
-  const { at } = outcome.output as Output;
-  if (isStrong) return ['ReadStrong', node, at] as const;
-  const asked = clientOf(before, node)?.open?.operation;
-  const { source } = messageOf(event);
-  if (asked?.type === 'put') return ['Written', node, source, at] as const;
-  return [asked?.level === 'session' ? 'ReadSession' : 'ReadAny', node, source, at] as const;
-}
-
-/** Undefined while it is down. */
-export function clientOf({ nodes }: World, client: NodeId): Client | undefined {
+function clientOf({ nodes }: World, client: NodeId): Client | undefined {
   return nodes.get(client)?.state as Client | undefined;
 }
 
-function asksStrongly(world: World, client: NodeId): boolean {
-  const asked = clientOf(world, client)?.open?.operation;
-  if (asked?.type !== 'read') return false;
-  // Without leases a lease read is a strong one.
-  return asked.level === 'strong' || (asked.level === 'lease' && isSmall(world));
+function isAwaited(world: World, { dest, number }: { dest: NodeId; number: number }): boolean {
+  const client = clientOf(world, dest);
+  return client?.open !== undefined && client.number === number;
 }
 
-function isPresent(world: World, client: NodeId, number: number): boolean {
-  if (!world.protocol.clients.includes(client)) return false;
-  return asksStrongly(world, client) && clientOf(world, client)?.number === number;
-}
-
-function lastShown({ history }: World, client: NodeId): number {
-  const last = history.findLast(
-    ({ process, outcome }) => process === client && outcome?.type === 'ok',
-  );
-  return last?.outcome?.type === 'ok' ? (last.outcome.output as Output).at : 0;
-}
-
-function answersTo<Type extends 'Confirmed' | 'Value'>(world: World, client: NodeId, type: Type) {
-  if (!asksStrongly(world, client)) return [];
-  const messages = world.network.everSent as readonly Message[];
-  return messages.filter((message): message is MessageOf<Type> => {
-    if (message.type !== type) return false;
-    const reader = message.type === 'Value' ? message.dest : message.reader;
-    return reader === client && isPresent(world, client, message.number);
-  });
+function repliesTo(world: World, client: NodeId): ReadonlySet<number> {
+  const replies = new Set<number>();
+  if (clientOf(world, client)?.open === undefined) return replies;
+  for (const message of world.network.everSent as readonly Message[])
+    if (message.type === 'Value' && message.dest === client && isAwaited(world, message))
+      replies.add(message.at);
+  return replies;
 }

@@ -1,42 +1,26 @@
-/** Five levels of reading: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+/** Five consistency levels on Raft: what is checked, what TLC reports, and the least evidence that a run must give. */
+import { defineModel, minoritiesOf, nodeNames, ok, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
-import { endOf, epochAt, type Log } from '../../impl/read-consistency/log.ts';
-import type { Piece } from '../../impl/read-consistency/message.ts';
+import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
-import { leads, type Replica } from '../../impl/read-consistency/replica.ts';
-import { boundTicks, levels } from './condition.ts';
+import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { eachLevel } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties, timed } from './properties.ts';
+import { invariants, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { clients, refined, replayed, replicas } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, failOver, few, put, read, settled } from './workload.ts';
+import { timed } from './timed.ts';
+import { keys, readsAndWrites, settled, writeThenRead } from './workload.ts';
 
-const replicas = ['r1', 'r2', 'r3'];
-
-function withoutCommitted(log: Log): Log {
-  const { start, commit, entries } = log;
-  return {
-    ...log,
-    start: commit,
-    startEpoch: epochAt(log, commit),
-    entries: entries.slice(commit - start),
-  };
-}
-
-/** Two replicas without clocks, and clients that ask once. */
-const pair = {
-  replicas: ['r1', 'r2'],
-  leaseTicks: 0,
-  epochMax: 2,
-  retryTicks: Number.POSITIVE_INFINITY,
-};
-const refined = {
-  options: { network: 'set' },
-  faults: [],
+/** Every duplicate of a read would begin another read index round, without end. So messages are only reordered. */
+const small = {
+  options: { network: 'copies' },
+  workload: writeThenRead,
+  faults: ['reordering'],
   crashesMax: 0,
   worldsMax: 20_000,
 } as const;
@@ -51,90 +35,53 @@ export const model = defineModel({
     'Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, IEEE Computer 45(2), 2012',
   ],
   configs: [
-    { file: 'MCReadConsistency.cfg', expect: ok(1_189, 4_276, 14) },
-    { file: 'MCReadConsistencyLiveness.cfg', expect: ok(494, 1_389, 17) },
-    { file: 'MCReadConsistencyLivenessLarge.cfg', expect: ok(909, 5_633, 15) },
-    { file: 'MCReadHistory.cfg', expect: ok(2_601, 12_172, 15) },
-    { file: 'MCReadHistoryLarge.cfg', expect: ok(62_406, 390_884, 20) },
-    { file: 'MCReadHistorySession.cfg', expect: ok(264, 1_663, 10) },
-    { file: 'MCReadHistorySessionLarge.cfg', expect: ok(22_580, 352_659, 17) },
+    { file: 'MCReadConsistency.cfg', expect: ok(4743, 27_241, 15) },
+    { file: 'MCReadConsistencyLiveness.cfg', expect: ok(2025, 13_020, 18) },
+    { file: 'MCReadConsistencyLarge.cfg', expect: ok(49_494, 600_413, 20) },
+    { file: 'MCReadIndex.cfg', expect: ok(3509, 31_060, 17) },
     { file: 'MCReadClocksLease.cfg', expect: ok(744, 2_375, 15) },
     { file: 'MCReadClocksBound.cfg', expect: ok(400, 1_201, 11) },
-    {
-      file: 'MCReadConsistencyDebugAny.cfg',
-      expect: { violation: 'DebugAnyGoesOn', states: 8 },
-    },
+    { file: 'MCReadConsistencyDebugAny.cfg', expect: { violation: 'DebugAnyGoesOn', states: 6 } },
     {
       file: 'MCReadClocksDebugMissed.cfg',
       expect: { violation: 'DebugBoundedIsFresh', states: 6 },
     },
-    {
-      file: 'MCReadConsistencyBrokenNoFairness.cfg',
-      expect: { violation: 'StrongReadsEndProp' },
-    },
   ],
   mapping,
-  compaction: {
-    normalise: (replica: Replica) => ({ ...replica, log: withoutCommitted(replica.log) }),
-    normaliseEffect: (effect) =>
-      effect.kind === 'send' && 'piece' in effect.message
-        ? { ...effect.message, piece: endOf(effect.message.piece as Piece) }
-        : effect,
-    why: 'compaction drops the committed entries that a replica keeps for slow followers, which then get a snapshot',
-  },
   replay: {
     config: 'MCReadConsistencyReplay.cfg',
-    // Followers soon lack entries that are dropped, the store soon forgets a client, and clients soon give up.
-    protocol: readConsistency({
-      replicas,
-      clients: ['alice', 'bob', 'carol'],
-      boundTicks,
-      keptMax: 2,
-      sessionsMax: 2,
-      readsMax: 2,
-      epochMax: 7,
-      attemptsMax: 5,
-    }),
+    protocol: replayed,
     options: { network: 'copies' },
-    workload: anything,
+    workload: readsAndWrites(keys, 9),
+    isRare: (timer) => ['election', 'quorum', 'retry'].includes(timer),
     faults: usualFaults,
     crashesMax: 6,
     histories: 25,
-    eventsMax: 180,
+    eventsMax: 300,
+    survives: minoritiesOf(replicas),
     settled,
     settings,
   },
-  // Who leads, and what is in the log.
   refine: {
-    ...refined,
+    ...small,
     config: 'MCReadConsistencyRefine.cfg',
-    protocol: readConsistency({ ...pair, clients: ['alice'] }),
-    workload: few([[put('alice', 'a')]], ['r2']),
+    protocol: refined(2),
+    waived: {
+      Apply: { edges: 1, why: 'a follower applies an entry only after the leader has' },
+      Return: { edges: 1, why: 'a write is acknowledged only after the leader has applied it' },
+      Reply: {
+        edges: 4,
+        why: 'a read is sent once here, and only the leader confirms a read index',
+      },
+    },
   },
-  refineAlso: [
-    {
-      ...refined,
-      config: 'MCReadConsistencyRefineStrong.cfg',
-      protocol: readConsistency({ ...pair, clients: ['bob'] }),
-      workload: few([[read('bob', 'strong'), read('bob', 'lease')]], ['r2']),
-    },
-    {
-      ...refined,
-      config: 'MCReadConsistencyRefineSession.cfg',
-      protocol: readConsistency({ ...pair, clients: ['alice'] }),
-      workload: few([
-        [put('alice', 'a')],
-        [read('alice', 'session', 'r1'), read('alice', 'session', 'r2')],
-      ]),
-    },
-  ],
   run: {
     protocol: (count?: number) =>
-      readConsistency({ replicas: nodeNames('r', count ?? 3), clients: ['alice', 'bob', 'carol'] }),
-    operator: failOver,
-    status: (state: Replica | Client) => ('log' in state ? tellReplica(state) : 'is a client'),
+      readConsistency({ replicas: nodeNames('r', count ?? 3), clients }),
+    status: (state: Replica | Client) => ('raft' in state ? statusOf(state) : 'is a client'),
   },
-  condition: levels,
+  condition: eachLevel,
+  fairness: { retransmits: true },
   evidence: {
     operations: 120,
     untaken: {},
@@ -147,6 +94,7 @@ export const model = defineModel({
       'crash in the middle of a step': 6,
     },
   },
+  invariants,
   stepProperties,
   timed,
   soak,
@@ -155,7 +103,7 @@ export const model = defineModel({
   equivalents,
 });
 
-function tellReplica(state: Replica): string {
-  const does = leads(state) ? 'leads' : 'follows';
-  return `${does} in epoch ${state.epoch}, ${state.log.commit} entries committed`;
+function statusOf({ raft: { stable } }: Replica): string {
+  const role = stable.role === 'Leader' ? 'leads' : 'follows';
+  return `${role} in term ${stable.currentTerm}, at revision ${revisionOf(stable.machine.store)}`;
 }

@@ -1,56 +1,7 @@
-/** Moves of scenarios that are about partitions and clocks, and what came of them. */
-import {
-  apply,
-  type Envelope,
-  type Event,
-  type FinishedRun,
-  type Move,
-  type NodeId,
-  type World,
-} from 'lockstep/model';
-import type { Message, Output } from '../../impl/read-consistency/message.ts';
+/** Moves of scenarios about partitions and timers, and summaries of their runs. */
+import type { FinishedRun, Move, NodeId } from 'lockstep/model';
+import type { Output } from '../../impl/read-consistency/message.ts';
 import { asked } from './guarantees.ts';
-
-/** So many messages follow from what a scenario begins with, and not one more: a run that goes round for ever ends here. */
-const arrivalsMax = 1_000;
-
-/** Of what is in flight the first one that is meant arrives, then the next one of what there is by then, and so on. */
-function inTurn(isMeant: (message: Message) => boolean, latestFirst = false): Move {
-  return (first) => {
-    const events: Event[] = [];
-    let world = first;
-    while (events.length < arrivalsMax) {
-      const meant = world.network.inFlight.filter((message) => isMeant(message as Message));
-      const step = firstOf(world, latestFirst ? meant.reverse() : meant);
-      if (step === undefined) break;
-      events.push(step.event);
-      world = step.after;
-    }
-    return events;
-  };
-}
-
-/** Some may be behind a partition, or their receiver is down. */
-function firstOf(world: World, messages: readonly Envelope[]) {
-  for (const message of messages) {
-    const event: Event = { type: 'deliver', message };
-    const after = apply(world, event);
-    if (after !== undefined) return { event, after };
-  }
-  return undefined;
-}
-
-/** Whatever is in flight arrives, and what comes of it too; but nothing that goes to these nodes. */
-export const allArrives = (...but: readonly NodeId[]): Move =>
-  inTurn(({ dest }) => !but.includes(dest));
-
-/** The same the other way round: what was sent last arrives first. */
-export const latestFirst = (...but: readonly NodeId[]): Move =>
-  inTurn(({ dest }) => !but.includes(dest), true);
-
-/** Messages of these types alone. */
-export const allOf = (...types: readonly Message['type'][]): Move =>
-  inTurn(({ type }) => types.includes(type));
 
 /** Nothing passes between these and all others. */
 export function cutOff(...nodes: readonly NodeId[]): Move {
@@ -63,7 +14,7 @@ export function cutOff(...nodes: readonly NodeId[]): Move {
   };
 }
 
-/** By the clocks of these nodes, where they wait for it. */
+/** The timer fires at those of these nodes that have set it. */
 export function timeIsOver(timer: string, ...nodes: readonly NodeId[]): Move {
   return (world) =>
     nodes
@@ -84,18 +35,13 @@ export function summary({ world: { history } }: FinishedRun): string {
   return told.join(', ');
 }
 
-/** How many messages each call has cost, where one begins when the other has ended: all of them, or its client's alone. */
-export function messagesOf({ steps }: FinishedRun, whose: 'all' | 'own' = 'all'): string {
+/** How many messages were sent from each call to the next. */
+export function messagesOf({ steps }: FinishedRun): string {
   const costs: number[] = [];
-  let client = '';
-  for (const { event, effects, node } of steps) {
-    if (event.type === 'call') {
-      costs.push(0);
-      client = node;
-    }
+  for (const { event, effects } of steps) {
+    if (event.type === 'call') costs.push(0);
     const sent = effects.filter(({ kind }) => kind === 'send').length;
-    if (costs.length > 0 && (whose === 'all' || node === client))
-      costs.push((costs.pop() ?? 0) + sent);
+    if (costs.length > 0) costs.push((costs.pop() ?? 0) + sent);
   }
   return costs.join(' ');
 }

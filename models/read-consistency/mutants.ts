@@ -1,133 +1,133 @@
-/** Bugs with a history: the ways in which stores answered too soon, in the code and in the spec. */
+/** Known ways in which stores reply too soon, in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const client = 'impl/read-consistency/client.ts';
-const election = 'impl/read-consistency/election.ts';
 const message = 'impl/read-consistency/message.ts';
-const program = 'impl/read-consistency/replica-program.ts';
+const promises = 'impl/read-consistency/promises.ts';
 const reading = 'impl/read-consistency/reading.ts';
-const replica = 'impl/read-consistency/replica.ts';
-const replication = 'impl/read-consistency/replication.ts';
 
 const ongaro = 'Ongaro 2014, section 6.4';
 const terry = 'Terry et al. 1994';
+const strongCase = "case 'strong':\n      return read.isConfirmed === true;";
+const stillClock = "a leader's clock stands still, and its lease read misses a write";
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'the leader answers a strong read alone',
-    source: 'Kingsbury, Jepsen: etcd and Consul, 2014; MongoDB stale reads, 2015',
-    code: [patch(reading, 'offer', ' && isMajority(state, sure)', '')],
-    shownBy: 'the old leader, behind a partition, lets a strong read wait',
-    spec: brokenSpec('MCReadHistoryBrokenLocalRead.cfg', 'LinReadInv'),
+    source: 'Kingsbury, Jepsen: etcd and Consul, 2014. A deposed leader returns overwritten values',
+    code: [
+      patch(reading, 'mayReply', strongCase, "case 'strong': return replica.leadingTerm !== null;"),
+    ],
+    shownBy: 'a deposed leader does not answer a strong read',
+    spec: brokenSpec('MCReadIndexBrokenLocalRead.cfg', 'FreshReadInv'),
   },
   {
     name: 'a new leader answers before an entry of its own is committed',
-    source: `${ongaro}: the first step of ReadIndex`,
-    code: [patch(reading, 'offer', 'knowsCommitted(state) && ', '')],
-    shownBy: 'a new leader answers no strong read before its first entry is committed',
-    spec: brokenSpec('MCReadHistoryBrokenTooSoon.cfg', 'LinReadInv'),
-  },
-  {
-    name: 'a lease counts from its answers, and not from its request',
-    source: 'Gray and Cheriton 1989: the time under way is taken off the lease',
+    source: `${ongaro}. A read misses the last writes of the previous leader`,
     code: [
       patch(
         reading,
-        'hearPromised',
-        'return nothing({ ...state, lease: { number, promised } });',
-        `return {
-           state: { ...state, lease: { number, promised } },
-           effects: [{ kind: 'setTimer', timer: 'lease', ticks: state.setting.leaseTicks }],
-         };`,
+        'wait',
+        'if (leadingTerm === null || read.round',
+        'if (leadingTerm === null) return reply(state, read, replica);\nif (read.round',
       ),
     ],
-    shownBy: 'the clock of a leader stands still, and its lease read misses a write',
+    shownBy: 'a new leader answers no strong read before its first entry is committed',
+    spec: brokenSpec('MCReadIndexBrokenTooSoon.cfg', 'FreshReadInv'),
+  },
+  {
+    name: 'a lease counts from its confirmation, and not from its request',
+    source: 'Gray and Cheriton 1989. The lease outlasts the promises, and a read is stale',
+    code: [
+      patch(
+        reading,
+        'onEvent',
+        'return serve(confirmed(state, event.id), replica);',
+        `{ const next = confirmed(state, event.id);
+           const until = replica.now.monotonic + state.setting.leaseTicks;
+           return serve({ ...next, lease: next.lease && { ...next.lease, until } }, replica); }`,
+      ),
+    ],
     spec: brokenSpec('MCReadClocksBrokenFromAnswer.cfg', 'LeaseFreshInv'),
   },
   {
+    name: 'a lease lasts as long as a bound',
+    source: 'two durations that are equal by default. With a longer bound, lease reads are stale',
+    code: [patch(reading, 'askLease', 'setting.leaseTicks', 'setting.boundTicks')],
+    shownBy: stillClock,
+  },
+  {
+    name: 'a lease is measured on the wall clock',
+    source: `${ongaro}.1. When the system time is set back, a deposed leader goes on answering`,
+    code: [
+      patch(reading, 'askLease', 'now.monotonic', 'now.wall'),
+      patch(reading, 'hasLease', 'now.monotonic', 'now.wall'),
+    ],
+  },
+  {
     name: 'a promise lasts no longer than the lease',
-    source: `${ongaro}.1: leases measured by clocks that may drift, or be set`,
+    source: `${ongaro}.1. With any drift, a lease read can be stale`,
     code: [patch(message, 'promiseTicks', '(leaseTicks * 4) / 3', 'leaseTicks')],
-    shownBy: 'the clock of a leader stands still, and its lease read misses a write',
+    shownBy: 'soak',
     spec: brokenSpec('MCReadClocksBrokenDrift.cfg', 'LeaseFreshInv'),
   },
   {
     name: 'a follower confirms a lease, and promises nothing',
-    source: 'a heartbeat taken for a lease',
-    code: [
-      patch(reading, 'promise', '{ ...state, hasPromised: true }', 'state'),
-      patch(reading, 'promise', 'keepPromise(state), ', ''),
-    ],
-    shownBy: 'a leader with a lease answers alone, and nobody else is elected meanwhile',
+    source:
+      'a heartbeat taken for a lease. Another leader is elected, and lease reads miss its writes',
+    code: [patch(promises, 'promise', 'setting.leaseTicks === 0', 'setting.leaseTicks >= 0')],
+    shownBy: 'a leader with a lease answers alone, and no other is elected meanwhile',
     spec: brokenSpec('MCReadClocksBrokenNoPromise.cfg', 'LeaseFreshInv'),
   },
   {
     name: 'a restart forgets a promise',
-    source: 'Gray and Cheriton 1989: after a crash the server waits for the longest lease',
-    code: [patch(replica, 'firstReplica', 'hasLeases(setting)', 'false')],
+    source: 'Gray and Cheriton 1989. A restarted follower elects a leader during the lease',
+    code: [patch(promises, 'keepingPromises', 'step.state.raft.isNew ?', 'true ?')],
     shownBy: 'a follower restarts, and keeps a promise that it may have given',
   },
   {
-    name: 'a follower shows what it has, committed or not',
-    source: 'MongoDB: read concern local shows what may be rolled back',
+    name: 'a leader takes a lease again after a transfer has timed out',
+    source: `${ongaro}.1. A late TimeoutNow elects the successor during that lease`,
+    code: [patch(reading, 'askReadIndex', ' && state.handoverTerm !== replica.leadingTerm', '')],
+    shownBy:
+      'a leader that has begun a transfer holds no lease, even if the transfer seems to fail',
+  },
+  {
+    name: 'a replica applies entries that are not committed',
+    source: 'MongoDB, read concern local. A client reads a write that is rolled back',
     code: [
       patch(
-        replication,
-        'hear',
-        'Math.max(log.commit, message.commit)',
-        'Math.max(log.commit, endOf(piece))',
+        'impl/raft/service.ts',
+        'apply',
+        'server.applied >= server.commitIndex',
+        'server.applied >= lastIndex(server)',
       ),
     ],
-    shownBy: 'refine',
-    spec: brokenSpec('MCReadHistoryBrokenUncommitted.cfg', 'RefinesReadLevels'),
+    shownBy: 'no replica shows a write that the next leader overwrites',
+    spec: brokenSpec('MCReadConsistencyBrokenUncommitted.cfg', 'PrefixOnlyInv'),
   },
   {
     name: 'a replica answers a client that has seen more',
-    source: `${terry}: read your writes`,
-    code: [patch(reading, 'readSession', 'log.commit >= token', 'log.commit >= 0 * token')],
-    shownBy: 'Alice hops to a lagging follower, and still sees her own write',
-    spec: brokenSpec('MCReadConsistencyBrokenNoToken.cfg', 'ReadYourWritesProp'),
+    source: `${terry}. A client does not read its own write`,
+    code: [patch(reading, 'mayReply', '>= read.token', '>= 0')],
+    shownBy: 'Alice moves to a lagging follower, and still reads her own write',
+    spec: brokenSpec('MCReadConsistencyBrokenNoToken.cfg', 'SessionReadInv'),
   },
   {
-    name: 'a session goes on from its last answer',
-    source: `${terry}: a token that is replaced, and not merged`,
+    name: 'the session token is replaced, and not merged',
+    source: `${terry}. After one stale read, session reads go back in time`,
     code: [patch(client, 'show', 'Math.max(client.seen, at)', 'at')],
-    shownBy: 'Alice looks at an old state, and her session does not go back',
-    spec: brokenSpec('MCReadConsistencyBrokenLastAnswer.cfg', 'SeenGoesOnProp'),
+    shownBy: 'Alice reads a stale state, and her session does not go back',
+    spec: brokenSpec('MCReadConsistencyBrokenLastAnswer.cfg', 'RefinesReadLevels'),
   },
   {
-    name: 'a follower counts no time',
-    source: 'a bound that is measured in operations, where the promise is a time',
-    code: [patch(program, 'ended', '{ ...state, bound: undefined }', 'state')],
-    shownBy:
-      'a follower that was told how much is committed answers alone for a while, and misses a write',
-    spec: brokenSpec('MCReadClocksBrokenCounted.cfg', 'BoundedStaleInv'),
-  },
-  {
-    name: 'a replica listens to an earlier leader',
-    source: 'the epoch of a message is not looked at',
-    code: [patch(replication, 'hear', 'if (epoch < state.epoch) return undefined;', '')],
-    shownBy: 'refine',
-    spec: brokenSpec('MCReadConsistencyBrokenOldLeader.cfg', 'PrefixOnlyInv'),
-  },
-  {
-    name: 'a new leader goes on with its own log',
-    source: 'an election that asks who is there, and not what they have',
+    name: 'a bound does not end with time',
+    source: 'staleness counted in operations. An isolated follower serves old values for ever',
     code: [
-      patch(
-        election,
-        'lead',
-        '[...grants.values()].reduce(longer, ownGrant(log))',
-        'ownGrant(log)',
-      ),
+      patch(reading, 'readingHost', '{ ...state, bound: undefined }', 'state'),
+      patch(reading, 'isWithinBound', 'now.monotonic < bound.until && ', ''),
     ],
-    shownBy: 'refine',
-    spec: brokenSpec('MCReadConsistencyBrokenOwnLog.cfg', 'PrefixOnlyInv'),
-  },
-  {
-    name: 'a follower that does not answer is sent all that it lacks with every write',
-    source: 'no flow control: etcd/raft probes such a follower, and has one snapshot in flight',
-    code: [patch(replication, 'append', 'isLagging(state, dest)', 'false')],
-    shownBy: 'soak',
+    shownBy: 'a bounded read misses a recent write of its own client, until the bound ends',
+    spec: brokenSpec('MCReadClocksBrokenCounted.cfg', 'BoundedStaleInv'),
   },
 ];

@@ -1,24 +1,35 @@
-/** The drawn settings of random histories: limits so small that followers lag, and get their entries in transfers. */
-import { defineSettings } from 'lockstep/model';
+/** The drawn settings of random histories. They run on a clock, with drift, jumps and pauses, and the code reads it. */
+import { defineSettings, minoritiesOf, nodeNames, similarNames, usualFaults } from 'lockstep/model';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
-import { boundTicks } from './condition.ts';
+import { clients, smallRaft } from './scopes.ts';
+import { driftMax } from './timed.ts';
+import { readsAndWrites } from './workload.ts';
 
 export const settings = defineSettings({
-  histories: 12,
+  histories: 8,
   draw: (fc) =>
     fc.record({
-      inFlightMax: fc.constantFrom(1, 2),
-      keptMax: fc.constantFrom(0, 1, 1_000),
-      attemptsMax: fc.constantFrom(1, 6),
+      size: fc.constantFrom(3, 3, 4, 5),
+      leaseTicks: fc.constantFrom(12, 45, 0),
+      boundTicks: fc.constantFrom(7, 30, 60),
+      retryTicks: fc.constantFrom(15, 40),
+      readsMax: fc.constantFrom(1, 1_000),
+      inFlightMax: fc.constantFrom(1, 16),
+      keptMax: fc.constantFrom(0, 2, 1_000),
+      attemptsMax: fc.constantFrom(2, 6),
       sessionsMax: fc.constantFrom(1, 1_000),
+      keys: similarNames(fc, 2),
     }),
-  scope: (limits) => ({
-    protocol: readConsistency({
-      replicas: ['r1', 'r2', 'r3'],
-      clients: ['alice', 'bob', 'carol'],
-      boundTicks,
-      epochMax: 7,
-      ...limits,
-    }),
-  }),
+  scope({ size, keys, ...options }) {
+    const replicas = nodeNames('r', size);
+    return {
+      protocol: readConsistency({ replicas, clients, raft: smallRaft, ...options }),
+      workload: readsAndWrites(keys, 25),
+      constants: { Replica: new Set(replicas) },
+      survives: minoritiesOf(replicas),
+      faults: [...usualFaults, 'clock drift', 'clock jump', 'pause'],
+      clock: { share: 1, delay: 2, drift: driftMax, jump: 100, pause: 70 },
+      eventsMax: 700,
+    };
+  },
 });

@@ -1,107 +1,91 @@
-/** The soak: writes, and reads at all levels. An operator elects another replica when the leader has a lasting fault. */
-import { defineSoak, type Event, nodeNames, type SoakView } from 'lockstep/model';
-import { type Level, type Operation, resendTicks } from '../../impl/read-consistency/message.ts';
+/** The soak: writes, and reads at all levels, while Raft replaces failed leaders. */
+import { defineSoak, nodeNames } from 'lockstep/model';
+import { electionTicks } from '../../impl/raft/server.ts';
+import type { Operation } from '../../impl/read-consistency/message.ts';
+import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
-import { isOwner, type Replica } from '../../impl/read-consistency/replica.ts';
 import { judgeLevel } from './guarantees.ts';
-import { elect } from './workload.ts';
+import { clients, smallRaft } from './scopes.ts';
+import { levels } from './workload.ts';
 
 interface Setting {
   readonly replicas: number;
-  readonly keptMax: number;
+  readonly leaseTicks: number;
+  readonly boundTicks: number;
 }
 
 const keys = nodeNames('k', 6);
-const levels: readonly Level[] = ['strong', 'lease', 'bounded', 'session', 'any'];
-const clients = ['alice', 'bob', 'carol'];
-const retryTicks = 10;
-const leaseTicks = 15;
-const promiseTicks = (leaseTicks * 4) / 3;
-const operatorTicks = 5;
+const retryTicks = 15;
 const thinkTicks = 4;
-/** A bounded read takes three round trips, and a message at most one tick. */
-const callTicks = 6;
-/** The promises end, the operator notices that, a campaign is repeated, and the new leader commits an entry. */
-const electionTicks = promiseTicks + operatorTicks + resendTicks + callTicks;
-/** A client tries each replica in turn. */
-const searchTicks = ({ replicas }: Setting): number => replicas * retryTicks;
+const heartbeatTicks = 5;
+/** A bounded read takes three round trips and a redirect one more. A message takes at most one tick, and so does each of four syncs. */
+const callTicks = 12;
+
+/** The promises end, an election timeout of up to twice the least passes, and one election may be split. */
+const failoverTicks = ({ leaseTicks }: Setting): number =>
+  (leaseTicks * 4) / 3 + 2 * (2 * electionTicks + callTicks);
+/** Then a client tries each replica in turn. */
 const serviceTicks = (setting: Setting): number =>
-  electionTicks + searchTicks(setting) + thinkTicks + callTicks;
+  failoverTicks(setting) + setting.replicas * retryTicks + thinkTicks + callTicks;
 
-/** An upper estimate of an entry, and of a message without entries. */
-const entryBytes = 100;
-const headerBytes = 100;
-
-function operator({ setting, state, faulty, phase }: SoakView<Setting>): readonly Event[] {
-  if (phase !== 'lasting fault') return [];
-  const names = nodeNames('r', setting.replicas).filter((name) => !faulty.includes(name));
-  const healthy = names.flatMap((name) => state<Replica>(name) ?? []);
-  const latest = Math.max(...healthy.map(({ epoch }) => epoch));
-  const isLed = healthy.some((one) => one.epoch === latest && isOwner(one));
-  const candidate = healthy.find(({ hasPromised }) => !hasPromised);
-  return isLed || candidate === undefined ? [] : [elect(candidate.self)];
-}
+/** A write and its commit each go to every follower and are acknowledged, and so is a heartbeat in each interval of a call. */
+const messagesMax = ({ replicas }: Setting): number =>
+  4 + (replicas - 1) * (4 + (2 * (thinkTicks + callTicks)) / heartbeatTicks / clients.length);
 
 export const soak = defineSoak({
-  draw: (fc) => fc.record({ replicas: fc.constantFrom(3, 5), keptMax: fc.constantFrom(4, 1_000) }),
-  cluster: ({ replicas, keptMax }) =>
+  draw: (fc) =>
+    fc.record({
+      replicas: fc.constantFrom(3, 5),
+      leaseTicks: fc.constantFrom(15, 45),
+      boundTicks: fc.constantFrom(10, 25),
+    }),
+  cluster: ({ replicas, ...durations }) =>
     readConsistency({
       replicas: nodeNames('r', replicas),
       clients,
-      keptMax,
+      keptMax: 4,
       retryTicks,
-      leaseTicks,
-      boundTicks: leaseTicks,
+      raft: { ...smallRaft, segmentFrames: 32, heartbeatTicks },
+      ...durations,
     }),
   load({ random, sequence }): Operation {
     const key = random.pick(keys);
-    if (random.chance(0.6)) return { type: 'put', key, value: `v${sequence}` };
-    return {
-      type: 'read',
-      keys: [...new Set([key, random.pick(keys)])],
-      level: random.pick(levels),
-    };
+    if (random.chance(0.4)) return { type: 'put', key, value: `v${sequence}` };
+    const level = random.pick(levels);
+    return { type: 'read', keys: [...new Set([key, random.pick(keys)])], level };
   },
   thinkTicks: [0, thinkTicks],
-  operator,
-  operatorTicks,
   finalReads: () => [{ type: 'read', keys, level: 'strong' }],
-  survives: ['minority down', 'node isolated'],
+  survives: ['minority down', 'node isolated', 'partial partition'],
   recoversFrom: ['all down'],
   condition: {
-    name: 'strong reads are strictly serializable',
-    judge: ({ world }) => judgeLevel(world.history, 'strong'),
+    name: 'strong and lease reads are strictly serializable',
+    judge: ({ world }) => judgeLevel(world.history, 'lease'),
   },
   runs: 5,
-  ticks: 120,
+  ticks: 160,
   bounds: {
     recoveryTicks: serviceTicks,
     failoverTicks: serviceTicks,
-    // A read that arrives as a lease or a bound ends waits for its client's retry.
+    // A read that a replica has no room for, or that waits for a lost bound, is retried elsewhere.
     starvationTicks: 2 * retryTicks + thinkTicks + callTicks,
     errorRate: 0,
-    // A write and its commit each go to every follower and are acknowledged.
-    messagesPerOperation: ({ replicas }) => 4 * (replicas - 1) + 2,
-    // Each Append repeats at most the open write of every client, whatever a failed follower lacks.
-    bytesPerOperationWithFault: ({ replicas }) =>
-      (4 * (replicas - 1) + 2) * headerBytes + 2 * (replicas - 1) * clients.length * entryBytes,
-    messagesPerTickAtRest: 0,
+    messagesPerOperation: messagesMax,
+    // The measurement may include one more heartbeat.
+    messagesPerTickAtRest: ({ replicas }) => (1.2 * 2 * (replicas - 1)) / heartbeatTicks,
     openCallsAtRest: 0,
-    stateGrowth: ({ keptMax }) =>
-      keptMax < 100 ? 1.5 : { waived: 'the log grows until it has keptMax entries' },
-    diskGrowth: ({ keptMax }) =>
-      keptMax < 100 ? 1.5 : { waived: 'the log grows until it has keptMax entries' },
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
   },
   checks: [
     {
       name: 'a follower catches up under load',
-      // A lost transfer is repeated after one period.
-      withinTicks: 2 * resendTicks + callTicks,
+      withinTicks: failoverTicks,
       holds({ setting, state }) {
-        const commits = nodeNames('r', setting.replicas).map(
-          (name) => state<Replica>(name)?.log.commit ?? 0,
+        const applied = nodeNames('r', setting.replicas).map(
+          (name) => state<Replica>(name)?.raft.stable.applied ?? 0,
         );
-        return Math.max(...commits) - Math.min(...commits) <= 2 * clients.length;
+        return Math.max(...applied) - Math.min(...applied) <= 2 * clients.length;
       },
     },
   ],

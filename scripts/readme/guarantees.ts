@@ -25,7 +25,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Once storage has seen a fencing token, no earlier leader can write, regardless of clocks and pauses.',
     paxos: 'At most one value is chosen, and the compare-and-set registers are linearizable.',
     'read-consistency':
-      'Every read sees a prefix of one log, as fresh as its consistency level requires.',
+      'Every read sees a prefix of the Raft log, as fresh as its consistency level requires.',
     'chain-replication':
       'Strong reads and writes are linearizable, and every up-to-date server has all acknowledged writes.',
     broadcast:

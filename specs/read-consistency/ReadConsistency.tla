@@ -1,282 +1,188 @@
 --------------------------- MODULE ReadConsistency ---------------------------
 (***************************************************************************)
-(* A log with one leader and its followers, and three ways to read it:     *)
-(* strong (the leader first has a majority confirm that it still leads:    *)
-(* ReadIndex, Ongaro, "Consensus: Bridging Theory and Practice", 2014,     *)
-(* section 6.4), in a session (any replica that has what the client has    *)
-(* seen; Terry et al., "Session Guarantees for Weakly Consistent           *)
-(* Replicated Data", PDIS 1994), and any (whatever a replica has).         *)
+(* Reads from the replicas of a Raft group: strong (read index; Ongaro,    *)
+(* "Consensus: Bridging Theory and Practice", 2014, section 6.4), in a     *)
+(* session (Terry et al., "Session Guarantees for Weakly Consistent        *)
+(* Replicated Data", PDIS 1994), and any (whatever a replica has applied). *)
 (*                                                                         *)
-(* Elections are simple: each epoch belongs to one replica, which may ask  *)
-(* for it at any time.  It leads when a majority has granted the epoch,    *)
-(* and goes on with the longest log of that majority.                      *)
+(* Raft is used through its guarantees, which specs/raft checks: there is  *)
+(* one sequence of committed writes, each replica applies a prefix of it,  *)
+(* and a confirmed read index covers every write that had ended before.    *)
+(* ReadIndex.tla shows why the last one holds.                             *)
 (*                                                                         *)
-(* A read shows the store as it is after the first n entries of the log.   *)
-(* So a read is that number here.  There are no keys and no values.        *)
-(*                                                                         *)
-(* There are no messages.  They can be lost, late and doubled, so a step   *)
-(* only needs that something was true once, when a message said it.  All   *)
-(* variables of replicas are on their disks, so a crash changes nothing.   *)
-(* Reads that need clocks are in ReadClocks.tla.                           *)
+(* A state of the store is its revision here: there are no keys or values. *)
+(* A reply that was sent may arrive at any time, or never.  Lease reads    *)
+(* and bounded reads need clocks.  They count as "any" here, and           *)
+(* ReadClocks.tla says how stale they can be.                              *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences, FiniteSets
+EXTENDS Naturals
 
 CONSTANTS
     Replica,
-    Writer, StrongReader, SessionReader, AnyReader,  \* clients, by what they do
-    Owner(_),    \* the replica that an epoch belongs to
-    Nobody,      \* has written the entry with which an epoch begins
-    MaxEpoch,    \* bounds
-    MaxLength
+    Client,
+    MaxWrites  \* a bound: how many writes clients invoke
 
 VARIABLES
-    granted,     \* granted[r][e]: how many entries r knew to be committed
-                 \*   when it granted or joined epoch e; 0: it has not
-    line,        \* line[e]: the log of the leader of epoch e, or empty.  An
-                 \*   entry is the epoch in which it was written, and by whom
-    took,        \* took[r][e]: how much of line[e] r has had on its disk
-    said,        \* said[e]: each number of entries that the leader of e has
-                 \*   called committed
-    commit,      \* commit[r]: how much of the log r knows to be committed
-    seen,        \* seen[c]: the token of c: how much of the log it has seen
-    shown,       \* shown[c]: how much of the log its last answer showed
-    asks,        \* the clients that wait for a strong read
-    sure,        \* sure[c]: <<e, r>>: since c asked, r knew no epoch after e
-    offered      \* offered[c]: how much of the log the answers to it show
+    writes,    \* how many writes clients have invoked
+    revision,  \* the revision of the last committed write; 1 without any
+    applied,   \* applied[r]: the revision of the store of r; 0 while r is down
+    latest,    \* the highest revision that any client has seen
+    token,     \* token[c]: the session token of c
+    open,      \* open[c]: the level of its read, "write", or "none"
+    floor,     \* floor[c]: the value of `latest' when the operation began
+    replies    \* replies[c]: the revisions in the replies to its open read
 
-replicas == <<granted, line, took, said, commit>>
-strong == <<asks, sure, offered>>
-vars == <<replicas, seen, shown, strong>>
+clients == <<writes, latest, token, open, floor>>
+vars == <<revision, applied, clients, replies>>
 
-Client == Writer \cup StrongReader \cup SessionReader \cup AnyReader
-Epoch == 1..MaxEpoch
-Position == 0..MaxLength
+Levels == INSTANCE ReadLevels
+
+Kind == Levels!Kind
+Max(m, n) == Levels!Max(m, n)
+Revision == 1..(MaxWrites + 1)
 
 TypeOK ==
-    /\ granted \in [Replica -> [Epoch -> Position]]
-    /\ \A e \in Epoch :
-        /\ line[e] \in Seq([epoch : 1..e, by : Writer \cup {Nobody}])
-        /\ Len(line[e]) <= MaxLength
-    /\ \A r \in Replica, e \in Epoch : took[r][e] \in 0..Len(line[e])
-    /\ said \in [Epoch -> SUBSET Position]
-    /\ commit \in [Replica -> Position]
-    /\ seen \in [Client -> Position]
-    /\ shown \in [Client -> Position]
-    /\ asks \subseteq StrongReader
-    /\ sure \in [Client -> SUBSET (Epoch \X Replica)]
-    /\ offered \in [Client -> SUBSET Position]
-
-\* The first epoch has begun, and all replicas have its first entry.
-First(e) == [epoch |-> e, by |-> Nobody]
-OnlyFirst == [e \in Epoch |-> IF e = 1 THEN 1 ELSE 0]
+    /\ writes \in 0..MaxWrites
+    /\ revision \in Revision
+    /\ applied \in [Replica -> Revision \cup {0}]
+    /\ latest \in Revision \cup {0}
+    /\ token \in [Client -> 0..latest]
+    /\ open \in [Client -> Kind \cup {"none"}]
+    /\ floor \in [Client -> 0..latest]
+    /\ \A c \in Client : replies[c] \subseteq Revision
 
 Init ==
-    /\ granted = [r \in Replica |-> OnlyFirst]
-    /\ line = [e \in Epoch |-> IF e = 1 THEN <<First(1)>> ELSE <<>>]
-    /\ took = [r \in Replica |-> OnlyFirst]
-    /\ said = [e \in Epoch |-> IF e = 1 THEN {1} ELSE {}]
-    /\ commit = [r \in Replica |-> 1]
-    /\ seen = [c \in Client |-> 0]
-    /\ shown = [c \in Client |-> 0]
-    /\ asks = {}
-    /\ sure = [c \in Client |-> {}]
-    /\ offered = [c \in Client |-> {}]
-
-Max(S) == CHOOSE n \in S : \A m \in S : m <= n
-Majority(S) == 2 * Cardinality(S) > Cardinality(Replica)
-
-Last(r) == Max({e \in Epoch : granted[r][e] > 0})
-Leads(e) == line[e] # <<>> /\ Last(Owner(e)) = e
-
-\* Where epoch e begins.
-Opening(e) == CHOOSE n \in DOMAIN line[e] : line[e][n] = First(e)
-
-LogOf(r) == LET e == Max({f \in Epoch : took[r][f] > 0})
-            IN  SubSeq(line[e], 1, took[r][e])
+    /\ Levels!Init
+    /\ writes = 0
+    /\ applied = [r \in Replica |-> 1]
+    /\ replies = [c \in Client |-> {}]
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Elections.                                                              *)
+(* The replicas.                                                           *)
 (***************************************************************************)
-Campaign(r, e) ==
-    /\ Owner(e) = r
-    /\ e > Last(r)
-    /\ granted' = [granted EXCEPT ![r][e] = commit[r]]
-    /\ UNCHANGED <<line, took, said, commit, seen, shown, strong>>
 
-\* From now on r takes nothing from earlier leaders.
-Grant(r, e) ==
-    /\ granted[Owner(e)][e] > 0
-    /\ e > Last(r)
-    /\ granted' = [granted EXCEPT ![r][e] = commit[r]]
-    /\ UNCHANGED <<line, took, said, commit, seen, shown, strong>>
+\* A majority has the next write.  Raft's sessions execute each at most once.
+Commit ==
+    /\ revision <= writes
+    /\ revision' = revision + 1
+    /\ UNCHANGED <<applied, clients, replies>>
 
-\* The log that r had when it granted e: its epoch, and how long it was.
-EpochBefore(r, e) == Max({f \in 1..(e - 1) : took[r][f] > 0})
-IsBehind(r, q, e) ==
-    LET f == EpochBefore(r, e)
-        g == EpochBefore(q, e)
-    IN  f < g \/ (f = g /\ took[r][f] < took[q][g])
+\* r applies committed entries, installs a snapshot, or restarts from its own.
+Apply(r, n) ==
+    /\ applied[r] < n /\ n <= revision
+    /\ applied' = [applied EXCEPT ![r] = n]
+    /\ UNCHANGED <<revision, clients, replies>>
 
-\* The leader of e begins.  A replica in Q has all that was committed before,
-\* and so has the longest log of Q.
-Lead(e, Q) ==
-    LET r == Owner(e)
-        best == CHOOSE q \in Q : \A other \in Q : ~IsBehind(q, other, e)
-        from == EpochBefore(best, e)
-        log == Append(SubSeq(line[from], 1, took[best][from]), First(e))
-        known == Max({granted[q][e] : q \in Q})
-    IN  /\ line[e] = <<>>
-        /\ Last(r) = e
-        /\ r \in Q
-        /\ Majority(Q)
-        /\ \A q \in Q : granted[q][e] > 0
-        /\ Len(log) <= MaxLength
-        /\ line' = [line EXCEPT ![e] = log]
-        /\ took' = [took EXCEPT ![r][e] = Len(log)]
-        /\ said' = [said EXCEPT ![e] = {known}]
-        /\ commit' = [commit EXCEPT ![r] = known]
-        /\ UNCHANGED <<granted, seen, shown, strong>>
+\* The guarantee of a confirmed read index.
+HasReadIndex(c, r) == applied[r] >= floor[c]
+
+HasToken(c, r) == applied[r] >= token[c]
+
+MayReply(c, r) ==
+    CASE open[c] = "strong" -> HasReadIndex(c, r)
+      [] open[c] = "session" -> HasToken(c, r)
+      [] OTHER -> open[c] = "any"
+
+Reply(c, r) ==
+    /\ applied[r] > 0
+    /\ MayReply(c, r)
+    /\ replies' = [replies EXCEPT ![c] = @ \cup {applied[r]}]
+    /\ UNCHANGED <<revision, applied, clients>>
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The log.                                                                *)
+(* The clients.                                                            *)
 (***************************************************************************)
-Write(e, c) ==
-    /\ Leads(e)
-    /\ Len(line[e]) < MaxLength
-    /\ line' = [line EXCEPT ![e] = Append(@, [epoch |-> e, by |-> c])]
-    /\ took' = [took EXCEPT ![Owner(e)][e] = @ + 1]
-    /\ UNCHANGED <<granted, said, commit, seen, shown, strong>>
+Invoke(c, kind) ==
+    /\ open[c] = "none"
+    /\ kind = "write" => writes < MaxWrites
+    /\ writes' = IF kind = "write" THEN writes + 1 ELSE writes
+    /\ open' = [open EXCEPT ![c] = kind]
+    /\ floor' = [floor EXCEPT ![c] = latest]
+    /\ UNCHANGED <<revision, applied, latest, token, replies>>
 
-\* r takes the first n entries of the leader of e, which has called k of them
-\* committed.  They replace the log that r had from an earlier leader.
-Hear(r, e, n, k) ==
-    /\ r # Owner(e)
-    /\ e >= Last(r)
-    /\ n \in took[r][e]..Len(line[e])
-    /\ line[e] # <<>> /\ n >= Opening(e)
-    /\ k \in said[e] /\ k <= n
-    /\ n > took[r][e] \/ k > commit[r]
-    /\ granted' = [granted EXCEPT ![r][e] = IF @ = 0 THEN commit[r] ELSE @]
-    /\ took' = [took EXCEPT ![r][e] = n]
-    /\ commit' = [commit EXCEPT ![r] = Max({@, k})]
-    /\ UNCHANGED <<line, said, seen, shown, strong>>
+End(c) ==
+    /\ open' = [open EXCEPT ![c] = "none"]
+    /\ floor' = [floor EXCEPT ![c] = 0]
+    /\ replies' = [replies EXCEPT ![c] = {}]
+    /\ UNCHANGED <<writes, revision, applied>>
 
-\* A majority has n entries of this epoch's log, its first one among them.
-Commit(e, n) ==
-    /\ Leads(e)
-    /\ n > Max(said[e])
-    /\ n >= Opening(e)
-    /\ Majority({r \in Replica : took[r][e] >= n})
-    /\ said' = [said EXCEPT ![e] = @ \cup {n}]
-    /\ commit' = [commit EXCEPT ![Owner(e)] = n]
-    /\ UNCHANGED <<granted, line, took, seen, shown, strong>>
+\* A stale reply does not set the session back.
+Merge(old, n) == Max(old, n)
+
+\* A write is committed after all that had ended before it began.
+Return(c, n) ==
+    /\ IF open[c] = "write"
+       THEN n > Max(floor[c], 1) /\ n <= revision
+       ELSE n \in replies[c]
+    /\ latest' = Max(latest, n)
+    /\ token' = [token EXCEPT ![c] = Merge(@, n)]
+    /\ End(c)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* An answer of replica r reaches its client c.  It shows the first n      *)
-(* entries: those that r knew to be committed when it answered.            *)
+(* Faults.                                                                 *)
 (***************************************************************************)
-Show(c, n) ==
-    /\ shown' = [shown EXCEPT ![c] = n]
-    /\ seen' = [seen EXCEPT ![c] = Max({@, n})]
-
-\* c learns that its write is entry n.
-Written(c, r, n) ==
-    /\ n <= commit[r]
-    /\ LogOf(r)[n].by = c
-    /\ n > seen[c]
-    /\ Show(c, n)
-    /\ UNCHANGED <<replicas, strong>>
-
-\* c sends its token with the read, and r answers when it has as much.
-ReadSession(c, r, n) ==
-    /\ n <= commit[r]
-    /\ n >= seen[c]
-    /\ Show(c, n)
-    /\ UNCHANGED <<replicas, strong>>
-
-ReadAny(c, r, n) ==
-    /\ n <= commit[r]
-    /\ Show(c, n)
-    /\ UNCHANGED <<replicas, strong>>
+GiveUp(c) ==
+    /\ open[c] # "none"
+    /\ End(c)
+    /\ UNCHANGED <<latest, token>>
 
 \* A client that crashes comes back with an empty token.
 Forget(c) ==
-    /\ seen' = [seen EXCEPT ![c] = 0]
-    /\ UNCHANGED <<replicas, shown, strong>>
+    /\ End(c)
+    /\ token' = [token EXCEPT ![c] = 0]
+    /\ UNCHANGED latest
+
+Crash(r) ==
+    /\ applied' = [applied EXCEPT ![r] = 0]
+    /\ UNCHANGED <<revision, clients, replies>>
 
 ----------------------------------------------------------------------------
-(***************************************************************************)
-(* Strong reads.                                                           *)
-(***************************************************************************)
-AskStrong(c) ==
-    /\ c \notin asks
-    /\ asks' = asks \cup {c}
-    /\ UNCHANGED <<replicas, seen, shown, sure, offered>>
-
-\* Before an entry of its own is committed, a leader does not know how much
-\* is.
-Knows(e) == line[e] # <<>> /\ Max(said[e]) >= Opening(e)
-
-\* The leader of e asks whether it still leads, and r knows no later epoch.
-Confirm(c, e, r) ==
-    /\ c \in asks
-    /\ r # Owner(e)
-    /\ line[e] # <<>>
-    /\ e >= Last(r)
-    /\ sure' = [sure EXCEPT ![c] = @ \cup {<<e, r>>}]
-    /\ UNCHANGED <<replicas, seen, shown, asks, offered>>
-
-Offer(c, e) ==
-    /\ c \in asks
-    /\ Leads(e)
-    /\ Knows(e)
-    /\ Majority({r \in Replica : <<e, r>> \in sure[c] \/ r = Owner(e)})
-    /\ offered' = [offered EXCEPT ![c] = @ \cup {Max(said[e])}]
-    /\ UNCHANGED <<replicas, seen, shown, asks, sure>>
-
-EndStrong(c) ==
-    /\ asks' = asks \ {c}
-    /\ sure' = [sure EXCEPT ![c] = {}]
-    /\ offered' = [offered EXCEPT ![c] = {}]
-
-ReadStrong(c, n) ==
-    /\ n \in offered[c]
-    /\ Show(c, n)
-    /\ EndStrong(c)
-    /\ UNCHANGED replicas
-
-GiveUp(c) ==
-    /\ c \in asks
-    /\ EndStrong(c)
-    /\ UNCHANGED <<replicas, seen, shown>>
-
-----------------------------------------------------------------------------
-Elect == \E e \in Epoch :
-    \/ \E r \in Replica : Campaign(r, e) \/ Grant(r, e)
-    \/ \E Q \in SUBSET Replica : Lead(e, Q)
-
-Replicate == \E e \in Epoch :
-    \/ \E c \in Writer : Write(e, c)
-    \/ \E n \in DOMAIN line[e] :
-        \/ Commit(e, n)
-        \/ \E r \in Replica, k \in said[e] : Hear(r, e, n, k)
-
-Read ==
-    \/ \E r \in Replica : \E n \in 1..Len(LogOf(r)) :
-        \/ \E c \in Writer : Written(c, r, n)
-        \/ \E c \in SessionReader : ReadSession(c, r, n)
-        \/ \E c \in AnyReader : ReadAny(c, r, n)
-    \/ \E c \in StrongReader :
-        \/ AskStrong(c) \/ GiveUp(c)
-        \/ \E n \in offered[c] : ReadStrong(c, n)
-        \/ \E e \in Epoch :
-            Offer(c, e) \/ \E r \in Replica : Confirm(c, e, r)
-
-Next == Elect \/ Replicate \/ Read \/ \E c \in Client : Forget(c)
+Next ==
+    \/ Commit
+    \/ \E r \in Replica, n \in 1..revision : Apply(r, n)
+    \/ \E c \in Client :
+        \/ \E kind \in Kind : Invoke(c, kind)
+        \/ \E r \in Replica : Reply(c, r)
+        \/ \E n \in 1..revision : Return(c, n)
+    \/ \E c \in Client : GiveUp(c) \/ Forget(c)
+    \/ \E r \in Replica : Crash(r)
 
 Spec == Init /\ [][Next]_vars
+
+Fairness ==
+    /\ \A r \in Replica : WF_vars(Apply(r, revision))
+    /\ \A c \in Client :
+        /\ \A r \in Replica : WF_vars(Reply(c, r))
+        /\ WF_vars(\E n \in replies[c] : Return(c, n))
+
+FairSpec == Spec /\ Fairness
+
+----------------------------------------------------------------------------
+\* No replica shows a write that is not committed, and so may be rolled back.
+PrefixOnlyInv == \A r \in Replica : applied[r] <= revision
+
+\* A strong read shows all that any client had seen before it began.
+LinReadInv ==
+    \A c \in Client : open[c] = "strong" => \A n \in replies[c] : n >= floor[c]
+
+\* A session read shows all that its client has written or read: read your
+\* writes, and monotonic reads.
+SessionReadInv ==
+    \A c \in Client :
+        open[c] = "session" => \A n \in replies[c] : n >= token[c]
+
+RefinesReadLevels == Levels!Spec
+
+\* When writes and crashes stop, all replicas show the same.
+EventualConvergenceProp == <>[](\A r \in Replica : applied[r] = revision)
+
+ReadsEndProp ==
+    \A c \in Client : open[c] \in Kind \ {"write"} ~> open[c] = "none"
+
+\* Expected to fail: without a session, a client can see less than before.
+DebugAnyGoesOn == \A c \in Client : \A n \in replies[c] : n >= token[c]
 
 ============================================================================

@@ -1,78 +1,72 @@
 ----------------------------- MODULE ReadLevels -----------------------------
 (***************************************************************************)
-(* The promise to readers.  There is one log, which only grows.  An answer *)
-(* shows the log up to some entry, and the level says how early that entry *)
-(* may be:                                                                 *)
-(*   strong    not before the last one that any client had seen when the   *)
-(*             read began;                                                 *)
-(*   session   not before the last one that this client has seen;          *)
-(*   any       at any place.                                               *)
+(* What clients are guaranteed.  The store goes through one sequence of    *)
+(* states, numbered by their revision.  A read shows one of them, and its  *)
+(* level says how early that one may be:                                   *)
+(*   strong    not before any revision that a client had seen when the     *)
+(*             read began (linearizable);                                  *)
+(*   session   not before any revision that this client has seen;          *)
+(*   any       any revision (a consistent prefix).                         *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences
+EXTENDS Naturals
 
-CONSTANTS Writer, StrongReader, SessionReader, AnyReader
+CONSTANT Client
 
 VARIABLES
-    log,
-    seen,     \* seen[c]: how much of the log c has seen
-    shown,    \* shown[c]: how much of it the last answer to c showed
-    floor     \* floor[c]: how much a strong read of c must show, or 0: none
+    revision,  \* the revision of the last committed write
+    latest,    \* the highest revision that any client has seen
+    token,     \* token[c]: the highest revision that c has seen in its session
+    open,      \* open[c]: the level of its read, "write", or "none"
+    floor      \* floor[c]: the value of `latest' when the operation began
 
-vars == <<log, seen, shown, floor>>
+vars == <<revision, latest, token, open, floor>>
 
-Client == DOMAIN seen
-Max(S) == CHOOSE n \in S : \A m \in S : m <= n
+Kind == {"write", "strong", "session", "any"}
+Max(m, n) == IF m > n THEN m ELSE n
 
 Init ==
-    /\ Len(log) = 1
-    /\ seen = [c \in Client |-> 0]
-    /\ shown = [c \in Client |-> 0]
-    /\ floor = [c \in StrongReader |-> 0]
+    /\ revision = 1 /\ latest = 0
+    /\ token = [c \in Client |-> 0]
+    /\ open = [c \in Client |-> "none"]
+    /\ floor = [c \in Client |-> 0]
 
-\* The log gets longer, and what was in it stays.
-Grow ==
-    /\ log = SubSeq(log', 1, Len(log))
-    /\ UNCHANGED <<seen, shown, floor>>
+Commit == revision' = revision + 1 /\ UNCHANGED <<latest, token, open, floor>>
 
-Show(c, n) ==
-    /\ n <= Len(log)
-    /\ shown' = [shown EXCEPT ![c] = n]
-    /\ seen' = [seen EXCEPT ![c] = Max({@, n})]
-    /\ UNCHANGED log
+Invoke(c, kind) ==
+    /\ open[c] = "none"
+    /\ open' = [open EXCEPT ![c] = kind]
+    /\ floor' = [floor EXCEPT ![c] = latest]
+    /\ UNCHANGED <<revision, latest, token>>
 
-\* A write comes after all that its client had seen.
-Written(c, n) ==
-    log[n].by = c /\ n > seen[c] /\ Show(c, n) /\ UNCHANGED floor
-ReadSession(c, n) == n >= seen[c] /\ Show(c, n) /\ UNCHANGED floor
-ReadAny(c, n) == Show(c, n) /\ UNCHANGED floor
-
-AskStrong(c) ==
-    /\ \E n \in 1..Len(log) :
-        /\ \A d \in Client : seen[d] <= n
-        /\ floor' = [floor EXCEPT ![c] = n]
-    /\ UNCHANGED <<log, seen, shown>>
-ReadStrong(c, n) ==
-    /\ floor[c] > 0
-    /\ n >= floor[c]
-    /\ Show(c, n)
+End(c) ==
+    /\ open' = [open EXCEPT ![c] = "none"]
     /\ floor' = [floor EXCEPT ![c] = 0]
-GiveUp(c) ==
-    /\ floor' = [floor EXCEPT ![c] = 0]
-    /\ UNCHANGED <<log, seen, shown>>
+    /\ UNCHANGED revision
 
-Forget(c) ==
-    /\ seen' = [seen EXCEPT ![c] = 0]
-    /\ UNCHANGED <<log, shown, floor>>
+Least(c) ==
+    CASE open[c] = "write" -> floor[c] + 1
+      [] open[c] = "strong" -> floor[c]
+      [] open[c] = "session" -> token[c]
+      [] OTHER -> 1
+
+Return(c, n) ==
+    /\ open[c] # "none"
+    /\ n >= Least(c)
+    /\ latest' = Max(latest, n)
+    /\ token' = [token EXCEPT ![c] = Max(@, n)]
+    /\ End(c)
+
+GiveUp(c) == End(c) /\ UNCHANGED <<latest, token>>
+
+\* A client crashes, and its session ends.
+Forget(c) == End(c) /\ token' = [token EXCEPT ![c] = 0] /\ UNCHANGED latest
 
 Next ==
-    \/ Grow
-    \/ \E c \in Client : Forget(c)
-    \/ \E n \in 1..Len(log) :
-        \/ \E c \in Writer : Written(c, n)
-        \/ \E c \in SessionReader : ReadSession(c, n)
-        \/ \E c \in AnyReader : ReadAny(c, n)
-        \/ \E c \in StrongReader : ReadStrong(c, n)
-    \/ \E c \in StrongReader : AskStrong(c) \/ GiveUp(c)
+    \/ Commit
+    \/ \E c \in Client :
+        \/ \E kind \in Kind : Invoke(c, kind)
+        \/ \E n \in 1..revision : Return(c, n)
+        \/ GiveUp(c) \/ Forget(c)
 
 Spec == Init /\ [][Next]_vars
 

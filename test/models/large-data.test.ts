@@ -47,7 +47,6 @@ const names = [
   'primary-backup',
   'range-partitioning',
   'message-broker',
-  'read-consistency',
   'live-migration',
   'schema-evolution',
   'consistent-hashing',

@@ -1,12 +1,11 @@
-/** Options, keys and values come from strangers. */
+/** The options, any text as keys and values, and groups of other sizes than the model's. */
 import { describe, expect, test } from 'vitest';
-import { arrive, loseAll } from '../../../harness/conformance/moves.ts';
+import { played, work } from '../../../harness/conformance/moves.ts';
+import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { readConsistency } from '../../../impl/read-consistency/read-consistency.ts';
-import { leads, type Replica } from '../../../impl/read-consistency/replica.ts';
-import { mapping } from '../../../models/read-consistency/mapping.ts';
+import { smallRaft } from '../../../models/read-consistency/scopes.ts';
 import { elect, put, read } from '../../../models/read-consistency/workload.ts';
-import { PlainStage } from '../../stage.ts';
 
 const nodes = { replicas: ['r1', 'r2', 'r3'], clients: ['alice'] };
 
@@ -25,72 +24,39 @@ describe('the options', () => {
   });
 });
 
+/** The outputs of the calls. Only the clients and the replicas `among` can be reached. */
+function outputs(replicas: readonly string[], calls: readonly Event[], among = replicas) {
+  const protocol = readConsistency({ ...nodes, replicas, raft: smallRaft });
+  const [all, some] = [work(...replicas), work('alice', ...among)];
+  const moves = [all, elect('r1'), all, ...calls.flatMap((call) => [call, some])];
+  const run = played(createWorld(protocol, { strict: true }), moves);
+  if (typeof run === 'string') throw new Error(run);
+  return run.world.history.map(({ outcome }) => outcome?.type === 'ok' && outcome.output);
+}
+
 test('any text may be a key or a value, and all keys are read in one state', () => {
-  const texts = ['', ' ', 'constructor', '__proto__', 'Schloß\n', '\u{1f600}'];
-  const stage = new PlainStage(createWorld(readConsistency(nodes), { strict: true }), mapping);
+  const texts = ['', ' ', 'revision', '__proto__', 'Schloß\n', '\u{1f600}'];
   const calls = [
     ...texts.map((text) => put('alice', text, text)),
     read('alice', 'strong', 'r1', texts),
   ];
-  for (const call of calls) {
-    stage.take(call);
-    for (;;) {
-      const [message] = stage.world.network.inFlight;
-      if (message === undefined) break;
-      stage.take({ type: 'deliver', message });
-    }
-  }
-  const last = stage.outcomes().at(-1);
-  expect(last).toBe(`alice ${JSON.stringify({ at: 7, values: texts })}`);
+  expect(outputs(nodes.replicas, calls).at(-1)).toEqual({ at: 7, values: texts });
+});
+
+test('a write of null deletes the key', () => {
+  const remove = { ...put('alice', ''), operation: { type: 'put', key: 'x', value: null } };
+  const calls = [put('alice', 'a'), remove, read('alice', 'strong')];
+  expect(outputs(nodes.replicas, calls).at(-1)).toEqual({ at: 3, values: [null] });
 });
 
 test('one replica alone is a majority', () => {
-  const alone = readConsistency({ ...nodes, replicas: ['r1'] });
-  const stage = new PlainStage(createWorld(alone, { strict: true }), mapping);
-  for (const call of [
-    put('alice', 'a'),
-    read('alice', 'strong'),
-    read('alice', 'lease'),
-    elect('r1'),
-    read('alice', 'strong'),
-  ]) {
-    stage.take(call);
-    stage.settle();
-  }
-  const answers = [2, 2, 3].map((at) => `alice {"at":${at},"values":["a"]}`);
-  expect(stage.outcomes().slice(1)).toEqual(answers);
+  const levels = ['strong', 'lease', 'lease', 'bounded'] as const;
+  const calls = [put('alice', 'a'), ...levels.map((level) => read('alice', level))];
+  expect(outputs(['r1'], calls).slice(1)).toEqual(levels.map(() => ({ at: 2, values: ['a'] })));
 });
 
-test('of five replicas, two followers must have a write, and two must grant an epoch', () => {
-  const replicas = ['r1', 'r2', 'r3', 'r4', 'r5'];
-  const five = readConsistency({ ...nodes, replicas, leaseTicks: 0 });
-  const stage = new PlainStage(createWorld(five, { strict: true }), mapping);
-  const play = (...moves: ReturnType<typeof arrive>) => {
-    for (const move of moves) for (const event of move(stage.world)) stage.take(event);
-  };
-  stage.take(put('alice', 'a'));
-  play(...arrive('Put', 'Append r2', 'Appended r2'));
-  expect(stage.world.network.inFlight.some(({ type }) => type === 'Written')).toBe(false);
-  play(...arrive('Append r3', 'Appended r3', 'Written'));
-  expect(stage.outcomes()).toEqual(['alice {"at":2}']);
-  const leadsNow = () => leads(stage.world.nodes.get('r5')?.state as Replica);
-  stage.take(elect('r5'));
-  play(...arrive('Campaign r4', 'Granted r4'));
-  expect(leadsNow()).toBe(false);
-  play(...arrive('Campaign r2', 'Granted r2'));
-  expect(leadsNow()).toBe(true);
-});
-
-test('a grant of an earlier epoch does not count for a later one', () => {
-  const replicas = ['r1', 'r2', 'r3', 'r4', 'r5'];
-  const five = readConsistency({ ...nodes, replicas, leaseTicks: 0 });
-  const stage = new PlainStage(createWorld(five, { strict: true }), mapping);
-  const play = (...moves: ReturnType<typeof arrive>) => {
-    for (const move of moves) for (const event of move(stage.world)) stage.take(event);
-  };
-  stage.take(elect('r5'));
-  play(...arrive('Campaign r4', 'Granted r4'), loseAll);
-  stage.take(elect('r5'));
-  play(...arrive('Campaign r2', 'Granted r2'));
-  expect(leads(stage.world.nodes.get('r5')?.state as Replica)).toBe(false);
+test.each(['strong', 'lease'] as const)('of five replicas, a %s read needs three', (level) => {
+  const five = ['r1', 'r2', 'r3', 'r4', 'r5'];
+  const among = (count: number) => outputs(five, [read('alice', level)], five.slice(0, count));
+  expect([among(2), among(3)]).toEqual([[false], [{ at: 1, values: [null] }]]);
 });

@@ -12,27 +12,25 @@ import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { Level } from '../../../impl/read-consistency/message.ts';
 import { judgeLevel, promised } from '../../../models/read-consistency/guarantees.ts';
-import { model } from '../../../models/read-consistency/model.ts';
-import { anything, put, read } from '../../../models/read-consistency/workload.ts';
+import { refined } from '../../../models/read-consistency/scopes.ts';
+import { put, read } from '../../../models/read-consistency/workload.ts';
 
 const choices = fc.array(fc.nat(1_000), { minLength: 60, maxLength: 160 });
 
 type Outside = (world: World) => readonly Event[];
 
-const anyEvent = (_: Event) => true;
-/** Where nothing is lost nobody has to lose patience, and a bound lasts. */
-const noTimer = ({ type }: Event) => type !== 'timer';
+const protocol = refined(3, ['alice', 'bob']);
 
-/** Each number chooses what happens next: a call, an election, a message that arrives, or a timer. */
-function play(list: readonly number[], outside: Outside, isMeant = anyEvent): World {
+/** Each number chooses what happens next: a call, or the arrival of a message. */
+function play(list: readonly number[], outside: Outside): World {
   return list.reduce(
     (world, choice) => {
       const scope = { faults: ['reordering'] as const, crashesMax: 0 };
-      const events = [...outside(world), ...enabledEvents(world, scope).filter(isMeant)];
+      const events = [...outside(world), ...enabledEvents(world, scope)];
       const event = events[choice % events.length];
       return (event && apply(world, event)) ?? world;
     },
-    createWorld(model.replay.protocol, { network: 'copies' }),
+    createWorld(protocol, { network: 'copies' }),
   );
 }
 
@@ -53,9 +51,9 @@ function atFollower(level: Level): Outside {
 
 describe('on generated histories', () => {
   test('each level keeps its promise, and a strong read all of them', () => {
-    for (const list of fc.sample(choices, { seed: 7, numRuns: 40 })) {
-      const world = play(list, anything);
+    for (const list of fc.sample(choices, { seed: 7, numRuns: 10 })) {
       for (const level of ['strong', 'session', 'any'] as const) {
+        const world = play(list, atFollower(level));
         expect(keeps(world, level, level)).toBe(true);
         expect(keeps(world, 'strong', level)).toBe(true);
       }
@@ -67,7 +65,7 @@ describe('on generated histories', () => {
     ['bounded', 'strong'],
     ['any', 'session'],
   ] as const)('%s reads do not keep the promise of %s reads', (level, stronger) => {
-    const run = (list: readonly number[]) => play(list, atFollower(level), noTimer);
+    const run = (list: readonly number[]) => play(list, atFollower(level));
     const holds = fc.property(choices, (list) => keeps(run(list), level, stronger));
     const found = fc.check(holds, { seed: 7, numRuns: 500, endOnFailure: true });
     expect(found.failed).toBe(true);

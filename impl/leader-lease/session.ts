@@ -1,12 +1,20 @@
 /**
- * A session is an attempt to lead. A client has at most one for each lock. It counts time in beats, from its last request that
+ * A session is an attempt to lead. A client has at most one for each lock. It counts time in beats (renewal periods), from its last request that
  * the store has answered. The store began to count later, so the session stops before its lease ends for the store.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
-import { cancelTimer, send, setTimer } from '../lib/effects.ts';
-import type { NodeId, Step } from '../protocol.ts';
-import { type LeaseEffect, type MessageOf, type Request, type Setting, ticks } from './message.ts';
+import { cancelTimer, complete, setTimer } from '../lib/effects.ts';
+import type { NodeId, Step, Time } from '../protocol.ts';
+import {
+  type LeaseEffect,
+  type Message,
+  type MessageOf,
+  type Request,
+  type Setting,
+  sendTo,
+  ticks,
+} from './message.ts';
 
 export interface Session {
   /** The request with which it began. Its number identifies the session. */
@@ -15,6 +23,8 @@ export interface Session {
   readonly token: number;
   /** False while it waits for the token. */
   readonly leads: boolean;
+  /** When it asked for the token, on the monotonic clock. */
+  readonly since: number;
   /** How many beats have passed since it asked for the token. */
   readonly beat: number;
   /** The beat at which it sent the last request that was answered. */
@@ -30,15 +40,21 @@ export interface Client {
   readonly sessions: ReadonlyMap<string, Session>;
   /** The request that waits for an answer. */
   readonly request: Request | undefined;
+  /** The lock of the open `watch`. */
+  readonly watched: string | undefined;
 }
 
 export type ClientStep = Step<Client, LeaseEffect>;
 
 /** The store says that the lease before this one is over. The time of the lease begins here.
  *  @spec LeaderLease!Ask */
-export function ask(state: Client, look: MessageOf<'Look'>, token: number): ClientStep | undefined {
+export function ask(
+  state: Client,
+  { look, token }: Pick<Session, 'look' | 'token'>,
+  now: Time,
+): ClientStep | undefined {
   if (look.past >= token) return undefined;
-  const session: Session = { look, token, leads: false, beat: 0, heard: 0 };
+  const session: Session = { look, token, leads: false, since: now.monotonic, beat: 0, heard: 0 };
   return { state: withSession(state, look.lock, session), effects: [nextBeat(look.lock)] };
 }
 
@@ -56,38 +72,37 @@ export function giveUp(state: Client, lock: string): ClientStep | undefined {
   return stop(state, lock);
 }
 
-/** @spec LeaderLease!Stop */
+/** A caller that watches the lease is told.
+ *  @spec LeaderLease!Stop */
 export function stop(state: Client, lock: string): ClientStep {
-  return {
-    state: { ...state, sessions: without(state.sessions, lock) },
-    effects: [cancelTimer(beatOf(lock))],
-  };
+  const next = { ...state, sessions: without(state.sessions, lock) };
+  const cancel = cancelTimer(beatOf(lock));
+  if (state.watched !== lock) return { state: next, effects: [cancel] };
+  const told = complete({ type: 'ok', output: false });
+  return { state: { ...next, watched: undefined }, effects: [cancel, told] };
 }
 
-/** A beat has passed. Returns undefined if that was the last one of the lease.
- *  @spec SteadyClocks!Tick */
-export function tick(state: Client, lock: string): ClientStep | undefined {
+/** A beat has passed. Returns undefined if that was the last one of the lease. */
+export function tick(state: Client, lock: string, now: Time): ClientStep | undefined {
   const session = state.sessions.get(lock);
   if (session === undefined) return undefined;
-  const beat = session.beat + 1;
+  const beat = Math.max(session.beat + 1, beatAt(session, now));
   if (beat - session.heard >= state.setting.beats) return undefined;
   return { state: withSession(state, lock, { ...session, beat }), effects: [nextBeat(lock)] };
 }
 
-/** It asks with every beat, so a few requests may be lost.
- *  @spec SteadyClocks!Renew */
+/** It asks with every beat, so a few requests may be lost. */
 export function renew(state: Client, lock: string): ClientStep | undefined {
   const session = state.sessions.get(lock);
   if (!session?.leads) return undefined;
   const { token, beat } = session;
   if (beat > state.setting.renewalsMax) return undefined;
   const { self: source, setting } = state;
-  const request = send({ type: 'Renew', source, dest: setting.store, lock, token, beat });
-  return { state, effects: [request] };
+  const request: Message = { type: 'Renew', source, dest: setting.store, lock, token, beat };
+  return { state, effects: sendTo(setting, request) };
 }
 
-/** The renewed lease counts from the request. Answers may overtake each other.
- *  @spec SteadyClocks!GoOn */
+/** The renewed lease counts from the request. Answers may overtake each other. */
 export function goOn(
   state: Client,
   { lock, token, beat }: MessageOf<'Renewed'>,
@@ -99,8 +114,14 @@ export function goOn(
 }
 
 /** At least so many ticks are left, by the leader's own clock. The current beat may be almost over, so it does not count. */
-export function timeLeft({ beats }: Setting, { beat, heard }: Session): number {
-  return (beats - 1 - (beat - heard)) * ticks.beat;
+export function timeLeft({ beats }: Setting, session: Session, now: Time): number {
+  const beat = Math.max(session.beat, beatAt(session, now));
+  return (beats - 1 - (beat - session.heard)) * ticks.beat;
+}
+
+/** After a pause the clock is ahead of the timer. */
+function beatAt({ since }: Session, now: Time): number {
+  return Math.floor((now.monotonic - since) / ticks.beat);
 }
 
 function withSession(state: Client, lock: string, session: Session): Client {

@@ -9,6 +9,7 @@ export const leaderLeaseShapes = {
     acquire: { lock: name, waits: optional(flag) },
     release: { lock: name, token: integer() },
     write: { lock: name, token: integer(), value: text(), ticks: optional(integer()) },
+    watch: { lock: name, token: integer() },
     read: { lock: name, token: optional(integer()) },
   }),
   inputs: giveUp,

@@ -18,6 +18,7 @@ export const fencedLocks: SequentialObject<FencingLockState, Operation, FencingL
   name: 'fenced locks',
   initial: lockWithStore.initial,
   apply(state, input) {
+    if (input.type === 'watch') return [{ state, output: false }];
     if (input.type === 'read' && input.token !== undefined) {
       const { token } = input;
       if (token < state.seen) return [{ state, output: false }];
@@ -32,7 +33,11 @@ export const fencedLocks: SequentialObject<FencingLockState, Operation, FencingL
   key: lockWithStore.key,
   partition: ({ lock }) => lock,
   isRead: (input, output) =>
-    (input.type !== 'read' || input.token === undefined) &&
-    (output === false || lockWithStore.isRead?.(known(input), output) === true),
-  describe: (input, output, outcome) => lockWithStore.describe(known(input), output, outcome),
+    input.type === 'watch' ||
+    ((input.type !== 'read' || input.token === undefined) &&
+      (output === false || lockWithStore.isRead?.(known(input), output) === true)),
+  describe: (input, output, outcome) =>
+    input.type === 'watch'
+      ? `watch ${input.token}`
+      : lockWithStore.describe(known(input), output, outcome),
 };

@@ -1,15 +1,18 @@
 /** The soak: clients compete for a few locks, use them for a while, and release them. Some answers to renewals come late. */
-import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
+import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
 import { leaderLease } from '../../impl/leader-lease/leader-lease.ts';
 import { type Operation, ticks } from '../../impl/leader-lease/message.ts';
+import type { StoreReplica } from '../../impl/leader-lease/replicated-store.ts';
 import type { Client } from '../../impl/leader-lease/session.ts';
+import { electionTicks } from '../../impl/raft/server.ts';
+import { clients, nodes, replicas, smallRaft } from './settings.ts';
 
 interface Setting {
   readonly locks: number;
   readonly beats: number;
+  readonly replicated: boolean;
 }
 
-const clients = ['alice', 'bob', 'carol'];
 const thinkTicks = 3;
 /** An acquisition takes two round trips, and a message at most one tick. */
 const callTicks = 4;
@@ -32,9 +35,32 @@ function load({ client, state, setting, random, sequence }: SoakClientView<Setti
 /** A call that waits for a lock gives up, and the next one succeeds. The service promises no more: there is no queue. */
 const serviceTicks = giveUpTicks + ticks.retry + 2 * (thinkTicks + callTicks);
 
+/** On Raft, each of two requests waits for a round trip and two syncs. */
+const commitTicks = 8;
+/** An election timeout of up to twice the least passes, and one election may be split. */
+const raftTicks = ({ replicated }: Setting): number =>
+  replicated ? 2 * (2 * electionTicks + commitTicks) + commitTicks : 0;
+/** A request goes to three replicas, and its entry and its commit go to two followers, which acknowledge them. */
+const raftFactor = ({ replicated }: Setting): number => (replicated ? (3 + 8 + 1) / 2 : 1);
+const heartbeatsPerTick = ({ replicated }: Setting): number =>
+  replicated ? 4 / smallRaft.heartbeatTicks : 0;
+
+/** A store of one node does not survive its own failure, so there the fault hits a client. */
+function storeLeaderOrClients({ setting, state }: SoakView<Setting>): readonly string[] {
+  const group = setting.replicated ? [nodes.store, ...replicas] : [];
+  const leaders = group.filter((node) => state<StoreReplica>(node)?.host.store !== undefined);
+  return leaders.length > 0 ? leaders : clients;
+}
+
 export const soak = defineSoak({
-  draw: (fc) => fc.record({ locks: fc.constantFrom(1, 2, 3), beats: fc.constantFrom(3, 4) }),
-  cluster: ({ beats }) => leaderLease({ store: 'store', storage: 'storage', clients, beats }),
+  draw: (fc) =>
+    fc.record({
+      locks: fc.constantFrom(1, 2, 3),
+      beats: fc.constantFrom(3, 4),
+      replicated: fc.boolean(),
+    }),
+  cluster: ({ beats, replicated }) =>
+    leaderLease({ ...nodes, clients, beats, ...(replicated && { replicas, raft: smallRaft }) }),
   // A late answer may arrive in its client's next session.
   delayTicks: ({ type }) => (type === 'Renewed' ? [0.5, 2 * ticks.beat] : [0.5, 1]),
   load,
@@ -45,17 +71,21 @@ export const soak = defineSoak({
   survives: [
     { kind: 'node down', among: clients },
     { kind: 'node isolated', among: clients },
+    { name: 'the leader of the store is down', kind: 'node down', among: storeLeaderOrClients },
   ],
   recoversFrom: ['node down', 'all down', 'network outage'],
   bounds: {
-    recoveryTicks: serviceTicks,
+    recoveryTicks: (setting) => serviceTicks + raftTicks(setting),
     // Every client may be waiting for the lease of the failed one.
-    failoverTicks: ({ beats }) => (beats + 1) * ticks.beat + serviceTicks,
+    failoverTicks: (setting) =>
+      (setting.beats + 1) * ticks.beat + serviceTicks + raftTicks(setting),
     starvationTicks: { waived: 'waiting clients do not queue, so the lock is not fair' },
     // An acquisition, and the repeated requests of the two clients that may wait meanwhile.
-    messagesPerOperation: 4 + (2 * (thinkTicks + callTicks)) / ticks.retry,
+    messagesPerOperation: (setting) =>
+      raftFactor(setting) * (4 + (2 * (thinkTicks + callTicks)) / ticks.retry),
     // Leaders go on renewing.
-    messagesPerTickAtRest: ({ locks }) => (2 * locks + 1) / ticks.beat,
+    messagesPerTickAtRest: (setting) =>
+      (raftFactor(setting) * (2 * setting.locks + 1)) / ticks.beat + heartbeatsPerTick(setting),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -1,7 +1,7 @@
 /**
  * Hybrid logical clocks (Kulkarni et al., OPODIS 2014): the largest physical time that a process knows of, and a count of
  * the events for which that time stood still. They are ordered like Lamport's clocks, and stay near to real time as long as
- * nobody believes a clock that is wrong.
+ * no process accepts the time of a faulty clock.
  */
 export interface HybridTime {
   /** In milliseconds, as physical clocks show it. */
@@ -21,7 +21,7 @@ export interface PhysicalClock {
   readonly driftMax: number;
 }
 
-/** No right clock can show it yet. What becomes of the message is for the caller to decide. */
+/** No correct clock can show this time yet. What becomes of the message is for the caller to decide. */
 export function isTooFar(heard: HybridTime, { now, driftMax }: PhysicalClock): boolean {
   return heard.time > now + driftMax;
 }

@@ -1,6 +1,6 @@
 /**
  * Lamport's clocks (CACM 1978): what happened before has an earlier time. The converse is not true, which vector clocks are
- * for. With the name of its process a time is a ticket, and tickets are in one order that everybody agrees on.
+ * for. With the name of its process a time is a ticket, and tickets are in one total order.
  */
 import type { NodeId } from '../protocol.ts';
 
@@ -14,7 +14,7 @@ export interface Ticket {
   readonly process: NodeId;
 }
 
-/** Equal times are told apart by name: else two could both be the first. */
+/** Ties are broken by name; otherwise two requests could both be the first. */
 export function isBefore(one: Ticket, other: Ticket): boolean {
   return one.time < other.time || (one.time === other.time && one.process < other.process);
 }

@@ -1,6 +1,6 @@
 /**
- * One end of a link that is a queue, over a network that loses, doubles and reorders. Letters are numbered. They are kept
- * and sent again until the other end has them, and it takes them in order. lock-program.ts buffers those that come early.
+ * One end of a reliable FIFO link, over a network that loses, duplicates and reorders (OrderedLink.tla). Its messages, the letters,
+ * are numbered and retransmitted until they are acknowledged, and taken in order. lock-program.ts buffers those that come early.
  */
 import type { Letter } from './message.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A process as its driver sees it. An event is on disk before anybody hears of it. A process that comes back knows all that it
- * knew. It first gives back every lock that it held or waited for, since the client that wanted them has died with it.
+ * A process as its driver sees it. An event is on disk before any message reveals it, so a process that restarts
+ * recovers its state. It first gives back every lock that it held or waited for, since the client that wanted them has died with it.
  */
 import { send } from '../lib/effects.ts';
 import { forEachItem } from '../lib/steps.ts';

@@ -2,9 +2,10 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { lockByTickets } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { linkMapping } from './link-mapping.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, timed } from './properties.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { driftMax, pair, three } from './scopes.ts';
@@ -26,6 +27,7 @@ export const model = defineModel({
     { file: 'MCLamportMutexLiveness.cfg', expect: ok(96, 326, 16) },
     { file: 'MCLamportMutexRefine.cfg', expect: ok(131, 511, 11) },
     { file: 'MCLamportMutexThreeLarge.cfg', expect: ok(47_906, 267_218, 25) },
+    { file: 'MCOrderedLink.cfg', expect: ok(91, 937, 14) },
     { file: 'MCVectorClock.cfg', expect: ok(425, 2258, 7) },
     { file: 'MCHybridClock.cfg', expect: ok(947, 5871, 12) },
     { file: 'MCHybridClockWrong.cfg', expect: ok(2349, 22_154, 12) },
@@ -43,6 +45,11 @@ export const model = defineModel({
     },
   ],
   mapping,
+  mappings: [{ mapping: linkMapping, config: 'MCOrderedLinkReplay.cfg' }],
+  fairness: {
+    waived: { Release: 'the workload ends, and a client may keep its lock' },
+    retransmits: true,
+  },
   replay: {
     config: 'MCLamportMutexReplay.cfg',
     protocol: three,
@@ -79,6 +86,7 @@ export const model = defineModel({
     },
   },
   invariants,
+  stepProperties,
   timed,
   soak,
   scenarios,

@@ -13,6 +13,20 @@ function recalled(change: string) {
 
 export const mutants: readonly Mutant[] = [
   {
+    name: 'a message in the reorder buffer is acknowledged',
+    source:
+      'RFC 2018, section 8: the receiver may lose its buffer, and then the lock waits for ever',
+    code: [
+      patch(
+        'impl/logical-clocks/lock-program.ts',
+        'acknowledging',
+        'linkTo(known, dest).taken,',
+        'linkTo(known, dest).taken + step.state.early.length,',
+      ),
+    ],
+    spec: brokenSpec('MCOrderedLinkBrokenEarlyAck.cfg', 'NothingLostInv'),
+  },
+  {
     name: 'equal times are not told apart by name, and two are inside',
     source: `${lamport}: a total order needs an order of the processes`,
     code: [patch(`${folder}/lamport-clock.ts`, 'isBefore', ' && one.process < other.process', '')],

@@ -4,6 +4,7 @@ import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 import { type Operation, retryTicks } from '../../impl/logical-clocks/message.ts';
 import { isInside } from '../../impl/logical-clocks/process.ts';
+import { linkSteps } from './properties.ts';
 import { clockShows } from './workload.ts';
 
 interface Setting {
@@ -46,6 +47,7 @@ export const soak = defineSoak({
       .filter((node) => state(node) !== undefined)
       .map((node) => clockShows(node, now + random.below(driftMax))),
   recoversFrom: ['node down', 'node isolated', 'network outage'],
+  stepProperties: linkSteps,
   runs: 5,
   bounds: {
     recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),

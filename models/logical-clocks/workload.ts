@@ -1,4 +1,4 @@
-/** What the outside does with locks and clocks. */
+/** The workload: what clients do with locks, and what the physical clocks show. */
 import {
   call as callAny,
   type Event,
@@ -29,14 +29,20 @@ export const locks = [jobs, 'constructor'];
 /** The physical clocks of a run: one millisecond for each event, and a year too much where a clock is wrong. */
 export const year = 365 * 24 * 3600 * 1000;
 
-/** Everybody wants both locks; some time out. The clock of the last process is sometimes wrong. */
-export function anything(world: World): readonly Event[] {
+export const anything = competeFor(locks);
+
+export function competeFor(names: readonly string[]): (world: World) => readonly Event[] {
+  return (world) => offers(world, names);
+}
+
+/** Every process wants both locks; some time out. The clock of the last process is sometimes wrong. */
+function offers(world: World, names: readonly string[]): readonly Event[] {
   const { nodes } = world.protocol;
   const last = nodes.at(-1) as string;
   const up = nodes.filter((name) => world.nodes.get(name)?.up);
   return [
     ...up.flatMap((name) =>
-      locks.map((lock) =>
+      names.map((lock) =>
         isInside(processIn(world, name), lock) ? release(name, lock) : acquire(name, lock),
       ),
     ),

@@ -67,6 +67,7 @@ export const heartbeatMapping = spec.mapping({
     return {
       up: new Set(processes.filter((node) => nodeOf(node)?.up ?? true)),
       inc: new Map(processes.map((node) => [node, nodeOf(node)?.records.at(-1) ?? 1])),
+      // A history assumes no bound on delay, so `Stabilize` is never taken.
       isStable: false,
       known: each(0, ({ incarnation }) => incarnation),
       silence: each(0, (peer) => silenceOf(world, peer)),

@@ -3,7 +3,7 @@
 const order = 'the protocol does not depend on the order in which nodes are listed';
 
 export const equivalents: Readonly<Record<string, string>> = {
-  'leader-lease.ts leaderLease: store, storage => storage, store': order,
+  'leader-lease.ts leaderLease: ...replicas, storage => storage, ...replicas': order,
   'leader-lease.ts leaderLease: storage, ...clients => ...clients, storage': order,
   'store.ts noLease: 0 => 1 #2':
     'it is compared for the token that was given last, and nobody claims the token 0',

@@ -54,7 +54,9 @@ export const stepProperties = [
     (step) => {
       const { lock, token } = lastCall(step.world, step.node) as Operation & { type: 'watch' };
       const isOpen = step.event.type === 'call' || step.before.watched !== undefined;
-      if (!isOpen || step.event.type === 'input') return step.after.watched === undefined;
+      if (!isOpen) return step.after.watched === undefined;
+      if (step.event.type === 'input')
+        return step.after.watched === undefined && outcomeIn(step)?.type === 'fail';
       return (outcomeIn(step) === undefined) === (step.after.sessions.get(lock)?.token === token);
     },
   ),

@@ -39,7 +39,7 @@ export const settings = defineSettings({
       replicated: fc.constantFrom(false, false, true),
       beats: fc.constantFrom(2, 3, 5),
       renewalsMax: fc.constantFrom(0, 1, 4),
-      waitingMax: fc.constantFrom(1_000, 3),
+      waitingMax: fc.constantFrom(1_000, 1),
       other: fc.oneof(
         fc.constantFrom('election', 'jobs jobs'),
         similarNames(fc, 2).map(([one = '', other = '']) => other.replace(one, jobs)),

@@ -48,6 +48,7 @@ export const mutants: readonly Mutant[] = [
            return serve({ ...next, lease: next.lease && { ...next.lease, until } }, replica); }`,
       ),
     ],
+    shownBy: 25,
     spec: brokenSpec('MCReadClocksBrokenFromAnswer.cfg', 'LeaseFreshInv'),
   },
   {
@@ -63,6 +64,7 @@ export const mutants: readonly Mutant[] = [
       patch(reading, 'askLease', 'now.monotonic', 'now.wall'),
       patch(reading, 'hasLease', 'now.monotonic', 'now.wall'),
     ],
+    shownBy: 25,
   },
   {
     name: 'a promise lasts no longer than the lease',

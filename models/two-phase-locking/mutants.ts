@@ -204,7 +204,7 @@ export const mutants: readonly Mutant[] = [
     source:
       'Rosenkrantz et al. 1978: a restart keeps its timestamp. Otherwise the client can starve.',
     code: [patch(wounds, 'withPriority', 'store.wounded.get(sessionOf(tx)) ?? ', '')],
-    shownBy: 'refine',
+    shownBy: 'soak',
     spec: brokenSpec('MCWoundWaitBrokenNewTimestamp.cfg', 'NoStarvationProp'),
   },
   {
@@ -218,7 +218,7 @@ export const mutants: readonly Mutant[] = [
         "conflictingHolders(locks, { ...request, mode: 'read' })",
       ),
     ],
-    shownBy: 'refine',
+    shownBy: 'soak',
     spec: brokenSpec('MCWoundWaitBrokenReadersSpared.cfg', 'WaitsForOlderInv'),
   },
 ];

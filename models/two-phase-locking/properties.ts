@@ -19,6 +19,20 @@ const conflict = (one: Lock, other: Lock): boolean =>
   one.mode === 'write' && other.range.from <= one.range.from && one.range.from < other.range.to;
 
 export const invariants = [
+  nodeInvariant<Store>(
+    'under wound-wait no request waits for a younger holder',
+    isStore,
+    ({ locks }) => {
+      const timestampOf = (tx: string) => locks.timestamps.get(tx) ?? 0;
+      return locks.queue.every((request) =>
+        [...locks.held].every(
+          ([tx, own]) =>
+            timestampOf(tx) <= timestampOf(request.tx) ||
+            !own.some((one) => conflict(one, request) || conflict(request, one)),
+        ),
+      );
+    },
+  ),
   nodeInvariant<Store>('an exclusive lock excludes all other locks', isStore, ({ locks }) =>
     [...locks.held].every(([tx, own]) =>
       [...locks.held].every(
@@ -86,6 +100,21 @@ export function stepProperties(attemptsMax: number, isolation: Isolation): reado
     isolation === 'serializable' || type === 'write' || type === 'append';
   return [
     ...sessionProperties(attemptsMax),
+    stepProperty<Store>(
+      'under wound-wait a retry keeps its timestamp, and any other transaction is the youngest',
+      (step) =>
+        !!received(step, 'Begin') &&
+        step.after.locks.timestamps.size > step.before.locks.timestamps.size,
+      (step) => {
+        const { source, number } = received(step, 'Begin') as { source: string; number: number };
+        const { wounded, locks } = step.before;
+        const timestamp = step.after.locks.timestamps.get(source + number) as number;
+        if (wounded.has(source)) return timestamp === wounded.get(source);
+        return [...wounded.values(), ...locks.timestamps.values()].every(
+          (other) => other < timestamp,
+        );
+      },
+    ),
     stepProperty<Store>(
       'an access returns the committed data and the own writes',
       (step) => answers(step).length > 0,

@@ -81,7 +81,7 @@ export const mutants: readonly Mutant[] = [
         `return { state: store, effects: [{ kind: 'sync', file: tag === logSync ? 'log.1' : tag === pageSync ? 'pages' : '/', tag }] };`,
       ),
     ],
-    shownBy: 5,
+    shownBy: 3,
     spec: brokenSpec('MCWriteAheadLogBrokenRetriedSync.cfg', 'NoGarbageReplayedInv'),
   },
   {

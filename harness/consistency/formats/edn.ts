@@ -3,7 +3,7 @@
  * become objects, and tags are ignored. A value that JavaScript cannot represent (a ratio, a Java object, a map with a
  * vector key) becomes `Unread`. Only unbalanced brackets, unterminated strings and incomplete maps stop the reader.
  */
-import { inexactMessage, isExact } from './exact-json.ts';
+import { characterNamed, meaningOf, unescaped } from './edn-atoms.ts';
 import { Unread } from './unread.ts';
 
 /** An EDN syntax error. `line` counts from 1. */
@@ -66,7 +66,6 @@ const depthMax = 500;
 const code = (character: string) => character.charCodeAt(0);
 const [newline, hash, quote, semicolon] = [code('\n'), code('#'), code('"'), code(';')];
 const backslash = code('\\');
-const zero = code('0');
 
 const [colon, openBrace, closeBrace] = [code(':'), code('{'), code('}')];
 const [openBracket, openParenthesis] = [code('['), code('(')];
@@ -82,27 +81,9 @@ function classOfAny(at: number): number {
   return /[\s,]/.test(character) ? space : /[;"()[\]{}]/.test(character) ? delimiter : 0;
 }
 
-const characters: Readonly<Record<string, string>> = {
-  newline: '\n',
-  return: '\r',
-  space: ' ',
-  tab: '\t',
-  backspace: '\b',
-  formfeed: '\f',
-};
-const escapesOf: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' };
-
-/** Decodes Clojure's escapes such as \n, \u00e9 and \07. Any other character after a backslash stands for itself. */
-function unescaped(raw: string): string {
-  return raw.replace(/\\(u[\da-fA-F]{4}|[0-7]{1,3}|[\s\S])/g, (_, what: string) => {
-    if (/^[0-7]/.test(what)) return String.fromCharCode(Number.parseInt(what, 8));
-    if (what.length === 5) return String.fromCharCode(Number.parseInt(what.slice(1), 16));
-    return escapesOf[what] ?? what;
-  });
-}
-
-/** The size of the cache of keywords, a power of two. A history has a few keywords, and repeats them on every line. */
-const keywordsMax = 256;
+/** The cache of keywords has a slot for each 8-bit hash, and a collision takes one of the next. A history has a few keywords, and repeats them on every line. */
+const probesMax = 4;
+const keywordsMax = 256 + probesMax;
 
 class Reader {
   #text: string;
@@ -110,6 +91,7 @@ class Reader {
   #at = 0;
   #depth = 0;
   readonly #keywords: string[] = Array(keywordsMax).fill('');
+  readonly #codes = new Int32Array(2 * keywordsMax);
   line = 1;
 
   /** `pieces` continue the text. */
@@ -189,7 +171,7 @@ class Reader {
     if (first === quote) return this.#string();
     if (first === hash) return this.#dispatched();
     if (first === backslash) return this.#character();
-    return this.#digits() ?? this.#meaningOf(this.#token());
+    return this.#digits() ?? this.#atom();
   }
 
   /** Returns the line of the opening bracket. */
@@ -201,8 +183,18 @@ class Reader {
 
   /** Whether the collection has another element. If not, its closing bracket is skipped. */
   #hasMore(opener: string, closer: number, line: number): boolean {
-    if (!this.skipSpace()) throw new EdnError(`${opener} is never closed`, line);
-    if (this.#text.charCodeAt(this.#at) !== closer) return true;
+    // The fast path: a comma and a space, as Clojure prints them, and then no space, comment or discarded form.
+    const text = this.#text;
+    let at = this.#at;
+    let next = text.charCodeAt(at);
+    if (next === 0x2c) next = text.charCodeAt(++at);
+    if (next === 0x20) next = text.charCodeAt(++at);
+    this.#at = at;
+    if (!(next > 0x2c && next < 0x7f && next !== 0x3b)) {
+      if (!this.skipSpace()) throw new EdnError(`${opener} is never closed`, line);
+      next = text.charCodeAt(this.#at);
+    }
+    if (next !== closer) return true;
     this.#at++;
     this.#depth--;
     return false;
@@ -234,24 +226,40 @@ class Reader {
     return isPlain ? record : new Unread('a map', 'map keys must be names or numbers');
   }
 
-  /** Returns the same string for a keyword that recurs, which makes property access and comparison cheap. */
+  /**
+   * Returns the same string for a keyword that recurs, which makes property access and comparison cheap. Up to eight ASCII
+   * characters fit into two integers, which identify the keyword in the cache.
+   */
   #keyword(): string {
     const text = this.#text;
+    const table = classes;
     const start = this.#at + 1;
     let end = start;
-    let sum = 0;
+    let low = 0;
+    let high = 0;
     for (; end < text.length; end++) {
       const character = text.charCodeAt(end);
-      if (endsToken(character)) break;
-      sum = (sum * 31 + character) | 0;
+      if (character === 0 || character > 127 || end - start > 8) {
+        this.#at = start;
+        return this.#token();
+      }
+      if (table[character] !== 0) break;
+      high = (high << 7) | (low >> 21);
+      low = ((low & 0x1fffff) << 7) | character;
     }
     this.#at = end;
-    const slot = sum & (keywordsMax - 1);
-    const known = this.#keywords[slot]!;
-    if (known.length === end - start && text.startsWith(known, start)) return known;
-    // As the name of a property, the string is interned, and no longer refers to the whole text.
-    this.#keywords[slot] = Object.keys({ [text.slice(start, end)]: 0 })[0]!;
-    return this.#keywords[slot]!;
+    if (end - start > 8) return text.slice(start, end);
+    const codes = this.#codes;
+    const first = Math.imul(low ^ high, 0x9e3779b1) >>> 24;
+    for (let slot = first; slot < first + probesMax; slot++) {
+      if (codes[2 * slot] === low && codes[2 * slot + 1] === high) return this.#keywords[slot]!;
+      if (codes[2 * slot] !== 0) continue;
+      codes.set([low, high], 2 * slot);
+      // As the name of a property, the string is interned.
+      this.#keywords[slot] = Object.keys({ [text.slice(start, end)]: 0 })[0]!;
+      break;
+    }
+    return text.slice(start, end);
   }
 
   /** Reads a string literal. */
@@ -311,46 +319,30 @@ class Reader {
     const start = this.#at + 1;
     this.#at = start + 1;
     const name = `${this.#text[start] ?? ''}${this.#token()}`;
-    if (name.length <= 1) return name;
-    const hex = /^u([\da-fA-F]{4})$/.exec(name);
-    if (hex !== null) return String.fromCharCode(Number.parseInt(hex[1]!, 16));
-    return characters[name] ?? new Unread(`\\${name}`, `\\${name} is not a character`);
+    return characterNamed(name);
   }
 
-  #meaningOf(token: string): unknown {
+  #atom(): unknown {
+    const token = this.#token();
     if (token === '') throw new EdnError(`${this.#text[this.#at]} is not expected here`, this.line);
-    if (token === 'nil') return null;
-    if (token === 'true' || token === 'false') return token === 'true';
-    if (/^[-+]?\d+N?$/.test(token)) return this.#integer(token);
-    if (/^[-+]?\d+(\.\d*)?([eE][-+]?\d+)?M?$/.test(token)) return this.#decimal(token);
-    if (/^[-+]?\d/.test(token))
-      return new Unread(token, `${token} is not a supported number format`);
-    return token;
+    return meaningOf(token);
   }
 
   /** The fast path for short unsigned integers, which most atoms are. */
   #digits(): number | undefined {
+    const text = this.#text;
+    const start = this.#at;
     let value = 0;
-    let at = this.#at;
-    for (const end = Math.min(at + 15, this.#text.length); at < end; at++) {
-      const digit = this.#text.charCodeAt(at) - zero;
-      if (digit < 0 || digit > 9) break;
-      value = value * 10 + digit;
+    for (let at = start; at < text.length && at - start <= 15; at++) {
+      const character = text.charCodeAt(at);
+      if (character < 0x30 || character > 0x39) {
+        if (at === start || !endsToken(character)) return undefined;
+        this.#at = at;
+        return value;
+      }
+      value = value * 10 + (character - 0x30);
     }
-    const isWhole = at > this.#at && at < this.#text.length && endsToken(this.#text.charCodeAt(at));
-    if (!isWhole) return undefined;
-    this.#at = at;
-    return value;
-  }
-
-  #integer(token: string): number | Unread {
-    const value = Number.parseInt(token, 10);
-    return Number.isSafeInteger(value) ? value : new Unread(token, `${token} is beyond 2^53`);
-  }
-
-  #decimal(token: string): number | Unread {
-    const written = token.replace('M', '');
-    return isExact(written) ? Number.parseFloat(written) : new Unread(token, inexactMessage(token));
+    return undefined;
   }
 
   #token(): string {

@@ -82,6 +82,20 @@ describe('readEdn', () => {
   });
 });
 
+it('tells apart keywords that share a prefix or a suffix', () => {
+  const long = 'abcdefghijk';
+  const names = [...long].flatMap((_, at) => [
+    long.slice(at),
+    long.slice(0, at),
+    `z${long.slice(at)}`,
+    `é${at}`,
+  ]);
+  expect(values([...names, ...names].map((name) => `:${name}`).join(' '))).toEqual([
+    ...names,
+    ...names,
+  ]);
+});
+
 describe('ednRecords', () => {
   const body = '{:a "x\ny"\n :b [1\n2]} ; c\n#_\n{:gone\n1} #tag\n{:c #{3}}\n';
   const lines = (text: string) => text.split(/(?<=\n)/);

@@ -116,6 +116,11 @@ function maelstromSubject(
 async function ownSubject(options: SystemOptions, seed: number): Promise<Subject> {
   const { system: file = '', workload: name = '' } = options;
   const create = chosen(workloads, options.workload);
+  if (/(^|\/)node_modules\/.*\.ts$/.test(file))
+    refuse(
+      `${file} is in node_modules, where TypeScript is not compiled`,
+      'Copy it into your project.',
+    );
   const exported = await loadOwnModule(file);
   const define = exported.system ?? exported.default;
   if (typeof define !== 'function')

@@ -135,6 +135,7 @@ describe('mistakes', () => {
     [['raft', '--faults', 'kill'], '--faults cannot be used with a protocol'],
     [[...memory, '--bin', 'x'], '--bin cannot be used with --system'],
     [memory, '--workload is missing'],
+    [['--system', 'node_modules/a/etcd.ts', '--workload', 'set'], 'Copy it into your project'],
     [[...server, '--set', 'bgu=volatile'], 'has no setting bgu'],
     [[...server, '--level', 'causal'], 'has no level "causal"'],
     [[...server, '--faults', 'flood'], 'there is no fault "flood"'],

@@ -1,12 +1,12 @@
 /**
- * An acceptor: for each register it remembers the highest ballot it has joined, and the last state it has accepted. Both
- * are durable before they are said.
+ * A CASPaxos acceptor. For each register it stores the highest ballot that it has promised, and the last state that it has
+ * accepted. Both are durable before the reply is sent.
  *
- * An acceptor whose disk is lost has forgotten its promises, and must not take part any more. To tell it from a new one,
- * an operator formats the disk of a new acceptor, once. One that finds no format on its disk keeps silent.
+ * An acceptor that has lost its disk has forgotten its promises, and must not take part any more. To distinguish it from a new
+ * one, an operator formats the disk of a new acceptor once. An acceptor with an unformatted disk answers nothing.
  *
- * An empty register takes no memory once all acceptors have accepted that it is empty. Of all that were removed only the
- * highest ballot is kept: no register without a cell joins a ballot below it, so nothing old can come back.
+ * An empty register takes no memory once all acceptors have accepted that it is empty. The acceptor keeps only the highest ballot
+ * of all removed registers. A register without a cell refuses lower ballots, so a delayed proposal cannot restore an old value.
  */
 
 import { type LargeMap, valueAt, withoutKey, withValue } from '../lib/collections/large-map.ts';
@@ -53,7 +53,7 @@ export function promise(
 /** @spec CasPaxos!Accept */
 export function accept(
   state: Acceptor,
-  { key, ballot, register, source: dest }: MessageOf<'Accept'>,
+  { key, ballot, register, source: dest }: MessageOf<'Accept' | 'Confirm'>,
 ): AcceptorStep | undefined {
   const { promised, accepted } = cellOf(state, key);
   if (!isBelow(accepted.ballot, ballot)) return undefined;
@@ -72,6 +72,28 @@ function remove(state: Acceptor, { key, ballot }: MessageOf<'Remove'>): Acceptor
   // A late copy: the register is removed already.
   if (!isSame(accepted.ballot, ballot)) return undefined;
   return write(state, { type: 'removal', key, ballot });
+}
+
+/** Acknowledges every `Remove`, so that the client stops retransmitting it. */
+function receiveRemove(state: Acceptor, message: MessageOf<'Remove'>): AcceptorStep {
+  const { key, ballot, source: dest } = message;
+  const step = remove(state, message) ?? { state, effects: [] };
+  const reply = send({ type: 'Removed', source: state.self, dest, key, ballot });
+  return { ...step, effects: [...step.effects, reply] };
+}
+
+/** Answers a `Confirm` whose register the acceptor has accepted before, or cannot accept. */
+function confirm(state: Acceptor, message: MessageOf<'Confirm'>): AcceptorStep | undefined {
+  const { key, ballot, source: dest } = message;
+  const about = { source: state.self, dest, key, ballot };
+  const cell = valueAt(state.cells, key);
+  if (cell !== undefined) {
+    const type = isSame(cell.promised, ballot) ? 'Accepted' : 'Superseded';
+    return { state, effects: [send({ type, ...about })] };
+  }
+  // A late copy: this very register is removed already.
+  if (isSame(ballot, state.removed)) return undefined;
+  return { state, effects: [send({ type: 'Absent', ...about })] };
 }
 
 /** The client learns which round it has to outbid. A copy of what was answered before gets no answer. */
@@ -104,7 +126,7 @@ function write(state: Acceptor, record: AcceptorRecord, ...said: PaxosEffect[]):
   return { state: withRecord(state, record), effects: [persist(record), ...said] };
 }
 
-/** What a record means: also how the state is found again after a crash. */
+/** Applies a record, in normal operation and in recovery. */
 function withRecord(state: Acceptor, record: AcceptorRecord): Acceptor {
   if (record.type === 'formatted') return { ...state, formatted: true, removed: record.removed };
   const { key, ballot } = record;
@@ -144,7 +166,8 @@ export const acceptorProgram: AcceptorProgram = {
     if (!state.formatted) return undefined;
     if (message.type === 'Prepare') return promise(state, message) ?? refuse(state, message);
     if (message.type === 'Accept') return accept(state, message) ?? refuse(state, message);
-    if (message.type === 'Remove') return remove(state, message);
+    if (message.type === 'Confirm') return accept(state, message) ?? confirm(state, message);
+    if (message.type === 'Remove') return receiveRemove(state, message);
     return undefined;
   },
   compacted(self, records) {

@@ -1,6 +1,6 @@
 /**
  * A client, which is its own proposer: it learns the state of the register from a quorum, changes it, and has a quorum
- * accept the new state. If that fails it begins again with a higher ballot, after a while that grows.
+ * accept the new state. If that fails it begins again with a higher ballot, with exponential backoff.
  *
  * An attempt that has failed may still succeed: the next proposer takes over what an acceptor has accepted. So only a
  * request that has proposed nothing can fail for certain.
@@ -18,8 +18,8 @@ import { andThen } from '../lib/steps.ts';
 import type { NodeId, Outcome, Program, Step } from '../protocol.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import type { Message, MessageOf, PaxosEffect, Proposal, Setting } from './message.ts';
-import { carryOut } from './register.ts';
-import { announce, countClear, type Removal } from './removal.ts';
+import { carryOut, type Register } from './register.ts';
+import { announce, countClear, type Removal, retryRemovals } from './removal.ts';
 
 export interface Client {
   readonly setting: Setting;
@@ -29,7 +29,7 @@ export interface Client {
   /** The highest that it has heard of, in any register. */
   readonly round: number;
   readonly attempt: Attempt | undefined;
-  /** Its empty registers that some acceptor has yet to confirm, oldest first. */
+  /** Its empty registers that some acceptor has yet to confirm or remove, oldest first. */
   readonly removals: readonly Removal[];
 }
 
@@ -52,7 +52,7 @@ export interface Attempt {
 
 interface Preparing {
   readonly type: 'preparing';
-  /** The acceptors that have joined, and what each had accepted before. */
+  /** The acceptors that have promised, and what each had accepted before. */
   readonly promises: ReadonlyMap<NodeId, Proposal>;
 }
 
@@ -60,7 +60,8 @@ interface Accepting {
   readonly type: 'accepting';
   /** If the proposal is accepted. */
   readonly answer: Answer;
-  readonly isEmpty: boolean;
+  /** The proposed register, if it is empty. */
+  readonly empty: Register | undefined;
   readonly acceptances: ReadonlyMap<NodeId, true>;
   /** The acceptors that have answered `Absent`. */
   readonly absent: ReadonlyMap<NodeId, true>;
@@ -125,12 +126,11 @@ export function propose(
   const done = carryOut(found, { operation, ballot, first }, setting.remembered);
   if (done === undefined)
     return finish(state, { type: 'info', reason: 'the register has forgotten the first attempt' });
-  const { register, answer } = done;
-  const isEmpty = register.value === null;
+  const { register } = done;
   const phase: Accepting = {
     type: 'accepting',
-    answer,
-    isEmpty,
+    answer: done.answer,
+    empty: register.value === null ? register : undefined,
     acceptances: new Map(),
     absent: new Map(),
   };
@@ -142,23 +142,24 @@ export function propose(
   };
 }
 
-/** A quorum in one ballot is a choice. */
+/** A proposal is chosen when a quorum has accepted it in one ballot. */
 function countAcceptance(
   state: Client,
   attempt: Attempt,
   { source, key, ballot }: MessageOf<'Accepted'>,
 ): ClientStep | undefined {
   if (attempt.phase.type !== 'accepting') return undefined;
-  const { answer, isEmpty, absent } = attempt.phase;
+  const { answer: output, empty, absent } = attempt.phase;
   const acceptances = withEntry(attempt.phase.acceptances, source, true);
   if (acceptances.size < state.setting.acceptQuorum) {
     const phase: Accepting = { ...attempt.phase, acceptances };
     return { state: { ...state, attempt: { ...attempt, phase } }, effects: [] };
   }
-  const answered = finish(state, { type: 'ok', output: answer });
-  if (!isEmpty) return answered;
+  const answered = answer(state, output);
+  if (empty === undefined) return answered;
   const waiting = state.setting.acceptors.filter((a) => !acceptances.has(a) && !absent.has(a));
-  return andThen(answered, (next) => announce(next, { key, ballot, waiting }));
+  const removal: Removal = { key, ballot, register: empty, phase: 'confirming', waiting };
+  return andThen(answered, (next) => announce(next, removal));
 }
 
 function countAbsent(
@@ -199,6 +200,11 @@ function tryAgain(state: Client, cause: 'timeout' | 'refusal'): ClientStep | und
   return finish(state, { type: first === undefined ? 'fail' : 'info', reason });
 }
 
+/** @spec CasPaxos!Answer */
+export function answer(state: Client, output: Answer): ClientStep {
+  return finish(state, { type: 'ok', output });
+}
+
 function finish(state: Client, outcome: Outcome<Answer>): ClientStep {
   return {
     state: { ...state, attempt: undefined },
@@ -212,7 +218,7 @@ function retryTicks(timeouts: number): number {
 }
 
 /** Only answers to the present ballot count. Those to an earlier one are votes for another proposal. */
-function hear(state: Client, message: Message): ClientStep | undefined {
+function receive(state: Client, message: Message): ClientStep | undefined {
   const { attempt } = state;
   if (attempt === undefined || !isSame(message.ballot, attempt.ballot))
     return countClear(state, message);
@@ -255,7 +261,8 @@ export function clientProgram(setting: Setting): ClientProgram {
       effects: [],
     }),
     call,
-    receive: hear,
-    timeout: (state) => tryAgain(state, 'timeout'),
+    receive,
+    timeout: (state, timer) =>
+      timer === 'removal' ? retryRemovals(state) : tryAgain(state, 'timeout'),
   };
 }

@@ -1,4 +1,4 @@
-/** What clients and acceptors say to each other, what they write down, and how they are configured. */
+/** The messages, durable records and configuration of CASPaxos. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Answer } from '../lib/key-value.ts';
@@ -8,13 +8,15 @@ import type { Register } from './register.ts';
 
 export interface Setting {
   readonly acceptors: readonly NodeId[];
-  /** How many acceptors must join a ballot, and how many must accept its proposal. */
+  /** How many acceptors must promise a ballot, and how many must accept its proposal. */
   readonly prepareQuorum: number;
   readonly acceptQuorum: number;
   /** How many requests a register remembers. */
   readonly remembered: number;
   /** How many ballots a request begins before its client gives up. */
   readonly attemptsMax: number;
+  /** The interval at which unfinished removals are retransmitted. */
+  readonly removalTicks: number;
 }
 
 /** A state of a register, and the ballot in which it was proposed. */
@@ -34,16 +36,22 @@ export type Message =
   | Of<'Promise', { last: Proposal }>
   | Of<'Accept', { register: Register }>
   | Of<'Accepted', unknown>
-  /** The acceptor has joined a higher ballot. */
+  /** The acceptor has promised a higher ballot. */
   | Of<'Refused', { promised: Ballot }>
   /** The acceptor has refused an empty register, but holds nothing for the key and will accept no lower ballot. */
   | Of<'Absent', unknown>
   /** The register is empty in this ballot, and no acceptor holds an older state. */
-  | Of<'Remove', unknown>;
+  | Of<'Remove', unknown>
+  /** Acknowledges `Remove`, also if the register stays because it is in use again. */
+  | Of<'Removed', unknown>
+  /** Repeats the `Accept` of a chosen empty register. Unlike a duplicate `Accept`, it is always answered. */
+  | Of<'Confirm', { register: Register }>
+  /** The answer to `Confirm` of an acceptor that holds the register for a higher ballot. */
+  | Of<'Superseded', unknown>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 
-/** What an acceptor writes down. */
+/** An acceptor's durable records. */
 export type AcceptorRecord =
   /** The first record of a disk, with the highest ballot in which a register was empty that is removed. */
   | { readonly type: 'formatted'; readonly removed: Ballot }

@@ -1,4 +1,4 @@
-/** A store of registers on CASPaxos (Rystsov 2018), configured. */
+/** A key-value store on CASPaxos (Rystsov 2018). Single-decree Paxos is in single-decree/, and Multi-Paxos in impl/multi-paxos/. */
 
 import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -7,6 +7,9 @@ import { type AcceptorProgram, acceptorProgram } from './acceptor.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import type { Setting } from './message.ts';
 import { paxosShapes } from './shapes.ts';
+import { type SingleDecreeOptions, singleDecreePaxos } from './single-decree/single-decree.ts';
+
+export { type SingleDecreeOptions, singleDecreePaxos };
 
 export interface PaxosOptions {
   readonly acceptors: readonly NodeId[];
@@ -19,11 +22,13 @@ export interface PaxosOptions {
   readonly remembered?: number;
   /** How often a client tries before it gives up; default 12. */
   readonly attemptsMax?: number;
+  /** The interval at which a client retransmits the removal of an empty register; default 20. `Infinity` disables it. */
+  readonly removalTicks?: number;
 }
 
 /** Throws RangeError where the options make no sense. */
 export function paxos(options: PaxosOptions): Protocol<AcceptorProgram | ClientProgram> {
-  const { acceptors, clients, remembered = 32, attemptsMax = 12 } = options;
+  const { acceptors, clients, remembered = 32, attemptsMax = 12, removalTicks = 20 } = options;
   const quorum = majority(acceptors.length);
   const { prepareQuorum = quorum, acceptQuorum = quorum } = options;
   const nodes = [...acceptors, ...clients];
@@ -32,8 +37,16 @@ export function paxos(options: PaxosOptions): Protocol<AcceptorProgram | ClientP
     throw new RangeError('remembered must be a whole number, and at least 1');
   if (!Number.isSafeInteger(attemptsMax) || attemptsMax < 1)
     throw new RangeError('attemptsMax must be a whole number, and at least 1');
+  if (!(removalTicks >= 1)) throw new RangeError('removalTicks must be at least 1');
   checkQuorums({ prepareQuorum, acceptQuorum }, acceptors.length);
-  const setting: Setting = { acceptors, prepareQuorum, acceptQuorum, remembered, attemptsMax };
+  const setting: Setting = {
+    acceptors,
+    prepareQuorum,
+    acceptQuorum,
+    remembered,
+    attemptsMax,
+    removalTicks,
+  };
   const ofClient = clientProgram(setting);
   const protocol: Protocol<AcceptorProgram | ClientProgram> = {
     name: 'paxos',

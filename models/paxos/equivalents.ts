@@ -19,7 +19,7 @@ export const equivalents: Readonly<Record<string, string>> = {
     'no other ballot has this round, so the number is never looked at',
   "acceptor.ts acceptorProgram.compacted: { type: 'formatted', removed }, ...registers.flatMap(([key, { promised, accepted }]): read...92ee2b3a => ...registers.flatMap(([key, { promised, accepted }]): readonly AcceptorRecord[] => [ { typ...b580b57e":
     'the first record says nothing of those registers that have records of their own',
-  'client.ts hear: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
+  'client.ts receive: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
   'removal.ts countClear: message.ballot, ballot => ballot, message.ballot': same,
   'removal.ts removalsMax: 256 => 257': tracked,
   'removal.ts removalsMax: 256 => 255': tracked,

@@ -1,11 +1,10 @@
 /**
- * Where the world of impl/paxos and specs/paxos/CasPaxos.tla meet. The specification has one register, so the mapping looks at
- * one and leaves out the others.
+ * The mapping from impl/paxos to specs/paxos/CasPaxos.tla. The specification has one register, so the mapping ignores all others.
  *
- * The state of an acceptor is what it has told others, and not what is on its disk. If the disk is lost, what it never told makes
- * no difference to anybody. An acceptor that has lost its disk keeps silent, which in the specification is a slow one.
+ * An acceptor's state is what it has reported, not what is on its disk: after a disk loss, unreported state affects no other node.
+ * An acceptor without its disk answers nothing, which in the specification is a slow acceptor.
  *
- * Nothing is removed in the specification: there, a register that is used again goes on from the state that was removed.
+ * The specification removes nothing: a register that is used again continues from the state that was removed.
  */
 import {
   type ActionOf,
@@ -17,20 +16,24 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Ballot } from '../../impl/paxos/ballot.ts';
+import type { Client } from '../../impl/paxos/client.ts';
 import type { Message } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
+import { outcomeIn } from '../lib/step-io.ts';
 
 /** The register of the specification. */
 export const key = 'x';
 
 const spec = defineSignature({
   module: 'CasPaxos',
-  variables: ['begun', 'promised', 'proposed', 'accepted'],
+  variables: ['begun', 'promised', 'proposed', 'accepted', 'ended'],
   actions: {
     Begin: ['b'],
     Propose: ['b'],
     Promise: ['a', 'b'],
     Accept: ['a', 'b'],
+    Answer: ['b'],
+    GiveUp: ['r'],
   },
 });
 type SpecAction = ActionOf<typeof spec>;
@@ -46,6 +49,7 @@ export const mapping = spec.mapping({
       promised: ofAcceptors(({ promised }) => promised),
       proposed,
       accepted: ofAcceptors(({ accepted }) => accepted),
+      ended: endedIn(world),
     };
   },
 
@@ -54,15 +58,39 @@ export const mapping = spec.mapping({
     timer: named,
     call: named,
     input: stutter,
-    crash: stutter,
-    loseDisk: stutter,
+    crash: crashed,
+    loseDisk: crashed,
     restart: stutter,
     // Messages stay where they are: a lost one is one that is not received, and so is one that cannot pass.
   },
 });
 
-/** A step is named by the first thing that it says about the register. */
-function named({ before, after, effects }: MappingContext): Mapped {
+/** The requests that have begun, and that no client is working on any more. */
+function endedIn(world: World): ReadonlySet<number> {
+  const { requests } = viewOf(world);
+  const isOpen = ({ client, number }: Ballot) =>
+    (world.nodes.get(client)?.state as Client | undefined)?.attempt?.ballot.number === number;
+  return new Set([...requests].flatMap(([request, ballot]) => (isOpen(ballot) ? [] : [request])));
+}
+
+/** A request that ends without an answer: its client gives up or crashes. */
+function givenUp({ before, after }: MappingContext): readonly SpecAction[] {
+  const earlier = endedIn(before);
+  return [...endedIn(after)].flatMap((r) => (earlier.has(r) ? [] : [['GiveUp', r] as const]));
+}
+
+function crashed(context: MappingContext): Mapped {
+  return outcomeIn(context) === undefined ? givenUp(context) : stutter;
+}
+
+/** A step that ends no request is named by its first message about the register. */
+function named(context: MappingContext): Mapped {
+  const { before, after, node, effects } = context;
+  const outcome = outcomeIn(context);
+  const attempt = (before.nodes.get(node)?.state as Client | undefined)?.attempt;
+  if (outcome?.type === 'ok' && attempt?.operation.key === key)
+    return ['Answer', viewOf(after).ballotNumber(attempt.ballot)];
+  if (outcome !== undefined) return givenUp(context);
   for (const effect of effects) {
     const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
     if (message?.key === key) return nameOf(before, after, message);
@@ -96,7 +124,12 @@ export function acceptorsOf({ protocol: { nodes, clients } }: World): readonly N
   return nodes.filter((node) => !clients.includes(node));
 }
 
-/** What an acceptor has told. */
+/** Single-decree Paxos shares the histories of this model. Its messages have no key. */
+export function isSingleDecree({ protocol }: World): boolean {
+  return protocol.name === 'single-decree-paxos';
+}
+
+/** What an acceptor has reported. */
 interface Said {
   readonly promised: number;
   readonly accepted: ReadonlySet<number>;
@@ -106,6 +139,8 @@ const silent: Said = { promised: 0, accepted: new Set() };
 /** What the messages tell about the register of the specification. */
 interface View {
   readonly begun: ReadonlySet<number>;
+  /** A ballot of each request that has begun. */
+  readonly requests: ReadonlyMap<number, Ballot>;
   readonly proposed: ReadonlyMap<number, readonly number[]>;
   readonly said: ReadonlyMap<NodeId, Said>;
   readonly ballotNumber: (ballot: Ballot) => number;
@@ -128,13 +163,14 @@ const requestsMax = [0, 1, 1, 8];
 
 function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View {
   const eachMax = requestsMax[clients.length] ?? 0;
-  const requests = new Map(clients.map((client) => [client, [] as number[]]));
+  const numbers = new Map(clients.map((client) => [client, [] as number[]]));
   /** The clients in their order, and the requests of each in the order in which they were begun. */
   const requestNumber = ({ client, number }: Pick<Ballot, 'client' | 'number'>) =>
-    clients.indexOf(client) * eachMax + (requests.get(client)?.indexOf(number) ?? 0);
+    clients.indexOf(client) * eachMax + (numbers.get(client)?.indexOf(number) ?? 0);
   const ballotNumber = (ballot: Ballot) =>
     ballot.round * clients.length * eachMax + requestNumber(ballot);
   const begun = new Set<number>();
+  const requests = new Map<number, Ballot>();
   const proposed = new Map<number, readonly number[]>();
   const said = new Map<NodeId, Said>();
   const removed: number[] = [];
@@ -146,10 +182,11 @@ function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View 
   };
   for (const message of messages) {
     const { type, source, ballot } = message;
-    const own = requests.get(source);
+    const own = numbers.get(source);
     if (type === 'Prepare' && !own?.includes(ballot.number)) own?.push(ballot.number);
     const number = ballotNumber(ballot);
     if (type === 'Prepare') begun.add(number);
+    if (type === 'Prepare') requests.set(requestNumber(ballot), ballot);
     if (type === 'Accept') proposed.set(number, stateOf(message.register));
     if (type === 'Remove') removed.push(number);
     if (type !== 'Promise' && type !== 'Accepted') continue;
@@ -160,5 +197,5 @@ function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View 
       accepted: told.round > 0 ? new Set([...accepted, ballotNumber(told)]) : accepted,
     });
   }
-  return { begun, proposed, said, ballotNumber };
+  return { begun, requests, proposed, said, ballotNumber };
 }

@@ -1,4 +1,4 @@
-/** Paxos, and a store of registers on it: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of single-decree Paxos and of the CASPaxos store: configurations, scopes and required evidence. */
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { equivalents } from './equivalents.ts';
@@ -9,13 +9,16 @@ import { removalMapping } from './removal-mapping.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
+import { singleDecreeRefinement } from './single-decree.ts';
+import { singleDecreeMapping } from './single-decree-mapping.ts';
 import { soak } from './soak.ts';
 import { strictlyLinearizable } from './strict-linearizability.ts';
 import { anything, each, settled } from './workload.ts';
 
 const acceptors = ['a1', 'a2', 'a3'];
 const remembered = 8;
-const pair = { acceptors: ['a1', 'a2'] };
+/** Retransmitted removals would multiply the worlds, and are no steps of CasPaxos. */
+const pair = { acceptors: ['a1', 'a2'], removalTicks: Number.POSITIVE_INFINITY };
 
 export const model = defineModel({
   name: 'paxos',
@@ -31,19 +34,25 @@ export const model = defineModel({
     { file: 'MCVoting.cfg', expect: ok(686, 3_717, 16) },
     { file: 'MCPaxos.cfg', expect: ok(443, 2_533, 17) },
     { file: 'MCPaxosLiveness.cfg', expect: ok(1_681, 9_218, 17) },
-    { file: 'MCCasPaxos.cfg', expect: ok(1_418, 5_583, 22) },
-    { file: 'MCCasPaxosThree.cfg', expect: ok(1_442, 6_146, 22) },
-    { file: 'MCCasPaxosFlexible.cfg', expect: ok(215, 879, 19) },
+    { file: 'MCCasPaxos.cfg', expect: ok(5_403, 27_134, 24) },
+    { file: 'MCCasPaxosThree.cfg', expect: ok(10_059, 59_556, 25) },
+    { file: 'MCCasPaxosFlexible.cfg', expect: ok(801, 4_635, 21) },
     { file: 'MCPaxosLarge.cfg', expect: ok(17_153, 101_627, 25) },
-    { file: 'MCCasPaxosLarge.cfg', expect: ok(17_110, 76_511, 29) },
+    { file: 'MCCasPaxosLarge.cfg', expect: ok(125_313, 767_671, 32) },
     { file: 'MCCasPaxosDebugHelp.cfg', expect: { violation: 'DebugNoHelp', states: 11 } },
     { file: 'MCPaxosBrokenNoQuorum.cfg', expect: { violation: 'TerminationProp' } },
     { file: 'MCPaxosBrokenOutbid.cfg', expect: { violation: 'TerminationProp' } },
+    { file: 'MCCasPaxosLiveness.cfg', expect: ok(1_427, 4_069, 21) },
+    { file: 'MCCasPaxosBrokenWaitFree.cfg', expect: { violation: 'WaitFreeProp' } },
     { file: 'MCRemoval.cfg', expect: ok(982, 5_598, 13) },
     { file: 'MCRemovalDebugAbsent.cfg', expect: { violation: 'DebugNeverAbsent', states: 6 } },
   ],
   mapping,
-  mappings: [{ mapping: removalMapping, config: 'MCRemovalReplay.cfg' }],
+  mappings: [
+    { mapping: removalMapping, config: 'MCRemovalReplay.cfg' },
+    { mapping: singleDecreeMapping, config: 'MCPaxosReplay.cfg' },
+  ],
+  fairness: { retransmits: true },
   invariants,
   stepProperties,
   timed,
@@ -83,6 +92,7 @@ export const model = defineModel({
       crashable: ['a1'],
       worldsMax: 100_000,
     },
+    ...singleDecreeRefinement,
   ],
   run,
   soak,

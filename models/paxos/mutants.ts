@@ -1,10 +1,12 @@
-/** Bugs with a history: the ways in which Paxos and its clients are got wrong, in the code and in the spec. */
+/** Known bugs of Paxos and its clients, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const acceptor = 'impl/paxos/acceptor.ts';
 const client = 'impl/paxos/client.ts';
 const removal = 'impl/paxos/removal.ts';
 const register = 'impl/paxos/register.ts';
+const proposer = 'impl/paxos/single-decree/proposer.ts';
+const decreeAcceptor = 'impl/paxos/single-decree/acceptor.ts';
 const rystsov = 'Rystsov, CASPaxos, 2018, section 3.1';
 const simple = 'Lamport, Paxos Made Simple, 2001, section 2.2';
 
@@ -81,7 +83,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(
         client,
-        'hear',
+        'receive',
         '!isSame(message.ballot, attempt.ballot)',
         `message.ballot.number !== attempt.ballot.number ||
          (message.type === 'Promise' && !isSame(message.ballot, attempt.ballot))`,
@@ -100,7 +102,7 @@ export const mutants: readonly Mutant[] = [
         'const phase: Accepting',
         `if (operation.type === 'get' && [...promises.values()].every(
           (one) => isSame(one.ballot, latest(promises).ballot)))
-          return finish(state, { type: 'ok', output: answer });
+          return finish(state, { type: 'ok', output: done.answer });
         const phase: Accepting`,
       ),
     ],
@@ -177,13 +179,52 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a client tracks only its last empty register',
     source: `${rystsov}: with one slow acceptor, every read of an absent key leaks a register`,
-    code: [patch(removal, 'announce', '-removalsMax', '-1')],
+    code: [patch(removal, 'track', '-removalsMax', '-1')],
     shownBy: 16,
   },
   {
     name: 'an acceptor does not report that it holds nothing for a register',
     source: `${rystsov}: a removal overtakes the proposal for another key, whose register leaks`,
-    code: [patch(acceptor, 'refuse', ', ...report(state, message)', '')],
+    code: [
+      patch(acceptor, 'refuse', ', ...report(state, message)', ''),
+      patch(acceptor, 'confirm', "[send({ type: 'Absent', ...about })]", '[]'),
+    ],
     shownBy: 'soak',
+  },
+  {
+    name: 'a removal is not retried after a lost message',
+    source: `${rystsov}: every lost message leaks a register, until the acceptors run out of memory`,
+    code: [patch('impl/paxos/paxos.ts', 'paxos', 'removalTicks = 20', 'removalTicks = Infinity')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'single decree: a proposer proposes its own value although a vote was reported',
+    source: `${simple}: two clients learn different values`,
+    code: [patch(proposer, 'propose', 'value: last.value', 'value: open.value')],
+    shownBy: 51,
+  },
+  {
+    name: 'single decree: an acceptor accepts below its promise',
+    source: `${simple}: a delayed proposal replaces the chosen value`,
+    code: [
+      patch(decreeAcceptor, 'accept', 'if (proposal.ballot < promised) return undefined;', ''),
+    ],
+    shownBy: 51,
+  },
+  {
+    name: 'single decree: a proposer counts replies to an earlier ballot',
+    source: `${simple}: a client learns a value that is not chosen`,
+    code: [
+      patch(proposer, 'countReply', 'state.open?.ballot !== ballot', 'state.open === undefined'),
+    ],
+    shownBy: 67,
+  },
+  {
+    name: 'single decree: an acceptor forgets its vote in a restart',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.5: a second value is chosen',
+    code: [
+      patch(decreeAcceptor, 'restart', '...records.at(-1)', '...records.at(-1), accepted: null'),
+    ],
+    shownBy: 51,
   },
 ];

@@ -14,10 +14,14 @@ import { type Ballot, isBelow, isSame } from '../../impl/paxos/ballot.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import type { Message, MessageOf, Proposal } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
+import { isTimer } from '../lib/step-io.ts';
 
 type WithEffects = { readonly effects: readonly Effect[] };
 
-const isClient = (state: object): boolean => 'setting' in state;
+const isClient = (state: object): boolean => 'removals' in state;
+
+const isRemovalTimer = ({ event }: Pick<NodeStep, 'event'>): boolean =>
+  event.type === 'timer' && event.timer === 'removal';
 
 function sent<Type extends Message['type']>({ effects }: WithEffects, type: Type) {
   return effects.flatMap((effect) =>
@@ -81,8 +85,21 @@ function follows(found: Register, proposed: Register, { attempt, setting }: Clie
 /** The key whose register this step has chosen to be empty. */
 function emptied(step: NodeStep<Client>): string | undefined {
   const { operation, phase } = step.before.attempt ?? {};
-  const isEmpty = phase?.type === 'accepting' && phase.isEmpty;
+  const isEmpty = phase?.type === 'accepting' && phase.empty !== undefined;
   return isEmpty && outcomeOf(step)?.type === 'ok' ? operation?.key : undefined;
+}
+
+/** The key whose removal needs no retransmission after this step. */
+function finishedRemoval(step: NodeStep<Client>): string | undefined {
+  const { removals, setting } = step.before;
+  if (!Number.isFinite(setting.removalTicks)) return sent(step, 'Remove')[0]?.key;
+  const message = received(step);
+  const removal = message && removals.find(({ ballot }) => isSame(ballot, message.ballot));
+  const isFinished =
+    removal?.phase === 'removing'
+      ? message?.type === 'Removed' && sameData(removal.waiting, [message.source])
+      : message?.type === 'Superseded';
+  return isFinished ? removal?.key : undefined;
 }
 
 /** Without a cell, the highest removed ballot stands for the promise. */
@@ -91,7 +108,7 @@ function promiseFor({ cells, removed }: Acceptor, key: string): Ballot {
 }
 
 const isAcceptorStep = (step: NodeStep<Acceptor>): boolean =>
-  !isClient(step.before) && received(step) !== undefined;
+  'cells' in step.before && received(step) !== undefined;
 
 export const invariants = [
   nodeInvariant<Client>(
@@ -126,7 +143,7 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'a proposal is the latest reported state, with the request carried out once',
-    sends('Accept'),
+    (step) => isClient(step.before) && sends('Accept')(step),
     (step) =>
       sent(step, 'Accept').every(({ register }) =>
         latestReported(step).some((found) => follows(found, register, step.after)),
@@ -143,14 +160,17 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'a request gives up after attemptsMax ballots, and fails only if it has proposed nothing',
-    (step) => (outcomeOf(step)?.type ?? 'ok') !== 'ok' && received(step)?.type !== 'Promise',
+    (step) =>
+      isClient(step.before) &&
+      (outcomeOf(step)?.type ?? 'ok') !== 'ok' &&
+      received(step)?.type !== 'Promise',
     (step) =>
       step.before.attempt?.count === step.before.setting.attemptsMax &&
       (outcomeOf(step)?.type === 'fail') === (step.before.attempt.first === undefined),
   ),
   stepProperty<Client>(
     'a new ballot is above every round that the client has seen, and counts as an attempt',
-    sends('Prepare'),
+    (step) => isClient(step.before) && sends('Prepare')(step),
     (step) => {
       const { before, after } = step;
       const message = received(step);
@@ -160,8 +180,7 @@ const ofClients = [
           ({ ballot }) => seen < ballot.round && ballot.round === after.round,
         ) &&
         after.attempt?.count === (before.attempt?.count ?? 0) + 1 &&
-        after.attempt.timeouts ===
-          (before.attempt?.timeouts ?? 0) + Number(step.event.type === 'timer')
+        after.attempt.timeouts === (before.attempt?.timeouts ?? 0) + Number(isTimer(step, 'retry'))
       );
     },
   ),
@@ -183,8 +202,11 @@ const ofClients = [
     (step) => !sends('Prepare')(step),
   ),
   stepProperty<Client>(
-    'a client sends each message to all acceptors',
-    ({ before, effects }) => isClient(before) && effects.some(({ kind }) => kind === 'send'),
+    'a client first sends each message to all acceptors',
+    (step) =>
+      isClient(step.before) &&
+      !isRemovalTimer(step) &&
+      step.effects.some(({ kind }) => kind === 'send'),
     ({ before, effects }) =>
       sameData(
         effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message.dest] : [])),
@@ -193,24 +215,42 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'only a register that was chosen to be empty is removed',
-    sends('Remove'),
+    (step) => sends('Remove')(step) && !isRemovalTimer(step),
     (step) => {
       const { attempt, removals } = step.before;
       const [{ ballot }] = sent(step, 'Remove') as [MessageOf<'Remove'>];
       if (removals.some((removal) => isSame(removal.ballot, ballot))) return true;
-      return attempt?.phase.type === 'accepting' && attempt.phase.isEmpty;
+      return attempt?.phase.type === 'accepting' && attempt.phase.empty?.value === null;
     },
   ),
   stepProperty<Client>(
-    'a removal is tracked until it is sent or replaced, up to 256 of them',
+    'a removal is tracked until it is acknowledged or superseded, up to 256 of them',
     (step) =>
       isClient(step.before) && (step.before.removals.length > 0 || emptied(step) !== undefined),
     (step) => {
       const { before, after } = step;
       const keys = [...before.removals.map(({ key }) => key), emptied(step) ?? []].flat();
-      const due = new Set(keys.filter((key) => key !== sent(step, 'Remove')[0]?.key));
+      const due = new Set(keys.filter((key) => key !== finishedRemoval(step)));
       return after.removals.length === Math.min(due.size, 256);
     },
+  ),
+  stepProperty<Client>(
+    'the oldest removals are retransmitted to exactly the acceptors that have not answered',
+    isRemovalTimer,
+    (step) =>
+      step.before.removals.length > 0 &&
+      sameData(
+        step.effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])),
+        step.before.removals.slice(0, 16).flatMap(({ phase, waiting, key, ballot, register }) =>
+          waiting.map((dest) => ({
+            ...(phase === 'removing' ? { type: 'Remove' } : { type: 'Confirm', register }),
+            source: step.node,
+            dest,
+            key,
+            ballot,
+          })),
+        ),
+      ),
   ),
 ];
 
@@ -228,13 +268,34 @@ const ofAcceptors = [
   ),
   stepProperty<Acceptor>(
     'an acceptor answers every ballot other than the one that it has promised',
-    (step) => isAcceptorStep(step) && step.before.formatted && received(step)?.type !== 'Remove',
+    (step) =>
+      isAcceptorStep(step) &&
+      step.before.formatted &&
+      ['Prepare', 'Accept'].includes(received(step)?.type ?? ''),
     (step) => {
       const { type, key, ballot } = received(step) as Message;
       const promised = promiseFor(step.before, key);
       if (isSame(ballot, promised)) return true;
       if (isBelow(ballot, promised)) return sends('Refused')(step);
       return sends(type === 'Prepare' ? 'Promise' : 'Accepted')(step);
+    },
+  ),
+  stepProperty<Acceptor>(
+    'an acceptor answers both steps of a removal, and reports Absent exactly if it holds nothing',
+    (step) => isAcceptorStep(step) && step.before.formatted && received(step)?.type !== 'Prepare',
+    (step) => {
+      const message = received(step) as MessageOf<'Accept' | 'Confirm' | 'Remove'>;
+      if (message.type === 'Remove') return sends('Removed')(step);
+      const { key, ballot, register, type } = message;
+      const cell = valueAt(step.after.cells, key);
+      const isAbsent = !cell && register.value === null && isBelow(ballot, step.after.removed);
+      if (sends('Absent')(step) !== isAbsent) return false;
+      if (type === 'Accept' || cell === undefined) return true;
+      return sends(
+        isSame(cell.accepted.ballot, ballot) && isSame(cell.promised, ballot)
+          ? 'Accepted'
+          : 'Superseded',
+      )(step);
     },
   ),
   stepProperty<Acceptor>(
@@ -246,7 +307,9 @@ const ofAcceptors = [
   ),
   stepProperty<Acceptor>(
     'a register without a cell is reported to have forgotten all that was removed',
-    (step) => sent(step, 'Promise').some(({ key }) => !valueAt(step.before.cells, key)),
+    (step) =>
+      isAcceptorStep(step) &&
+      sent(step, 'Promise').some(({ key }) => !valueAt(step.before.cells, key)),
     (step) =>
       sent(step, 'Promise').every(
         ({ last }) => !isBelow(last.register.forgotten, step.before.removed),
@@ -272,7 +335,19 @@ export const timed = [
   notBefore<Client>('a ballot does not time out early', {
     appliesTo: isClient,
     opens: (step) => sends('Prepare')(step) && step.after && ballotKey(step.after),
-    forbids: ({ event, before }) => event.type === 'timer' && before && ballotKey(before),
+    forbids: (step) => isTimer(step, 'retry') && step.before && ballotKey(step.before),
     ticks: timeoutTicks,
+  }),
+  within<Client>('unfinished removals are retransmitted within removalTicks', {
+    appliesTo: isClient,
+    pending: ({ removals }) => removals.length > 0,
+    closes: isRemovalTimer,
+    ticks: ({ setting }) => setting.removalTicks,
+  }),
+  notBefore<Client>('removals are not retransmitted more often than removalTicks', {
+    appliesTo: isClient,
+    opens: isRemovalTimer,
+    forbids: isRemovalTimer,
+    ticks: ({ setting }) => setting.removalTicks,
   }),
 ];

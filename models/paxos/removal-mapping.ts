@@ -12,7 +12,7 @@ import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { type Acceptor, acceptorProgram } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, noBallot } from '../../impl/paxos/ballot.ts';
 import type { AcceptorRecord, Message } from '../../impl/paxos/message.ts';
-import { acceptorsOf } from './mapping.ts';
+import { acceptorsOf, isSingleDecree } from './mapping.ts';
 import { otherKey as key } from './workload.ts';
 
 const spec = defineSignature({
@@ -76,14 +76,14 @@ function written(world: World, node: NodeId, record: AcceptorRecord): readonly S
 }
 
 /** An acceptor that is down has the state that it will start with. */
-function stateOf({ nodes }: World, name: NodeId): Acceptor {
-  const { state, records = [] } = nodes.get(name) ?? {};
+function stateOf(world: World, name: NodeId): Acceptor {
+  const { state, records = [] } = (isSingleDecree(world) ? undefined : world.nodes.get(name)) ?? {};
   const durable = records as readonly AcceptorRecord[];
   return (state as Acceptor | undefined) ?? acceptorProgram.start(name, durable, new Map()).state;
 }
 
 function hasSpoken({ network }: World, node: NodeId): boolean {
-  return network.everSent.some(({ source }) => source === node);
+  return network.everSent.some((message) => message.source === node && 'key' in message);
 }
 
 /** Keeps the order of ballots, for up to 4 clients with fewer than 16 restarts and 32 requests between two of them. */

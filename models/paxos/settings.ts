@@ -1,7 +1,15 @@
-/** The settings of generated histories: the number of acceptors, unequal quorums, small limits, and similar keys. */
-import { defineSettings, type NodeId, nodeNames, similarNames } from 'lockstep/model';
+/** The settings of generated histories: CASPaxos with unequal quorums, small limits and similar keys, or single-decree Paxos. */
+import {
+  defineSettings,
+  type FastCheck,
+  type NodeId,
+  nodeNames,
+  similarNames,
+} from 'lockstep/model';
+import { majority } from '../../impl/lib/quorum.ts';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { key } from './mapping.ts';
+import { singleDecreeScope } from './single-decree.ts';
 import { anything } from './workload.ts';
 
 /** The number of acceptors, and the quorums of phase 1 and phase 2. */
@@ -16,34 +24,63 @@ const quorums = [
   [2, 1, 2],
 ] as const;
 
+const clients = ['alice', 'bob', 'carol'];
+
+const casPaxos = (fc: FastCheck) =>
+  fc.record({
+    quorums: fc.constantFrom(...quorums),
+    remembered: fc.constantFrom(8, 2, 1),
+    attemptsMax: fc.constantFrom(6, 2, 12),
+    keys: similarNames(fc, 2, { stem: key }),
+    removalTicks: fc.constantFrom(20, 7),
+  });
+
+const singleDecree = (fc: FastCheck) =>
+  fc.record({
+    acceptors: fc.integer({ min: 3, max: 5 }),
+    proposers: fc.constantFrom(2, 3),
+    attemptsMax: fc.constantFrom(12, 2),
+    retryTicks: fc.constantFrom(10, 6),
+  });
+
 export const settings = defineSettings({
-  histories: 30,
+  histories: 48,
   draw: (fc) =>
-    fc.record({
-      quorums: fc.constantFrom(...quorums),
-      remembered: fc.constantFrom(8, 2, 1),
-      attemptsMax: fc.constantFrom(6, 2, 12),
-      keys: similarNames(fc, 2, { stem: key }),
-    }),
-  scope({ quorums: [count, prepareQuorum, acceptQuorum], remembered, attemptsMax, keys }) {
+    fc.oneof({ weight: 2, arbitrary: casPaxos(fc) }, { weight: 1, arbitrary: singleDecree(fc) }),
+  scope(setting) {
+    if ('proposers' in setting) {
+      const quorum = majority(setting.acceptors);
+      const constants = constantsOf(nodeNames('a', setting.acceptors), quorum, quorum);
+      return { ...singleDecreeScope(setting), constants };
+    }
+    const { quorums: sizes, keys, ...limits } = setting;
+    const [count, prepareQuorum, acceptQuorum] = sizes;
     const acceptors = nodeNames('a', count);
-    const clients = ['alice', 'bob', 'carol'];
-    const quorumsOf = (size: number) => new Set(subsets(acceptors, size).map((q) => new Set(q)));
     const spare = count - Math.max(prepareQuorum, acceptQuorum);
     return {
-      protocol: paxos({ acceptors, clients, prepareQuorum, acceptQuorum, remembered, attemptsMax }),
-      workload: anything(remembered, keys.filter((name) => name !== key).slice(0, 1)),
+      protocol: paxos({ acceptors, clients, prepareQuorum, acceptQuorum, ...limits }),
+      workload: anything(limits.remembered, keys.filter((name) => name !== key).slice(0, 1)),
       clock: { share: 0.4 },
       survives: spare > 0 ? subsets(acceptors, spare) : [],
-      constants: {
-        Acceptor: new Set(acceptors),
-        'CasPaxos!MaxBallot': 240_000,
-        PrepareQuorum: quorumsOf(prepareQuorum),
-        AcceptQuorum: quorumsOf(acceptQuorum),
-      },
+      constants: constantsOf(acceptors, prepareQuorum, acceptQuorum),
     };
   },
 });
+
+function constantsOf(
+  acceptors: readonly NodeId[],
+  prepareQuorum: number,
+  acceptQuorum: number,
+): Readonly<Record<string, unknown>> {
+  const quorumsOf = (size: number) => new Set(subsets(acceptors, size).map((q) => new Set(q)));
+  return {
+    Acceptor: new Set(acceptors),
+    'CasPaxos!MaxBallot': 240_000,
+    PrepareQuorum: quorumsOf(prepareQuorum),
+    AcceptQuorum: quorumsOf(acceptQuorum),
+    Quorum: quorumsOf(majority(acceptors.length)),
+  };
+}
 
 function subsets(nodes: readonly NodeId[], size: number): readonly (readonly NodeId[])[] {
   if (size === 0) return [[]];

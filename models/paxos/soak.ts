@@ -2,8 +2,8 @@
 import { defineSoak, type NodeId, nodeNames, type SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
+import type { Client } from '../../impl/paxos/client.ts';
 import { paxos } from '../../impl/paxos/paxos.ts';
-import { registersOf } from './moves.ts';
 import { format } from './workload.ts';
 
 interface Setting {
@@ -25,12 +25,32 @@ const acceptorsOf = ({ acceptors }: Setting): readonly NodeId[] => nodeNames('a'
 /** The first four timeouts of a request. Each is followed by a ballot with priority, which only another such ballot defeats. */
 const fourTimeouts = 10 + 20 + 40 + 80;
 
-function load(view: SoakClientView<Setting>): Operation | undefined {
-  const { client, setting, random, sequence, last, phase } = view;
-  if (readers.includes(client)) {
-    // KNOWN FAULT: an empty register stays if a message of its removal is lost, so new keys are read only without loss.
-    return { type: 'get', key: phase === 'calm' ? `absent ${sequence}` : 'absent' };
-  }
+/** A register outlives a read only if the read has failed, or its client has crashed before the removal was complete. */
+interface Memory {
+  /** The keys for which each reader was responsible at its last call. */
+  readonly tracked: Map<NodeId, readonly string[]>;
+  readonly orphans: Set<string>;
+  readonly crashes: Map<NodeId, number>;
+}
+
+function readAbsentKey(view: SoakClientView<Setting, Memory>): Operation {
+  const { client, sequence, last, memory, state, world } = view;
+  const key = `absent ${sequence}`;
+  const crashes = world.nodes.get(client)?.crashes ?? 0;
+  const tracked = memory.tracked.get(client) ?? [];
+  if (crashes > (memory.crashes.get(client) ?? 0))
+    for (const orphan of tracked) memory.orphans.add(orphan);
+  if (last !== undefined && last.outcome?.type !== 'ok')
+    memory.orphans.add((last.operation as Operation).key);
+  const removals = state<Client>(client)?.removals ?? [];
+  memory.tracked.set(client, [...removals.map((removal) => removal.key), key]);
+  memory.crashes.set(client, crashes);
+  return { type: 'get', key };
+}
+
+function load(view: SoakClientView<Setting, Memory>): Operation | undefined {
+  const { client, setting, random, sequence, last } = view;
+  if (readers.includes(client)) return readAbsentKey(view);
   const key = random.pick(keysOf(setting));
   const seen = last?.outcome?.type === 'ok' ? last.outcome.output : null;
   const value = `v${sequence}`;
@@ -42,7 +62,11 @@ function load(view: SoakClientView<Setting>): Operation | undefined {
   ]);
 }
 
-export const soak = defineSoak({
+const contention =
+  'under contention a register may forget a request, which then ends with info; starvationTicks bounds the effect';
+
+export const soak = defineSoak<Setting, Memory>({
+  memory: () => ({ tracked: new Map(), orphans: new Set(), crashes: new Map() }),
   draw: (fc) =>
     fc.record({
       acceptors: fc.constantFrom(3, 5),
@@ -79,6 +103,11 @@ export const soak = defineSoak({
     failoverTicks: 80 + fourTimeouts,
     // A ballot takes four messages for each acceptor, and a removal one. A request may need three ballots on average.
     messagesPerOperation: ({ acceptors }) => (3 * 4 + 1) * acceptors,
+    messagesPerOperationWithFault: ({ acceptors }) => (3 * 4 + 1) * acceptors,
+    // Without a quorum, each client begins at most one ballot in 10 ticks, and retries a batch of removals in 20.
+    messagesPerTickInOutage: ({ acceptors }) => 5 * acceptors * (1 / 10 + 16 / 20),
+    errorRate: { waived: contention },
+    errorRateWithFault: { waived: contention },
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
@@ -88,12 +117,12 @@ export const soak = defineSoak({
     {
       name: 'a read of an absent key leaves no register behind',
       at: 'rest',
-      holds({ setting, state }) {
-        const most = Math.max(
-          ...acceptorsOf(setting).map((a) => registersOf(state(a) as Acceptor)),
-        );
-        // Each reader may have had a request open when the faults began.
-        return most <= setting.keys + 1 + readers.length || `an acceptor holds ${most} registers`;
+      holds({ setting, state, memory }) {
+        const left = acceptorsOf(setting)
+          .flatMap((node) => [...(state<Acceptor>(node)?.cells.values() ?? [])])
+          .flatMap((piece) => [...piece.keys()])
+          .filter((key) => key.startsWith('absent') && !memory.orphans.has(key));
+        return left.length === 0 || `the acceptors hold ${left.length}, such as "${left[0]}"`;
       },
     },
   ],

@@ -13,9 +13,9 @@
 (* numbers: round * Requests + request.  The larger round wins, and in one *)
 (* round the larger request.                                               *)
 (*                                                                         *)
-(* There are no messages.  An acceptor that has joined ballot b accepts    *)
-(* nothing below b any more.  So what it reported when it joined can still *)
-(* be read from its state.                                                 *)
+(* There are no messages.  An acceptor that has promised ballot b accepts  *)
+(* nothing below b any more.  So what it reported with its promise can     *)
+(* still be read from its state.                                           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -37,11 +37,12 @@ Owner(b) == b % Requests
 
 VARIABLES
     begun,       \* the ballots that were begun
-    promised,    \* promised[a]: the last ballot that a has joined, or 0
+    promised,    \* promised[a]: the last ballot that a has promised, or 0
     proposed,    \* proposed[b]: the state that was proposed in ballot b
-    accepted     \* accepted[a]: the ballots whose proposals a has accepted
+    accepted,    \* accepted[a]: the ballots whose proposals a has accepted
+    ended        \* the requests whose clients no longer wait
 
-vars == <<begun, promised, proposed, accepted>>
+vars == <<begun, promised, proposed, accepted, ended>>
 
 TypeOK ==
     /\ begun \subseteq Ballot
@@ -49,33 +50,37 @@ TypeOK ==
     /\ DOMAIN proposed \subseteq begun
     /\ \A b \in DOMAIN proposed : proposed[b] \in Seq(Request)
     /\ accepted \in [Acceptor -> SUBSET DOMAIN proposed]
+    /\ ended \subseteq {Owner(b) : b \in begun}
 
 Init ==
     /\ begun = {}
     /\ promised = [a \in Acceptor |-> 0]
     /\ proposed = <<>>
     /\ accepted = [a \in Acceptor |-> {}]
+    /\ ended = {}
 
 Max(S) == CHOOSE x \in S : \A y \in S : y <= x
 Range(seq) == {seq[i] : i \in DOMAIN seq}
 
 ----------------------------------------------------------------------------
-\* Whether b is the last ballot of its request.
-IsLast(b) == \A c \in begun : Owner(c) = Owner(b) => c <= b
+\* The request of b is open, and has begun no higher ballot.
+IsLast(b) ==
+    /\ Owner(b) \notin ended
+    /\ \A c \in begun : Owner(c) = Owner(b) => c <= b
 
 \* Phase 1a.  A request whose ballot fails begins a higher one.
 Begin(b) ==
     /\ b \notin begun
     /\ IsLast(b)
     /\ begun' = begun \cup {b}
-    /\ UNCHANGED <<promised, proposed, accepted>>
+    /\ UNCHANGED <<promised, proposed, accepted, ended>>
 
 \* Phase 1b.
 Promise(a, b) ==
     /\ b \in begun
     /\ promised[a] < b
     /\ promised' = [promised EXCEPT ![a] = b]
-    /\ UNCHANGED <<begun, proposed, accepted>>
+    /\ UNCHANGED <<begun, proposed, accepted, ended>>
 
 \* The last state that any of Q has accepted before b.
 Latest(Q, b) ==
@@ -95,7 +100,7 @@ Propose(b) ==
         /\ LET state == With(Latest(Q, b), Owner(b))
            IN  proposed' = [c \in DOMAIN proposed \cup {b} |->
                                 IF c = b THEN state ELSE proposed[c]]
-    /\ UNCHANGED <<begun, promised, accepted>>
+    /\ UNCHANGED <<begun, promised, accepted, ended>>
 
 \* Phase 2b.
 Accept(a, b) ==
@@ -103,17 +108,43 @@ Accept(a, b) ==
     /\ promised[a] <= b
     /\ promised' = [promised EXCEPT ![a] = b]
     /\ accepted' = [accepted EXCEPT ![a] = @ \cup {b}]
-    /\ UNCHANGED <<begun, proposed>>
+    /\ UNCHANGED <<begun, proposed, ended>>
+
+IsChosen(b) == \E Q \in AcceptQuorum : \A a \in Q : b \in accepted[a]
+
+\* The client learns that its last ballot is chosen, and returns the result.
+Answer(b) ==
+    /\ b \in begun
+    /\ IsLast(b)
+    /\ IsChosen(b)
+    /\ ended' = ended \cup {Owner(b)}
+    /\ UNCHANGED <<begun, promised, proposed, accepted>>
+
+\* The client crashes or runs out of attempts.  Its request may still be done.
+GiveUp(r) ==
+    /\ r \in {Owner(b) : b \in begun} \ ended
+    /\ ended' = ended \cup {r}
+    /\ UNCHANGED <<begun, promised, proposed, accepted>>
 
 Next ==
-    \/ \E b \in Ballot : Begin(b) \/ Propose(b)
+    \/ \E b \in Ballot : Begin(b) \/ Propose(b) \/ Answer(b)
     \/ \E a \in Acceptor, b \in Ballot : Promise(a, b) \/ Accept(a, b)
+    \/ \E r \in Request : GiveUp(r)
 
 Spec == Init /\ [][Next]_vars
 
-----------------------------------------------------------------------------
-IsChosen(b) == \E Q \in AcceptQuorum : \A a \in Q : b \in accepted[a]
+\* The ballots that clients wait for.
+Open == {b \in begun : IsLast(b)}
 
+\* Only open ballots are owed progress.  No client has to retry or give up.
+Fairness ==
+    /\ WF_vars(\E b \in Open : Propose(b) \/ Answer(b))
+    /\ \A a \in Acceptor :
+        WF_vars(\E b \in Open : Promise(a, b) \/ Accept(a, b))
+
+FairSpec == Spec /\ Fairness
+
+----------------------------------------------------------------------------
 Chosen == {b \in DOMAIN proposed : IsChosen(b)}
 
 \* The requests that were carried out.  A request is answered when its ballot
@@ -130,6 +161,11 @@ ChainInv ==
     \A b, c \in Chosen : b <= c =>
         /\ Len(proposed[b]) <= Len(proposed[c])
         /\ SubSeq(proposed[c], 1, Len(proposed[b])) = proposed[b]
+
+\* Obstruction freedom: a request ends unless a higher ballot interferes.
+ObstructionFreeProp ==
+    \A b \in Ballot :
+        b \in begun ~> (Owner(b) \in ended \/ \E c \in begun : c > b)
 
 \* No request is carried out twice, however often it is tried.
 OnceInv ==

@@ -13,9 +13,19 @@ BeginInTurn(b) ==
     /\ IsLast(b)
     /\ b < 2 * Requests \/ b - Requests \in begun
     /\ begun' = begun \cup {b}
-    /\ UNCHANGED <<promised, proposed, accepted>>
+    /\ UNCHANGED <<promised, proposed, accepted, ended>>
 
-\* It takes the first state that it has heard of, and not the last.
+\* For bounds: a client gives up only after its last possible ballot.
+GiveUpAtLast(r) ==
+    /\ r \notin ended
+    /\ \E b \in begun : Owner(b) = r /\ b + Requests > MaxBallot
+    /\ ended' = ended \cup {r}
+    /\ UNCHANGED <<begun, promised, proposed, accepted>>
+
+\* Expected to fail: a ballot that is outbid may never complete.
+WaitFreeProp == \A b \in Ballot : b \in begun ~> Owner(b) \in ended
+
+\* The proposer continues from the lowest reported ballot, not the highest.
 LatestLowest(Q, b) ==
     LET earlier == {c \in UNION {accepted[a] : a \in Q} : c < b}
     IN  IF earlier = {}
@@ -27,7 +37,7 @@ AcceptBelow(a, b) ==
     /\ b \in DOMAIN proposed \ accepted[a]
     /\ promised' = [promised EXCEPT ![a] = b]
     /\ accepted' = [accepted EXCEPT ![a] = @ \cup {b}]
-    /\ UNCHANGED <<begun, proposed>>
+    /\ UNCHANGED <<begun, proposed, ended>>
 
 \* One acceptor is taken for a quorum.
 IsChosenByOne(b) == \E a \in Acceptor : b \in accepted[a]
@@ -43,7 +53,7 @@ ProposeAgain(b) ==
         /\ LET state == With(Latest(Q, b), Owner(b))
            IN  proposed' = [c \in DOMAIN proposed \cup {b} |->
                                 IF c = b THEN state ELSE proposed[c]]
-    /\ UNCHANGED <<begun, promised, accepted>>
+    /\ UNCHANGED <<begun, promised, accepted, ended>>
 
 \* Expected to fail: a request is carried out only by a ballot of its own.
 DebugNoHelp ==

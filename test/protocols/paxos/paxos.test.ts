@@ -1,9 +1,9 @@
-/** Options and the names of registers come from strangers. */
+/** Options and the names of registers are untrusted input. */
 import { describe, expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { valueAt } from '../../../impl/lib/collections/large-map.ts';
 import type { Acceptor } from '../../../impl/paxos/acceptor.ts';
-import { type PaxosOptions, paxos } from '../../../impl/paxos/paxos.ts';
+import { type PaxosOptions, paxos, singleDecreePaxos } from '../../../impl/paxos/paxos.ts';
 import { mapping } from '../../../models/paxos/mapping.ts';
 import { cas, get, put, registersOf } from '../../../models/paxos/moves.ts';
 import { run } from '../../../models/paxos/run.ts';
@@ -22,6 +22,7 @@ describe('the options', () => {
     ['a quorum of nobody', { prepareQuorum: 3, acceptQuorum: 0 }],
     ['half an acceptor', { acceptQuorum: 2.5 }],
     ['a register that remembers nothing', { remembered: 0 }],
+    ['removals that are retried without a pause', { removalTicks: 0 }],
     ['a client that never tries', { attemptsMax: Number.NaN }],
   ])('do not take %s', (_, options) => {
     expect(() => paxos({ ...nodes, ...options })).toThrow(RangeError);
@@ -31,6 +32,15 @@ describe('the options', () => {
     expect(() => paxos({ ...nodes, prepareQuorum: 3, acceptQuorum: 1 })).not.toThrow();
   });
 });
+
+test.each([{ acceptors: [] }, { proposers: ['a1'] }, { attemptsMax: 0 }, { retryTicks: 0.5 }])(
+  'single-decree Paxos refuses the options %j',
+  (options) => {
+    expect(() => singleDecreePaxos({ acceptors, proposers: ['p1'], ...options })).toThrow(
+      RangeError,
+    );
+  },
+);
 
 test('any text may be a key or a value, and registers do not know each other', () => {
   const texts = ['', ' ', 'retry', 'constructor', '__proto__', 'Schloß\n'];

@@ -1,0 +1,155 @@
+/** The checks of single-decree Paxos: its scopes for refine, and the scope of the histories that draw it as their setting. */
+import {
+  type Condition,
+  call,
+  callsOf,
+  type Event,
+  freeClients,
+  minoritiesOf,
+  nodeNames,
+  notBefore,
+  type RefineScopeDefinition,
+  type SequentialObject,
+  type SettingScope,
+  stepProperty,
+  usualFaults,
+  type World,
+  within,
+} from 'lockstep/model';
+import { singleDecreePaxos } from '../../impl/paxos/paxos.ts';
+import type { Message } from '../../impl/paxos/single-decree/message.ts';
+import type { Propose, Proposer } from '../../impl/paxos/single-decree/proposer.ts';
+import { messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { singleDecreeMapping } from './single-decree-mapping.ts';
+
+const { received, sent } = messageReaders<Message>();
+const isProposer = (state: object): boolean => 'highest' in state;
+
+/** The first proposal wins, and every call returns it. */
+const consensus: SequentialObject<string | null, Propose, string> = {
+  name: 'consensus',
+  initial: null,
+  apply: (chosen, { value }) => [{ state: chosen ?? value, output: chosen ?? value }],
+  key: (chosen) => JSON.stringify(chosen),
+  describe: ({ value }, output) => `propose ${value}: ${output ?? 'no answer'}`,
+};
+
+const answersAreChosen: Condition = {
+  name: 'every answer was accepted by a majority in one ballot',
+  judge({ world: { history, network, protocol } }) {
+    const votes = (network.everSent as readonly Message[]).flatMap((message) =>
+      message.type === 'Accepted' ? [message.proposal] : [],
+    );
+    const acceptors = protocol.nodes.length - protocol.clients.length;
+    const chosen = votes
+      .filter(({ ballot }) => 2 * votes.filter((vote) => vote.ballot === ballot).length > acceptors)
+      .map(({ value }) => value);
+    for (const { outcome } of history)
+      if (outcome?.type === 'ok' && !chosen.includes(outcome.output as string))
+        return {
+          verdict: 'violation',
+          broken: 'validity',
+          words: `${outcome.output} is not chosen`,
+        };
+    return { verdict: 'ok' };
+  },
+};
+
+const proposals =
+  (callsMax: number, values: (world: World) => readonly string[]) =>
+  (world: World): readonly Event[] =>
+    freeClients(world)
+      .filter((node) => callsOf(world, node) < callsMax)
+      .flatMap((node) => values(world).map((value) => call(node, { type: 'propose', value })));
+
+/** Each call proposes a value of its own. */
+export const values: readonly string[] = nodeNames('v', 12);
+
+export interface SingleDecreeSetting {
+  readonly acceptors: number;
+  readonly proposers: number;
+  readonly attemptsMax: number;
+  readonly retryTicks: number;
+}
+
+export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
+  const { attemptsMax, retryTicks } = setting;
+  const acceptors = nodeNames('a', setting.acceptors);
+  const proposers = nodeNames('p', setting.proposers);
+  const timeout = ({ open }: Proposer) => retryTicks * 2 ** Math.min(open?.retries ?? 0, 3);
+  return {
+    protocol: singleDecreePaxos({ acceptors, proposers, attemptsMax, retryTicks }),
+    workload: proposals(4, ({ history }) => values.slice(history.length, history.length + 1)),
+    faults: usualFaults,
+    clock: { share: 0.5 },
+    survives: minoritiesOf(acceptors),
+    object: consensus,
+    condition: answersAreChosen,
+    invariants: [],
+    stepProperties: [
+      stepProperty<Proposer>(
+        'a new ballot belongs to its proposer, and is above every ballot that has refused it',
+        (step) => isProposer(step.before),
+        (step) =>
+          step.after.highest >=
+            Math.max(step.before.highest, received(step, 'Refused')?.promised ?? 0) &&
+          sent(step, 'Prepare').every(
+            ({ ballot }) =>
+              ballot > step.before.highest &&
+              proposers[(ballot - 1) % proposers.length] === step.node,
+          ),
+      ),
+      stepProperty<Proposer>(
+        'a proposer gives up after exactly attemptsMax ballots',
+        ({ event }) => event.type === 'timer',
+        (step) =>
+          outcomeIn(step) === undefined
+            ? step.after.open?.retries === (step.before.open?.retries ?? 0) + 1 &&
+              step.after.open.retries < attemptsMax
+            : outcomeIn(step)?.type === 'info' && step.before.open?.retries === attemptsMax - 1,
+      ),
+      stepProperty<Proposer>(
+        'a proposer needs no more than a majority in either phase',
+        (step) => isProposer(step.after) && step.after.open !== undefined,
+        ({ after }) => 2 * (after.open?.replies.size ?? 0) <= acceptors.length,
+      ),
+    ],
+    timed: [
+      within<Proposer>("a proposer's ballot ends within its timeout", {
+        appliesTo: isProposer,
+        pending: ({ open }) => open?.ballot,
+        ticks: timeout,
+      }),
+      notBefore<Proposer>("a proposer's ballot lasts at least half of its timeout", {
+        appliesTo: isProposer,
+        opens: (step) => sent(step, 'Prepare')[0]?.ballot,
+        forbids: ({ event, before }) => event.type === 'timer' && before?.open?.ballot,
+        ticks: (state) => Math.floor(timeout(state) / 2),
+      }),
+    ],
+  };
+}
+
+function refineScope(
+  config: string,
+  sizes: { readonly acceptors: number; readonly proposers: number },
+): RefineScopeDefinition {
+  const acceptors = nodeNames('a', sizes.acceptors);
+  const proposers = nodeNames('p', sizes.proposers);
+  return {
+    config,
+    mapping: singleDecreeMapping,
+    protocol: singleDecreePaxos({ acceptors, proposers, attemptsMax: 1 }),
+    options: { network: 'set' },
+    workload: proposals(1, () => ['v', 'w']),
+    symmetric: [acceptors],
+    faults: [],
+    crashesMax: 0,
+    worldsMax: 30_000,
+  };
+}
+
+export const singleDecreeRefinement: readonly RefineScopeDefinition[] = [
+  refineScope('MCPaxosRefine.cfg', { acceptors: 3, proposers: 1 }),
+  refineScope('MCPaxosRefineDuel.cfg', { acceptors: 2, proposers: 2 }),
+];

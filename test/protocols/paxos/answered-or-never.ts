@@ -1,0 +1,15 @@
+/** A condition that is stronger than linearizability. */
+import type { Condition } from '../../../harness/conformance/condition.ts';
+import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
+import { kv } from '../../../harness/consistency/objects/kv.ts';
+
+/** What a client believes that takes no answer for a failure. */
+export const answeredOrNever: Condition = {
+  name: 'answered or never done',
+  judge({ world }) {
+    const answered = toHistory(world.history).filter(({ outcome }) => outcome === 'ok');
+    if (checkLinearizable(answered, kv).verdict === 'ok') return { verdict: 'ok' };
+    return { verdict: 'violation', broken: 'answered or never done', words: '' };
+  },
+};

@@ -24,6 +24,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'leader-lease':
       'Once storage has seen a fencing token, no earlier leader can write, regardless of clocks and pauses.',
     paxos: 'At most one value is chosen, and the compare-and-set registers are linearizable.',
+    'multi-paxos':
+      'At most one command is chosen for each slot of the log, and the store is linearizable.',
     'read-consistency':
       'Every read sees a prefix of the Raft log, as fresh as its consistency level requires.',
     'chain-replication':

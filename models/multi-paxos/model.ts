@@ -1,0 +1,118 @@
+/** The model of Multi-Paxos: configurations, scopes and required evidence. */
+import {
+  defineModel,
+  kv,
+  minoritiesOf,
+  nodeNames,
+  ok,
+  type RefineScopeDefinition,
+  usualFaults,
+} from 'lockstep/model';
+import { type MultiPaxosOptions, multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timed } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { clients, settings } from './settings.ts';
+import { soak, timeouts } from './soak.ts';
+import { anything, oneWrite, run } from './workload.ts';
+
+const servers = nodeNames('s', 3);
+const pair = nodeNames('s', 2);
+const never = Number.POSITIVE_INFINITY;
+const noHeartbeats =
+  'followers learn from heartbeats, which would multiply the worlds of this scope; the first scope has them';
+
+function refineScope(
+  config: string,
+  options: Omit<MultiPaxosOptions, 'clients'>,
+): RefineScopeDefinition {
+  return {
+    config,
+    protocol: multiPaxos({ ...options, clients: ['alice'] }),
+    options: { network: 'set' },
+    workload: oneWrite,
+    faults: [],
+    crashesMax: 0,
+    worldsMax: 30_000,
+  };
+}
+
+export const model = defineModel({
+  name: 'multi-paxos',
+  topic: 'Replication',
+  book: ['10.2'],
+  sources: [
+    'Lamport, Paxos Made Simple, 2001, section 3',
+    'Chandra, Griesemer and Redstone, Paxos Made Live, 2007',
+  ],
+  configs: [
+    { file: 'MCMultiPaxos.cfg', expect: ok(488, 1_829, 16) },
+    { file: 'MCMultiPaxosSlots.cfg', expect: ok(477, 834, 19) },
+    { file: 'MCMultiPaxosLiveness.cfg', expect: ok(477, 834, 19) },
+    { file: 'MCMultiPaxosLarge.cfg', expect: ok(29_811, 150_950, 29) },
+    { file: 'MCMultiPaxosBrokenNoLeader.cfg', expect: { violation: 'EveryCommandLearnedProp' } },
+    { file: 'MCMultiPaxosDebugNoop.cfg', expect: { violation: 'DebugNoNoop', states: 11 } },
+  ],
+  mapping,
+  invariants,
+  stepProperties,
+  timed: timed(timeouts),
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCMultiPaxosReplay.cfg',
+    protocol: multiPaxos({ servers, clients, retained: 2 }),
+    options: { network: 'copies' },
+    workload: anything(['x', 'constructor']),
+    faults: [...usualFaults, 'clock drift', 'pause'],
+    clock: { share: 0.25, drift: 0.05, pause: 40 },
+    settings,
+    survives: minoritiesOf(servers),
+    crashesMax: 4,
+    histories: 24,
+    eventsMax: 300,
+  },
+  refine: refineScope('MCMultiPaxosRefine.cfg', { servers: pair, ballotMax: 1, retryTicks: never }),
+  refineAlso: [
+    {
+      ...refineScope('MCMultiPaxosRefineQuorum.cfg', {
+        servers,
+        ballotMax: 1,
+        heartbeatTicks: never,
+        retryTicks: never,
+      }),
+      waived: { Learn: { edges: 10, why: noHeartbeats } },
+    },
+    {
+      ...refineScope('MCMultiPaxosRefineFailover.cfg', {
+        servers: pair,
+        ballotMax: 2,
+        heartbeatTicks: never,
+      }),
+      waived: {
+        Learn: { edges: 6, why: noHeartbeats },
+        Lead: {
+          edges: 1,
+          why: 'a candidate learns the chosen prefix in the step in which it takes the lead',
+        },
+      },
+    },
+  ],
+  run,
+  soak,
+  object: kv,
+  evidence: {
+    operations: 150,
+    untaken: {},
+    effectiveFaults: {
+      loss: 8,
+      duplication: 8,
+      reordering: 8,
+      partition: 3,
+      crash: 3,
+      'crash in the middle of a step': 5,
+    },
+  },
+  scenarios,
+  mutants,
+});

@@ -18,7 +18,7 @@ export function dirty({ hist, committed }: Server, key: string): readonly number
 
 /**
  * Few enough versions are dirty: the newest clean one is the answer. With a bound of 0 it is the
- * newest committed one there is, since whoever has caught up has every committed update in its
+ * newest committed one there is, since a server that has caught up has every committed update in its
  * history (AckedDurableInv).
  * @spec Craq!ReadClean
  */
@@ -51,7 +51,7 @@ export function queryVersion(
 }
 
 /**
- * A new tail first makes clean what it has of the key: the old one may have told of a later version
+ * A new tail first makes clean what it has of the key: the old one may have reported a later version
  * than the new one knows to be committed (ReadsNeverGoBackProp).
  * @spec Craq!ReceiveVersionQuery
  */

@@ -72,8 +72,8 @@ export function adoptView(
 
 /**
  * The successor says what it has received last, and everything behind that is sent again: what a
- * server that failed between the two had not passed on would be lost otherwise (InFlightInv). Who
- * has not heard of the successor's configuration hears of it so. A successor that has not caught
+ * server that failed between the two had not passed on would be lost otherwise (InFlightInv). A
+ * server that has missed the successor's configuration learns it here. A successor that has not caught
  * up, and attaches to one that is not the tail, has lost the tail that was feeding it: then this
  * server is the last that has everything.
  * @spec ChainReplication!ReceiveAttach
@@ -125,7 +125,7 @@ export function receiveHandOver(
   return { state, effects: [] };
 }
 
-/** It stops before it says so: nobody may be tail before this one is not (EpochFencedInv).
+/** The server stops before it replies, so there are never two tails (EpochFencedInv).
  *  @spec ChainReplication!ReceiveRetire */
 export function receiveRetire(
   server: Server,

@@ -11,8 +11,8 @@ import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { Request } from './store.ts';
 
 /**
- * A chain as the master issues it, head first. It names incarnations: who came back is not who was
- * meant.
+ * A chain as the master issues it, head first. It names incarnations, so it does not apply to a
+ * server that has restarted since.
  */
 export interface Configuration {
   readonly epoch: number;
@@ -80,8 +80,8 @@ export type Message =
   | Retired;
 
 /**
- * All that a server makes durable: that it starts once more. Its history dies with it, it is
- * fail-stop.
+ * A server's only durable record, written at each start. Its history is lost in a crash: servers
+ * are fail-stop.
  */
 export interface Durable {
   readonly incarnation: number;

@@ -28,12 +28,14 @@ import {
 import {
   acceptUpdate,
   acknowledge,
+  afterBacklog,
   answerAgain,
   answerQuery,
   commit,
   forward,
   receiveAck,
   receiveUpdate,
+  relayQuery,
 } from './service.ts';
 import type { Operation } from './store.ts';
 
@@ -63,7 +65,7 @@ const registerTicks = 20;
 
 const timers = ['forward', 'commit', 'acknowledge', 'handOver', 'register'] as const;
 
-/** While which timers are set. Each condition is the guard of the action. */
+/** Whether a timer must be set. Each condition is the guard of the action. */
 function isDue(timer: (typeof timers)[number], server: Server): boolean {
   const { role, hist, forwarded, committed, announced } = server;
   switch (timer) {
@@ -99,12 +101,24 @@ function withTimers(step: ServerStep, was: Server | undefined, fired?: string): 
 function receiveRequest(server: Server, message: RequestMessage): ServerStep | undefined {
   switch (message.request.operation.type) {
     case 'get':
-      return answerQuery(server, { message });
+      return query(server, (now) => answerQuery(now, { message })) ?? relayQuery(server, message);
     case 'read':
-      return readClean(server, { message }) ?? queryVersion(server, { message });
+      return (
+        query(server, (now) => readClean(now, { message })) ??
+        queryVersion(server, { message }) ??
+        relayQuery(server, message)
+      );
     default:
       return acceptUpdate(server, { message }) ?? answerAgain(server, message);
   }
+}
+
+/** Answers a query at once if that is possible, and at the tail otherwise after its backlog. */
+function query(
+  server: Server,
+  answer: (server: Server) => ServerStep | undefined,
+): ServerStep | undefined {
+  return answer(server) ?? afterBacklog(server, answer);
 }
 
 function receive(server: Server, message: Message): ServerStep | undefined {
@@ -112,7 +126,7 @@ function receive(server: Server, message: Message): ServerStep | undefined {
     case 'Request':
       return receiveRequest(server, message);
     case 'VersionQuery':
-      return receiveVersionQuery(server, { message });
+      return query(server, (now) => receiveVersionQuery(now, { message }));
     case 'VersionReply':
       return receiveVersionReply(server, { message });
     case 'Update':
@@ -168,7 +182,7 @@ export function serverProgram({
   firstConfig,
 }: ServerOptions): Program<Server, Message, Durable, Operation, never, ChainEffect> {
   return {
-    /** A founder that starts again is not what it was: it has lost its history, and is a spare. */
+    /** A founder that restarts has lost its history, so it is a spare. */
     start(self, records) {
       const incarnation = records.length + 1;
       const persist = { kind: 'persist', record: { incarnation } } as const;

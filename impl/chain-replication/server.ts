@@ -1,7 +1,7 @@
 /**
  * One server's share of the variables of specs/chain-replication/ChainState.tla, and what follows
  * from them. All of it is volatile but the incarnation: a server that crashed comes back empty, as
- * somebody else.
+ * a new incarnation.
  */
 
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
@@ -49,7 +49,7 @@ export interface Server {
   readonly announced: number;
   /** What the first `committed` updates have built: the spec computes it from `hist` each time. */
   readonly store: Store;
-  /** The highest request number of each client in `hist`: how retries are found out. */
+  /** The highest request number of each client in `hist`: for deduplication. */
   readonly latest: RequestTable;
 }
 
@@ -77,7 +77,7 @@ export interface ServerInputs {
 
 export const noView: Configuration = { epoch: 0, chain: [], incarnation: {} };
 
-/** What a server is when it knows nothing. */
+/** The state of a server that is in no chain. */
 export function emptyServer(
   identity: Pick<Server, 'self' | 'master' | 'role' | 'incarnation'>,
 ): Server {
@@ -97,7 +97,7 @@ export function isActive({ role }: Server): boolean {
   return role === 'Joining' || role === 'Member' || role === 'Tail';
 }
 
-/** Has it all that was ever promised to a client? */
+/** Whether the server has every update that was acknowledged to a client. */
 export function isComplete({ role }: Server): boolean {
   return role === 'Member' || role === 'Tail';
 }

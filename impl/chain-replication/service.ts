@@ -1,10 +1,11 @@
 /**
- * The chain at work (paper, section 3): updates go down, acknowledgements come up, the tail
- * answers. Each function is the action of specs/chain-replication/ChainService.tla by its name;
- * none sends two messages, so that a crash cannot leave one half done.
+ * Normal operation (paper, section 3): updates go down the chain, acknowledgements come up, and the
+ * tail answers. A tagged function is the action of specs/chain-replication/ChainService.tla with its
+ * name. No action sends two messages, so a crash cannot leave one half done.
  */
 import { isNewRequest } from '../lib/client/request-table.ts';
 import { send } from '../lib/effects.ts';
+import { andThen, sequence } from '../lib/steps.ts';
 import type { Ack, RequestMessage, Update } from './message.ts';
 import {
   before,
@@ -20,8 +21,8 @@ import {
 import { answer, isQuery, type Request } from './store.ts';
 
 /**
- * Not in the history, and nothing later of its client either: clients make one request after
- * another.
+ * Whether the history has neither this request nor a later one of its client. A client has one open
+ * request at a time.
  */
 function isNew(server: Server, { client, number }: Request): boolean {
   return isNewRequest(server.latest, client, number);
@@ -56,8 +57,8 @@ export function forward(server: Server): ServerStep | undefined {
 }
 
 /**
- * The link is FIFO, so the position is always the next one; if it were not, a gap must not be
- * papered over.
+ * The link is FIFO, so the position is always the next one; if it were not, the update would be
+ * ignored rather than leave a gap.
  * @spec ChainService!ReceiveUpdate
  */
 export function receiveUpdate(
@@ -98,6 +99,26 @@ export function commit(server: Server): ServerStep | undefined {
 }
 
 /**
+ * A query that finds the tail with a backlog does not wait for the timer `commit`: under steady writes the backlog is never
+ * empty. The tail processes its backlog at once, and then answers.
+ */
+export function afterBacklog(
+  server: Server,
+  query: (server: Server) => ServerStep | undefined,
+): ServerStep | undefined {
+  if (server.role !== 'Tail') return undefined;
+  const backlog = Array.from({ length: server.hist.size - server.committed }, () => commit);
+  return andThen(sequence(server, backlog), query);
+}
+
+/** Clients take the last server for the tail, so one that is still joining passes their queries to its predecessor. */
+export function relayQuery(server: Server, message: RequestMessage): ServerStep | undefined {
+  const dest = before(server);
+  if (server.role !== 'Joining' || dest === undefined) return undefined;
+  return { state: server, effects: [send({ ...message, source: server.self, dest })] };
+}
+
+/**
  * Tells the predecessor all that is committed; what it does not tell stays in the predecessor's
  * Sent.
  * @spec ChainService!Acknowledge
@@ -125,7 +146,7 @@ export function receiveAck(
 
 /**
  * Only the tail answers a query, and a new tail only when it has worked off its backlog: what the
- * old tail has answered must be in the answer (ReadsAtomicProp). Until then the client asks again.
+ * old tail has answered must be in the answer (ReadsAtomicProp).
  * @spec ChainService!AnswerQuery
  */
 export function answerQuery(

@@ -56,7 +56,7 @@ export const craqMutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'the tail crashes, and the new one first processes what it has',
+    shownBy: 'the tail crashes, and the new one processes what it has before it names a version',
     spec: brokenSpec('MCCraqBrokenVersionAtOnce.cfg', 'StrongReadsAtomicProp'),
   },
   {

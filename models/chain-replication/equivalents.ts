@@ -93,7 +93,7 @@ const orderAndTime = {
     'a list in which something is looked for',
   "server-program.ts timers: 'handOver', 'register' => 'register', 'handOver'":
     'timers are set in one order or the other; any may fire first',
-  'master.ts announce: ...tellServers(master), ...tellClients => ...tellClients, ...tellServers(master)':
+  'master.ts announce: ...tellServers(master), ...tellClients(master) => ...tellClients(master), ...tellServers(master)':
     'its links have no order, and the master does not fail between two sendings',
   'master.ts masterProgram.timeout: ...(master.config.epoch > 1 ? tellServers(master) : []), ...askToRetire(master) => ...askToRetire(master), ...(master.config.epoch > 1 ? tellServers(master) : [])':
     'its links have no order, and the master does not fail between two sendings',
@@ -101,10 +101,6 @@ const orderAndTime = {
     'the order in which nodes are listed is nothing that the protocol knows',
   'chain-replication.ts chainReplication: ...servers, master => master, ...servers':
     'the order in which nodes are listed is nothing that the protocol knows',
-  "server-program.ts withTimers: timer === 'register' ? registerTicks : workTicks => workTicks":
-    'how long a timer takes: any may fire at any time',
-  'server-program.ts registerTicks: 20 => 19': 'how long a timer takes: any may fire at any time',
-  'server-program.ts registerTicks: 20 => 21': 'how long a timer takes: any may fire at any time',
   'master.ts withTimer: step === undefined || hasNews(was) => (step === undefined)':
     'a timer that is set is set once more: it takes longer',
   'server-program.ts withTimers: isWanted && !isSet => isWanted':

@@ -1,8 +1,8 @@
 /**
- * Where the world of impl/chain-replication and specs/chain-replication/Craq.tla meet, and with it
+ * The mapping from impl/chain-replication to specs/chain-replication/Craq.tla, and so to
  * ChainReplication.tla, which is the same without reads at any server.
- * The abstraction copies: servers have the spec's variables as fields, queues are the copies under
- * way, messages are all that was ever sent, without the envelope: a request of the spec may reach
+ * The abstraction copies: servers have the spec's variables as fields, queues are the messages in
+ * flight, messages are all that was ever sent, without the envelope: a request of the spec may reach
  * any server.
  */
 import {
@@ -12,6 +12,7 @@ import {
   type MappingContext,
   type NodeId,
   type NodeWorld,
+  type SpecAction,
   stutter,
   type World,
 } from 'lockstep/model';
@@ -23,6 +24,7 @@ import type {
   RequestMessage,
 } from '../../impl/chain-replication/message.ts';
 import { emptyServer, type Server } from '../../impl/chain-replication/server.ts';
+import { isQuery } from '../../impl/chain-replication/store.ts';
 
 const masterName = 'master';
 
@@ -80,8 +82,11 @@ function received(context: MappingContext, message: Message): Mapped {
   const body = bodyOf(message, before);
   switch (message.type) {
     case 'Request':
-      return [requested(context, message), node, body];
+      return isQuery(message.request.operation)
+        ? queried(context, [requested(context, message), node, body])
+        : ['AcceptUpdate', node, body];
     case 'VersionQuery':
+      return queried(context, ['ReceiveVersionQuery', node, body]);
     case 'VersionReply':
       return [`Receive${message.type}`, node, body];
     case 'UpdateReply':
@@ -104,19 +109,20 @@ function received(context: MappingContext, message: Message): Mapped {
   }
 }
 
+/** The tail may commit its backlog before it answers. A crash can interrupt that after any message. */
+function queried({ node, effects }: MappingContext, answer: SpecAction): readonly SpecAction[] {
+  return effects.flatMap((effect): readonly SpecAction[] => {
+    if (effect.kind !== 'send' || effect.message.type === 'Request') return [];
+    return [effect.message.type === 'UpdateReply' ? ['Commit', node] : answer];
+  });
+}
+
 function requested({ effects }: MappingContext, { request }: RequestMessage): string {
-  switch (request.operation.type) {
-    case 'get':
-      return 'AnswerQuery';
-    case 'read': {
-      const asked = effects.some(
-        (effect) => effect.kind === 'send' && effect.message.type === 'VersionQuery',
-      );
-      return asked ? 'QueryVersion' : 'ReadClean';
-    }
-    default:
-      return 'AcceptUpdate';
-  }
+  if (request.operation.type === 'get') return 'AnswerQuery';
+  const asked = effects.some(
+    (effect) => effect.kind === 'send' && effect.message.type === 'VersionQuery',
+  );
+  return asked ? 'QueryVersion' : 'ReadClean';
 }
 
 /** The message of an older epoch was taken from its queue, and that was all. */
@@ -145,7 +151,7 @@ function due({ node }: MappingContext, timer: string): Mapped {
   return action === undefined ? stutter : [action, node];
 }
 
-/** channel[s][t]: what is under way on the connection from s to t, oldest first. */
+/** channel[s][t]: what is in flight on the connection from s to t, oldest first. */
 function channels(world: World): ReadonlyMap<NodeId, ReadonlyMap<NodeId, readonly unknown[]>> {
   const servers = serversOf(world);
   const queues = new Map(
@@ -166,9 +172,9 @@ function isOnChannel(world: World, { source, dest, type }: Envelope): boolean {
   return servers.includes(source) && servers.includes(dest) && !isDatagram(type);
 }
 
-/** Version queries go beside the connections of the chain. */
+/** Version queries and relayed requests go beside the connections of the chain. */
 export function isDatagram(type: string): boolean {
-  return type === 'VersionQuery' || type === 'VersionReply';
+  return type === 'VersionQuery' || type === 'VersionReply' || type === 'Request';
 }
 
 /**

@@ -1,7 +1,4 @@
-/**
- * Chain replication: what is checked, what TLC says to it, and how much must have happened to count
- * as evidence.
- */
+/** The model of chain replication: configurations, scopes and required evidence. */
 import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import { equivalents } from './equivalents.ts';
@@ -9,13 +6,13 @@ import { links } from './links.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { boundedKv } from './object.ts';
+import { invariants, nodeProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { clients, servers, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, ownName, settled, unsent, workload, writerAndReaders } from './workload.ts';
 
-const servers = ['a', 'b', 'c', 'd'];
 const founders = ['a', 'b', 'c'];
-const clients = ['c1', 'c2', 'c3'];
 const pair = ['a', 'b'];
 
 const link = links(servers);
@@ -82,6 +79,7 @@ export const boundMax = 1;
 const callOnce = workload({ operations: ownName, callsMax: 1, retirable: [], retiredMax: 0 });
 const callAndCrash = (world: World) => [...callOnce(world), ...unsent(world)];
 
+/** test/protocols/chain-replication/fairness.test.ts checks this reason. */
 const lostRequest =
   'a request of the specification reaches every server for ever, but a client sends it to a few, until it has an answer or gives up';
 
@@ -95,6 +93,9 @@ export const model = defineModel({
   ],
   configs,
   mapping,
+  invariants,
+  stepProperties: nodeProperties,
+  timed,
   replay: {
     config: 'MCCraqReplay.cfg',
     protocol: chainReplication({ servers, founders, clients, chainLength: 3 }),
@@ -106,6 +107,7 @@ export const model = defineModel({
     histories: 30,
     eventsMax: 400,
     settled,
+    settings,
   },
   refine: {
     config: 'MCChainReplicationRefine.cfg',

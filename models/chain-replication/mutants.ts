@@ -1,7 +1,4 @@
-/**
- * Bugs with a history: the ways in which chain replication is got wrong, in the code and in the
- * spec.
- */
+/** Known bugs of chain replication, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { craqMutants } from './craq-mutants.ts';
 
@@ -208,5 +205,28 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'soak',
     spec: brokenSpec('MCChainReplicationBrokenRetireLast.cfg', 'SurvivorWithoutCrashInv'),
+  },
+  {
+    name: 'the tail ignores a query while it has an uncommitted update',
+    source: `${paper}, section 2: the tail processes every query; steady writes would starve reads`,
+    code: [patch(program, 'query', ' ?? afterBacklog(server, answer)', '')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a joining server drops the queries that clients send to it',
+    source: `${paper}, section 3, extending a chain: gets would stall for the whole state transfer`,
+    code: [
+      patch(
+        service,
+        'relayQuery',
+        "server.role !== 'Joining' || dest === undefined",
+        'dest === undefined || dest !== undefined',
+      ),
+    ],
+  },
+  {
+    name: 'clients are told of a new configuration only once',
+    source: `${paper}, section 3: a client that misses it pays a timeout for every later request`,
+    code: [patch(master, 'timeout', 'master.config.epoch > 1 ? tellClients(master) : []', '[]')],
   },
 ];

@@ -229,6 +229,13 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c3', read(0)), arrive('Request c3 a', 'VersionQuery a b'))
     .settle()
     .check(answering('true,v1,v1')),
+  scenario('the tail crashes, and the new one processes what it has before it names a version')
+    .from('Terrace and Freedman 2009, section 2.3: the tail names the last committed version')
+    .play(processed, deliver(reply), crash('c'), tell('Failed', 'c'))
+    .play(['b', 'a', 'c3'].map((dest) => deliver(configure(dest, shorter('a', 'b')))))
+    .play(call('c3', read(0)), arrive('Request c3 a', 'VersionQuery a b'))
+    .settle()
+    .check(answering('true,v1')),
   scenario('b crashes before its update has left it, and a sends it to c')
     .from('van Renesse and Schneider 2004, section 3, failure of other servers: Sent is sent again')
     .play(call('c1', first.operation), deliver(ask('a', first)))

@@ -4,6 +4,14 @@ import { chainReplication } from '../../impl/chain-replication/chain-replication
 import type { Master } from '../../impl/chain-replication/master.ts';
 import { isComplete, type Server } from '../../impl/chain-replication/server.ts';
 import { links } from './links.ts';
+import {
+  announceTicks,
+  noEarlyRetry,
+  registerTicks,
+  retryTicks,
+  stepProperties,
+  timed,
+} from './properties.ts';
 
 interface Setting {
   readonly chainLength: number;
@@ -16,8 +24,8 @@ const serversOf = ({ chainLength }: Setting): readonly string[] =>
 const chainOf = ({ state }: SoakView): readonly string[] =>
   state<Master>('master')?.config.chain ?? [];
 
-/** The timers of the client, the master and a spare, and the interval of the failure detector. */
-const [retryTicks, announceTicks, registerTicks, detectionTicks] = [8, 10, 20, 5];
+/** The interval of the failure detector. */
+const detectionTicks = 5;
 const attemptsMax = 6;
 
 /** The failure detector, and an operator who retires one head after another, as fast as the master allows. */
@@ -59,6 +67,9 @@ export const soak = defineSoak<Setting>({
       { type: 'cas', key, from: `v${sequence - 1 - random.below(4)}`, to: value },
     ]);
   },
+  invariants: [],
+  timed: [...timed, noEarlyRetry],
+  stepProperties: stepProperties({ attemptsMax, asks: 'chain' }),
   operator,
   operatorTicks: detectionTicks,
   finalReads: ({ setting }) =>
@@ -77,13 +88,17 @@ export const soak = defineSoak<Setting>({
     // The master learns of a restart and announces it. A client that missed this needs two calls to try all servers.
     recoveryTicks: registerTicks + announceTicks + 2 * attemptsMax * retryTicks,
     failoverTicks: detectionTicks + announceTicks + attemptsMax * retryTicks,
-    starvationTicks: {
-      waived:
-        'KNOWN FAULT: the tail ignores a get while it has an uncommitted update, so steady writes can starve it',
+    // No call in a calm phase runs out of attempts, not even during the rolling restart.
+    starvationTicks: attemptsMax * retryTicks,
+    errorRate: 0,
+    errorRateWithFault: {
+      waived: 'under packet loss a call may lose all its attempts; failoverTicks bounds the effect',
     },
     // An update takes two messages for each server, and as many again for copying the history to new servers.
     messagesPerOperation: ({ chainLength }) => 4 * chainLength,
-    messagesPerTickAtRest: ({ chainLength }) => (chainLength + 1) / announceTicks,
+    messagesPerOperationWithFault: ({ chainLength }) => 4 * chainLength,
+    // The master repeats the configuration to each server and client, and the spare server registers.
+    messagesPerTickAtRest: ({ chainLength }) => (chainLength + clients.length + 1) / announceTicks,
     openCallsAtRest: 0,
     stateGrowth: {
       factor: 1.5,

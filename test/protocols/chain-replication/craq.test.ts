@@ -138,12 +138,11 @@ describe('a failure while versions are dirty', () => {
     stage.play(crash('c'), tellMaster('Failed', 'c'), deliver('Configure', 'master', 'b'));
     stage.play(deliver('Attach', 'b', 'a'));
     // c has told of v2, and b does not know that it is committed.
-    readAt('a', 'c2')(stage).play(deliver('VersionQuery', 'a', 'b'));
-    expect(stage.underway('VersionReply')).toEqual([]);
     expect(versions(stage, 'b')).toEqual([2]);
-    stage.play(timer('b', 'commit'));
+    readAt('a', 'c2')(stage).play(deliver('VersionQuery', 'a', 'b'));
     expect(versions(stage, 'b')).toEqual([]);
-    reach(stage, 'a', 'c2').play(...asks('a', 'b'), deliver('ReadReply', 'a', 'c2'));
+    expect(stage.underway('VersionReply')).toMatchObject([{ version: 2 }]);
+    stage.play(deliver('VersionReply', 'b', 'a'), deliver('ReadReply', 'a', 'c2'));
     expect(stage.outcomes().slice(2)).toEqual(['c2 "v2"', 'c2 "v2"']);
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/dirty-tail-fails.txt');
   });
@@ -188,7 +187,7 @@ describe('servers that do not answer reads', () => {
 
 test('a version query that is lost is asked again with the read', () => {
   const stage = readAt('b', 'c2')(dirtyAtTwo()).play(drop('VersionQuery', 'b', 'c'));
-  stage.work();
-  reach(stage, 'b', 'c2').play(deliver('ReadReply', 'b', 'c2'));
+  stage.play(deliver('Update', 'b', 'c'), timer('c', 'commit'));
+  reach(stage, 'b', 'c2').play(...asks('b', 'c'), deliver('ReadReply', 'b', 'c2'));
   expect(stage.outcomes().at(-1)).toBe('c2 "v2"');
 });

@@ -123,9 +123,8 @@ describe('the failure', () => {
     // The old tail has answered v1: an answer from what b knows to be committed would be stale.
     stage.play(get('c2'), deliver('Configure', 'master', 'c2'), timer('c2', 'retry'));
     stage.play(timer('c2', 'retry'), deliver('Request', 'c2', 'b'));
-    expect(stage.underway('QueryReply')).toEqual([]);
-    stage.play(timer('b', 'commit'), timer('c2', 'retry'), timer('c2', 'retry'));
-    stage.play(deliver('Request', 'c2', 'b'), deliver('QueryReply', 'b', 'c2'));
+    expect(stage.server('b')).toMatchObject({ committed: 1 });
+    stage.play(deliver('QueryReply', 'b', 'c2'));
     expect(stage.outcomes()[1]).toBe('c2 "v1"');
   });
 

@@ -163,8 +163,9 @@ export class Stage {
     const label = (step: Applied): string => {
       const rule = mapping.actions[step.event.type] as unknown;
       if (typeof rule !== 'function') return '';
-      const named = rule(step) as string | readonly [string, ...unknown[]];
-      return typeof named === 'string' || step.ignored ? '' : named[0];
+      const named = rule(step) as string | readonly (string | readonly unknown[])[];
+      if (typeof named === 'string' || step.ignored) return '';
+      return typeof named[0] === 'string' ? named[0] : named.map((action) => action[0]).join(', ');
     };
     return `${formatRun(this.steps, { label })}\n`;
   }

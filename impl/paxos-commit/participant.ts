@@ -1,7 +1,7 @@
 /**
  * A participant. It votes once, by proposing its vote in ballot 0 of its own instance: no first phase, since nobody else
- * proposes there, and no detour over a leader. From then on it waits, but not for any one node: whoever has seen what a
- * majority of the acceptors have can tell it.
+ * proposes there, and no detour over a leader. From then on it waits, but not for any one node: any leader that has heard from a
+ * majority of the acceptors can tell it the outcome.
  * The data are one value that is `old` until the commit; while in doubt it is locked.
  */
 import { cancelTimer, complete, persist, send, setTimer } from '../lib/effects.ts';
@@ -36,7 +36,7 @@ function join(transaction: Transaction, self: NodeId): ParticipantStep {
 }
 
 /**
- * It is durable before it is said: the acceptors remember the vote, but only its own disk has the work (VoteTruthInv).
+ * The vote is durable before it is sent: the acceptors remember the vote, but only its own disk has the work (VoteTruthInv).
  * @spec PaxosCommit!Prepare
  */
 export function prepare(state: Participant): ParticipantStep | undefined {
@@ -51,7 +51,7 @@ export function prepare(state: Participant): ParticipantStep | undefined {
   };
 }
 
-/** By itself: its work has failed, it has waited too long, it has crashed. It is not said again: leaders lose patience.
+/** A unilateral abort, after a failure, a timeout or a crash. The vote is not retransmitted: a leader times out instead.
  *  @spec PaxosCommit!Refuse */
 export function refuse(state: Participant): ParticipantStep | undefined {
   if (state.phase !== 'working') return undefined;
@@ -102,7 +102,7 @@ function inquire(state: Participant): ParticipantStep | undefined {
   };
 }
 
-/** By the log alone. Unprepared work is lost, so it refuses; a prepared participant stays prepared after any crash. */
+/** Recovers from the log. Unprepared work is lost, so it refuses; a prepared participant stays prepared after any crash. */
 function recover(
   transaction: Transaction,
   self: NodeId,

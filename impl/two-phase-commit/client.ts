@@ -86,7 +86,7 @@ export function confirmOutcome(state: Client): ClientStep | undefined {
   return { state, effects: [send('Ack', self, transaction.coordinator), cancelTimer('ack')] };
 }
 
-/** By the log alone: it knows the answer, or it is in doubt.
+/** Recovers from the log: the client knows the outcome, or is in doubt.
  *  @spec TwoPhaseCommit!Recover */
 export function recover(
   transaction: Transaction,
@@ -98,7 +98,7 @@ export function recover(
   return { state: { transaction, self, phase, open: undefined }, effects: [] };
 }
 
-/** An operation begins. What is known already needs no messages. */
+/** Begins an operation. A known outcome is returned without any message. */
 export function begin(state: Client, { type }: ClientOperation): ClientStep | undefined {
   if (state.phase !== 'waiting') {
     return {
@@ -109,15 +109,15 @@ export function begin(state: Client, { type }: ClientOperation): ClientStep | un
   return retry({ ...state, open: type });
 }
 
-/** The same again, until there is an answer. */
+/** Repeats the request or the query until it is answered. */
 export function retry(state: Client): ClientStep | undefined {
   if (state.open === undefined) return undefined;
   return state.open === 'commit' ? requestCommit(state) : queryOutcome(state);
 }
 
 /**
- * The caller waits no longer. A query without an answer has not happened; a request may yet have its effect, and nobody
- * can say.
+ * The caller waits no longer. A query without an answer has not happened; a request may still take effect, so its outcome
+ * is unknown.
  */
 export function giveUp(state: Client): ClientStep | undefined {
   const type = state.open === 'commit' ? 'info' : 'fail';

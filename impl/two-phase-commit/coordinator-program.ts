@@ -62,7 +62,7 @@ function receive(state: Coordinator, { type, source }: Message): CoordinatorStep
   }
 }
 
-/** Nothing while it is undecided: whoever asks will ask again. */
+/** There is no answer before the decision. The party will ask again. */
 function answer(state: Coordinator, party: NodeId): CoordinatorStep {
   return sendDecision(state, { party }) ?? presumeAbort(state, { party });
 }

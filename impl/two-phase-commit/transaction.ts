@@ -1,5 +1,5 @@
 /**
- * What the nodes of one transaction share: who they are, what they say, what they write. One transaction, as in
+ * The configuration, messages and log records of a transaction. One transaction, as in
  * specs/two-phase-commit/TwoPhaseCommit.tla; a site with many of them runs one machine for each.
  */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
@@ -70,9 +70,9 @@ export const ticks = {
   now: 0,
   /** Between two sendings of the same message. */
   resend: 10,
-  /** How long a prepared participant leaves its coordinator in peace before it asks. */
+  /** The time that a prepared participant waits before each inquiry. */
   inquiry: 30,
-  /** How long an abort is kept in mind, so that those who ask soon need not be told by the presumption. */
+  /** The time for which the coordinator remembers an abort. Later inquiries are answered by presumed abort. */
   memory: 100,
 } as const;
 

@@ -72,4 +72,8 @@ export const keepsEveryInstance = {
   waived: 'the protocol is one transaction, and the wrapper of the soak keeps every instance',
 };
 
+export const readsAreNoService = {
+  waived: 'reads and refused transactions count as errors, since only a commit counts as service',
+};
+
 export const oneClientCommits = { waived: 'only one client commits' };

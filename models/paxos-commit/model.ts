@@ -1,4 +1,4 @@
-/** Paxos Commit: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of Paxos Commit: configurations, scopes and required evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
@@ -6,6 +6,7 @@ import { decision } from '../two-phase-commit/workload.ts';
 import { equivalents } from './equivalents.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { dispensable, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -18,7 +19,7 @@ const replayed: Transaction = {
   client: 'client',
 };
 
-/** One instance of Paxos, with quorums that are not everybody. */
+/** One instance of Paxos, in which a leader begins a ballot. */
 const refined: Transaction = {
   participants: ['rm1'],
   acceptors: ['acc1', 'acc2'],
@@ -36,9 +37,17 @@ const refinedPair: Transaction = {
   ballotMax: 0,
 };
 
+/** Three acceptors, so that a majority is not everybody. */
+const refinedQuorum: Transaction = {
+  ...refined,
+  acceptors: ['acc1', 'acc2', 'acc3'],
+  ballotMax: 0,
+};
+
 const configs = [
   { file: 'MCPaxosCommit.cfg', expect: ok(9_061, 40_652, 21) },
   { file: 'MCPaxosCommitLiveness.cfg', expect: ok(2_201, 6_699, 16) },
+  { file: 'MCPaxosCommitReplayLiveness.cfg', expect: ok(2_201, 6_699, 16) },
   { file: 'MCPaxosCommitBallotsLarge.cfg', expect: ok(20_035, 73_329, 24) },
   { file: 'MCPaxosCommitLivenessLarge.cfg', expect: ok(42_529, 190_605, 21) },
   { file: 'MCPaxosCommitDebugCommitted.cfg', expect: { violation: 'DebugCommitted', states: 9 } },
@@ -57,7 +66,10 @@ export const model = defineModel({
   book: ['12.3'],
   sources: ['Gray and Lamport, Consensus on Transaction Commit, ACM TODS 31(1), 2006'],
   configs,
-  mapping: mappingFor([replayed, refined, refinedPair]),
+  mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
+  invariants,
+  stepProperties,
+  fairness: { retransmits: true },
   replay: {
     config: 'MCPaxosCommitReplay.cfg',
     protocol: paxosCommit(replayed),
@@ -90,6 +102,16 @@ export const model = defineModel({
       faults: ['crash', 'crash in the middle of a step'],
       crashesMax: 1,
       crashable: ['rm1', 'acc1'],
+      worldsMax: 100_000,
+    },
+    {
+      config: 'MCPaxosCommitRefineQuorum.cfg',
+      protocol: paxosCommit(refinedQuorum),
+      options: { network: 'set' },
+      workload: everything(refinedQuorum),
+      faults: ['crash', 'crash in the middle of a step'],
+      crashesMax: 1,
+      crashable: ['acc1'],
       worldsMax: 100_000,
     },
   ],

@@ -7,6 +7,7 @@ import {
   isCommit,
   keepsEveryInstance,
   oneClientCommits,
+  readsAreNoService,
   refusals,
 } from '../lib/atomic-commit.ts';
 import { manyInstances, perInstance } from '../lib/many-instances.ts';
@@ -40,6 +41,9 @@ export const soak = defineSoak({
     return manyInstances(paxosCommit(transaction), ['client', ...transaction.participants]);
   },
   object: perInstance(decision),
+  // The model's properties read the state of a single instance.
+  invariants: [],
+  stepProperties: [],
   load: commitLoad,
   thinkTicks: ({ client }) => (client === 'client' ? [0, 2] : [5, 15]),
   isSuccess: isCommit,
@@ -55,11 +59,17 @@ export const soak = defineSoak({
     recoveryTicks: takeoverTicks,
     failoverTicks: takeoverTicks,
     starvationTicks: oneClientCommits,
+    errorRate: readsAreNoService,
+    errorRateWithFault: readsAreNoService,
     // The request, a Prepare and a vote at each acceptor for each participant, its acceptance at each leader, and each
     // leader's decision. Every fifth transaction may be refused, which makes 1.25 times as many.
     // A short phase may have one more.
     messagesPerOperation: ({ participants, acceptors, leaders }) =>
       1.4 * (1 + participants * (1 + acceptors * (1 + leaders)) + leaders * (participants + 1)),
+    // In every resend interval, each participant in doubt repeats its vote, which every acceptor reports to every leader.
+    // The leaders' ballots cost no more than that. Two transactions may be open.
+    messagesPerTickInOutage: ({ participants, acceptors, leaders }) =>
+      (2 * 2 * (participants + 1) * (1 + acceptors * (1 + leaders))) / resendTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: keepsEveryInstance,

@@ -3,6 +3,8 @@ import { type Effect, notBefore, within } from 'lockstep/model';
 import type { Leader } from '../../impl/paxos-commit/leader.ts';
 import type { Phase1a } from '../../impl/paxos-commit/message.ts';
 import type { Participant } from '../../impl/paxos-commit/participant.ts';
+import { isTimer } from '../lib/step-io.ts';
+import { clientTimed } from '../two-phase-commit/client-properties.ts';
 
 function sent(effects: readonly Effect[], type: string) {
   return effects.flatMap((effect) =>
@@ -44,4 +46,10 @@ export const timed = [
     forbids: ballots,
     ticks: timeoutTicks,
   }),
+  notBefore<Participant>('a participant waits 10 ticks before it repeats its vote', {
+    opens: (step) => step.after?.phase === 'prepared' && sent(step.effects, 'Phase2a').length > 0,
+    forbids: (step) => isTimer(step, 'resend'),
+    ticks: 10,
+  }),
+  ...clientTimed,
 ];

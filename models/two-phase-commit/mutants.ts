@@ -272,4 +272,17 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'a participant that is asked twice votes twice',
     spec: brokenSpec('MCTwoPhaseCommitBrokenConfirm.cfg', 'ClientTruthInv'),
   },
+  {
+    name: 'a participant in doubt never asks its peers',
+    source:
+      'Bernstein, Hadzilacos and Goodman 1987, section 7.4: the data stay locked although a peer knows the outcome',
+    code: [
+      patch(
+        'impl/two-phase-commit/participant.ts',
+        'inquire',
+        'advisers.indexOf(node) + 1',
+        'advisers.indexOf(node)',
+      ),
+    ],
+  },
 ];

@@ -2,6 +2,7 @@
 import { defineSettings, type FastCheck, nodeNames } from 'lockstep/model';
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
+import { clientSteps } from './client-properties.ts';
 import { mappingFor } from './mapping.ts';
 import { timed } from './timed.ts';
 import { replayedBounds, settledAs, workload } from './workload.ts';
@@ -31,7 +32,7 @@ export function transactionFor({ writers, readers, cooperative }: Setting): Tran
 }
 
 export const settings = defineSettings({
-  histories: 30,
+  histories: 45,
   draw: drawTransaction,
   scope(setting) {
     const transaction = transactionFor(setting);
@@ -43,6 +44,9 @@ export const settings = defineSettings({
       settled: settledAs(transaction),
       clock: { share: 0.6 },
       timed,
+      stepProperties: clientSteps,
+      // No transaction commits without these nodes. `settled` states which participants may stay in doubt.
+      survives: [[transaction.client], [transaction.coordinator]],
       constants: {
         RM: new Set(transaction.participants),
         Reader: new Set(transaction.readers),

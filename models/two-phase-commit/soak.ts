@@ -9,6 +9,7 @@ import {
   keepsEveryInstance,
   oneClientCommits,
   phasesAt,
+  readsAreNoService,
   refusals,
 } from '../lib/atomic-commit.ts';
 import { manyInstances, perInstance } from '../lib/many-instances.ts';
@@ -60,8 +61,13 @@ export const soak = defineSoak({
     // Two transactions that reach their deadline.
     failoverTicks: 2 * (resendTicks + deadlineTicks + 5) + 2 * transactionTicks,
     starvationTicks: oneClientCommits,
+    errorRate: readsAreNoService,
+    errorRateWithFault: readsAreNoService,
     // Four messages for each participant and three for the client. Every fifth transaction may be refused.
     messagesPerOperation: ({ writers, readers }) => 1.25 * (4 * (writers + readers) + 3) + 1,
+    // Under 5 % loss, retransmissions cost far less than a second run of the protocol.
+    messagesPerOperationWithFault: ({ writers, readers }) =>
+      2 * 1.25 * (4 * (writers + readers) + 3),
     // Each node repeats one message and may get an answer, for the open transaction and for the one before it.
     messagesPerTickInOutage: ({ writers, readers }) => (4 * (writers + readers + 1)) / resendTicks,
     messagesPerTickAtRest: 0,

@@ -18,6 +18,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Over a fair-loss network, each message is delivered exactly once, and none can be forged.',
     'failure-detector':
       'Every crashed node is eventually detected. Once the network is timely, no live node stays suspected.',
+    'clock-sync':
+      'The interval that a clock returns contains the true time, despite drift, asymmetric delay and a minority of wrong servers.',
     'logical-clocks':
       'Timestamps respect happened-before, and a lock built on them is granted in timestamp order.',
     raft: 'All servers apply the same commands in the same order, and the key-value store is linearizable.',

@@ -12,23 +12,27 @@ export const mutants: readonly Mutant[] = [
     name: 'the heartbeat detector does not learn from false positives',
     source: 'Chandra and Toueg 1996: a slow but live node is suspected again and again',
     code: [patch(heartbeat, 'hear', '!hasRestarted ? 1 : 0', '!hasRestarted ? 0 : 0')],
+    shownBy: 59,
     spec: brokenSpec('MCHeartbeatDetectorBrokenFixed.cfg', 'EventualStrongAccuracyProp'),
   },
   {
     name: 'heartbeats are timed by the wall clock',
     source: 'a step of the system time distorts the intervals, and live nodes are suspected',
     code: [patch(heartbeat, 'hear', 'heardAt: now.monotonic', 'heardAt: now.wall')],
+    shownBy: 62,
   },
   {
     name: 'phi has no least deviation',
     source:
       "Akka's min-std-deviation: after regular heartbeats, the smallest delay is a false positive",
     code: [patch(heartbeat, 'estimate', 'setting.deviationMinTicks', '0.01')],
+    shownBy: 58,
   },
   {
     name: 'a duplicate heartbeat is sampled',
     source: 'intervals of zero shorten the timeout, and live nodes are suspected',
     code: [patch(heartbeat, 'hear', 'sequence <= old.sequence', 'sequence < old.sequence')],
+    shownBy: 62,
   },
   {
     name: 'there is no suspicion: a node that does not answer is dead',

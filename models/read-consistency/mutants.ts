@@ -48,7 +48,7 @@ export const mutants: readonly Mutant[] = [
            return serve({ ...next, lease: next.lease && { ...next.lease, until } }, replica); }`,
       ),
     ],
-    shownBy: 25,
+    shownBy: 26,
     spec: brokenSpec('MCReadClocksBrokenFromAnswer.cfg', 'LeaseFreshInv'),
   },
   {
@@ -64,7 +64,7 @@ export const mutants: readonly Mutant[] = [
       patch(reading, 'askLease', 'now.monotonic', 'now.wall'),
       patch(reading, 'hasLease', 'now.monotonic', 'now.wall'),
     ],
-    shownBy: 25,
+    shownBy: 26,
   },
   {
     name: 'a promise lasts no longer than the lease',

@@ -43,6 +43,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Transactions are atomic, and acknowledged commits survive crashes and torn writes.',
     'snapshot-isolation':
       'Transactions read one snapshot and lose no updates. In the SSI and OCC modes they are serializable.',
+    newsql:
+      'Transactions across replicated shards are strictly serializable, as long as the clocks keep their error bound.',
     'two-phase-locking': 'Transactions are strictly serializable.',
     'paxos-commit':
       'Atomic commit that does not block while a leader and a majority of acceptors are up.',

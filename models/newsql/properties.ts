@@ -1,0 +1,240 @@
+/** Checks of what lies below the specification: the use of the clock, the lock table, acknowledgements, and stored state. */
+import {
+  type NodeInvariant,
+  type NodeStep,
+  nodeInvariant,
+  type StepProperty,
+  sameData,
+  stepProperty,
+  timeOf,
+} from 'lockstep/model';
+import { read } from '../../impl/clock-sync/clock.ts';
+import { clockSettings } from '../../impl/clock-sync/options.ts';
+import type { Client } from '../../impl/newsql/client.ts';
+import type { Leader } from '../../impl/newsql/leader.ts';
+import { clientOf, type Message, numberOf, txOf } from '../../impl/newsql/message.ts';
+import { type ShardState, shardMachine } from '../../impl/newsql/shard-state.ts';
+import { conflictingHolders, isOlder } from '../../impl/two-phase-locking/locks.ts';
+import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isServer, type Layout, layoutOf, type Server, shardStateOf } from './layout.ts';
+import { abstracted } from './mapping.ts';
+
+export const { sent, received } = messageReaders<Message>();
+
+export const isClient = (state: unknown): state is Client =>
+  typeof state === 'object' && state !== null && 'attempts' in state;
+
+const leads = (state: unknown): boolean => isServer(state) && state.host !== null;
+
+const { snapshot } = shardMachine({ shard: 0, versionsMax: 1 });
+const restorable = new WeakSet<ShardState>();
+
+export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
+  return [
+    nodeInvariant<Server>('a Raft snapshot restores the whole shard', isServer, (server) => {
+      const state = shardStateOf(server);
+      if (restorable.has(state)) return true;
+      const isSame = sameData(snapshot.decode(snapshot.encode(state)), state);
+      if (isSame) restorable.add(state);
+      return isSame;
+    }),
+    nodeInvariant<Server>('no key has more than versionsMax versions', isServer, (server) => {
+      const { chains, horizon } = shardStateOf(server).versions;
+      const all = [...chains.values()];
+      return (
+        all.every(({ length }) => length <= (options.versionsMax ?? 16)) &&
+        // The horizon moves only as far as a full chain needs.
+        (horizon === 0 || all.some(([oldest]) => oldest?.ts === horizon))
+      );
+    }),
+    nodeInvariant<Server>(
+      'a leader holds the locks of every prepared transaction',
+      leads,
+      (server) => {
+        const { locks } = server.host as Leader;
+        return [...shardStateOf(server).prepared].every(
+          ([tx, { reads, writes, priority }]) =>
+            locks.prepared.has(tx) &&
+            locks.timestamps.get(tx) === priority &&
+            reads.every((range) =>
+              conflictingHolders(locks, { tx: '', mode: 'write', range }).includes(tx),
+            ) &&
+            writes.every(([key]) =>
+              locks.held.get(tx)?.some(({ mode, range }) => mode === 'write' && range.from === key),
+            ),
+        );
+      },
+    ),
+    nodeInvariant<Server>(
+      'wound-wait: a younger holder is waited for only if it is prepared',
+      leads,
+      ({ host }) => {
+        const { locks, transactions } = host as Leader;
+        return (
+          [...locks.timestamps].every(([tx, age]) => transactions.get(tx)?.work.priority === age) &&
+          locks.queue.every((request) =>
+            conflictingHolders(locks, request).every(
+              (tx) => locks.prepared.has(tx) || isOlder(locks, tx, request.tx),
+            ),
+          )
+        );
+      },
+    ),
+    nodeInvariant<Server>(
+      'a client has at most one unprepared transaction at a leader',
+      leads,
+      ({ host }) => {
+        const { locks, transactions } = host as Leader;
+        const clients = [...transactions.keys()]
+          .filter((tx) => !locks.prepared.has(tx))
+          .map(clientOf);
+        return new Set(clients).size === clients.length;
+      },
+    ),
+  ];
+}
+
+function timeAt({ world, node, after }: NodeStep<Server>) {
+  const settings = clockSettings(layoutOf(world).options.clock);
+  return after.host && read(settings, after.host.clock, timeOf(world, node).monotonic);
+}
+
+/** The coordinations whose phase or timestamp this step has changed, with what they were before. */
+function moved({ before, after }: NodeStep<Server>) {
+  if (!isServer(after) || after.host === null) return [];
+  return [...after.host.coordinations].flatMap(([tx, is]) => {
+    const was = before.host?.coordinations.get(tx);
+    return is.timestamp > 0 && is.phase !== was?.phase ? [{ is, was }] : [];
+  });
+}
+
+/** These hold in any run. */
+export const localStepProperties: readonly StepProperty[] = [
+  stepProperty<Server>(
+    'a commit is acknowledged only by a replica on which the transaction has ended',
+    (step) => sent(step, 'Ack').length > 0,
+    (step) => {
+      const { prepared, ended } = shardStateOf(step.after);
+      const hasEnded = (tx: string) => (ended.get(clientOf(tx))?.number ?? 0) >= numberOf(tx);
+      return sent(step, 'Ack').every(({ tx }) => !prepared.has(tx) && hasEnded(tx));
+    },
+  ),
+  stepProperty<Server>(
+    'a snapshot is served only at a closed timestamp that is not behind the horizon',
+    (step) => sent(step, 'SnapshotReply').length > 0,
+    (step) => {
+      const { closed, versions } = shardStateOf(step.after);
+      const horizon = Math.min(versions.horizon, shardStateOf(step.before).versions.horizon);
+      return sent(step, 'SnapshotReply').every(
+        ({ timestamp: at }) => horizon <= at && at <= closed,
+      );
+    },
+  ),
+  stepProperty<Server>(
+    'a release frees the locks of a transaction that is not prepared',
+    (step) => received(step, 'Release') !== undefined && leads(step.after),
+    (step) => {
+      const [{ locks }, tx] = [step.after.host as Leader, received(step, 'Release')?.tx ?? ''];
+      return locks.prepared.has(tx) || !locks.timestamps.has(tx);
+    },
+  ),
+  stepProperty<Client>(
+    'a transaction that is executed again keeps its priority',
+    ({ before, after }) => isClient(after) && Boolean(before.open && after.open),
+    ({ before, after }) => after.priority === before.priority,
+  ),
+];
+
+/** These read the clocks and the history variables of a simulated world. */
+export const stepProperties: readonly StepProperty[] = [
+  ...localStepProperties,
+  stepProperty<Server>(
+    'a deadline is timeoutTicks away when it is set, and nothing times out before it',
+    ({ before, after }) => leads(before) && leads(after),
+    (step) => {
+      const [was, is] = [step.before.host, step.after.host] as [Leader, Leader];
+      const { monotonic } = timeOf(step.world, step.node);
+      const due = monotonic + layoutOf(step.world).options.timeoutTicks;
+      const isPending = (entry?: { readonly deadline: number }) =>
+        (entry?.deadline ?? 0) > monotonic;
+      const timedOut = sent(step, 'Refused').filter(({ reason }) => reason === 'timed out');
+      const givenUp = [...is.coordinations].filter(
+        ([tx, { phase, timestamp }]) =>
+          phase === 'deciding' && timestamp === 0 && was.coordinations.get(tx)?.phase === 'voting',
+      );
+      // Locks that a timeout frees may let an older transaction wound a prepared one in the same step.
+      const isByTimeout = isTimer(step, 'resend') && timedOut.length === 0;
+      return (
+        [...is.transactions].every(
+          ([tx, one]) => was.transactions.has(tx) || one.deadline === due,
+        ) &&
+        [...is.coordinations].every(
+          ([tx, one]) => was.coordinations.has(tx) || one.deadline === due,
+        ) &&
+        !timedOut.some(({ tx }) => isPending(was.transactions.get(tx))) &&
+        !(isByTimeout && givenUp.some(([, one]) => isPending(one)))
+      );
+    },
+  ),
+  stepProperty<Server>(
+    'a commit timestamp is the least that the start rule allows, and has passed before it is proposed',
+    (step) => moved(step).length > 0,
+    (step) => {
+      const { earliest = Number.NaN, latest = Number.NaN } = timeAt(step) ?? {};
+      return moved(step).every(({ is: { phase, timestamp, votes } }) =>
+        phase === 'waiting'
+          ? timestamp === Math.max(latest, ...votes.values())
+          : timestamp < earliest,
+      );
+    },
+  ),
+  stepProperty<Server>(
+    'a read timestamp is at least now().latest, less the staleness allowed',
+    (step) => received(step, 'SnapshotRead')?.timestamp === null && leads(step.after),
+    (step) => {
+      const { source, staleTicks, tx } = received(step, 'SnapshotRead') as Message & {
+        staleTicks: number;
+      };
+      if (step.before.host?.waitingReads.has(source)) return true;
+      const answer = sent(step, 'SnapshotReply').find((one) => one.tx === tx);
+      const timestamp = (answer ?? step.after.host?.waitingReads.get(source))?.timestamp ?? null;
+      const latest = timeAt(step)?.latest ?? Number.NaN;
+      return timestamp === null || (latest - staleTicks <= timestamp && timestamp <= latest);
+    },
+  ),
+  stepProperty<Client>(
+    'a client reports or repeats a read-write transaction according to its decision',
+    ({ before, after }) =>
+      isClient(after) &&
+      before.open !== undefined &&
+      (!after.open || after.number !== before.number),
+    (step) => {
+      const { before, world } = step;
+      const { txns, committed, aborted } = abstracted(world).view;
+      const tx = txns.find(({ id }) => id === txOf(before.self, before.number));
+      const outcome = outcomeIn(step)?.type;
+      if (tx === undefined || tx.writes.size === 0 || outcome === 'info') return true;
+      if (outcome === 'ok') return committed.some((commit) => commit.tx === tx);
+      return before.phase === 'reading' || aborted.includes(tx);
+    },
+  ),
+  stepProperty<Client>(
+    'a client fails after attemptsMax attempts, and not before',
+    ({ before, after, event }) =>
+      isClient(after) &&
+      event.type === 'deliver' &&
+      (!after.open || after.number !== before.number) &&
+      Boolean(before.open),
+    (step) => {
+      const isLast = step.before.attempts >= (layoutOf(step.world).options.attemptsMax ?? 20);
+      const outcome = outcomeIn(step);
+      if (outcome === undefined) return !isLast && step.after.attempts === step.before.attempts + 1;
+      return step.after.attempts === 0 && (outcome.type === 'ok' || isLast);
+    },
+  ),
+  stepProperty<Client>(
+    'the priority of a transaction is the time of its call',
+    ({ event, after }) => event.type === 'call' && after.open !== undefined,
+    ({ after, world, node }) => after.priority === timeOf(world, node).wall,
+  ),
+];

@@ -216,16 +216,29 @@ export async function driveModel(
   home: Home,
   { seed, walks, covers, onProgress }: DriveModelOptions = {},
 ): Promise<DriveResult> {
+  const walked = withScopeForWalks(defineModel(model));
   const specs = {
-    replaySpec: await loadFor(home, model.replay.config),
+    replaySpec: await loadFor(home, walked.replay.config),
     ...(covers === true ? { refineSpec: await loadFor(home, model.refine.config) } : {}),
   };
-  return drive(defineModel(model), specs, {
+  return drive(walked, specs, {
     ...reportOptionsOf(home),
     ...(seed === undefined ? {} : { seed }),
     ...(walks === undefined ? {} : { walks }),
     ...(onProgress === undefined ? {} : { onProgress }),
   });
+}
+
+/**
+ * Walks have no clock, so the nodes' times drift apart without bound. A protocol that reads the time and replays only on a
+ * clock assumes otherwise, and is walked in its refine scope.
+ */
+function withScopeForWalks(model: Model): Model {
+  const { clock, protocol, histories, eventsMax } = model.replay;
+  if (clock?.share !== 1 || protocol.readsClock !== true) return model;
+  const { fairness: _, ...rest } = model;
+  const replay = { ...model.refine, histories, eventsMax, settled: () => undefined };
+  return { ...rest, mappings: [], replay };
 }
 
 /** The number of automatic mutants in a sample. */

@@ -3,7 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { valueAt } from '../../../impl/lib/collections/large-map.ts';
 import type { Acceptor } from '../../../impl/paxos/acceptor.ts';
-import { type PaxosOptions, paxos, singleDecreePaxos } from '../../../impl/paxos/paxos.ts';
+import {
+  type PaxosOptions,
+  paxos,
+  type SingleDecreeOptions,
+  singleDecreePaxos,
+} from '../../../impl/paxos/paxos.ts';
 import { mapping } from '../../../models/paxos/mapping.ts';
 import { cas, get, put, registersOf } from '../../../models/paxos/moves.ts';
 import { run } from '../../../models/paxos/run.ts';
@@ -33,14 +38,14 @@ describe('the options', () => {
   });
 });
 
-test.each([{ acceptors: [] }, { proposers: ['a1'] }, { attemptsMax: 0 }, { retryTicks: 0.5 }])(
-  'single-decree Paxos refuses the options %j',
-  (options) => {
-    expect(() => singleDecreePaxos({ acceptors, proposers: ['p1'], ...options })).toThrow(
-      RangeError,
-    );
-  },
-);
+test.each<Partial<SingleDecreeOptions>>([
+  { acceptors: [] },
+  { proposers: ['a1'] },
+  { attemptsMax: 0 },
+  { retryTicks: 0.5 },
+])('single-decree Paxos refuses the options %j', (options) => {
+  expect(() => singleDecreePaxos({ acceptors, proposers: ['p1'], ...options })).toThrow(RangeError);
+});
 
 test('any text may be a key or a value, and registers do not know each other', () => {
   const texts = ['', ' ', 'retry', 'constructor', '__proto__', 'Schloß\n'];

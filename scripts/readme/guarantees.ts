@@ -37,6 +37,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     crdts: 'Replicas that have seen the same updates have the same state.',
     'dynamo-store':
       'Strong quorum operations are linearizable, concurrent weak writes survive as siblings, and replicas converge.',
+    'calm-cart':
+      'Without coordination, a sealed checkout returns the result of all updates, in every order of delivery.',
     'cops-causal':
       'A write is visible only with its causal past, get-transactions read a consistent cut, and data centres converge.',
     'write-ahead-log':

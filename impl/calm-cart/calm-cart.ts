@@ -1,0 +1,46 @@
+/** A replicated shopping cart without coordination (Hellerstein and Alvaro, "Keeping CALM", CACM 2020). */
+import { protocolOf } from '../lib/define-protocol.ts';
+import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
+import { validated } from '../lib/validation/validated.ts';
+import type { NodeId, Protocol } from '../protocol.ts';
+import { type ClientProgram, clientProgram } from './client.ts';
+import { type ReplicaProgram, replicaProgram } from './replica.ts';
+import { cartShapes } from './shapes.ts';
+
+export interface CartOptions {
+  readonly replicas: readonly NodeId[];
+  /** The n-th client begins at the n-th replica, round robin. */
+  readonly clients: readonly NodeId[];
+  /** How many updates a cart takes; default 200. */
+  readonly updatesMax?: number;
+  /** How long a client waits before it tries the next replica; default 10. */
+  readonly retryTicks?: number;
+  /** How often a replica retransmits facts, and how many to each peer; default 15 and 256. */
+  readonly gossipTicks?: number;
+  readonly gossipMax?: number;
+}
+
+/** Throws RangeError if the options describe no valid cluster. */
+export function calmCart(options: CartOptions): Protocol<ReplicaProgram | ClientProgram> {
+  const {
+    replicas,
+    clients,
+    updatesMax = 200,
+    retryTicks = 10,
+    gossipTicks = 15,
+    gossipMax = 256,
+  } = options;
+  const numbers = { updatesMax, retryTicks, gossipTicks, gossipMax };
+  checkPositive({ ...numbers, 'the number of replicas': replicas.length });
+  if (clients.some((client) => client.includes(' ')))
+    throw new RangeError('the name of a client must not contain a space');
+  const config = { replicas, ...numbers };
+  const programs = new Map<NodeId, ReplicaProgram | ClientProgram>();
+  for (const replica of replicas) programs.set(replica, replicaProgram(config));
+  for (const [index, client] of clients.entries())
+    programs.set(client, clientProgram(config, replicas[index % replicas.length] as NodeId));
+  if (programs.size < replicas.length + clients.length)
+    throw new RangeError('two nodes have the same name');
+  return inPieces(validated(protocolOf('calm-cart', programs, clients), cartShapes(clients)));
+}

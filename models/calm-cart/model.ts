@@ -1,0 +1,125 @@
+/** The CALM cart: what is checked, the expected results, and the evidence that a run must give. */
+import {
+  defineModel,
+  type Effect,
+  nodeNames,
+  ok,
+  type Protocol,
+  usualFaults,
+} from 'lockstep/model';
+import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
+import type { Message } from '../../impl/calm-cart/message.ts';
+import { linearizableWithout } from './condition.ts';
+import { mappingFor } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { invariants, refusals, stepProperties, timedFor } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { allButOne, clients, defaults, settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { anything, endless, oneCart, settled } from './workload.ts';
+
+const replicas = nodeNames('r', 3);
+
+const pair = calmCart({ replicas: ['r1', 'r2'], clients: ['alice'], gossipTicks: Infinity });
+
+function garbled(effect: Effect): Effect {
+  if (effect.kind !== 'send') return effect;
+  const message = effect.message as Message;
+  const isAck =
+    message.type === 'GossipAck' || (message.type === 'Response' && message.query === null);
+  const nothing = {
+    type: 'Response',
+    source: message.source,
+    dest: 'alice',
+    number: -1,
+    query: null,
+  };
+  return isAck ? { ...effect, message: nothing } : effect;
+}
+
+/** Acknowledgements only stop retransmissions, and would multiply the states. Here they acknowledge nothing, and Alice goes on without them. */
+const withoutAcks: Protocol = {
+  ...pair,
+  program(node) {
+    const program = (pair as Protocol).program(node);
+    return {
+      ...program,
+      receive(state, message) {
+        const step = program.receive(state, message);
+        return step && { ...step, effects: step.effects.map(garbled) };
+      },
+    };
+  },
+};
+
+const refined = {
+  mapping: mappingFor(1, 1),
+  protocol: withoutAcks,
+  options: { network: 'set' },
+  worldsMax: 20_000,
+} as const;
+
+export const model = defineModel({
+  name: 'calm-cart',
+  topic: 'Coordination avoidance',
+  book: ['11.4'],
+  sources: [
+    'Hellerstein and Alvaro, Keeping CALM, CACM 2020',
+    'Alvaro, Conway, Hellerstein and Marczak, Consistency Analysis in Bloom, CIDR 2011',
+    'Conway et al., Logic and Lattices for Distributed Programming, SoCC 2012',
+  ],
+  configs: [
+    { file: 'MCCalmCart.cfg', expect: ok(3250, 18_714, 14) },
+    { file: 'MCCalmCartGossip.cfg', expect: ok(5470, 33_823, 14) },
+    { file: 'MCCalmCartOneReplica.cfg', expect: ok(1636, 7360, 11) },
+    {
+      file: 'MCCalmCartDebugUnsealed.cfg',
+      expect: { violation: 'DebugUnsealedCorrect', states: 5 },
+    },
+  ],
+  mapping: mappingFor(4, 3),
+  invariants,
+  stepProperties: [...stepProperties, refusals(defaults.updatesMax)],
+  timed: timedFor(defaults),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCCalmCartReplay.cfg',
+    protocol: calmCart({ replicas, clients }),
+    options: { network: 'copies' },
+    workload: anything,
+    faults: usualFaults,
+    clock: { share: 0.25 },
+    settings,
+    survives: allButOne(replicas),
+    crashesMax: 4,
+    histories: 24,
+    eventsMax: 160,
+    settled,
+  },
+  refine: {
+    ...refined,
+    config: 'MCCalmCartRefine.cfg',
+    workload: oneCart(1),
+    faults: [],
+    crashesMax: 0,
+    waived: {
+      Learn: {
+        edges: 4,
+        why: 'the seal reaches a second replica only in a retry, which carries the update too',
+      },
+    },
+  },
+  run: { workload: endless },
+  condition: linearizableWithout('added', 'unsealedCheckout'),
+  evidence: {
+    operations: 300,
+    untaken: {},
+    effectiveFaults: { loss: 5, duplication: 5, reordering: 5, partition: 5, crash: 5 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {
+    'calm-cart.ts calmCart: 256 => 255': 'the default size of a batch: any size is correct',
+  },
+});

@@ -103,12 +103,6 @@ export const model = defineModel({
     workload: oneCart(1),
     faults: [],
     crashesMax: 0,
-    waived: {
-      Learn: {
-        edges: 4,
-        why: 'the seal reaches a second replica only in a retry, which carries the update too',
-      },
-    },
   },
   run: { workload: endless },
   condition: linearizableWithout('added', 'unsealedCheckout'),

@@ -57,7 +57,7 @@ export function forgetLeader(server: Server): ServerStep {
     votedFor: server.votedFor,
     leader: null,
   });
-  return { state, effects: [waitForLeader(state)] };
+  return { state, effects: [] };
 }
 
 function endOf(server: Server) {

@@ -1,9 +1,10 @@
 /**
- * A server as its driver sees it. Nothing is decided here but which timers run: a leader has its heartbeat and looks now
- * and then who has answered; everybody else waits for a leader.
+ * A server as its driver sees it. This file only decides which timers run: heartbeat and CheckQuorum on a leader, and the
+ * election timer on the others. A server that has no leader and may not campaign needs no timer.
  */
 import { cancelTimer } from '../lib/effects.ts';
 import type { NodeId, Program } from '../protocol.ts';
+import { mayCampaign } from './membership/configuration.ts';
 import type { Message, RaftEffect } from './message.ts';
 import { advance } from './node.ts';
 import type { Advance, Node, NodeOptions } from './node-state.ts';
@@ -59,7 +60,9 @@ function retime(
 
 function timersOf(node: Node | undefined): readonly string[] {
   if (node?.mode !== 'running') return [];
-  return node.server.role === 'Leader' ? ['heartbeat', 'quorum'] : ['election'];
+  const { server } = node;
+  if (server.role === 'Leader') return ['heartbeat', 'quorum'];
+  return server.leader !== null || mayCampaign(server) ? ['election'] : [];
 }
 
 function setTimer({ heartbeatTicks }: NodeOptions, { server }: Node, timer: string): RaftEffect {

@@ -23,6 +23,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'logical-clocks':
       'Timestamps respect happened-before, and a lock built on them is granted in timestamp order.',
     raft: 'All servers apply the same commands in the same order, and the key-value store is linearizable.',
+    'raft-reconfig':
+      'Servers join and leave a running Raft cluster, no committed entry is lost, and the store and its membership are linearizable.',
     'leader-lease':
       'Once storage has seen a fencing token, no earlier leader can write, regardless of clocks and pauses.',
     paxos: 'At most one value is chosen, and the compare-and-set registers are linearizable.',

@@ -215,3 +215,26 @@ test('a protocol with a node that never crashes cannot restart from stored data'
   expect([status, existsSync(join(home, 'x'))]).toEqual([64, false]);
   expect(stderr).toContain('assumes that some nodes never crash (master)');
 });
+
+test.runIf(isWhole)(
+  'a client replaces servers of a running cluster, which keeps its data and its members',
+  async () => {
+    const where = ['raft-reconfig', '--data', 'members'];
+    const cluster = start(...where, '--tick', '25');
+    await cluster.until(/s4: is not a member/);
+    await cluster.until(/: leads in term/);
+    const asked = async (words: string) =>
+      (await lockstep(['call', ...where, ...words.split(' ')], home)).stdout;
+    for (const words of ['put x 1', 'add s4', 'promote s4', 'remove s1', 'add s5', 'voters s4 s5'])
+      expect(await asked(words), words).toBe('null\n');
+    expect(await asked('remove s1')).toContain('the operation failed: s1 is not a member');
+    await cluster.until(/s[45]: leads in term/);
+    expect(await cluster.end()).toBe(0);
+
+    const again = start(...where, '--tick', '25');
+    await again.until(/s[45]: leads in term/);
+    expect(await asked('members')).toBe('{"voters":["s4","s5"],"learners":[]}\n');
+    expect(await asked('get x')).toBe('1\n');
+    expect(await again.end()).toBe(0);
+  },
+);

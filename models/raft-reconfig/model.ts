@@ -1,0 +1,77 @@
+/** Raft with membership changes: what is checked, TLC's counts, and how much must have happened to count as evidence. */
+import { defineModel, ok } from 'lockstep/model';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { storeWithMembers } from './object.ts';
+import { propertiesOf } from './properties.ts';
+import { refine } from './refinement.ts';
+import { run } from './run.ts';
+import { scenarios } from './scenarios.ts';
+import { configured, replayedSetting, sectorBytes } from './scopes.ts';
+import { settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { timed } from './timed.ts';
+import { settled, workload } from './workload.ts';
+
+const { servers, clients, voters } = replayedSetting;
+
+export const model = defineModel({
+  name: 'raft-reconfig',
+  topic: 'Replication',
+  book: ['10.1'],
+  sources: [
+    'Ongaro, Consensus: Bridging Theory and Practice, Stanford 2014, chapter 4',
+    'Ongaro, bug in single-server membership changes, raft-dev, 10 July 2015',
+  ],
+  files: { sources: ['../../impl/raft/membership'] },
+  configs: [
+    { file: 'MCRaftReconfig.cfg', expect: ok(3_250, 29_415, 23) },
+    { file: 'MCRaftReconfigSingle.cfg', expect: ok(4_794, 18_067, 19) },
+    { file: 'MCRaftReconfigShrink.cfg', expect: ok(473, 1_069, 14) },
+    { file: 'MCRaftReconfigGrow.cfg', expect: ok(5_007, 18_551, 18), thoroughOnly: true },
+    { file: 'MCRaftReconfigJoint.cfg', expect: ok(501, 1_527, 21) },
+    { file: 'MCRaftReconfigLive.cfg', expect: ok(601, 4_186, 18) },
+    {
+      file: 'MCRaftReconfigDebugRolledBack.cfg',
+      expect: { violation: 'DebugRolledBack', states: 8 },
+    },
+    {
+      file: 'MCRaftReconfigDebugRemovedIsElected.cfg',
+      expect: { violation: 'DebugRemovedIsElected', states: 6 },
+    },
+    {
+      file: 'MCRaftReconfigDebugAllReplaced.cfg',
+      expect: { violation: 'DebugAllReplaced', states: 15 },
+    },
+  ],
+  mapping,
+  ...propertiesOf(replayedSetting),
+  timed,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCRaftReconfigReplay.cfg',
+    protocol: configured(replayedSetting),
+    options: { network: 'copies', sectorBytes },
+    workload: workload(8),
+    // Raft's own model has torn writes and crashes within a step, and so has the soak.
+    faults: ['loss', 'duplication', 'reordering', 'partition', 'crash'],
+    settings,
+    survives: servers.map((name) => [name]),
+    crashesMax: 3,
+    crashable: [...servers, ...clients],
+    histories: 10,
+    eventsMax: 450,
+    settled,
+  },
+  refine,
+  run,
+  soak,
+  object: storeWithMembers(voters),
+  evidence: {
+    operations: 60,
+    effectiveFaults: { loss: 2, duplication: 2, reordering: 2, partition: 1, crash: 2 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {},
+});

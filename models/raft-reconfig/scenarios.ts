@@ -1,0 +1,196 @@
+/** Scenarios: an ordinary change of each kind, and the known ways in which membership changes go wrong. */
+import {
+  arrive,
+  call,
+  crash,
+  type FinishedRun,
+  loseAll,
+  type NodeId,
+  restart,
+  type Scenario,
+  scenario,
+  synced,
+  timer,
+  work,
+} from 'lockstep/model';
+import { elect, put, win } from '../raft/moves.ts';
+import { replayedSetting } from './scopes.ts';
+import { serversIn } from './workload.ts';
+
+const { servers, clients } = replayedSetting;
+const all = work(...servers, ...clients);
+const ready = [synced(...servers), ...elect('s1', 's2', 's3'), all];
+
+const change =
+  (type: string) =>
+  (server: NodeId, client = 'c1') =>
+    call(client, { type, server });
+const [add, promote, remove] = [change('add'), change('promote'), change('remove')];
+const voters = (...names: readonly NodeId[]) => call('c1', { type: 'voters', servers: names });
+const members = call('c2', { type: 'members' });
+const heartbeat = (leader: NodeId) => [timer(leader, 'heartbeat'), all];
+
+/** The leader has logged the client's request, and has not sent it to any server. */
+const logged = (client: NodeId, leader: NodeId) => [
+  ...arrive(`ClientRequest ${client} ${leader}`),
+  synced(leader),
+];
+
+/** The clients' results, and the leader with its term and its configuration. */
+function summary({ world }: FinishedRun): string {
+  const results = world.history.map(({ outcome }) => {
+    if (outcome?.type !== 'ok') return outcome?.reason ?? 'waits';
+    const { output } = outcome;
+    return typeof output === 'string' ? output : output ? Object.values(output).join('+') : 'ok';
+  });
+  const leaders = serversIn(world)
+    .filter(({ role }) => role === 'Leader')
+    .map(({ self, currentTerm, configuration: { voters, outgoing, learners } }) => {
+      const joint = outgoing.length > 0 ? ` and ${outgoing}` : '';
+      return `${self} leads ${voters}${joint}${learners.length > 0 ? `+${learners}` : ''} in term ${currentTerm}`;
+    });
+  return [results.join(', '), ...leaders].join('; ');
+}
+
+const stateOf =
+  (name: NodeId) =>
+  ({ world }: FinishedRun): string => {
+    const server = serversIn(world).find(({ self }) => self === name);
+    const timers = [...(world.nodes.get(name)?.timers.keys() ?? [])];
+    return `${server?.role} in term ${server?.currentTerm} of ${server?.configuration.voters}, timers: ${timers.join() || 'none'}`;
+  };
+
+const withFourVoters = [...ready, add('s4'), all, promote('s4'), all];
+
+export const scenarios: readonly Scenario[] = [
+  scenario('a server joins as a learner, catches up, and becomes a voter')
+    .from('Ongaro 2014, section 4.2.1')
+    .play(ready, add('s4'), all, members, all, promote('s4'), all, members, all)
+    .expect(summary, 'ok, s1,s2,s3+s4, ok, s1,s2,s3,s4+', 's1 leads s1,s2,s3,s4 in term 1'),
+  scenario('a learner that is down is not promoted, and writes go on')
+    .from('Ongaro 2014, figure 4.4')
+    .play(ready, crash('s3'), crash('s4'), add('s4'), all, promote('s4'), all, put('c2', 'a'), all)
+    .play([1, 2, 3].flatMap(() => [timer('s1', 'quorum'), ...heartbeat('s1')]))
+    .expect(summary, 'ok, s4 has not caught up, ok', 's1 leads s1,s2,s3+s4 in term 1'),
+  scenario('a removal that would cost the quorum waits')
+    .from('etcd, strict-reconfig-check')
+    .play(
+      ready,
+      crash('s3'),
+      timer('s1', 'quorum'),
+      heartbeat('s1'),
+      remove('s2'),
+      all,
+      remove('s3', 'c2'),
+      all,
+    )
+    .expect(summary, 'ok, ok', 's1 leads s1 in term 1'),
+  scenario('a leader removes itself, and hands over without an election timeout')
+    .from('Ongaro 2014, section 4.2.2')
+    .play(ready, remove('s1'), all, put('c1', 'a'), all)
+    .expect(summary, 'ok, ok', 's2 leads s2,s3 in term 2'),
+  scenario('a removed leader steps down if its successor does not take over')
+    .from('Ongaro 2014, section 4.2.2')
+    .play(
+      ready,
+      remove('s1'),
+      logged('c1', 's1'),
+      work('s1', 's3'),
+      arrive('AppendEntriesRequest s1 s2'),
+      synced('s2'),
+    )
+    .play(arrive('AppendEntriesResponse s2 s1'), loseAll, timer('s1', 'quorum'))
+    .expect(stateOf('s1'), 'Follower in term 1 of s2,s3, timers: none'),
+  scenario('joint consensus replaces two voters, and the next leader completes it')
+    .from('Ongaro 2014, section 4.3; openraft FAQ, a cluster that stays in a joint configuration')
+    .play(ready, add('s4'), all, add('s5'), all, voters('s3', 's4', 's5'), logged('c1', 's1'))
+    .play(
+      arrive('AppendEntriesRequest s1 s3'),
+      synced('s3'),
+      crash('s1'),
+      elect('s3', 's2', 's4', 's5'),
+    )
+    .play(timer('c1', 'retry'), all)
+    .expect(summary, 'ok, ok, ok', 's3 leads s3,s4,s5 in term 2'),
+  scenario('a new leader commits an entry of its term before it changes the membership')
+    .from('Ongaro, raft-dev, 10 July 2015: bug in single-server membership changes')
+    .play(withFourVoters, remove('s2'), logged('c1', 's1'), loseAll)
+    // Only s1 has the configuration without s2. s2 is elected without s1, and reaches only s3.
+    .play(timer('s3', 'election'), timer('s4', 'election'), loseAll, timer('s2', 'election'))
+    .play(
+      arrive(
+        'PreVoteRequest s2 s3',
+        'PreVoteRequest s2 s4',
+        'PreVoteResponse s3 s2',
+        'PreVoteResponse s4 s2',
+      ),
+      synced('s2'),
+    )
+    .play(arrive('RequestVoteRequest s2 s3', 'RequestVoteRequest s2 s4'), synced('s3', 's4'))
+    .play(arrive('RequestVoteResponse s3 s2', 'RequestVoteResponse s4 s2'), synced('s2'))
+    .play(remove('s1', 'c2'), timer('c2', 'retry'), work('s2', 's3', 'c2'), loseAll)
+    // s1 and s4 are a quorum of s1's configuration. Had s2 and s3 committed the removal of s1, it would now be lost.
+    .play(timer('s1', 'heartbeat'), work('s1', 's4'), loseAll, win('s1', 's4'), heartbeat('s1'))
+    .expect(summary, 'ok, ok, ok, waits', 's1 leads s1,s3,s4 in term 3'),
+  scenario('an uncommitted configuration is rolled back')
+    .from('Ongaro 2014, section 4.1')
+    .play(
+      ready,
+      remove('s3'),
+      logged('c1', 's1'),
+      crash('s1'),
+      elect('s2', 's3'),
+      restart('s1'),
+      synced('s1'),
+      heartbeat('s2'),
+    )
+    .expect(stateOf('s1'), 'Follower in term 2 of s1,s2,s3, timers: election'),
+  scenario('a server whose removal is uncommitted is elected, because no other can be')
+    .from('Ongaro 2014, figure 4.6')
+    .play(
+      ready,
+      remove('s3'),
+      all,
+      remove('s1'),
+      logged('c1', 's1'),
+      loseAll,
+      crash('s1'),
+      restart('s1'),
+    )
+    .settle()
+    .expect(summary, 'ok, ok', 's2 leads s2 in term 3'),
+  scenario(
+    'a server that has missed its removal does not disrupt the leader, and stops campaigning',
+  )
+    .from('Ongaro 2014, section 4.2.3')
+    .play(
+      ready,
+      crash('s3'),
+      remove('s3'),
+      all,
+      timer('s1', 'quorum'),
+      heartbeat('s1'),
+      timer('s1', 'quorum'),
+      loseAll,
+    )
+    .play(restart('s3'), synced('s3'), timer('s3', 'election'), all, timer('s3', 'election'))
+    .expect(summary, 'ok', 's1 leads s1,s2 in term 1')
+    .expect(stateOf('s3'), 'Follower in term 1 of s1,s2, timers: none'),
+  scenario('a snapshot carries the membership, also over a restart')
+    .from('Ongaro 2014, section 5.1')
+    .play(ready, crash('s3'), add('s4'), all, promote('s4'), all)
+    .play(
+      ['a', 'b', 'c', 'd', 'e'].flatMap((value) => [put('c2', value), all]),
+      loseAll,
+    )
+    .play(
+      restart('s3'),
+      synced('s3'),
+      heartbeat('s1'),
+      heartbeat('s1'),
+      crash('s3'),
+      restart('s3'),
+      synced('s3'),
+    )
+    .expect(stateOf('s3'), 'Follower in term 1 of s1,s2,s3,s4, timers: election'),
+];

@@ -1,0 +1,49 @@
+/** The clusters in which membership changes are checked. */
+import type { Protocol, World } from 'lockstep/model';
+import type { NodeOptions } from '../../impl/raft/node-state.ts';
+import {
+  nodeOptions,
+  type RaftReconfigOptions,
+  raftReconfig,
+} from '../../impl/raft-reconfig/raft-reconfig.ts';
+import { withHistory } from './history.ts';
+
+export type Setting = RaftReconfigOptions & {
+  readonly voters: readonly string[];
+  readonly roundsMax: number;
+};
+
+/** Snapshots are frequent, so most learners need one. */
+export const replayedSetting: Setting = {
+  servers: ['s1', 's2', 's3', 's4', 's5'],
+  voters: ['s1', 's2', 's3'],
+  clients: ['c1', 'c2'],
+  attemptsMax: 6,
+  segments: 2,
+  segmentFrames: 8,
+  frameBytes: 512,
+  snapshotEntries: 3,
+  keptEntries: 1,
+  heartbeatTicks: 10,
+  waitingMax: 16,
+  roundsMax: 3,
+  recordsRingAtStart: false,
+};
+
+export const sectorBytes = 512;
+
+const known = new WeakMap<Protocol, NodeOptions>();
+
+/** The protocol with its history variables. The mapping finds the options by the protocol. */
+export function configured(setting: Setting, adapt = (protocol: Protocol) => protocol): Protocol {
+  const options = nodeOptions(setting);
+  const protocol = adapt(withHistory(raftReconfig(setting), options));
+  known.set(protocol, options);
+  return protocol;
+}
+
+export function optionsOf({ protocol }: World): NodeOptions {
+  const options = known.get(protocol);
+  if (options === undefined) throw new Error('this protocol was not configured here');
+  return options;
+}

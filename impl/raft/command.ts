@@ -1,6 +1,4 @@
-/**
- * What clients ask for, and what the log holds of it. Numbers are those of the specification; where a session began is not.
- */
+/** Requests, and the log entries that hold them. */
 import type { NodeId } from '../protocol.ts';
 
 /** A state, operation or output of the state machine. Raft stores and sends it without interpreting it. */
@@ -26,7 +24,7 @@ export interface Request {
   readonly operation: Opaque;
 }
 
-/** Not in the specification: up to where the log was applied somewhere when the session began, see machine.ts. */
+/** A request as it is logged. `opened` decides whether it may open a session; see machine.ts. */
 export interface SessionRequest extends Request {
   readonly opened: number;
   /** See `StateMachine.valueLimit`. */

@@ -1,7 +1,7 @@
 /**
- * Leader election (paper, section 5.2) with PreVote and CheckQuorum (thesis, sections 9.6 and 6.2). A server first asks
- * whether it would be elected, and only then goes on to a new term; who hears from a leader answers neither question; and
- * a leader that no quorum answers steps down. Each function is the action of specs/raft/RaftElection.tla of its name.
+ * Leader election (paper, section 5.2) with PreVote and CheckQuorum (thesis, sections 9.6 and 6.2). A server starts a new
+ * term only after a quorum has granted its PreVote. A server with a live leader ignores PreVote and RequestVote. A leader
+ * that no quorum answers steps down. Each tagged function is the action of specs/raft/RaftElection.tla of its name.
  */
 import { send } from '../lib/effects.ts';
 import type { Actions } from '../protocol.ts';
@@ -64,8 +64,10 @@ function endOf(server: Server) {
   return { lastLogIndex: lastIndex(server), lastLogTerm: lastTerm(server) };
 }
 
-/** No vote is cast. One who is refused because its term is over learns the term.
- *  @spec RaftElection!HandlePreVoteRequest */
+/**
+ * A PreVote changes no state. A rejection carries the current term, so that a stale candidate learns it.
+ * @spec RaftElection!HandlePreVoteRequest
+ */
 export function handlePreVoteRequest(
   server: Server,
   { message }: ElectionInputs['HandlePreVoteRequest'],
@@ -89,8 +91,10 @@ export function handlePreVoteResponse(
   return { state: { ...server, votes: withMember(server, server.votes, source) }, effects: [] };
 }
 
-/** A quorum would vote for it.
- *  @spec RaftElection!StartElection */
+/**
+ * A quorum has granted the PreVote.
+ * @spec RaftElection!StartElection
+ */
 export function startElection(server: Server): ServerStep | undefined {
   if (server.role !== 'PreCandidate') return undefined;
   if (!isQuorum(server, server.votes)) return undefined;
@@ -156,15 +160,15 @@ export function handleRequestVoteResponse(
   return { state: { ...server, votes: withMember(server, server.votes, source) }, effects: [] };
 }
 
-/** A term is over when a later one is seen. */
+/** A server that sees a later term becomes a follower in it. */
 export function seeTerm(server: Server, term: number): ServerStep | undefined {
   if (term <= server.currentTerm) return undefined;
   return { state: follow(server, { term, votedFor: null, leader: null }), effects: [] };
 }
 
 /**
- * The new leader begins its term with an entry of its own: only with one may it count what stands before it as
- * committed, and only when it is does it know how much is (paper, section 8).
+ * The new leader appends a no-op entry. Earlier entries commit with it, and only then does the leader know the commit index
+ * (paper, section 8).
  * @spec RaftElection!BecomeLeader
  */
 export function becomeLeader(server: Server): ServerStep | undefined {

@@ -1,12 +1,11 @@
 /**
- * What the log is applied to: the application's state (state-machine.ts), and beside it a session for each client
- * (thesis, section 6.3), so that a command that is in the log twice is carried out once. It is a function of the log alone,
- * also in what it forgets: where there are too many sessions, the one that was used longest ago ends.
+ * The replicated state: the application's state (state-machine.ts), and a session for each client (thesis, section 6.3), so
+ * that a command that is in the log twice is executed once. It is a function of the log alone. If there are too many
+ * sessions, the least recently used one expires.
  *
- * A client whose session has ended is told so, and begins a new one. It must not be mistaken for an old request of its
- * that comes late: so a session can only begin with a request that was made when its client knew a place in the log
- * (`opened`) where no session that has ended was ever used again. That replaces the entry with which sessions begin in
- * the thesis.
+ * A late copy of an executed command must not open a new session. So a command opens one only if its client already knew
+ * (`opened`) the last index at which an expired session was used (`ended`). This replaces the thesis's RegisterClient entry.
+ * See specs/raft/Sessions.tla.
  */
 
 import { isNewRequest, type RequestTable } from '../lib/client/request-table.ts';
@@ -15,7 +14,7 @@ import type { Command, Configuration, Opaque, Request, SessionRequest } from './
 import type { StateMachine, Store } from './state-machine.ts';
 
 export interface Session {
-  /** Of the client's last command, and what it was answered. */
+  /** The number of the client's last command, and its response. */
   readonly number: number;
   readonly answer: Opaque;
   /** The index of that command in the log. */
@@ -26,7 +25,7 @@ export interface Session {
 export interface Machine<State = Store> {
   readonly store: State;
   readonly sessions: RequestTable<Session>;
-  /** No session that has ended was used behind this index. */
+  /** The last index at which an expired session was used. */
   readonly ended: number;
   /** The last configuration that was applied, so that snapshots contain it. Absent before the first membership change. */
   readonly configuration?: Configuration;

@@ -1,7 +1,6 @@
 /**
- * What servers and clients say to each other, with the fields of specs/raft. Two things are said in smaller pieces than
- * there: a snapshot comes in chunks, of which the last is the InstallSnapshotRequest; and a server that does not lead
- * says so (`Redirect`), which changes nothing for anybody but the client.
+ * The messages of servers and clients, with the fields of specs/raft. Raft.tla lacks three kinds: the chunks of a snapshot
+ * before the last, `Redirect`, and `SessionExpired`.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -46,7 +45,7 @@ export type AppendEntriesRequest = InTerm & {
   readonly round: number;
 };
 
-/** Of a refusal, the hint is the last place where the logs may agree. */
+/** In a rejection, the hint is the last index at which the logs may match. */
 export type AppendEntriesResponse = InTerm & {
   readonly type: 'AppendEntriesResponse';
   readonly success: boolean;
@@ -97,13 +96,13 @@ export type ClientResponse = Envelope & {
   readonly request: Request;
   readonly answer: Opaque;
 };
-/** Another server leads, or nobody is known to. */
+/** Names the leader, or null if none is known. */
 export type Redirect = Envelope & {
   readonly type: 'Redirect';
   readonly number: number;
   readonly leader: NodeId | null;
 };
-/** The session was closed for others' sake; a new one may begin behind this index. */
+/** The client's session has expired. A request with this `opened` may open a new one. */
 export type SessionExpired = Envelope & {
   readonly type: 'SessionExpired';
   readonly number: number;

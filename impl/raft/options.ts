@@ -50,9 +50,9 @@ export interface RaftOptions {
   readonly heartbeatTicks?: number;
   /** How many steps of a server may wait for its disk; default 1,000. */
   readonly waitingMax?: number;
-  /** Who may stand for election; default: everybody. */
+  /** The servers that may start an election; default: all. */
   readonly contenders?: readonly NodeId[];
-  /** Nobody stands for election in a later term; for worlds that are to be small. */
+  /** No election starts in a later term. It bounds exhaustive checks. */
   readonly termMax?: number;
   /** How many sessions there are before the oldest ends; default 1,000. */
   readonly sessionsMax?: number;

@@ -1,7 +1,6 @@
 /**
- * Which actions an input leads to, in which order: what the message or timer is, then whatever has become possible by it.
- * Every guard is in the actions. The steps that come out are those of the specification, by its names; a step without a
- * name is none there.
+ * Dispatches a message or a timer to its action, and then takes the actions that this has enabled. Each step carries the
+ * name of its action in the specification, or null if the specification does not have it.
  */
 
 import type { NodeId } from '../protocol.ts';
@@ -69,7 +68,7 @@ export interface ReactionOptions extends SendingOptions {
   readonly termMax: number;
 }
 
-/** The step of a message, and what follows from it; none at all: it is ignored. */
+/** The steps for a message. An empty list means that it is ignored. */
 export function react(
   options: ReactionOptions,
   server: Server,
@@ -101,7 +100,7 @@ function expired(options: ReactionOptions, server: Server, timer: string): reado
   return timer === 'heartbeat' ? heartbeat(options, server) : checkQuorum(options, server);
 }
 
-/** A leader that a quorum has answered since it last looked goes on; a transfer that has come to nothing ends. */
+/** CheckQuorum: a leader steps down unless a quorum has answered since the last check. An unfinished transfer is aborted. */
 function checkQuorum({ reconfiguration }: ReactionOptions, server: Server): readonly NamedStep[] {
   if (!isQuorum(server, withMember(server, server.heard, server.self))) {
     return named(['StepDown', server.self], stepDown(server));
@@ -167,7 +166,7 @@ function handlerOf(server: Server, message: Message): ServerStep | undefined {
   }
 }
 
-/** A leader that cannot answer now will be asked again. */
+/** Handles a client's request. If the leader cannot accept it now, the client retries. */
 function serve(
   { sessionsMax, stateMachine, reconfiguration }: ReactionOptions,
   server: Server,
@@ -201,7 +200,7 @@ function withFollowUps(
   return last === undefined ? [] : [...taken, ...followUps(options, last.state)];
 }
 
-/** What has become possible: elections that are won, entries that are committed, reads that are confirmed. */
+/** The actions that need no input: winning an election, committing, applying, and answering confirmed reads. */
 function followUps(options: ReactionOptions, server: Server): readonly NamedStep[] {
   const taken: NamedStep[] = [];
   for (let state = server; ; ) {

@@ -1,7 +1,7 @@
 /**
- * Log replication (paper, section 5.3), with a hint in a refusal of where the logs part, and the commit rule (section
- * 5.4.2). A leader sends on without waiting for answers (thesis, section 10.2.2), and goes back when it is refused. Each
- * function is the action of specs/raft/RaftReplication.tla of its name.
+ * Log replication (paper, section 5.3) with conflict hints, and the commit rule (section 5.4.2). A leader pipelines its
+ * requests (thesis, section 10.2.2), and moves `nextIndex` back after a rejection. Each tagged function is the action of
+ * specs/raft/RaftReplication.tla of its name.
  */
 import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
@@ -77,7 +77,7 @@ export function handleAppendEntriesResponse(
   };
 }
 
-/** The peer agrees up to this index, and, as messages overtake each other, perhaps further. */
+/** The peer's log matches up to this index. Responses may be reordered, so neither index decreases. */
 export function withMatch(server: Server, peer: NodeId, index: number) {
   const { matchIndex, nextIndex, progress } = server;
   return {
@@ -87,7 +87,7 @@ export function withMatch(server: Server, peer: NodeId, index: number) {
   };
 }
 
-/** An old refusal does not take back what is known since. */
+/** A stale rejection never moves `nextIndex` below `matchIndex`. */
 function withRefusal(
   server: Server,
   { source, prevLogIndex, hintIndex, hintTerm }: AppendEntriesResponse,
@@ -101,14 +101,14 @@ function withRefusal(
   };
 }
 
-/** What is said in the leader's term confirms it to the reads that it had accepted when it asked. */
+/** A response in the leader's term confirms the reads that were accepted before its request was sent. */
 function confirmed(server: Server, { source, round }: AppendEntriesResponse): readonly Read[] {
   return server.reads.map((read) =>
     read.round <= round ? { ...read, acks: withMember(server, read.acks, source) } : read,
   );
 }
 
-/** The last index of its own term that a quorum has: only those are committed by counting (figure 8 of the paper). */
+/** The last index of the current term that a quorum has. Only such entries commit by counting replicas (paper, figure 8). */
 function replicated(server: Server): number {
   const { self, servers, currentTerm, matchIndex, snapshot } = server;
   for (let index = lastIndex(server); index > snapshot.index; index--) {
@@ -128,8 +128,8 @@ export function advanceCommit(server: Server): ServerStep | undefined {
 }
 
 /**
- * The entries behind the last that agrees are replaced only if they contradict: the message may be an old one, and what
- * stands behind its entries may be committed since.
+ * A follower deletes entries only if they conflict with the request. The request may be stale, and later entries may have
+ * been committed since.
  * @spec RaftReplication!HandleAppendEntriesRequest
  */
 export function handleAppendEntriesRequest(
@@ -143,16 +143,16 @@ export function handleAppendEntriesRequest(
     const refusal = respond(server, message, { term: currentTerm, success: false });
     return { state: server, effects: [refusal] };
   }
-  const heeding = follow(server, { term, votedFor: voteIn(server, term), leader: source });
-  const wait = waitForLeader(heeding);
+  const following = follow(server, { term, votedFor: voteIn(server, term), leader: source });
+  const wait = waitForLeader(following);
   if (!matches(server, prevLogIndex, prevLogTerm)) {
     const hintIndex = lastNotLater(server, prevLogIndex, prevLogTerm);
     const refusal = respond(server, message, { term, success: false, hintIndex });
-    return { state: heeding, effects: [refusal, wait] };
+    return { state: following, effects: [refusal, wait] };
   }
   const last = prevLogIndex + entries.length;
   const commitIndex = Math.max(server.commitIndex, Math.min(leaderCommit, last));
-  const extended: Server = { ...heeding, log: merged(server, message), commitIndex };
+  const extended: Server = { ...following, log: merged(server, message), commitIndex };
   const state: Server = { ...extended, ...latestConfiguration(extended) };
   return { state, effects: [respond(server, message, { term, success: true, last }), wait] };
 }

@@ -1,8 +1,7 @@
 /**
- * What a leader sends to whom, and how much at once (etcd-io/raft: Progress and Inflights). A peer that agrees with the
- * leader is sent entries without waiting for answers, up to a limit. As long as the leader does not know where the logs part,
- * or sends its snapshot, there is one message under way at a time. The specification allows any of this: see AppendEntries
- * and InstallSnapshot in specs/raft/RaftReplication.tla.
+ * The leader's flow control (Progress and Inflights in etcd-io/raft). A peer whose log matches gets pipelined entries, up to
+ * a window. While the leader probes for the matching index or sends a snapshot, one message is in flight at a time. The
+ * specification allows any schedule: see AppendEntries and InstallSnapshot in specs/raft/RaftReplication.tla.
  */
 import type { NodeId } from '../protocol.ts';
 import type { RaftEffect } from './message.ts';
@@ -23,7 +22,7 @@ export interface SendingOptions extends ChunkSizes {
   readonly heartbeatTicks: number;
 }
 
-/** Its answers tell the leader what was lost. A peer that is sent a snapshot gets an empty piece of it. */
+/** The responses to heartbeats reveal lost entries. A peer that is receiving a snapshot gets an empty chunk. */
 export function heartbeat(options: SendingOptions, server: Server) {
   const { heartbeatTicks: ticks, pieceBytes } = options;
   const again: RaftEffect = { kind: 'setTimer', timer: 'heartbeat', ticks };
@@ -39,8 +38,8 @@ export function heartbeat(options: SendingOptions, server: Server) {
 }
 
 /**
- * The leader sends what its peers lack, and what all of them must hear. Its driver asks when nothing of its own waits for
- * the disk: what comes in while the disk is busy goes out in one message.
+ * Sends the peers the entries that they lack, and a new commit index. It runs only when no step waits for the disk, so
+ * entries that arrive during a sync are batched.
  */
 export function replicate(options: SendingOptions, server: Server): readonly NamedStep[] {
   if (server.role !== 'Leader') return [];

@@ -1,7 +1,7 @@
 /**
- * The state of a server: one field for each variable of specs/raft/RaftState.tla, its share of it. Indexes are those of
- * the whole log, also where a snapshot has replaced its beginning. What follows the spec's variables is known to no
- * specification: it decides when something is done, never what.
+ * The state of a server: one field for each variable of specs/raft/RaftState.tla. Indexes refer to the whole log, including
+ * the part that a snapshot has replaced. The fields from `heard` on are not in that specification: they decide when a step
+ * is taken.
  */
 import type { Bytes, NodeId, Step } from '../protocol.ts';
 import type { Configuration, Entry, Opaque, Request, SessionRequest } from './command.ts';
@@ -29,7 +29,7 @@ export interface Held {
   readonly pages: readonly (readonly Pair[])[];
 }
 
-/** A read that waits for a quorum to confirm that its leader still led when it came. */
+/** A read that waits for a quorum to confirm that this server was still the leader when the read arrived. */
 export interface Read {
   readonly request: Request;
   readonly index: number;
@@ -46,11 +46,11 @@ export interface PendingChange {
   readonly rounds: number;
 }
 
-/** What must be on the disk before anybody hears of it. */
+/** The persistent state, which must be synced before any message depends on it. */
 export interface Durable {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
-  /** The entries behind the snapshot. */
+  /** The entries after the snapshot. */
   readonly log: readonly Entry[];
   readonly snapshot: Snapshot;
 }
@@ -67,7 +67,7 @@ export interface Server extends Durable, Configured {
   /** The configuration of an empty log. */
   readonly bootstrap: Configuration;
   readonly role: Role;
-  /** Whom it takes for the leader; null once its election timer has run out: so long it heeds no candidate. */
+  /** The known leader, or null after an election timeout. While it is set, the server ignores candidates. */
   readonly leader: NodeId | null;
   readonly votes: readonly NodeId[];
   readonly commitIndex: number;
@@ -79,13 +79,13 @@ export interface Server extends Durable, Configured {
   readonly round: number;
   readonly reads: readonly Read[];
 
-  /** Of a leader: who has answered since it last looked (CheckQuorum). */
+  /** Of a leader: the peers that have answered since the last CheckQuorum. */
   readonly heard: readonly NodeId[];
-  /** Of a leader: it has news for everybody, a new commitIndex or a read to confirm. */
+  /** Of a leader: all peers must be contacted, for a new commitIndex or to confirm a read. */
   readonly announces: boolean;
   /** Of a leader: how it sends to each peer, see sending.ts. It begins with `Probing`. */
   readonly progress: Readonly<Record<NodeId, Progress>>;
-  /** Of a leader: to whom it sends a snapshot, which, and up to which offset it has arrived. */
+  /** Of a leader: the snapshot transfers in progress, each with the offset that the peer has reached. */
   readonly sending: Readonly<Record<NodeId, { readonly index: number; readonly offset: number }>>;
   /** Of a leader: the server that it hands over to. */
   readonly transferee: NodeId | null;
@@ -93,7 +93,7 @@ export interface Server extends Durable, Configured {
   readonly changes: readonly PendingChange[];
   /** Of a leader: removed servers that still receive its log, so that they learn of their removal. */
   readonly leaving: readonly NodeId[];
-  /** The clients that are still to hear who leads, with the numbers of their requests. */
+  /** The clients that wait to be redirected to the next leader, with their request numbers. */
   readonly callers: ReadonlyMap<NodeId, number>;
   /** The part of a snapshot that has arrived. */
   readonly receiving: (Held & { readonly index: number }) | null;
@@ -157,7 +157,7 @@ export function follower(
   };
 }
 
-/** It is a follower in this term, has voted so there, and follows `leader`. */
+/** Makes the server a follower, and resets the state of candidates and leaders. */
 export function follow(
   server: Server,
   { term, votedFor, leader }: { term: number; votedFor: NodeId | null; leader: NodeId | null },
@@ -173,7 +173,7 @@ export function follow(
   };
 }
 
-/** The vote that it keeps when it sees this term. */
+/** The server's vote in this term. A later term has none yet. */
 export function voteIn({ currentTerm, votedFor }: Server, term: number): NodeId | null {
   return term > currentTerm ? null : votedFor;
 }
@@ -205,7 +205,7 @@ export function entryAt({ snapshot, log }: Durable, index: number): Entry | unde
   return log[index - snapshot.index - 1];
 }
 
-/** 0 behind the end, and where the snapshot hides it. */
+/** The term of an entry; 0 after the end of the log, and before the snapshot's last entry. */
 export function termAt(durable: Durable, index: number): number {
   if (index === durable.snapshot.index) return durable.snapshot.term;
   return entryAt(durable, index)?.term ?? 0;
@@ -220,7 +220,7 @@ export function entriesFrom({ snapshot, log }: Durable, from: number, to: number
   return log.slice(from - snapshot.index - 1, to - snapshot.index);
 }
 
-/** Does a log with this end hold all that this one does (paper, section 5.4.1)? */
+/** Whether a candidate's log is at least as up to date as this server's (paper, section 5.4.1). */
 export function isUpToDate(
   server: Server,
   { lastLogIndex, lastLogTerm }: { readonly lastLogIndex: number; readonly lastLogTerm: number },
@@ -229,12 +229,12 @@ export function isUpToDate(
   return lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= lastIndex(server));
 }
 
-/** It has the leader's entry at this index. What a snapshot covers is committed, so the leader has the same. */
+/** Whether the log has the leader's entry at this index. Entries in the snapshot are committed, so they always match. */
 export function matches(durable: Durable, index: number, term: number): boolean {
   return index <= durable.snapshot.index || termAt(durable, index) === term;
 }
 
-/** The last index up to this one with no later term: between the two the logs agree nowhere. 0: the snapshot hides it. */
+/** The conflict hint: the last index up to `index` whose term is at most `term`. It is 0 if the snapshot covers it. */
 export function lastNotLater(durable: Durable, index: number, term: number): number {
   for (let i = Math.min(index, lastIndex(durable)); i >= durable.snapshot.index; i--) {
     if (termAt(durable, i) <= term) return i;
@@ -245,8 +245,8 @@ export function lastNotLater(durable: Durable, index: number, term: number): num
 export const electionTicks = 20;
 
 /**
- * How long this server waits for a leader in this term: once to twice the least time, another for each server and each
- * term, so that votes are not split for ever. A driver in the real world adds chance of its own.
+ * The election timeout: once to twice `electionTicks`. It differs between servers and terms, so that split votes do not
+ * repeat. The runtime adds random jitter.
  */
 export function electionTimeoutTicks({ self, servers, currentTerm }: Server): number {
   const turn = (servers.indexOf(self) + currentTerm) % servers.length;

@@ -1,8 +1,8 @@
 /**
- * Leadership transfer (thesis, section 3.10): an operator tells the leader to hand over to another server, say before it is
- * shut down. The leader takes no more requests, answers those that it has, and tells the other server to stand for election
- * at once. If it still leads after an election timeout, it goes on (`checkQuorum` in reaction.ts). Functions that the
- * specification has are the actions of specs/raft/RaftElection.tla.
+ * Leadership transfer (thesis, section 3.10), for example before the leader is shut down. The leader stops accepting
+ * requests, answers the open ones, and sends the target TimeoutNow. If it still leads after an election timeout, it aborts
+ * the transfer (`checkQuorum` in reaction.ts). Each tagged function is the action of specs/raft/RaftElection.tla of its
+ * name.
  */
 import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
@@ -12,7 +12,7 @@ import type { TimeoutNowRequest } from './message.ts';
 import { type NamedStep, named } from './named-step.ts';
 import { electionTicks, lastIndex, type Server, type ServerStep } from './server.ts';
 
-/** What an operator tells the leader. */
+/** The operator's command. */
 export interface Transfer {
   readonly type: 'transfer';
   readonly target: NodeId;
@@ -53,8 +53,10 @@ export function transferLeadership(
   };
 }
 
-/** The leader wants the election, so nobody is asked first. A copy of the message comes too late: the term is over.
- *  @spec RaftElection!HandleTimeoutNowRequest */
+/**
+ * The target campaigns at once, without a PreVote. A duplicate of the message has an old term, and is ignored.
+ * @spec RaftElection!HandleTimeoutNowRequest
+ */
 export function handleTimeoutNowRequest(
   server: Server,
   { message }: TransferInputs['HandleTimeoutNowRequest'],
@@ -64,7 +66,7 @@ export function handleTimeoutNowRequest(
   return stand(server, { transfer: true });
 }
 
-/** What comes of an operator's order. */
+/** The steps for an operator's command. */
 export function obey(server: Server, order: Transfer): readonly NamedStep[] {
   return named(null, beginTransfer(server, order)).flatMap((begun) => [
     begun,

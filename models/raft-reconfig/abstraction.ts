@@ -26,7 +26,7 @@ export function abstraction(world: World) {
   return {
     currentTerm: each(({ currentTerm }) => currentTerm),
     votedFor: each(({ votedFor }) => votedFor ?? 'Nil'),
-    role: each(roleOf),
+    role: each((server) => (isDown(world, server.self) ? 'Down' : roleOf(server))),
     votes: each((server) => votesFor(world, server)),
     log: each((server) => logOf(server, ledger)),
     configuration: each(({ configuration }) => configurationOf(configuration)),
@@ -40,10 +40,16 @@ export function roleOf({ role }: Server): string {
   return role === 'PreCandidate' ? 'Follower' : role;
 }
 
-/** A server that is down is a follower with the contents of its disk. */
+/** A server counts as down until what it has read from its disk is durable. */
+export function isDown({ nodes }: World, name: NodeId): boolean {
+  const node = nodes.get(name)?.state as Node | undefined;
+  return node === undefined || (!node.isNew && node.checkpoint?.why === 'start');
+}
+
+/** A server that is down has what a power failure would leave on its disk. */
 export function serverOf(world: World, self: NodeId): Server {
   const { state, disk } = world.nodes.get(self) as NodeWorld;
-  if (state !== undefined) return durableServer(state as Node);
+  if (!isDown(world, self)) return durableServer(state as Node);
   const { servers, voters, log } = optionsOf(world);
   const durable = cached(onDisk, disk, () => lastState(recover(log, filesOf(crashDisk(disk)))));
   return follower({ self, servers, voters }, durable);
@@ -109,10 +115,12 @@ function ledgerOf(facts: readonly (readonly Fact[])[]): Ledger {
   if (last?.facts.length === facts.length && last.facts.every((own, at) => own === facts[at]))
     return last.ledger;
   const ledger = new Map<number, { log: readonly unknown[]; commit: number }>();
-  for (const fact of facts.flat().sort((one, other) => one.term - other.term)) {
+  for (const fact of facts
+    .flat()
+    .sort((one, other) => one.term - other.term || one.index - other.index)) {
     const { log = [], commit = 0 } = ledger.get(fact.term) ?? {};
     if (fact.type === 'committed') ledger.set(fact.term, { log, commit: fact.index });
-    if (fact.type !== 'appended') continue;
+    if (fact.type !== 'appended' || fact.index <= log.length) continue;
     const before = ledger.get(fact.previousTerm)?.log.slice(0, fact.index - 1) ?? [];
     ledger.set(fact.term, { log: [...before, cached(images, fact, () => entryOf(fact))], commit });
   }

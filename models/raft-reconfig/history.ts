@@ -6,11 +6,11 @@
  * step that installs it is released, so that step counts early.
  */
 import type { Effect, Program, Protocol, Step } from 'lockstep/model';
-import type { Configuration } from '../../impl/raft/command.ts';
+import type { Configuration, Entry } from '../../impl/raft/command.ts';
 import type { NamedStep } from '../../impl/raft/named-step.ts';
 import { advance, type Input } from '../../impl/raft/node.ts';
 import type { Node, NodeOptions } from '../../impl/raft/node-state.ts';
-import { lastIndex, type Server, termAt } from '../../impl/raft/server.ts';
+import { entryAt, lastIndex, type Server, termAt } from '../../impl/raft/server.ts';
 
 export type Fact = { readonly term: number; readonly index: number } & (
   | {
@@ -50,22 +50,33 @@ export function durableSteps(
 }
 
 function factsOf({ from, state }: DurableStep): readonly Fact[] {
-  const { currentTerm: term, snapshot, commitIndex, log } = state;
+  const { currentTerm: term, snapshot, commitIndex } = state;
   if (snapshot.index > from.applied) return [{ type: 'installed', term, index: snapshot.index }];
   if (state.role !== 'Leader') return [];
   if (commitIndex > from.commitIndex) return [{ type: 'committed', term, index: commitIndex }];
-  const index = lastIndex(state);
-  if (index === lastIndex(from)) return [];
-  const configuration = log.at(-1)?.configuration ?? null;
-  return [{ type: 'appended', term, index, previousTerm: termAt(state, index - 1), configuration }];
+  return lastIndex(state) === lastIndex(from) ? [] : [appended(state, lastIndex(state))];
+}
+
+function appended(server: Server, index: number): Fact {
+  const { term, configuration = null } = entryAt(server, index) as Entry;
+  return { type: 'appended', term, index, previousTerm: termAt(server, index - 1), configuration };
+}
+
+/** A start makes all entries that it has read durable, also those that their leader had not synced. */
+function recovered(before: Node, { checkpoint, server }: Node): readonly Fact[] {
+  if (before.checkpoint?.why !== 'start' || checkpoint?.why === 'start') return [];
+  return server.log.map((_, offset) => appended(server, server.snapshot.index + offset + 1));
 }
 
 /** Only syncs and messages can make an entry durable or committed. */
 export function withHistory(protocol: Protocol, options: NodeOptions): Protocol {
   const server: Program<Node> = protocol.program(options.servers[0] as string);
   const recorded = (node: Node, input: Input, step: Step<Node> | undefined) => {
-    if (step === undefined || durableServer(step.state) === durableServer(node)) return step;
-    const facts = durableSteps(options, node, input).flatMap(factsOf);
+    if (step === undefined) return undefined;
+    const facts =
+      durableServer(step.state) === durableServer(node)
+        ? recovered(node, step.state)
+        : durableSteps(options, node, input).flatMap(factsOf);
     const records = facts.map((record): Effect => ({ kind: 'persist', record }));
     return { ...step, effects: [...records, ...step.effects] };
   };

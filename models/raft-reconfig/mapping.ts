@@ -4,7 +4,7 @@ import type { Message } from '../../impl/raft/message.ts';
 import type { Input } from '../../impl/raft/node.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
 import { sent } from '../raft/steps.ts';
-import { abstraction, roleOf, serverOf } from './abstraction.ts';
+import { abstraction, isDown, roleOf } from './abstraction.ts';
 import { type DurableStep, durableSteps } from './history.ts';
 import { optionsOf } from './scopes.ts';
 
@@ -35,6 +35,8 @@ const spec = defineSignature({
     EnterJoint: ['s', 'voters'],
     LeaveJoint: ['s'],
     Resign: ['s'],
+    Crash: ['s'],
+    Survive: ['s'],
   },
 });
 type Action = ActionOf<typeof spec>;
@@ -48,15 +50,14 @@ export const mapping = spec.mapping({
     input: (context) => actionsOf(context, context.event.input as Input),
     sync: (context) =>
       actionsOf(context, { type: 'synced', tag: context.event.tag, outcome: 'ok' }),
-    crash: ({ before, node }) =>
-      before.protocol.clients.includes(node) || roleOf(serverOf(before, node)) === 'Follower'
-        ? []
-        : ['StepDown', node],
+    crash: ({ before, node }) => (before.protocol.clients.includes(node) ? [] : ['Crash', node]),
+    restart: ({ node }) => ['Survive', node],
   },
 });
 
 function actionsOf({ before, node }: MappingContext, input: Input): readonly Action[] {
   if (before.protocol.clients.includes(node)) return [];
+  if (isDown(before, node)) return [['Survive', node]];
   const state = before.nodes.get(node)?.state as Node;
   return durableSteps(optionsOf(before), state, input).flatMap((step) => {
     const action = namedAction(step) ?? answered(step) ?? demoted(step);

@@ -145,6 +145,11 @@ export const scenarios: readonly Scenario[] = [
       heartbeat('s2'),
     )
     .expect(stateOf('s1'), 'Follower in term 2 of s1,s2,s3, timers: election'),
+  scenario('a configuration that was not synced survives a crash of the process, and takes effect')
+    .from('Ongaro 2014, section 4.1: a server uses the latest configuration in its log')
+    .play(ready, remove('s3'), arrive('ClientRequest c1 s1'), crash('s1', { writes: 'cache' }))
+    .play(restart('s1'), synced('s1'), elect('s1', 's2'), timer('c1', 'retry'), all)
+    .expect(summary, 'ok', 's1 leads s1,s2 in term 2'),
   scenario('a server whose removal is uncommitted is elected, because no other can be')
     .from('Ongaro 2014, figure 4.6')
     .play(

@@ -92,7 +92,7 @@ const sameResult = {
     apart,
   'snapshots.ts receiveChunk: askFor(state, message, heldLength(next)), waitForLeader(server) => waitForLeader(server), askFor(state, message, heldLength(next))':
     apart,
-  'snapshots.ts handleInstallSnapshotRequest: response, waitForLeader(heeding) => waitForLeader(heeding), response':
+  'snapshots.ts handleInstallSnapshotRequest: response, waitForLeader(following) => waitForLeader(following), response':
     apart,
   'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => false': sameSnapshot,
   'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => snapshot.index < server.snapshot.index':

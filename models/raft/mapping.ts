@@ -53,14 +53,18 @@ export const mapping = defineMapping({
   },
 });
 
-/** The steps that are stable with this input; if a crash came in the middle, those whose message has left. */
 function released(context: MappingContext, input: Input): readonly SpecAction[] {
+  return releasedSteps(context, input).flatMap((step) => actionOf(context, step));
+}
+
+/** The steps that are stable with this input; if a crash came in the middle, those whose message has left. */
+export function releasedSteps(context: MappingContext, input: Input): readonly NamedStep[] {
   const { before, node, event, effects } = context;
   const state = nodeOf(before, node).state as Node | undefined;
   const steps = state && advance(optionsOf(before), state, input)?.released;
   if (steps === undefined) return [];
   const isCut = 'crashAfter' in event && event.crashAfter !== undefined;
-  return (isCut ? announced(steps, effects) : steps).flatMap((step) => actionOf(context, step));
+  return isCut ? announced(steps, effects) : steps;
 }
 
 /** A question to everybody is asked when its first copy has left. */

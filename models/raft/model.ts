@@ -4,9 +4,11 @@ import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { propertiesOf } from './properties.ts';
+import { threeServers, twoTerms } from './refinement.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, replayed, replayedRaft, sectorBytes } from './scopes.ts';
+import { sessionMapping } from './session-mapping.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
@@ -42,6 +44,7 @@ const holding = [
   { file: 'MCRaftLeadership.cfg', expect: ok(264, 936, 3) },
   { file: 'MCRaftLeadershipPartial.cfg', expect: ok(260, 760, 3) },
   { file: 'MCRaftLeadershipOneWay.cfg', expect: ok(256, 666, 3) },
+  { file: 'MCSessions.cfg', expect: ok(426, 2_266, 14) },
   { file: 'MCSnapshotTransfer.cfg', expect: ok(272, 2_841, 10) },
 ] as const;
 
@@ -113,7 +116,10 @@ export const model = defineModel({
   ],
   configs: [...holding, ...failing.map((config) => ({ ...config, thoroughOnly: true }))],
   mapping,
-  mappings: [{ mapping: transferMapping, config: 'MCSnapshotTransferReplay.cfg' }],
+  mappings: [
+    { mapping: transferMapping, config: 'MCSnapshotTransferReplay.cfg' },
+    { mapping: sessionMapping, config: 'MCSessionsReplay.cfg' },
+  ],
   ...propertiesOf(replayedRaft),
   timed: timedOf(replayedRaft),
   fairness: { retransmits: true },
@@ -150,6 +156,7 @@ export const model = defineModel({
       Crash: { edges: 40, why: 'each world has one crash, and the specification any number' },
     },
   },
+  refineAlso: [twoTerms, threeServers],
   run,
   soak,
   object: kv,

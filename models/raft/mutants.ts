@@ -174,6 +174,12 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCRaftHistoryBrokenNoSessions.cfg', 'RefinesLinearizableStore'),
   },
   {
+    name: 'a late command opens a new session after its own was evicted',
+    source: 'Ongaro 2014, section 6.3: the command is executed a second time',
+    code: [patch(machine, 'hasSession', 'opened >= machine.ended', 'opened >= 0')],
+    spec: brokenSpec('MCSessionsBrokenReopens.cfg', 'AtMostOnceInv'),
+  },
+  {
     name: 'a client that has crashed counts its requests from 1 again',
     source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
     code: [patch(numbers, 'lastNumber', 'records.length * size', '0')],

@@ -29,7 +29,7 @@ export const replayedRaft: Setting = {
   recordsRingAtStart: false,
 };
 
-const refinedRaft: Setting = {
+export const refinedRaft: Setting = {
   servers: ['s1', 's2'],
   clients: [],
   keys: ['x'],
@@ -50,8 +50,8 @@ interface Known {
 const known = new WeakMap<Protocol, Known>();
 
 /** The protocol in this setting; the mapping finds it by the protocol. */
-export function configured(setting: Setting): Protocol {
-  const protocol = raft(setting);
+export function configured(setting: Setting, adapt = (protocol: Protocol) => protocol): Protocol {
+  const protocol = adapt(raft(setting));
   known.set(protocol, { setting, options: nodeOptions(setting) });
   return protocol;
 }

@@ -1,13 +1,17 @@
 /** The settings of generated histories and of the soak: cluster sizes, small limits, and the paths of large data. */
 import {
+  createWorld,
   defineSettings,
   type FastCheck,
+  type Mapping,
   minoritiesOf,
   nodeNames,
+  type Protocol,
   similarNames,
 } from 'lockstep/model';
+import { mapping } from './mapping.ts';
 import { propertiesOf } from './properties.ts';
-import { configured, replayedRaft, type Setting } from './scopes.ts';
+import { configured, replayedRaft, type Setting, sectorBytes } from './scopes.ts';
 import { timedOf } from './timed.ts';
 import { transfers, withDeletes, workload } from './workload.ts';
 
@@ -39,16 +43,28 @@ export function settingFor({ servers, isLarge, ...rest }: Drawn): Setting {
   return { ...base, ...large, ...rest, servers: nodeNames('s', servers) };
 }
 
+/** Sessions never expire in Raft.tla. A history in which they do stays in its initial state, and Sessions.tla checks it. */
+function withoutRaftSpec(protocol: Protocol): Mapping {
+  const initial = mapping.abstraction(createWorld(protocol, { sectorBytes }));
+  return { ...mapping, abstraction: () => initial, actions: {} };
+}
+
 export const settings = defineSettings({
-  histories: 10,
+  histories: 16,
   draw: (fc) =>
-    fc.record({ ...limits(fc), keys: similarNames(fc, 2, { stem: 'k', separators: '' }) }),
-  scope({ keys, ...drawn }) {
-    const setting = { ...settingFor(drawn), keys };
+    fc.record({
+      ...limits(fc),
+      sessionsMax: fc.constantFrom(3, 3, 3, 3, 3, 2, 2, 1),
+      keys: similarNames(fc, 2, { stem: 'k', separators: '' }),
+    }),
+  scope({ keys, sessionsMax, ...drawn }) {
+    const setting = { ...settingFor(drawn), sessionsMax, keys };
     const { servers, clients } = setting;
     const calls = workload(withDeletes(keys), 5);
+    const protocol = configured(setting);
     return {
-      protocol: configured(setting),
+      protocol,
+      ...(sessionsMax < clients.length ? { mapping: withoutRaftSpec(protocol) } : {}),
       workload: (world) => [...calls(world), ...transfers(world)],
       crashable: [...servers, ...clients],
       clock: { share: 0.4 },
@@ -61,6 +77,7 @@ export const settings = defineSettings({
         Torn: new Set(servers),
         Crashable: new Set([...servers, ...clients]),
         Key: new Set(keys),
+        SessionsMax: sessionsMax,
       },
     };
   },

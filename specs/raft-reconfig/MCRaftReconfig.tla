@@ -6,10 +6,38 @@ EXTENDS RaftReconfig
 
 Symmetry == Permutations(Server)
 
-\* Any set of voters, for generated histories.
-AnyVoters == SUBSET Server \ {{}}
-
 NoRequest(s) == FALSE /\ UNCHANGED vars
+
+(***************************************************************************)
+(* For generated histories only. After a crash of its process, a server    *)
+(* may recover writes that it had not synced or acknowledged. Survive      *)
+(* accepts them if the invariants still hold. specs/raft/RaftCrash.tla     *)
+(* describes them exactly.                                                 *)
+(***************************************************************************)
+AnyVoters == SUBSET Server \ {{}}
+RoleOrDown == {"Follower", "Candidate", "Leader", "Down"}
+
+Crash(s) ==
+  /\ role' = [role EXCEPT ![s] = "Down"]
+  /\ votes' = [votes EXCEPT ![s] = {}]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
+  /\ UNCHANGED <<currentTerm, votedFor, log, configuration, ledger>>
+
+Survive(s) ==
+  /\ role[s] = "Down"
+  /\ role' \in {role, [role EXCEPT ![s] = "Follower"]}
+  /\ currentTerm'[s] >= currentTerm[s]
+  /\ currentTerm'[s] = currentTerm[s] => votedFor[s] \in {Nil, votedFor'[s]}
+  /\ IsPrefix(log[s], log'[s]) \/ ~IsPrefix(log'[s], log[s])
+  /\ \A t \in DOMAIN ledger :
+       /\ IsPrefix(ledger[t].log, ledger'[t].log)
+       /\ ledger'[t].commit = ledger[t].commit
+  /\ \A p \in Server \ {s} :
+       UNCHANGED <<currentTerm[p], votedFor[p], log[p], configuration[p]>>
+  /\ UNCHANGED <<votes, matchIndex>>
+
+ReplayNext == Next \/ \E s \in Server : Crash(s) \/ Survive(s)
+ReplaySpec == Init /\ [][ReplayNext]_vars /\ Fairness
 
 (***************************************************************************)
 (* A coarser Next, which reaches four servers and three terms. An election *)

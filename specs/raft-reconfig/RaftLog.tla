@@ -30,6 +30,7 @@ VARIABLES
 electionVars == <<currentTerm, votedFor, role, votes>>
 vars == <<electionVars, log, configuration, matchIndex, ledger>>
 
+Role == {"Follower", "Candidate", "Leader"}
 Zeros == [s \in Server |-> 0]
 LastTerm(entries) == IF entries = << >> THEN 0 ELSE entries[Len(entries)].term
 LatestTerm == Max({currentTerm[s] : s \in Server})
@@ -40,7 +41,7 @@ CommitIndex(s) == ledger[currentTerm[s]].commit
 TypeOK ==
   /\ currentTerm \in [Server -> 0 .. MaxTerm]
   /\ votedFor \in [Server -> Server \cup {Nil}]
-  /\ role \in [Server -> {"Follower", "Candidate", "Leader"}]
+  /\ role \in [Server -> Role]
   /\ votes \in [Server -> SUBSET Server]
   /\ \A s \in Server :
        /\ IsConfiguration(configuration[s])

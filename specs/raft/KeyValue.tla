@@ -1,11 +1,11 @@
 ------------------------------ MODULE KeyValue ------------------------------
 (***************************************************************************)
-(* The state machine that the log is applied to: a map from keys to values *)
-(* with put, append and compare-and-set, and beside it a session for each  *)
-(* client (thesis, section 6.3): the number and the answer of the client's *)
-(* last command. A command that is in the log twice is carried out once.   *)
+(* The state machine: a map from keys to values with put, append and       *)
+(* compare-and-set, and a session for each client (thesis, section 6.3)    *)
+(* with the number and the response of its last command. A command that is *)
+(* in the log twice is executed once.                                      *)
 (*                                                                         *)
-(* Not modelled: sessions are there from the beginning and never expire.   *)
+(* Sessions exist from the start here. Sessions.tla has their expiry.      *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 

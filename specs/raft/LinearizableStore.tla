@@ -1,8 +1,8 @@
 ------------------------- MODULE LinearizableStore --------------------------
 (***************************************************************************)
-(* What clients of Raft are promised: one store. A command is carried out  *)
-(* once, at a moment between its request and its answer; a query sees the  *)
-(* store as it is at some moment between the two (Herlihy and Wing, 1990). *)
+(* The guarantee to clients: one linearizable store. A command is executed *)
+(* once, between its request and its response. A query sees the store at   *)
+(* some moment between the two (Herlihy and Wing, 1990).                   *)
 (***************************************************************************)
 EXTENDS KeyValue
 

@@ -4,19 +4,20 @@
 (* Understandable Consensus Algorithm, USENIX ATC 2014 (extended version), *)
 (* and Diego Ongaro, Consensus: Bridging Theory and Practice, 2014: leader *)
 (* election with PreVote and CheckQuorum, log replication, snapshots,      *)
-(* client sessions and reads by ReadIndex. Here are the clients and what   *)
-(* servers do for them; elections are in RaftElection, the log is in       *)
-(* RaftReplication, crashes are in RaftCrash.                              *)
-(* https://raft.github.io/raft.pdf  https://github.com/ongardie/dissertation *)
+(* client sessions and reads by ReadIndex. This module has the clients and *)
+(* their requests. See also RaftElection, RaftReplication and RaftCrash.   *)
+(* https://raft.github.io/raft.pdf                                         *)
+(* https://github.com/ongardie/dissertation                                *)
 (*                                                                         *)
-(* Not modelled: changes of membership (their place is IsQuorum, which     *)
-(* would ask the configuration in the log of a server); time.              *)
+(* Not modelled: time. Other modules have session expiry (Sessions),       *)
+(* snapshot chunks (SnapshotTransfer) and membership changes               *)
+(* (specs/raft-reconfig).                                                  *)
 (***************************************************************************)
 EXTENDS RaftCrash, RequestNumbers
 
 (***************************************************************************)
-(* Clients. Each has one request open at a time, and sends it to whom it   *)
-(* likes: a request that is sent again is the same message.                *)
+(* Clients. Each has one open request, which any server may receive. A     *)
+(* retry is the same message.                                              *)
 (***************************************************************************)
 Invoke(c, operation) ==
   /\ ~waiting[c]
@@ -41,8 +42,8 @@ Abandon(c) ==
   /\ waiting' = [waiting EXCEPT ![c] = FALSE]
   /\ UNCHANGED <<electionVars, logVars, leaderVars, messages, number>>
 
-\* The client crashes, and will go on behind all numbers that it has taken.
-\* Its session is the same, and takes no new request for an old one.
+\* The client crashes, and continues after all numbers that it has reserved. So
+\* its session never mistakes a new request for an old one.
 CrashClient(c) ==
   /\ c \in Crashable
   /\ \E last \in AfterCrash(number[c]) :
@@ -55,8 +56,8 @@ Response(request, answer) ==
   [type |-> "ClientResponse", request |-> request, answer |-> answer]
 
 (***************************************************************************)
-(* Commands. The log may hold one twice; the session sees to it that it is *)
-(* carried out once.                                                       *)
+(* Commands. The log may hold one twice; the session ensures that it is    *)
+(* executed once.                                                          *)
 (***************************************************************************)
 ClientRequest(s, m) ==
   /\ role[s] = "Leader"
@@ -95,10 +96,10 @@ Apply(s) ==
                  clientVars>>
 
 (***************************************************************************)
-(* Reads: ReadIndex (thesis, section 6.4). The leader remembers how much   *)
-(* is committed, has a quorum confirm after that that it still leads, and  *)
-(* answers once that much is applied. Before an entry of its own term is   *)
-(* committed it does not know how much is.                                 *)
+(* Reads: ReadIndex (thesis, section 6.4). The leader records its commit   *)
+(* index, has a quorum confirm its leadership, and answers once that index *)
+(* is applied. It knows the commit index only after an entry of its own    *)
+(* term has committed.                                                     *)
 (***************************************************************************)
 ReadRequest(s, m) ==
   /\ role[s] = "Leader"

@@ -1,18 +1,19 @@
 ---------------------------- MODULE RaftCoreLive ----------------------------
 (***************************************************************************)
-(* What Raft does once the network is stable (Ongaro and Ousterhout,       *)
-(* section 5.6: broadcast time << election timeout << time between         *)
-(* failures).  Elections can go wrong for ever, and safety does not mind;  *)
-(* so here the last term is the stable one, and it begins whenever it      *)
-(* likes, in any state that the terms before it can leave behind:          *)
+(* Liveness once the network is stable (Ongaro and Ousterhout, section     *)
+(* 5.6: broadcast time << election timeout << time between failures). The  *)
+(* last term is the stable one. It may begin in any state that earlier     *)
+(* terms can leave. The assumptions:                                       *)
 (*                                                                         *)
-(* - who stands for election in it would be elected: randomized timeouts   *)
-(*   find one some day, and PreVote asks before a term is spent on it;     *)
-(* - nobody else stands, and neither the candidate nor the leader runs     *)
-(*   out of patience (CheckQuorum hears from a majority);                  *)
-(* - what was under way from earlier leaders has arrived, or never will;   *)
-(* - a majority of the servers is up and stays up; the others may do       *)
-(*   anything, or nothing.                                                 *)
+(* 1. Its candidate can win. Randomized timeouts eventually find such a    *)
+(* server, and PreVote keeps others from using up terms.                   *)
+(*                                                                         *)
+(* 2. No other server campaigns, and neither the candidate nor the leader  *)
+(* times out.                                                              *)
+(*                                                                         *)
+(* 3. Messages of earlier leaders have arrived, or never will.             *)
+(*                                                                         *)
+(* 4. A majority is up and stays up. The others may do anything.           *)
 (***************************************************************************)
 EXTENDS RaftCore
 
@@ -56,8 +57,8 @@ LiveSpec == Init /\ [][Next /\ Stable]_vars /\ Fairness
 EventuallyLeaderProp ==
   <>[](\E s \in Server : role[s] = "Leader" /\ currentTerm[s] = MaxTerm)
 
-\* What the stable leader has in its log is committed: requests that it took,
-\* and whatever earlier leaders had left it with.
+\* Every entry in the stable leader's log is eventually committed, including
+\* those of earlier leaders.
 RequestsCommitProp ==
   \A i \in 1 .. MaxLog + MaxTerm :
     Len(ledger[MaxTerm].log) >= i ~> ledger[MaxTerm].commit >= i

@@ -1,11 +1,10 @@
 ----------------------------- MODULE RaftCrash ------------------------------
 (***************************************************************************)
-(* Crashes. What is not durable is lost. A step of Raft is taken when what *)
-(* it has written is synced; if the crash comes before that, nobody has    *)
-(* been told of it, and what was written may be there after the crash or   *)
-(* not. Where it is, the Survive actions take the durable part of the step *)
-(* for a server that is down. It cannot be told then which role the server *)
-(* was in, so they allow for all that it may have been doing.              *)
+(* Crashes lose all volatile state. A step of Raft counts when its writes  *)
+(* are synced. If the crash comes earlier, no message has left, and the    *)
+(* unsynced writes may or may not survive. The Survive actions apply such  *)
+(* writes to a server that is down. Its role is lost by then, so they      *)
+(* allow for any role.                                                     *)
 (***************************************************************************)
 EXTENDS RaftReplication
 

@@ -1,17 +1,15 @@
 ---------------------------- MODULE RaftElection ----------------------------
 (***************************************************************************)
 (* Leader election: paper, section 5.2; PreVote and CheckQuorum: thesis,   *)
-(* sections 9.6 and 6.2. A server first asks whether it would be elected   *)
-(* (PreVote), and only then goes on to a new term and asks for votes. A    *)
-(* server that hears from a leader answers neither question; and a leader  *)
-(* that no quorum answers steps down, so that nobody goes on hearing from  *)
-(* a leader that can do nothing. A leader may also hand over to a server   *)
-(* of its choice (section 3.10).                                           *)
+(* sections 9.6 and 6.2. A server starts a new term only after a quorum    *)
+(* has granted its PreVote. A server with a live leader ignores PreVote    *)
+(* and RequestVote. A leader that no quorum answers steps down, so that    *)
+(* its followers can elect another. A leader may also transfer leadership  *)
+(* to a server of its choice (section 3.10).                               *)
 (***************************************************************************)
 EXTENDS RaftState
 
-\* s has heard from no leader for an election timeout, or its election came
-\* to nothing. From here on it answers others who ask for votes.
+\* The election timeout of s: it forgets its leader and starts a PreVote.
 Timeout(s) ==
   /\ role[s] \in {"Follower", "PreCandidate", "Candidate"}
   /\ MayStand(s, currentTerm[s] + 1)
@@ -23,8 +21,8 @@ Timeout(s) ==
            lastLogIndex |-> LastIndex(s), lastLogTerm |-> LastTerm(s)])
   /\ UNCHANGED <<currentTerm, votedFor, logVars, leaderVars, clientVars>>
 
-\* The answer to a question that nothing depends on: no vote is cast. One who
-\* is refused because its term is over learns the term.
+\* A PreVote changes no state. A rejection carries the current term, so that a
+\* stale candidate learns it.
 HandlePreVoteRequest(s, m) ==
   /\ m.source # s
   /\ IsUp(s)
@@ -79,8 +77,8 @@ TransferLeadership(s, p) ==
            term |-> currentTerm[s]])
   /\ UNCHANGED <<electionVars, logVars, leaderVars, clientVars>>
 
-\* The leader wants the election, so s does not ask first whether it would
-\* win. Its request for votes says that it is a transfer.
+\* The target of a transfer campaigns without a PreVote, and marks its
+\* RequestVote as a transfer.
 HandleTimeoutNowRequest(s, m) ==
   /\ m.dest = s
   /\ IsUp(s)
@@ -126,8 +124,8 @@ HandleRequestVoteResponse(s, m) ==
         /\ UNCHANGED <<currentTerm, votedFor, role, leader, leaderVars>>
   /\ UNCHANGED <<logVars, messages, clientVars>>
 
-\* The new leader begins its term with an entry of its own: only with one it
-\* may count what stands before it as committed (paper, section 8).
+\* The new leader appends a no-op entry. Entries of earlier terms commit
+\* together with it (paper, section 8).
 BecomeLeader(s) ==
   /\ role[s] = "Candidate"
   /\ IsQuorum(votes[s])

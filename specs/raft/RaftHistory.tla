@@ -1,12 +1,11 @@
 ---------------------------- MODULE RaftHistory -----------------------------
 (***************************************************************************)
-(* Raft with a memory, for what can only be said of the past: what each    *)
-(* term's leader had in its log and committed, and how much was committed  *)
-(* when a request was made. With it, Raft refines RaftCore, and what its   *)
-(* clients see is one linearizable store.                                  *)
+(* Raft with history variables: the log and the commit index of each       *)
+(* term's leader, and the commit index at the time of each request. With   *)
+(* them, Raft refines RaftCore and a linearizable store.                   *)
 (*                                                                         *)
-(* Not for Torn servers: what survives a crash without having been told to *)
-(* anybody is a step that RaftCore does not know.                          *)
+(* Not for Torn servers: RaftCore has no step for unsynced writes that     *)
+(* survive a crash.                                                        *)
 (***************************************************************************)
 EXTENDS RaftProperties
 
@@ -114,8 +113,8 @@ Store == INSTANCE LinearizableStore WITH
 
 RefinesLinearizableStore == Store!Spec
 
-\* ReadIndex: when a leader answers a read, its machine has come at least as
-\* far as was committed, by whomever, when the read was requested.
+\* ReadIndex: when a leader answers a read, it has applied all entries that
+\* were committed when the read was requested.
 ReadsAreFreshProp ==
   [][\A s \in Server :
        LET Pending(known) == {r.request : r \in known}

@@ -1,17 +1,15 @@
 --------------------------- MODULE RaftLeadership ---------------------------
 (***************************************************************************)
-(* Why Raft finds a leader and keeps it, when links are broken for good:   *)
-(* elections alone, from any state that the time before has left, on links *)
-(* that do not change any more (after GST). A link may work in one         *)
-(* direction only, and a server may hear from some and not from others,    *)
-(* as at Cloudflare on 2020-11-02.                                         *)
+(* Why Raft elects a leader and keeps it under a lasting partial           *)
+(* partition. Elections start from any state, on links that no longer      *)
+(* change (after GST). A link may work in one direction only, and a server *)
+(* may reach only some others, as at Cloudflare on 2020-11-02.             *)
 (*                                                                         *)
-(* A request, what it does and its answer are one step. A heartbeat is     *)
-(* much faster than an election timeout: nobody's timer runs out while one *)
-(* is under way. Only the differences between terms matter, so the lowest  *)
-(* one is always 0: what goes on for ever comes back to the same state.    *)
+(* An RPC is one step. No election timer fires while a heartbeat is in     *)
+(* flight. Only differences between terms matter, so the lowest term is    *)
+(* always 0, which keeps the state space finite.                           *)
 (*                                                                         *)
-(* Not modelled: logs (all are equal), so whoever reaches a quorum may win.*)
+(* Not modelled: logs. All are equal, so any server with a quorum may win. *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -24,7 +22,7 @@ CONSTANTS
 VARIABLES
   term,     \* of each server, relative to the lowest
   role,     \* "Follower" or "Leader"
-  leader    \* whom each server hears from; Nil once it has waited in vain
+  leader    \* the leader that each server knows; Nil after a timeout
 
 vars == <<term, role, leader>>
 
@@ -90,8 +88,8 @@ Timeout(s) ==
   /\ UNCHANGED <<term, role>>
 
 (***************************************************************************)
-(* CheckQuorum (thesis, section 6.2): nobody follows a leader for ever     *)
-(* that cannot do anything.                                                *)
+(* CheckQuorum (thesis, section 6.2): a leader that no quorum answers      *)
+(* steps down.                                                             *)
 (***************************************************************************)
 Answering(s) == {p \in Server : Talks(s, p) /\ leader[p] = s}
 
@@ -104,9 +102,9 @@ StepDown(s) ==
   /\ UNCHANGED term
 
 (***************************************************************************)
-(* Elections. PreVote (thesis, section 9.6): s begins a term only if a     *)
-(* quorum would elect it, and whoever hears from a leader would not. The   *)
-(* same holds for the votes themselves (section 4.2.3).                    *)
+(* Elections. With PreVote (thesis, section 9.6), s begins a term only if  *)
+(* a quorum would elect it. A server with a live leader grants neither a   *)
+(* PreVote nor a vote (section 4.2.3).                                     *)
 (***************************************************************************)
 IsFree(p) == leader[p] = Nil
 
@@ -163,9 +161,9 @@ ElectionSafetyInv ==
   \A s, p \in Server :
     role[s] = "Leader" /\ role[p] = "Leader" /\ term[s] = term[p] => s = p
 
-\* In the end there is a leader for good, and a quorum answers it: it can
-\* commit whatever is requested. (It is always the same one: from one to
-\* another there are steps in which nobody is.)
+\* Eventually one server leads for ever, and a quorum answers it. It is always
+\* the same server, since a change of leader passes through a state without
+\* one.
 EventuallyLeaderProp ==
   <>[](\E s \in Server : role[s] = "Leader" /\ IsQuorum(Answering(s)))
 =============================================================================

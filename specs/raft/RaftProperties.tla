@@ -1,9 +1,8 @@
 --------------------------- MODULE RaftProperties ---------------------------
 (***************************************************************************)
-(* What must hold of Raft, said of what servers and clients have and of    *)
-(* nothing else, so that it can be asked of an implementation too. What    *)
-(* speaks of the past is in RaftHistory: there, Raft refines RaftCore.     *)
-(* The five properties with names of the paper are those of its figure 3.  *)
+(* The properties of Raft that need no history variables, so that the      *)
+(* implementation can be checked against them too. The others are in       *)
+(* RaftHistory. Five of them are those of the paper's figure 3.            *)
 (***************************************************************************)
 EXTENDS Raft
 
@@ -55,7 +54,7 @@ StateMachineSafetyInv ==
        machine[s] = AppliedAll(snapshot[s].machine,
          EntriesFrom(s, snapshot[s].index + 1, applied[s]))
 
-\* A snapshot is what the committed entries up to its index have come to.
+\* A snapshot is the result of the committed entries up to its index.
 SnapshotPrefixInv ==
   \A s, p \in Server :
     /\ snapshot[s].index = snapshot[p].index => snapshot[s] = snapshot[p]
@@ -79,7 +78,7 @@ TransferCanSucceedProp ==
        m.type = "TimeoutNowRequest" /\ currentTerm[m.dest] = m.term =>
          IsUpToDate(m.source, LastIndex(m.dest), LastTerm(m.dest))]_messages
 
-\* A command that a client has been answered is with a quorum.
+\* A quorum has every command that was acknowledged to a client.
 Holds(s, request) ==
   \/ snapshot[s].machine.sessions[request.client].number >= request.number
   \/ \E i \in DOMAIN log[s] : log[s][i].command = request
@@ -89,7 +88,7 @@ CommittedDurableInv ==
     ~IsQuery(m.request.operation) =>
       IsQuorum({s \in Server : Holds(s, m.request)})
 
-\* A command is answered once: whoever answers it, the answer is the same.
+\* All responses to a command are the same.
 AnsweredOnceInv ==
   \A m, n \in OfType("ClientResponse") :
     m.request = n.request /\ ~IsQuery(m.request.operation)

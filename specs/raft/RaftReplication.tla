@@ -1,9 +1,9 @@
 -------------------------- MODULE RaftReplication --------------------------
 (***************************************************************************)
-(* Log replication: paper, section 5.3, with the hint of where the logs    *)
-(* part; the commit rule: section 5.4.2; snapshots: section 7. A leader    *)
-(* sends on without waiting for answers (thesis, section 10.2.2), and goes *)
-(* back when it is refused.                                                *)
+(* Log replication with conflict hints: paper, section 5.3; the commit     *)
+(* rule: section 5.4.2; snapshots: section 7. A leader pipelines its       *)
+(* requests (thesis, section 10.2.2), and moves nextIndex back after a     *)
+(* rejection.                                                              *)
 (***************************************************************************)
 EXTENDS RaftElection
 
@@ -28,15 +28,15 @@ AppendEntries(s, p, last) ==
   /\ nextIndex' = [nextIndex EXCEPT ![s][p] = last + 1]
   /\ UNCHANGED <<electionVars, logVars, matchIndex, round, reads, clientVars>>
 
-\* The last index up to `index` at which s has no later term than `term`: the
-\* logs can agree at none between the two. 0: the snapshot hides it.
+\* The conflict hint: the last index up to `index` whose term is at most
+\* `term`. It is 0 if the snapshot covers it.
 LastNotLater(s, index, term) ==
   Max({0} \cup
     {i \in snapshot[s].index .. Smaller(index, LastIndex(s)) :
        TermAt(s, i) <= term})
 
-\* What is said in the leader's term, and in answer to this leader, confirms
-\* its leadership to the reads that were accepted before it asked.
+\* A response in the leader's term confirms the reads that were accepted before
+\* its request was sent.
 Confirmed(s, m) ==
   {IF r.round <= m.round THEN [r EXCEPT !.acks = @ \cup {m.source}] ELSE r :
      r \in reads[s]}
@@ -87,9 +87,8 @@ Matches(s, index, term) ==
   IF index <= snapshot[s].index THEN TRUE
   ELSE index <= LastIndex(s) /\ TermAt(s, index) = term
 
-\* The entries of s after those of m, which begin behind a place where the
-\* logs agree. What does not contradict m stays: m may be an old message, and
-\* what stands behind its entries may be committed since.
+\* The log of s with the entries of m. Only conflicting entries are deleted: m
+\* may be stale, and later entries may have been committed since.
 Merged(s, m) ==
   LET IndexOf(n) == m.prevLogIndex + n
       isNews(n) ==
@@ -164,7 +163,7 @@ InstallSnapshot(s, p) ==
   /\ nextIndex' = [nextIndex EXCEPT ![s][p] = snapshot[s].index + 1]
   /\ UNCHANGED <<electionVars, logVars, matchIndex, round, reads, clientVars>>
 
-\* What stands behind the snapshot is kept if it belongs to it.
+\* Entries after the snapshot are retained if the log has its last entry.
 Install(s, new) ==
   /\ snapshot' = [snapshot EXCEPT ![s] = new]
   /\ log' = [log EXCEPT

@@ -1,12 +1,10 @@
 ----------------------------- MODULE RaftState ------------------------------
 (***************************************************************************)
-(* What there is in Raft: constants, variables and the terms in which the  *)
-(* modules RaftElection, RaftReplication and RaftService speak.            *)
+(* The constants, variables and common operators of Raft.                  *)
 (*                                                                         *)
-(* Messages are a set that only grows: a message that is never received is *)
-(* lost, one that is received twice was duplicated, and any may overtake   *)
-(* any. Time is not modelled: a timer may run out whenever it is running.  *)
-(* What is durable is written and synced within the step.                  *)
+(* Messages are a set that only grows, so any of them may be lost,         *)
+(* duplicated or reordered. Time is not modelled: a running timer may fire *)
+(* at any moment. Persistent state is written and synced within the step.  *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, KeyValue
 
@@ -34,7 +32,7 @@ VARIABLES
   log,          \* its entries behind its snapshot; durable
   snapshot,     \* the machine after the entries up to an index; durable
   role,         \* see Role
-  leader,       \* whom it takes for the leader; Nil once it has waited in vain
+  leader,       \* the leader that it knows; Nil after an election timeout
   votes,        \* who voted for it, in this term or, a PreCandidate, the next
   commitIndex,  \* up to where it knows its log to be committed
   applied,      \* up to where its log is applied to its machine
@@ -154,7 +152,7 @@ Init ==
 (***************************************************************************)
 (* Steps that several actions have in common.                              *)
 (***************************************************************************)
-\* What only a leader needs is as in the beginning while it leads nobody.
+\* Resets the variables that only a leader uses.
 ForgetLeading(s) ==
   /\ nextIndex' = [nextIndex EXCEPT ![s] = [p \in Server |-> 1]]
   /\ matchIndex' = [matchIndex EXCEPT ![s] = [p \in Server |-> 0]]

@@ -30,6 +30,7 @@ export const model = defineModel({
     { file: 'MCRaftReconfigShrink.cfg', expect: ok(473, 1_069, 14) },
     { file: 'MCRaftReconfigGrow.cfg', expect: ok(5_007, 18_551, 18), thoroughOnly: true },
     { file: 'MCRaftReconfigJoint.cfg', expect: ok(501, 1_527, 21) },
+    { file: 'MCRaftReconfigLarge.cfg', expect: ok(6_949, 67_926, 18) },
     { file: 'MCRaftReconfigLive.cfg', expect: ok(601, 4_186, 18) },
     {
       file: 'MCRaftReconfigDebugRolledBack.cfg',

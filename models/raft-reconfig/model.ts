@@ -13,7 +13,7 @@ import { soak } from './soak.ts';
 import { timed } from './timed.ts';
 import { settled, workload } from './workload.ts';
 
-const { servers, clients, voters } = replayedSetting;
+const { clients, voters } = replayedSetting;
 
 export const model = defineModel({
   name: 'raft-reconfig',
@@ -57,9 +57,9 @@ export const model = defineModel({
     // Raft's own model has torn writes and crashes within a step, and so has the soak.
     faults: ['loss', 'duplication', 'reordering', 'partition', 'crash'],
     settings,
-    survives: servers.map((name) => [name]),
     crashesMax: 3,
-    crashable: [...servers, ...clients],
+    // Servers crash in the histories with a setting. Drive uses this scope, and cannot enumerate `Survive`.
+    crashable: clients,
     histories: 10,
     eventsMax: 450,
     settled,

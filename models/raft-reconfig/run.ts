@@ -15,6 +15,7 @@ export const run: RunScopeDefinition = {
     const servers = nodeNames('s', count ?? 5);
     return raftReconfig({ servers, voters: servers.slice(0, voters.length), clients });
   },
+  allMayCrash: true,
   workload(world) {
     const server = newest(serversIn(world));
     const calls = freeClients(world, Number.POSITIVE_INFINITY).flatMap((client) => {

@@ -85,5 +85,4 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents: {},
 });

@@ -139,4 +139,16 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'the locks of a client that dies are released, and its half-prepared commit aborts',
     spec: brokenSpec('MCNewSqlBrokenNoTimeout.cfg', 'EveryTransactionEndsProp'),
   },
+  {
+    name: 'a leader waits for a close that Raft has refused',
+    source: 'Code review: a read-only transaction on an idle shard is never answered',
+    code: [patch(file('shard-server'), 'withdrawn', ', closing: 0', '')],
+    shownBy: names.closed,
+  },
+  {
+    name: 'a grant does not contain the term',
+    source: 'Code review: a lost update, when a re-elected leader admits a late copy of a Read',
+    code: [patch(file('participant'), 'admit', 'leader.clock.epoch', 'leader.self')],
+    shownBy: names.lostLocks,
+  },
 ];

@@ -17,6 +17,7 @@ import { type ShardState, shardMachine } from '../../impl/newsql/shard-state.ts'
 import { conflictingHolders, isOlder } from '../../impl/two-phase-locking/locks.ts';
 import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { isServer, type Layout, layoutOf, type Server, shardStateOf } from './layout.ts';
+import { awaitedIsLogged, grantsDiffer, refusalEndsWait } from './leader-properties.ts';
 import { abstracted } from './mapping.ts';
 
 export const { sent, received } = messageReaders<Message>();
@@ -31,6 +32,7 @@ const restorable = new WeakSet<ShardState>();
 
 export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
   return [
+    awaitedIsLogged,
     nodeInvariant<Server>('a Raft snapshot restores the whole shard', isServer, (server) => {
       const state = shardStateOf(server);
       if (restorable.has(state)) return true;
@@ -148,6 +150,8 @@ export const localStepProperties: readonly StepProperty[] = [
 /** These read the clocks and the history variables of a simulated world. */
 export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
+  refusalEndsWait,
+  grantsDiffer,
   stepProperty<Server>(
     'a deadline is timeoutTicks away when it is set, and nothing times out before it',
     ({ before, after }) => leads(before) && leads(after),

@@ -60,4 +60,17 @@ export const mutants: readonly Mutant[] = [
     source: 'A manifest may list a fact that no replica has. The checkout never ends.',
     code: [patch(file('client'), 'atNextReplica', "open?.query !== 'checkout'", 'true')],
   },
+  {
+    name: 'an abandoned checkout is reported as failed',
+    source: 'A timeout is not a failure. A call that supposedly had no effect has sealed the cart.',
+    code: [
+      patch(
+        file('client'),
+        'clientProgram',
+        '({ facts }) => ({ type: facts.length > 0 ?',
+        '({ query }) => ({ type: query === null ?',
+      ),
+    ],
+    shownBy: names.sealed,
+  },
 ];

@@ -83,6 +83,17 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => outcomeIn(step)?.type === 'ok',
     (step) => received(step, 'Response')?.number === step.before.number,
   ),
+  stepProperty<Client>(
+    'if the caller gave up after a request is sent, a query would fail, and an update or checkout be indeterminate',
+    (step) => sent(step, 'Request').length > 0,
+    (step) => {
+      const { node, after, world } = step;
+      const abandoned = world.protocol.program(node).input?.(after, { type: 'give up' });
+      const outcome = outcomeIn({ ...step, effects: abandoned?.effects ?? [] });
+      const hasFacts = sent(step, 'Request').some(({ facts }) => facts.length > 0);
+      return outcome?.type === (hasFacts ? 'info' : 'fail');
+    },
+  ),
 ];
 
 /** An update is refused exactly if its cart is sealed or full. */

@@ -80,4 +80,17 @@ export const mutants: readonly Mutant[] = [
     shownBy: names.moves,
     spec: brokenSpec('MCCopsBrokenMove.cfg', 'SessionGuaranteesInv'),
   },
+  {
+    name: 'a late reply to an earlier move completes the current one',
+    source: 'A duplicate from another data centre. A client misses its own write.',
+    code: [
+      patch(
+        file('client'),
+        'receiveSatisfied',
+        'reply.tag !== client.number',
+        'reply.tag > client.number',
+      ),
+    ],
+    shownBy: names.moves,
+  },
 ];

@@ -11,7 +11,15 @@ import {
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/cops-causal/client.ts';
-import type { Config, LogRecord, Message, Output, Write } from '../../impl/cops-causal/message.ts';
+import { emptyContext } from '../../impl/cops-causal/context.ts';
+import type {
+  Config,
+  LogRecord,
+  Message,
+  MessageOf,
+  Output,
+  Write,
+} from '../../impl/cops-causal/message.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';
 import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 
@@ -31,6 +39,20 @@ const allWrites = (world: World): readonly Write[] =>
 
 const hasWrite = (world: World, shard: string, wanted: number): boolean =>
   writesAt(world, shard).some(({ version }) => version === wanted);
+
+/** A reply that a shard could give to a client's request, but with this request number. */
+function replyTo(
+  request: MessageOf<'Put'> | MessageOf<'Get'> | MessageOf<'DepCheck'>,
+  number: number,
+): Message {
+  const back = { source: request.dest, dest: request.source };
+  if (request.type === 'Put')
+    return { ...back, type: 'PutReply', number, version: 1, checkpoint: 0 };
+  const { version } = request;
+  if (request.type === 'DepCheck') return { ...back, type: 'DepSatisfied', version, tag: number };
+  const write = { key: request.key, version, value: null, context: emptyContext };
+  return { ...back, type: 'GetReply', number, round: request.round, write, covers: 0 };
+}
 
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Client>(
@@ -96,6 +118,20 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => {
       const [reply, { open, number }] = [received(step, 'GetReply'), step.before];
       return open?.type === 'read' && open.round === reply?.round && number === reply.number;
+    },
+  ),
+  stepProperty<Client>(
+    'a client would accept a reply to each request that it sends, but none with another number',
+    (step) => !isShard(step.node) && sent(step, 'Put', 'Get', 'DepCheck').length > 0,
+    (step) => {
+      const { node, after, world } = step;
+      const program = world.protocol.program(node);
+      return sent(step, 'Put', 'Get', 'DepCheck').every((request) =>
+        [-1, 0, 1].every((offset) => {
+          const taken = program.receive(after, replyTo(request, after.number + offset));
+          return (taken !== undefined) === (offset === 0);
+        }),
+      );
     },
   ),
   stepProperty<Shard>(

@@ -1,8 +1,16 @@
 /** Checks of the store on Raft: when its replies may leave, and how long its leases last. */
-import { nodeInvariant, notBefore, stepProperty, type TimedStep, within } from 'lockstep/model';
+import {
+  nodeInvariant,
+  notBefore,
+  sameData,
+  stepProperty,
+  type TimedStep,
+  within,
+} from 'lockstep/model';
 import { type Message, ticks } from '../../impl/leader-lease/message.ts';
 import type { StoreReplica } from '../../impl/leader-lease/replicated-store.ts';
-import { withLease } from '../../impl/leader-lease/store.ts';
+import { type Lease, type Store, withLease } from '../../impl/leader-lease/store.ts';
+import { setTimer } from '../../impl/lib/effects.ts';
 import { replicaOf } from '../../impl/raft/embedded-server.ts';
 import { entriesFrom, lastIndex } from '../../impl/raft/server.ts';
 import { messageReaders } from '../lib/step-io.ts';
@@ -57,6 +65,35 @@ export const replicaSteps = [
       return sent(step, ...replyTypes).every((reply, index) => {
         const effect = held[index];
         return effect?.kind === 'send' && JSON.stringify(effect.message) === JSON.stringify(reply);
+      });
+    },
+  ),
+  stepProperty<StoreReplica>(
+    'if Raft refused the expiry or release of a lease, the lease would go on with a timer, and no reply be sent',
+    ({ before, after }) =>
+      leads(after) && before.host.store !== after.host.store && running(after).length > 0,
+    ({ node, after, world }) => {
+      const program = world.protocol.program(node);
+      // Raft refuses every request while it transfers its leadership.
+      const server = { ...after.raft.server, transferee: node };
+      const refusing = { ...after, raft: { ...after.raft, server } };
+      const { held } = after.host;
+      const { leases } = after.host.store as Store;
+      return running(after).every((lock) => {
+        const { client: source, token } = leases.get(lock) as Lease;
+        const release = { type: 'Release', source, dest: node, lock, number: 0, token };
+        const timer = `lease ${lock}`;
+        return [program.timeout?.(refusing, timer), program.receive(refusing, release)].every(
+          (step) => {
+            if (step === undefined) return false;
+            const { host } = step.state as StoreReplica;
+            return (
+              sameData([host.store?.leases, host.held], [leases, held]) &&
+              step.effects.every(({ kind }) => kind !== 'send') &&
+              sameData(step.effects.at(-1), setTimer(timer, leaseTicks(after)))
+            );
+          },
+        );
       });
     },
   ),

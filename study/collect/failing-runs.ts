@@ -79,7 +79,9 @@ function byScenario(model: Model, name: string | undefined, specs: Specs): Shown
   let unexpectedResult: Failing | undefined;
   for (const scenario of order) {
     const run = failingScenario(session, judges, [scenario]);
-    if (run !== undefined && run.found.kind !== 'scenario') return shownBy(run);
+    // A scenario that runs in a scope of its own fails without steps that the page could play.
+    if (run === undefined || run.steps.length === 0) continue;
+    if (run.found.kind !== 'scenario') return shownBy(run);
     unexpectedResult ??= run;
   }
   return unexpectedResult && shownBy(unexpectedResult);

@@ -53,16 +53,21 @@ export function scenariosOf(model: Model, session: Session): readonly PlayedScen
 const isFault = (type: string) =>
   /^(crash|loseDisk|restart|rot|rollBack|drop|duplicate|partition)$/.test(type);
 
+/** The page tries every value of an action's arguments. A larger number, such as a timestamp, has too many. */
+const argumentMax = 100;
+
 /**
  * For each action, the nodes that were seen taking it, and the argument that always named the node.
  */
 export function actorsIn(runs: readonly Run[]): readonly Actor[] {
   const seen = new Map<string, { readonly nodes: Set<string>; at: Set<number> }>();
+  const wide = new Set<string>();
   for (const { steps, explained } of runs) {
     for (const [index, answer] of explained.entries()) {
       const node = steps[index]?.node ?? '';
       if (answer.kind !== 'actions' || node === '') continue;
       for (const { name, args } of answer.actions) {
+        if (args.some((value) => typeof value === 'number' && value > argumentMax)) wide.add(name);
         const here = args.flatMap((value, i) =>
           show(value).replaceAll('"', '') === node ? [i] : [],
         );
@@ -73,7 +78,8 @@ export function actorsIn(runs: readonly Run[]): readonly Actor[] {
       }
     }
   }
-  return [...seen].map(([action, { nodes, at }]) => {
+  const listable = [...seen].filter(([action]) => !wide.has(action));
+  return listable.map(([action, { nodes, at }]) => {
     const [first] = at;
     return { action, nodes: [...nodes], ...(first === undefined ? {} : { at: first }) };
   });

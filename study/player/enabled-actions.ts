@@ -1,8 +1,9 @@
 /**
  * For each action that a node was seen to take: the steps that the specification allows in this
- * state, or the first false conjunct.
+ * state, or the first false conjunct. An action whose arguments come from an infinite set is left out.
  */
 import { whyDisabled } from '../../harness/conformance/mapping/allowed-steps.ts';
+import { EvaluationError } from '../../harness/tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../harness/tla/spec.ts';
 import { callText } from './call-text.ts';
 import type { Actor } from './data.ts';
@@ -26,15 +27,24 @@ export function refusalsOf(
 ): readonly Refusal[] {
   return actors
     .filter(({ nodes, action }) => nodes.includes(node) && spec.actions.has(action))
-    .map(({ action, at }) => {
-      const { parameters = [] } = spec.actions.get(action) ?? {};
-      const args = parameters.map((_, index) => (index === at ? spec.toValue(node) : undefined));
-      const steps = spec.inferredSuccessors(action, args, state);
-      const allowed = [...new Set(steps.map((step) => callText(action, step.args)))];
-      if (allowed.length > 0) return { action, allowed: allowed.slice(0, shownMax), why: [] };
-      const falsehood = explain(spec, action, args, state);
-      return { action, allowed, why: falsehood === undefined ? [] : refusal(falsehood, action) };
+    .flatMap((actor) => {
+      try {
+        return [refusalOf(spec, state, node, actor)];
+      } catch (error) {
+        if (error instanceof EvaluationError) return [];
+        throw error;
+      }
     });
+}
+
+function refusalOf(spec: Spec, state: State, node: string, { action, at }: Actor): Refusal {
+  const { parameters = [] } = spec.actions.get(action) ?? {};
+  const args = parameters.map((_, index) => (index === at ? spec.toValue(node) : undefined));
+  const steps = spec.inferredSuccessors(action, args, state);
+  const allowed = [...new Set(steps.map((step) => callText(action, step.args)))];
+  if (allowed.length > 0) return { action, allowed: allowed.slice(0, shownMax), why: [] };
+  const falsehood = explain(spec, action, args, state);
+  return { action, allowed, why: falsehood === undefined ? [] : refusal(falsehood, action) };
 }
 
 function explain(

@@ -42,7 +42,7 @@ describe('a generated history', () => {
   });
 
   test('of strong reads is', () => {
-    const options = { histories: cases(40, 4), buildsReport: false };
+    const options = { histories: cases(40, 8), buildsReport: false };
     expect(replay(readingWith(0), spec, options).verdict).toBe('ok');
   });
 });

@@ -28,7 +28,7 @@ function rootOf({ tree, floor }: Replica): string {
   return sha256(`${rootHash(tree)} ${textOf(floor)}`);
 }
 
-/** Compares with the next replica that may lack something. The timer goes on until there is none. */
+/** Compares with the next replica that may lack something. The timer stops once all replicas agree. */
 export function start(state: Replica): ReplicaStep | undefined {
   const { self: source, floor, behind } = state;
   const [dest, ...others] = behind;

@@ -183,7 +183,7 @@ export function vote(context: Context, leader: Leader, tx: Tx): LeaderStep {
 }
 
 /**
- * A commit is acknowledged only if the transaction has ended here. That it is not prepared is no proof: a deposed leader may
+ * A commit is acknowledged only if the transaction has ended here. A missing prepare record is not enough: a deposed leader may
  * never have seen the prepare record.
  */
 export function receiveOutcome(

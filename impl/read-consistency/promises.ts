@@ -74,7 +74,7 @@ export function keepingPromises(server: ReplicaProgram): ReplicaProgram {
         return { state: withHost(state, { hasPromised: false }), effects: [] };
       return timer === 'election' ? campaign(state, now) : server.timeout?.(state, timer, now);
     },
-    /** `Elected`: asks the leader to hand over, or campaigns if there is none. */
+    /** `Elected`: asks the leader to hand over, or starts an election if no leader is known. */
     input(state, _elected, now) {
       const { self: source, leader: dest, currentTerm: term } = state.raft.server;
       if (dest === source || state.raft.mode !== 'running') return undefined;

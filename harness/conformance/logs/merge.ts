@@ -53,7 +53,7 @@ function requireTime({ event, time }: LoggedEvent): TimedEvent {
   );
 }
 
-/** Where the clock was set back, an event may be as early as any later line and as late as any earlier one. */
+/** A clock can step backwards, so an event's interval runs from the minimum of later times to the maximum of earlier ones. */
 function sequenceOf(log: readonly TimedEvent[], skew: bigint): TimedSequence {
   // Some loggers drop trailing zeros, so the finest timestamp tells the resolution of all.
   const resolution = log.map(({ time }) => time.resolution).reduce(smaller);

@@ -9,7 +9,7 @@ import { Stage } from './stage.ts';
 const size = 64;
 const nodes = nodeNames('n', size);
 
-/** Spreads one message. In a round all messages in flight arrive; if there are none, all timers fire. */
+/** Spreads one message. In a round all messages in flight arrive; if the network is empty, all timers fire. */
 function spread(fanout: number, seed: number) {
   const program = broadcastGroup({ nodes, window: 1, kind: 'reliable', fanout, seed }).program(
     'n1',

@@ -6,8 +6,8 @@ import type { Event } from '../../harness/simulation/event.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import { encodedBytesMax } from '../../impl/runtime/cbor.ts';
+import { locateModel } from '../../scripts/models/located-model.ts';
 import { isWhole } from '../effort.ts';
-import { models } from './models.ts';
 import { contentOf, offersOf, withContent } from './offers.ts';
 
 const megabyte = 'v'.repeat(1e6);
@@ -56,7 +56,7 @@ const names = [
   'lease-cache',
   'paxos',
 ].slice(0, isWhole ? undefined : 2);
-const stores = models.filter(({ name }) => names.includes(name));
+const stores = await Promise.all(names.map(locateModel));
 
 test.each(stores)('$name', ({ replay, run }) => {
   const protocol = run?.protocol?.() ?? replay.protocol;

@@ -6,10 +6,12 @@ import { expect } from 'vitest';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
 import type { Part } from '../../harness/verify.ts';
 import { type LocatedModel, locateModel } from '../../scripts/models/located-model.ts';
-import { protocolNames } from '../../scripts/repository.ts';
 import { partLines } from '../../scripts/verify/protocol-report.ts';
+import { selectedProtocols } from '../selected-protocols.ts';
 
-export const models: readonly LocatedModel[] = await Promise.all(protocolNames().map(locateModel));
+export const models: readonly LocatedModel[] = await Promise.all(
+  selectedProtocols.map(locateModel),
+);
 
 /** A part is as it must be when there is nothing to reproduce; else the whole story is the message. */
 export function expectNothingToReproduce<P extends Part>(

@@ -11,6 +11,7 @@ import { settle } from '../../harness/simulation/settle.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { Effect, Protocol, Step } from '../../impl/protocol.ts';
+import { locateModel } from '../../scripts/models/located-model.ts';
 import { cases } from '../effort.ts';
 import { models } from './models.ts';
 import { contentOf, type Given, type Offer, offersOf, withContent } from './offers.ts';
@@ -191,8 +192,8 @@ test.each([
     call('s1', { type: 'put', key: 'x', value: [1] }),
     [input('store', { type: 'want', index: 'public' })],
   ],
-] as const)('%s starts and goes on with the stored mistake %#', (name, event, later) => {
-  const { replay } = models.find((model) => model.name === name) as (typeof models)[number];
+] as const)('%s starts and goes on with the stored mistake %#', async (name, event, later) => {
+  const { replay } = await locateModel(name);
   const first = createWorld(replay.protocol, replay.options);
   const configured = input('store', { type: 'configure', mode: 'SI' });
   const world = name === 'snapshot-isolation' ? (apply(first, configured) as World) : first;

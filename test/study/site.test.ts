@@ -9,12 +9,13 @@ import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { protocolNames } from '../../scripts/repository.ts';
 import { lockstep } from '../cli/command.ts';
 import { isWhole } from '../effort.ts';
+import { selectedProtocols as protocols } from '../selected-protocols.ts';
 import { chromium as installed } from './chromium.ts';
 
-const protocols = protocolNames();
+/** The tests of any page use that of two-phase commit. */
+const pages = [...new Set([...protocols, 'two-phase-commit'])];
 const chromium = isWhole ? installed : undefined;
 const title = isWhole && installed === undefined ? ' (skipped: there is no Chromium here)' : '';
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-study-'));
@@ -30,7 +31,7 @@ const complaints: string[] = [];
 
 beforeAll(async () => {
   if (chromium === undefined) return;
-  const written = await lockstep(['site', ...protocols, '--out', folder], process.cwd());
+  const written = await lockstep(['site', ...pages, '--out', folder], process.cwd());
   expect(written).toMatchObject({ status: 0 });
   // As root, as in a container, Chromium runs without its sandbox only; the pages are our own.
   browser = await puppeteer.launch({ executablePath: chromium, args: ['--no-sandbox'] });

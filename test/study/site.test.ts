@@ -182,7 +182,7 @@ describe.skipIf(chromium === undefined)(`the site${title}`, () => {
     const page = await browser.newPage();
     await page.goto(addressOf('index'));
     const links = await linksIn(page, '.cards a');
-    expect(links.sort()).toEqual(protocols.map((name) => `${name}.html`).sort());
+    expect(links.sort()).toEqual(pages.map((name) => `${name}.html`).sort());
     await page.close();
   });
 

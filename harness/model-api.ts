@@ -19,6 +19,21 @@ export type {
   StorageEffect,
 } from '../impl/protocol.ts';
 
+// Adapters for outside clients.
+export type {
+  AdapterCall,
+  Cryptography,
+  DnsAdapter,
+  DnsResourceRecord,
+  DnsResponse,
+  HttpAdapter,
+  HttpRequest,
+  HttpResponse,
+  HttpRoute,
+  ListenContext,
+  ListenScope,
+} from '../impl/adapter.ts';
+
 // Models and mutants.
 export {
   defineModel,

@@ -10,7 +10,7 @@ import {
   type ClusterAddresses,
   clusterAddressesOf,
 } from './cluster/addresses.ts';
-import { Cluster } from './cluster/cluster.ts';
+import { Cluster, type ClusterOptions } from './cluster/cluster.ts';
 import { serveControl } from './cluster/control.ts';
 import {
   clusterFolder,
@@ -18,6 +18,13 @@ import {
   takeFolder,
   writeClusterFile,
 } from './cluster/data-folder.ts';
+import {
+  authorityOf,
+  type ListenerOptions,
+  type OpenListener,
+  openListener,
+} from './cluster/listen.ts';
+import { type ListenOptions, listenAddressOf, secretIn } from './cluster/listen-scope.ts';
 import { type Monitor, startMonitor } from './cluster/monitor.ts';
 import { kindsOf, wordsOf } from './cluster/operation-arguments.ts';
 import { answerIn, examplesIn } from './cluster/requests.ts';
@@ -30,7 +37,7 @@ import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { shortPath } from './repository.ts';
 
-export interface RunCommandOptions extends AddressOptions {
+export interface RunCommandOptions extends AddressOptions, ListenOptions {
   readonly data?: string;
   readonly tick: number;
   /** How many servers. */
@@ -45,13 +52,14 @@ export async function run(word: string, options: RunCommandOptions): Promise<num
 
 async function runCluster(model: LocatedModel, options: RunCommandOptions): Promise<number> {
   const { data, tick: tickMillis, nodes: servers } = options;
+  const address = listenAddressOf(model, options);
   const places = clusterAddressesOf(protocolToRun(model, servers), options);
   const folder = clusterFolder(model.word, data);
   const use = folderUse(model, options, places);
   const before = await takeFolder(folder, use);
-  const immortal = neverCrashes(model);
-  const refused = new Set<NodeId>();
-  const log = (node: NodeId, text: string): void => print(`${plain(node)}: ${plain(text)}`);
+  const listening = address && { secret: secretIn(folder), origin: options.origin };
+  // The listener's clients come and go. `takeFolder` has compared the other nodes with the folder's list.
+  const changesNodes = model.run?.listen !== undefined && before?.nodes !== undefined;
   const restarts = restarter((node) => cluster.start(node), log);
   const id = randomUUID();
   const control = await serveControl(id, (question) => answerIn(cluster, question));
@@ -69,31 +77,31 @@ async function runCluster(model: LocatedModel, options: RunCommandOptions): Prom
     });
   };
   const onStart = (): void => note(process.pid);
-  let giveUp = (_: Error): void => {};
-  const over = new Promise<never>((_, reject) => {
-    giveUp = reject;
-  });
-  const onEnd = (node: NodeId, why: string): void => {
-    const stop = (more: string): void =>
-      giveUp(new CommandError(exitCodes.system, `${node} stopped: ${why}; ${more}`));
-    if (immortal.includes(node)) return stop(`${model.name} assumes that this node never crashes`);
-    if (!why.startsWith(diskRefused)) return restarts.restart(node, why);
-    if (refused.add(node).size === cluster.members.size) stop('no node is left on this machine');
-    else log(node, `stopped: ${why}; it stays down`);
-  };
+  const { over, onEnd } = supervisor(model, restarts.restart, () => cluster.members.size);
   const listeners = { onStart, onEnd, onWarning: log };
-  const cluster: Cluster = new Cluster(model, { tickMillis, servers, places, ...listeners });
+  const cluster: Cluster = new Cluster(model, {
+    tickMillis,
+    servers,
+    places,
+    listening,
+    changesNodes,
+    ...listeners,
+  });
   const interrupted = new Promise<false>((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(false));
   });
   let monitor: Monitor | undefined;
+  let listener: Promise<OpenListener> | undefined;
   try {
     const isOpen = opened(cluster, folder, new Map(before?.starts)).then(() => true);
     if (!(await Promise.race([interrupted, over, isOpen]))) return exitCodes.ok;
     print(`${plain(model.name)} is running in ${shortPath(folder)}; Ctrl-C stops it`);
     monitor = startMonitor(cluster, statusPrinter(cluster, data));
-    await Promise.race([interrupted, over, monitor.failure]);
+    listener = address && announcedListener(cluster, { address, tickMillis, isNew: !before });
+    const failures = [over, monitor.failure, ...(listener ? [listener.then(() => over)] : [])];
+    await Promise.race([interrupted, ...failures]);
   } finally {
+    listener?.then(({ close }) => close()).catch(() => {});
     monitor?.stop();
     restarts.stop();
     control.close();
@@ -102,6 +110,47 @@ async function runCluster(model: LocatedModel, options: RunCommandOptions): Prom
   }
   print('all nodes have stopped');
   return exitCodes.ok;
+}
+
+function log(node: NodeId, text: string): void {
+  print(`${plain(node)}: ${plain(text)}`);
+}
+
+/** Decides what happens when a node stops. `over` rejects if the cluster cannot go on. */
+function supervisor(
+  model: LocatedModel,
+  restart: ClusterOptions['onEnd'],
+  nodeCount: () => number,
+): { readonly over: Promise<never>; readonly onEnd: ClusterOptions['onEnd'] } {
+  const immortal = neverCrashes(model);
+  const refused = new Set<NodeId>();
+  let giveUp = (_: Error): void => {};
+  const over = new Promise<never>((_, reject) => {
+    giveUp = reject;
+  });
+  const onEnd = (node: NodeId, why: string): void => {
+    const stop = (more: string): void =>
+      giveUp(new CommandError(exitCodes.system, `${node} stopped: ${why}; ${more}`));
+    if (immortal.includes(node)) return stop(`${model.name} assumes that this node never crashes`);
+    if (!why.startsWith(diskRefused)) return restart(node, why);
+    if (refused.add(node).size === nodeCount()) stop('no node is left on this machine');
+    else log(node, `stopped: ${why}; it stays down`);
+  };
+  return { over, onEnd };
+}
+
+/** Opens the listener, and prints commands to try. */
+async function announcedListener(
+  cluster: Cluster,
+  options: Omit<ListenerOptions, 'onWarning'>,
+): Promise<OpenListener> {
+  const listener = await openListener(cluster, {
+    ...options,
+    onWarning: (text) => log('listener', text),
+  });
+  print(`Listening on ${authorityOf(listener.address)}. To try it, from another terminal:`);
+  for (const words of listener.examples) print(`  ${command(...words)}`);
+  return listener;
 }
 
 /** Throws CommandError for --data if the protocol cannot continue from old disks. */

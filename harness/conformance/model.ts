@@ -1,5 +1,6 @@
 /** What is checked for a protocol, what is expected, and what counts as evidence. Pure data; see models/<protocol>/. */
 import type { Arbitrary } from 'fast-check';
+import type { ListenScope } from '../../impl/adapter.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
 import type { SequentialObject } from '../consistency/history.ts';
 import type { Event } from '../simulation/event.ts';
@@ -96,6 +97,8 @@ export interface RunScope {
   readonly outside?: (world: World) => readonly Event[];
   /** Inputs that the protocol needs from a failure detector or an operator. They are given as soon as they are returned. */
   readonly operator?: (world: World) => readonly Event[];
+  /** How outside programs such as curl and dig reach the cluster, with `lockstep run --listen`. */
+  readonly listen?: ListenScope;
   /** In a real run any node may crash, even if `replay.crashable` leaves it out. */
   readonly allMayCrash?: boolean;
   /** Written as `status`: a short status line for a node, such as `leads in term 3`. Default: the strings in its state. */

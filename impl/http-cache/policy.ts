@@ -9,6 +9,7 @@ import {
   fieldOf,
   listOf,
   secondsOf,
+  withoutHopByHop,
 } from '../lib/http-fields/fields.ts';
 import { parseDate } from '../lib/http-fields/http-date.ts';
 import type { Request, Response } from './message.ts';
@@ -71,16 +72,9 @@ export function ageValueOf(fields: Fields): number {
   return secondsOf(listOf(fieldOf(fields, 'age'))[0]) ?? 0;
 }
 
-const hopByHop =
-  /^(connection|keep-alive|te|transfer-encoding|upgrade|proxy-(connection|authenticate|authentication-info|authorization))$/i;
-
 /** The response without the fields that concern only one connection. A cache neither stores nor forwards them (section 3.1). */
 export function endToEnd(response: Response): Response {
-  const named = new Set(listOf(fieldOf(response.fields, 'connection')?.toLowerCase()));
-  const fields = response.fields.filter(
-    ([name]) => !hopByHop.test(name) && !named.has(name.toLowerCase()),
-  );
-  return { ...response, fields };
+  return { ...response, fields: withoutHopByHop(response.fields) };
 }
 
 /** The names of the request's fields that have chosen this response. */

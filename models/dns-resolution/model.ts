@@ -5,6 +5,7 @@ import { liar, liarsZone, withLiar } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { equivalents } from './equivalents.ts';
 import { invariants } from './invariants.ts';
+import { cluster, listen, zones } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
@@ -13,12 +14,6 @@ import { address, anything, each, none, publish, resolve, settled } from './work
 
 const resolver = 'resolver';
 const secret = 'nobody knows';
-const zones = [
-  ['', 'root'],
-  ['example', 'ns'],
-  ['shop', 'ns'],
-  ['web', 'ns'],
-] as const;
 
 /** As in MCDnsResolutionReplay.cfg. */
 const limits = { ttl: 4, negativeTtl: 3, staleMax: 6, secondTicks: 10 };
@@ -65,17 +60,8 @@ export const model = defineModel({
     settled,
   },
   run: {
-    protocol: () =>
-      dnsResolution({
-        resolver,
-        secret,
-        stubs: ['alice', 'bob', 'carol'],
-        zones: new Map(zones),
-        ...limits,
-        patience: 2,
-        triesMax: 2,
-        capacity: 1_000,
-      }),
+    protocol: () => dnsResolution({ ...cluster, ...limits, secret }),
+    listen,
     workload: anything(Number.POSITIVE_INFINITY),
   },
   refine: {

@@ -130,7 +130,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'fields that Connection names are stored',
     source: 'RFC 9111, section 3.1: users get fields that were meant for one connection',
-    code: [patch(policy, 'endToEnd', ' && !named.has(name.toLowerCase())', '')],
+    code: [
+      patch(
+        'impl/lib/http-fields/fields.ts',
+        'withoutHopByHop',
+        ' && !named.has(name.toLowerCase())',
+        '',
+      ),
+    ],
     shownBy: 'soak',
   },
   {

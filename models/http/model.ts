@@ -2,6 +2,7 @@
 import { defineModel, ok, type WorldOptions } from 'lockstep/model';
 import { http } from '../../impl/http/http.ts';
 import { equivalents } from './equivalents.ts';
+import { clients, listen } from './listen.ts';
 import { mapping, server } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
@@ -13,8 +14,6 @@ const options: WorldOptions = {
   network: 'copies',
   link: () => ({ order: 'fifo', lossy: false, duplicating: false }),
 };
-
-const clients = ['alice', 'bob', 'carol'];
 
 const refined = {
   protocol: http({ clients: ['alice'], server, workMax: 1 }),
@@ -88,7 +87,7 @@ export const model = defineModel({
       },
     },
   ],
-  run: { protocol: () => http({ clients, server, workMax: 100 }) },
+  run: { protocol: () => http({ clients, server, workMax: 100 }), listen },
   object: resources,
   soak,
   evidence: {

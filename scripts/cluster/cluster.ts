@@ -13,9 +13,11 @@ import { entryOf } from '../../impl/runtime/folder.ts';
 import type { Ports } from '../../impl/runtime/node.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import type { ClusterAddresses } from './addresses.ts';
+import { type ListenSettings, listenerClients, protocolToServe } from './listen-scope.ts';
 import { Member } from './member.ts';
 import type { FaultCounts, FaultRates } from './network-faults.ts';
-import { protocolToRun, withinBounds } from './run-scope.ts';
+import { inChildProcess, inThisProcess, type OpenChannel } from './node-channel.ts';
+import { withinBounds } from './run-scope.ts';
 
 export interface ClusterOptions {
   readonly tickMillis: number;
@@ -29,6 +31,12 @@ export interface ClusterOptions {
   readonly servers?: number | undefined;
   /** The node addresses of a multi-machine cluster. */
   readonly places?: ClusterAddresses | undefined;
+  /** Present if the cluster serves outside clients. */
+  readonly listening?: ListenSettings | undefined;
+  /** See impl/runtime/node.ts. */
+  readonly changesNodes?: boolean;
+  /** Where the nodes run. Default: each in a child process. */
+  readonly openChannel?: OpenChannel;
   /**
    * Called before a node starts. `starts` already includes this start, and no later start may reuse
    * its number.
@@ -49,8 +57,13 @@ export interface TimedOperation extends RecordedOperation {
 
 export class Cluster {
   readonly model: LocatedModel;
+  /** The protocol without the listener's clients, which workloads and `lockstep call` do not see. */
   readonly protocol: Protocol;
   readonly members: ReadonlyMap<NodeId, Member>;
+  /** The protocol that the nodes run. */
+  readonly served: Protocol;
+  /** The listener's clients, which run in this process. */
+  readonly listenerMembers: ReadonlyMap<NodeId, Member>;
   readonly #options: ClusterOptions;
   readonly #starts = new Map<NodeId, number>();
   #folder = '';
@@ -62,19 +75,30 @@ export class Cluster {
 
   constructor(model: LocatedModel, options: ClusterOptions) {
     this.model = options.keepsJournal === true ? withinBounds(model) : model;
-    this.protocol = protocolToRun(this.model, options.servers);
+    this.served = protocolToServe(this.model, options);
+    const { nodes, clients } = this.served;
+    const pooled =
+      options.listening === undefined ? [] : listenerClients.filter((node) => nodes.includes(node));
+    const isOwn = (node: NodeId): boolean => !pooled.includes(node);
+    this.protocol =
+      pooled.length === 0
+        ? this.served
+        : { ...this.served, nodes: nodes.filter(isOwn), clients: clients.filter(isOwn) };
     this.#options = options;
     const ended = ({ self }: Member, why: string): void => {
       this.#announcePorts();
       options.onEnd(self, why);
     };
     const here = options.places?.here ?? this.protocol.nodes;
-    this.members = new Map(
-      here.map((node) => [
-        node,
-        new Member(node, ended, (text) => options.onWarning?.(node, text)),
-      ]),
-    );
+    const membersOf = (names: readonly NodeId[], openChannel: OpenChannel): Map<NodeId, Member> =>
+      new Map(
+        names.map((node) => [
+          node,
+          new Member(node, ended, (text) => options.onWarning?.(node, text), openChannel),
+        ]),
+      );
+    this.members = membersOf(here, options.openChannel ?? inChildProcess);
+    this.listenerMembers = membersOf(pooled, inThisProcess);
   }
 
   get history(): readonly TimedOperation[] {
@@ -112,16 +136,16 @@ export class Cluster {
     this.#history = [];
     this.#starts.clear();
     for (const [node, count] of starts) this.#starts.set(node, count);
-    const members = [...this.members.values()];
+    const members = this.#all();
     await Promise.all(members.map((member) => this.#open(member)));
-    for (const member of members) member.start(this.#ports());
+    for (const member of members) member.start(this.#portsFor(member));
   }
 
   /** Restarts a stopped node from its disk. */
   async start(node: NodeId): Promise<void> {
     const member = this.#member(node);
     await this.#open(member);
-    member.start(this.#ports());
+    member.start(this.#portsFor(member));
     this.#announcePorts();
   }
 
@@ -143,6 +167,8 @@ export class Cluster {
       // A journal is checked against the specification, whose integers are small.
       wallOriginMillis: this.keepsJournal ? this.#createdMillis : 0,
       servers: this.#options.servers,
+      listening: this.#options.listening,
+      changesNodes: this.#options.changesNodes ?? false,
       ...(places === undefined
         ? {}
         : { listen: places.addresses.get(self), secret: places.secret }),
@@ -226,13 +252,13 @@ export class Cluster {
 
   /** Stops all nodes. Their processes are reused for the next cluster. */
   async close(): Promise<void> {
-    await Promise.all([...this.members.values()].map((member) => member.close()));
+    await Promise.all(this.#all().map((member) => member.close()));
   }
 
   /** Resolves when all processes have exited. */
   async end(): Promise<void> {
     this.#isOver = true;
-    await Promise.all([...this.members.values()].map((member) => member.end()));
+    await Promise.all(this.#all().map((member) => member.end()));
   }
 
   #tick(): number {
@@ -240,21 +266,27 @@ export class Cluster {
     return this.#time;
   }
 
-  #ports(): Ports {
+  #all(): readonly Member[] {
+    return [...this.members.values(), ...this.listenerMembers.values()];
+  }
+
+  /** The listener's clients do not connect to each other, which would take a thousand connections. */
+  #portsFor(member: Member): Ports {
     if (this.#options.places !== undefined) return this.#options.places.addresses;
-    const members = [...this.members.values()];
+    const members = this.listenerMembers.has(member.self)
+      ? [...this.members.values()]
+      : this.#all();
     return new Map(
       members.flatMap(({ self, port }) => (port === undefined ? [] : [[self, port] as const])),
     );
   }
 
   #announcePorts(): void {
-    const ports = this.#ports();
-    for (const member of this.members.values()) member.send({ kind: 'ports', ports });
+    for (const member of this.#all()) member.send({ kind: 'ports', ports: this.#portsFor(member) });
   }
 
   #member(node: NodeId): Member {
-    const member = this.members.get(node);
+    const member = this.members.get(node) ?? this.listenerMembers.get(node);
     if (member === undefined) throw new Error(`there is no node ${node}`);
     return member;
   }

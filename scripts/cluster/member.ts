@@ -2,15 +2,11 @@
  * The parent's handle on a node process, which it starts, queries, kills with SIGKILL and restarts.
  * node-process.ts defines the messages.
  */
-import { type ChildProcess, fork } from 'node:child_process';
-import { join } from 'node:path';
-import { workerFlags } from '../../bin/v8-flags.js';
 import { clientCrashed } from '../../harness/simulation/history.ts';
 import type { NodeId, Outcome } from '../../impl/protocol.ts';
 import type { Ports } from '../../impl/runtime/node.ts';
-import { root } from '../repository.ts';
-import { inheritedFlags } from '../verify/inherited-flags.ts';
 import type { FaultCounts } from './network-faults.ts';
+import type { NodeChannel, OpenChannel } from './node-channel.ts';
 import type { NodeCommand, NodeSettings, Report } from './node-process.ts';
 
 const noFaultCounts: FaultCounts = { lost: 0, late: 0, doubled: 0, dropped: 0 };
@@ -33,7 +29,8 @@ export class Member {
   readonly self: NodeId;
   readonly #onEnd: (member: Member, why: string) => void;
   readonly #onWarning: (text: string) => void;
-  #process: ChildProcess | undefined;
+  readonly #openChannel: OpenChannel;
+  #process: NodeChannel | undefined;
   #isUp = false;
   #port: number | undefined;
   #halted: string | undefined;
@@ -50,7 +47,9 @@ export class Member {
     self: NodeId,
     onEnd: (member: Member, why: string) => void,
     onWarning: (text: string) => void,
+    openChannel: OpenChannel,
   ) {
+    this.#openChannel = openChannel;
     this.#onWarning = onWarning;
     this.self = self;
     this.#onEnd = onEnd;
@@ -153,15 +152,13 @@ export class Member {
     const child = this.#process;
     if (child === undefined) return;
     this.#isUp = false;
-    const gone = new Promise((resolve) => child.once('exit', resolve));
     // SIGKILL loses nothing: everything acknowledged is durable.
     child.kill('SIGKILL');
-    await gone;
+    await child.exit;
   }
 
   #send(command: NodeCommand): void {
-    // A send error is ignored: a process that has just died is reported by its exit event.
-    this.#process?.send(command, () => {});
+    this.#process?.send(command);
   }
 
   #reported(kind: Report['kind']): Promise<void> {
@@ -175,18 +172,11 @@ export class Member {
     });
   }
 
-  #fork(): ChildProcess {
-    const child = fork(join(root, 'bin', 'lockstep.js'), ['node-process'], {
-      execArgv: [...inheritedFlags(), ...workerFlags],
-      // States contain Maps, which JSON cannot represent.
-      serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-    });
-    child.on('message', (report: Report) => this.#receive(report));
-    child.on('error', () => {});
-    child.once('exit', (code, signal) => {
+  #fork(): NodeChannel {
+    const child = this.#openChannel((report) => this.#receive(report));
+    void child.exit.then((cause) => {
       this.#process = undefined;
-      this.#stopped(this.#halted ?? signal ?? `exit code ${code}`);
+      this.#stopped(this.#halted ?? cause);
     });
     return child;
   }

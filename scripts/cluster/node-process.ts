@@ -2,15 +2,17 @@
  * The child process of one node. It executes the commands of member.ts and exits with its parent. A
  * process may be reused for several clusters, each with a new folder.
  */
-import type { NodeId, Outcome } from '../../impl/protocol.ts';
+import type { NodeId, Outcome, Protocol } from '../../impl/protocol.ts';
 import type { Address } from '../../impl/runtime/connection.ts';
 import { DataFolderError } from '../../impl/runtime/identity.ts';
+import { withOriginRelay } from '../../impl/runtime/listeners/origin-relay.ts';
 import { openNode, type Ports, type RealNode } from '../../impl/runtime/node.ts';
 import { commandErrorOf } from '../command/command-error.ts';
 import { type LocatedModel, locateModel } from '../models/located-model.ts';
 import { type FaultyDisk, faultyDisk } from './faulty-disk.ts';
+import { type ListenSettings, protocolToServe } from './listen-scope.ts';
 import { type FaultCounts, type FaultRates, networkFaultInjector } from './network-faults.ts';
-import { mayLoseDisk, protocolToRun, withinBounds } from './run-scope.ts';
+import { mayLoseDisk, withinBounds } from './run-scope.ts';
 import { previewOf } from './state-preview.ts';
 
 export interface NodeSettings {
@@ -32,6 +34,10 @@ export interface NodeSettings {
   /** Default: a free local port. */
   readonly listen?: Address | undefined;
   readonly secret?: string;
+  /** Present if the cluster serves outside clients. */
+  readonly listening?: ListenSettings | undefined;
+  /** See NodeOptions. */
+  readonly changesNodes?: boolean;
 }
 
 export type NodeCommand =
@@ -70,13 +76,21 @@ export function nodeProcess(): Promise<void> {
       if (process.connected) process.send?.(report);
       resolve();
     };
-    const host = new NodeHost(sendReport);
-    let last = Promise.resolve();
-    process.on('message', (command: NodeCommand) => {
-      // Commands run in sequence, because opening a node is asynchronous.
-      last = last.then(() => host.execute(command)).catch((error) => sendReport(haltedBy(error)));
-    });
+    process.on('message', hostNode(sendReport));
   });
+}
+
+/** Hosts a node in this process, and returns the function that takes its commands. */
+export function hostNode(
+  sendReport: (report: Report) => void,
+): (command: NodeCommand) => Promise<void> {
+  const host = new NodeHost(sendReport);
+  let last = Promise.resolve();
+  return (command) => {
+    // Commands run in sequence, because opening a node is asynchronous.
+    last = last.then(() => host.execute(command)).catch((error) => sendReport(haltedBy(error)));
+    return last;
+  };
 }
 
 function haltedBy(error: unknown): Report {
@@ -128,6 +142,7 @@ class NodeHost {
     protocol: word,
     keepsJournal,
     servers,
+    listening,
     hasFaultyDisk,
     ...settings
   }: NodeSettings): Promise<void> {
@@ -142,7 +157,11 @@ class NodeHost {
       ...settings,
       ...(disk && { calls: disk.calls }),
       keepsJournal: keepsJournal,
-      protocol: protocolToRun(model, servers),
+      protocol: this.#relayed(
+        model,
+        protocolToServe(model, { ...settings, servers, listening }),
+        listening?.origin,
+      ),
       departures: networkFaults.departures,
       isDatagram: networkFaults.isDatagram,
       onLost: networkFaults.dropped,
@@ -151,6 +170,14 @@ class NodeHost {
       onHalt: (reason) => this.#sendReport({ kind: 'halted', reason }),
     });
     this.#sendReport({ kind: 'listens', port: this.#node.port });
+  }
+
+  #relayed({ run }: LocatedModel, protocol: Protocol, url: string | undefined): Protocol {
+    const adapter = run?.listen?.adapter;
+    if (url === undefined || adapter?.type !== 'http' || adapter.origin === undefined)
+      return protocol;
+    const input = (reply: unknown): void => void this.#node?.input(reply);
+    return withOriginRelay(protocol, adapter.origin, { url: new URL(url), input });
   }
 
   #call(number: number, operation: unknown): void {

@@ -13,6 +13,11 @@ export function addClusters(program: Command): void {
     .option('--tick <milliseconds>', 'length of one timer tick', positive, 10)
     .option('--nodes <n>', 'number of servers, if the model allows a choice', positive)
     .option(
+      '--listen [address]',
+      'serve outside clients such as curl or dig on this [host:]port (default: a free port on 127.0.0.1)',
+    )
+    .option('--origin <url>', "with --listen: an HTTP server that replaces the protocol's origin")
+    .option(
       '--addresses <file>',
       'node addresses of a multi-machine cluster; data is kept between runs',
     )

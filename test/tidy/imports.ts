@@ -51,7 +51,7 @@ function allows(from: string, to: string): boolean {
   // Nobody needs the study site but its verb.
   if (other === 'study') return ['study', 'test'].includes(room) || from === 'scripts/site.ts';
   if (openRooms.includes(room)) return true;
-  if (to === 'impl/protocol.ts') return true;
+  if (to === 'impl/protocol.ts' || to === 'impl/adapter.ts') return true;
   // The simulator holds programs to the runtime's own encoding.
   if (to === 'impl/runtime/cbor.ts' && room === 'harness/simulation') return true;
   // What a text of JSON means is no room's own.

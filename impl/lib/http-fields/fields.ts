@@ -18,6 +18,15 @@ export function withFields(fields: Fields, newer: Fields): Fields {
   return [...fields.filter(([name]) => !names.has(name.toLowerCase())), ...newer];
 }
 
+const hopByHop =
+  /^(connection|keep-alive|te|transfer-encoding|upgrade|proxy-(connection|authenticate|authentication-info|authorization))$/i;
+
+/** Without the fields that concern only one connection (RFC 9110, section 7.6.1). */
+export function withoutHopByHop(fields: Fields): Fields {
+  const named = new Set(listOf(fieldOf(fields, 'connection')?.toLowerCase()));
+  return fields.filter(([name]) => !hopByHop.test(name) && !named.has(name.toLowerCase()));
+}
+
 /** The members of a list, without commas in quotes taken for ends. */
 export function listOf(text = ''): readonly string[] {
   const members = text.match(/(?:[^,"]|"(?:\\.|[^"\\])*"?)+/g) ?? [];

@@ -1,0 +1,51 @@
+/** Real HTTP clients against `lockstep run http --listen`. */
+import { afterAll, expect, test } from 'vitest';
+import { describedFetch } from '../../runtime/listeners/described.ts';
+import { isMissing, outputOf, serve } from '../../runtime/listeners/serve.ts';
+
+// Long ticks keep the protocol's timeouts from firing on a busy machine.
+const served = await serve('http', { tickMillis: 100 });
+afterAll(served.close);
+const request = await describedFetch(served.url);
+
+test.skipIf(isMissing('curl'))('the printed curl commands append, read and replace', async () => {
+  const outputs: string[] = [];
+  for (const words of served.examples) outputs.push(await outputOf(words));
+  expect(outputs[0]).toMatch(/^HTTP\/1.1 200 OK\r\nETag: "1"/);
+  expect(outputs[1]).toMatch(/\r\n\r\n\["milk"\]\n$/);
+  expect(outputs[2]).toMatch(/^HTTP\/1.1 200 OK\r\nETag: "2"/);
+  expect(JSON.parse(outputs[3] as string)).toMatchObject({ openapi: '3.1.0' });
+});
+
+test('preconditions give 304, 412 and 428, and unsupported ones are refused', async () => {
+  const path = '/resources/caf%C3%A9';
+  const status = async (method: string, headers: Record<string, string>, body?: string | Buffer) =>
+    (await request(path, { method, headers, body: body ?? null })).status;
+  expect(await status('PUT', {}, 'a')).toBe(428);
+  expect(await status('PUT', { 'If-Match': '"5"' }, 'a')).toBe(412);
+  expect(await status('PUT', { 'If-Match': '"0"' }, 'thé')).toBe(200);
+  expect(await status('GET', { 'If-None-Match': 'W/"1"' })).toBe(304);
+  expect(await status('POST', { 'If-Match': '"0"' }, 'a')).toBe(400);
+  expect(await status('POST', {}, Buffer.from([0xff]))).toBe(400);
+  expect(await (await request(path)).json()).toEqual(['thé']);
+});
+
+test('concurrent requests are at work in the server at the same time, and each is applied once', async () => {
+  const texts = Array.from({ length: 40 }, (_, index) => `text ${index}`);
+  const all = Promise.all(
+    texts.map((body) => request('/resources/many', { method: 'POST', body })),
+  );
+  let [isDone, atWork] = [false, 0];
+  void all.finally(() => {
+    isDone = true;
+  });
+  while (!isDone) {
+    await served.cluster.seen();
+    const state = served.cluster.members.get('server')?.state as { work: readonly unknown[] };
+    atWork = Math.max(atWork, state.work.length);
+  }
+  expect(atWork).toBeGreaterThan(3);
+  expect(new Set((await all).map(({ headers }) => headers.get('etag'))).size).toBe(40);
+  const stored = (await (await request('/resources/many')).json()) as string[];
+  expect(stored.toSorted()).toEqual(texts.toSorted());
+});

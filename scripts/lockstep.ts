@@ -10,6 +10,7 @@ import { plain, printJson } from './command/output.ts';
 import { addClusters } from './definitions/clusters.ts';
 import { addJudge } from './definitions/histories.ts';
 import {
+  addAnalyze,
   addConformance,
   addList,
   addMutants,
@@ -105,6 +106,7 @@ function commands(json: boolean, tlc: TlcWords): Command {
   addConformance(program);
   addSoak(program);
   addMutants(program);
+  addAnalyze(program);
   addNew(program);
   addPartProcess(program);
   startGroup(program, 'Check a TLA+ specification', 'check Spec.tla --config MC.cfg');

@@ -1,6 +1,6 @@
 /**
- * `npm run readme` regenerates the list of protocols in README.md from the models, and the tables in docs/results.md from the
- * last `verify` (out/latest/verify.json).
+ * `npm run readme` regenerates the list of protocols in README.md and docs/guarantees.md from the models, and the tables in
+ * docs/results.md from the last `verify` (out/latest/verify.json).
  */
 import { join, relative } from 'node:path';
 import type { VerifyResult } from '../harness/conformance/verify-result.ts';
@@ -12,6 +12,7 @@ import { loadModel } from './models/load-model.ts';
 import { guarantees } from './readme/guarantees.ts';
 import {
   countsTable,
+  guaranteesTable,
   inBookOrder,
   protocolList,
   refinementTable,
@@ -33,6 +34,7 @@ export async function readme({ check, json }: ReadmeOptions): Promise<number> {
   const models = protocols.map(({ model }) => model);
   const pages = [
     page('README.md', { protocols: protocolList(models, guarantees) }),
+    page('docs/guarantees.md', { guarantees: guaranteesTable(models) }),
     page('docs/results.md', {
       counts: countsTable(protocols),
       refinement: refinementTable(protocols, configLink),
@@ -44,7 +46,7 @@ export async function readme({ check, json }: ReadmeOptions): Promise<number> {
     !isStale ? 'up to date' : check === true ? 'out of date' : 'written';
   const files = pages.map(({ file, isStale }) => ({ file, state: stateOf(isStale) }));
   const exitCode = check === true && stale.length > 0 ? exitCodes.disagreement : exitCodes.ok;
-  // `file` and `state` predate `files`; `state` now summarises both files.
+  // `file` and `state` predate `files`; `state` now summarises all files.
   const summary = { file: 'README.md', state: stateOf(stale.length > 0), files };
   if (json === true) printJson({ verdict: verdictOf(exitCode), exitCode, ...summary });
   else for (const { file, state } of files) print(`${file} is ${state}`);

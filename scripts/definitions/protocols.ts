@@ -152,6 +152,46 @@ export function addSoak(program: Command): void {
     });
 }
 
+const analyses = ['guarantees', 'availability', 'errors', 'leaks', 'scaling'];
+
+function analysisList(text: string): readonly string[] {
+  const names = text.split(',').map((name) => name.trim());
+  if (names.every((name) => analyses.includes(name))) return names;
+  throw new InvalidArgumentError(`The analyses are ${analyses.join(', ')}.`);
+}
+
+/** A larger cluster would exceed the events of a run anyway. */
+const variedValueMax = 100;
+
+function varied(text: string): { readonly field: string; readonly values: readonly number[] } {
+  const [, field, list] = /^([^=]+)=(\d+(?:,\d+)*)$/.exec(text) ?? [];
+  const values = list?.split(',').map(Number) ?? [];
+  if (field !== undefined && values.every((value) => value >= 1 && value <= variedValueMax))
+    return { field, values };
+  throw new InvalidArgumentError(
+    `Give a field and numbers from 1 to ${variedValueMax}, such as servers=3,5,7.`,
+  );
+}
+
+export function addAnalyze(program: Command): void {
+  jsonCommand(
+    program,
+    'analyze <protocol>',
+    'find single points of failure, try error paths, and measure leaks and scaling',
+  )
+    .option('--only <list>', `some of ${analyses.join(', ')}`, analysisList)
+    .option(
+      '--vary <field=values>',
+      "for scaling: values for a field of the soak's setting",
+      varied,
+    )
+    .option('--seed <n>', 'the seed of the setting, the load and the history', natural)
+    .action(async (protocol, options) => {
+      const { analyze } = await import('../analyze.ts');
+      process.exitCode = await analyze(protocol, options);
+    });
+}
+
 export function addMutants(program: Command): void {
   jsonCommand(
     program,

@@ -1,4 +1,5 @@
-/** The generated tables of README.md and docs/results.md, in Markdown. They omit times, which depend on the machine. */
+/** The generated tables of README.md and the manual, in Markdown. They omit times, which depend on the machine. */
+import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
 import type { Model, RefineScope } from '../../harness/conformance/model.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -37,6 +38,19 @@ export function protocolList(
     return [book?.[0] ?? '', `[${name}](specs/${name})`, guarantee];
   });
   return markdownTable(['section', 'protocol', 'guarantee'], ['---', '---', '---'], rows);
+}
+
+/** The consistency that each model checks, and the lasting faults of its soak. */
+export function guaranteesTable(models: readonly Model[]): string {
+  const rows = models.map((model) => {
+    const { consistency, availableDuring, recoversFrom } = guaranteesOf(model);
+    const cells = [consistency, availableDuring, recoversFrom].map(
+      (items) => items.join('; ').replaceAll('*', '\\*') || 'none',
+    );
+    return [`[${model.name}](../specs/${model.name})`, ...cells];
+  });
+  const head = ['protocol', 'client histories are', 'available during', 'recovers from'];
+  return markdownTable(head, ['---', '---', '---', '---'], rows);
 }
 
 /** The counts of check, replay and mutants. */

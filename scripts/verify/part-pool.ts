@@ -3,9 +3,11 @@
  * part, which saves about a second of loading and JIT warm-up. Results and progress arrive as
  * plain-data messages. part-process.ts is the worker.
  */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
 import { workerFlags } from '../../bin/v8-flags.js';
+import type { AnalysisResult, AnalyzeOptions } from '../../harness/conformance/analysis/analyze.ts';
 import type {
   AutomaticMutant,
   AutomaticResult,
@@ -25,20 +27,29 @@ import { root } from '../repository.ts';
 import { inheritedFlags } from './inherited-flags.ts';
 
 /** The parts that are also commands. */
-export type AlonePart = Exclude<Part, 'check' | 'unchecked'> | 'automatic';
+export type AlonePart = Exclude<Part, 'check' | 'unchecked'> | 'automatic' | 'analyze';
 
 /** The options of all those commands, as plain data. */
 export type AloneOptions = Omit<
-  RandomOptions & RefineModelOptions & DriveModelOptions & AutomaticBudget & SoakOptions,
+  RandomOptions &
+    RefineModelOptions &
+    DriveModelOptions &
+    AutomaticBudget &
+    SoakOptions &
+    AnalyzeOptions,
   'onProgress' | 'onMutant'
 >;
 
-export type ResultAlone<P extends AlonePart> = P extends Part ? PartResult<P> : AutomaticResult;
+export type ResultAlone<P extends AlonePart> = P extends Part
+  ? PartResult<P>
+  : P extends 'analyze'
+    ? AnalysisResult
+    : AutomaticResult;
 
 export interface PartJob {
   /** The command-line argument: a name or a path. */
   readonly protocol: string;
-  readonly part: Part | 'automatic';
+  readonly part: Part | AlonePart;
   readonly options: Pick<
     VerifyOptions,
     'thorough' | 'twice' | 'sample' | 'seed' | 'coverage' | 'details'
@@ -56,7 +67,7 @@ export type Message =
     }
   /** The result of one automatic mutant. A run may have hundreds, minutes apart. */
   | { readonly kind: 'mutant'; readonly mutant: AutomaticMutant }
-  | { readonly kind: 'result'; readonly result: PartResult | AutomaticResult }
+  | { readonly kind: 'result'; readonly result: ResultAlone<AlonePart> | PartResult }
   | {
       readonly kind: 'error';
       readonly message: string;
@@ -77,7 +88,7 @@ export interface PartPool {
     job: PartJob,
     onProgress: (name: string, progress: Parameters<OnProgress>[0]) => void,
     onMutant?: (mutant: AutomaticMutant) => void,
-  ): Promise<PartResult | AutomaticResult>;
+  ): Promise<ResultAlone<AlonePart> | PartResult>;
   /** Kills the workers, even if they are busy. */
   close(): void;
 }

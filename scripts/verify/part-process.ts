@@ -12,7 +12,15 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { type LocatedModel, locateModel } from '../models/located-model.ts';
 import { blamed } from '../models/model-error.ts';
 import type { Message, PartJob } from './part-pool.ts';
-import { runAutomatic, runDrive, runMutants, runPart, runRefine, runReplay } from './parts.ts';
+import {
+  runAnalyses,
+  runAutomatic,
+  runDrive,
+  runMutants,
+  runPart,
+  runRefine,
+  runReplay,
+} from './parts.ts';
 import { resultCacher } from './result-cache.ts';
 
 const cacher = resultCacher();
@@ -51,7 +59,7 @@ async function perform(
   };
   try {
     const model = await locateModel(protocol);
-    if (part === 'automatic' || alone !== undefined) {
+    if (part === 'automatic' || part === 'analyze' || alone !== undefined) {
       const partOptions = {
         ...alone,
         onProgress: (now: Progress) => onProgress('', now),
@@ -105,6 +113,7 @@ const runAlone = {
     blamed(model, async () => soakModel(model, options)),
   mutants: runMutants,
   automatic: runAutomatic,
+  analyze: runAnalyses,
 } as const satisfies Record<PartJob['part'], unknown>;
 
 function errorMessageOf(error: unknown): Omit<Extract<Message, { kind: 'error' }>, 'kind'> {

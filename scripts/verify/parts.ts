@@ -1,4 +1,9 @@
 /** Runs the parts of harness/verify.ts on a located model. */
+import {
+  type AnalysisResult,
+  type AnalyzeOptions,
+  analyze,
+} from '../../harness/conformance/analysis/analyze.ts';
 import type { ModelConfig } from '../../harness/conformance/model.ts';
 import {
   checkRecorded,
@@ -80,6 +85,13 @@ export function runAutomatic(
   options: AutomaticBudget,
 ): Promise<AutomaticResult> {
   return blamed(model, () => mutateModelAutomatically(model, model.home, options));
+}
+
+export function runAnalyses(model: LocatedModel, options: AnalyzeOptions): Promise<AnalysisResult> {
+  return blamed(model, async () => {
+    const spec = await loadFor(model.home, model.replay.config);
+    return analyze(model, spec, { ...reportOptionsOf(model.home), ...options });
+  });
 }
 
 /** Replays one event list. Returns its failure, or undefined if there is none. */

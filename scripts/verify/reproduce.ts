@@ -6,6 +6,7 @@ import { isAsExpected } from '../../harness/conformance/expectation.ts';
 import type {
   CheckResult,
   DriveResult,
+  Failure,
   MutantsResult,
   RefineResult,
   ReplayResult,
@@ -60,6 +61,11 @@ export function reproduceReplay(
     const many = histories === undefined ? [] : ['--histories', String(histories)];
     return lockstep('replay', name, ...random, ...many);
   }
+  return reproduceFailure(name, failure);
+}
+
+/** Saves the events of a failure, and returns the command that replays them. */
+export function reproduceFailure(name: string, failure: Failure): string {
   const file = saveFailure(name, failure);
   const events =
     file === undefined ? ['--token', textOfRun(failure, '')] : ['--file', shortPath(file)];

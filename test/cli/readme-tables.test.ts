@@ -67,20 +67,21 @@ test('the ratios of a refinement stand beside the scopes that were explored, and
   ]);
 });
 
-test('the command writes both pages, and --check only reports', async () => {
+test('the command writes all pages, and --check only reports', async () => {
   const own = new OwnFolder();
   try {
     for (const folder of ['docs', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
     writeFileSync(join(own.path, 'README.md'), marked('protocols'));
     writeFileSync(join(own.path, 'docs/results.md'), marked('counts') + marked('refinement'));
+    writeFileSync(join(own.path, 'docs/guarantees.md'), marked('guarantees'));
     own.write('out/latest/verify.json', { protocols: [] });
     expect((await own.run('readme')).stderr).toContain('the last verify did not include');
     const protocols = protocolNames().map((name) => ({ ...lamp, name }));
     own.write('out/latest/verify.json', { protocols });
     expect((await own.run('readme', '--check')).status).toBe(4);
     expect((await own.run('readme')).stdout).toBe(
-      'README.md is written\ndocs/results.md is written\n',
+      'README.md is written\ndocs/guarantees.md is written\ndocs/results.md is written\n',
     );
     const checked = await own.run('readme', '--check', '--json');
     expect(JSON.parse(checked.stdout)).toMatchObject({ exitCode: 0, state: 'up to date' });

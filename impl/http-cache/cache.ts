@@ -23,7 +23,7 @@ import {
 } from './message.ts';
 import { ageValueOf, endToEnd, mayStore, policyOf } from './policy.ts';
 import { forward, serveIfError, serveOrAsk, serveStored } from './serve.ts';
-import { keep, renewed, type Stored, withoutFirst } from './store.ts';
+import { keep, renewed, type Stored, select, withoutFirst } from './store.ts';
 
 /**
  * The first asker gets the response, which was made for him. It may be in the store by now for the others, too. If not, each
@@ -37,7 +37,7 @@ export function receive(
   const open = state.open.get(id);
   if (open === undefined) return undefined;
   const given = endToEnd(received);
-  if (hasFailed(given)) return giveUp(state, id, given);
+  if (hasFailed(given)) return giveUp(storeError(state, open, given), id, given);
   const { request, askers, old } = open;
   const response = given.status === 304 && old ? renewed(old.response, given) : given;
   const closed = close(state, id);
@@ -65,6 +65,19 @@ function storeResponse(state: Cache, { request, at, good }: Open, response: Resp
   const born = at - ageValueOf(response.fields);
   const stored = { request, response, born, policy: policyOf(response, isShared) };
   return { ...state, pages: keep(state.pages, stored, capacity) };
+}
+
+/** A 5xx response is stored only with a lifetime of its own, and never replaces a page that may still be served. */
+function storeError(state: Cache, open: Open, response: Response): Cache {
+  const old = select(state.pages, open.request);
+  if (old !== undefined && isUsable(state, old)) return state;
+  const isFresh = policyOf(response, state.setting.isShared).lifetime > 0;
+  return isFresh ? storeResponse(state, open, response) : state;
+}
+
+function isUsable(state: Cache, stored: Stored): boolean {
+  const { whileRevalidate, ifError } = stored.policy;
+  return ageOf(state, stored) < Math.max(whileRevalidate, ifError);
 }
 
 /** What is stored goes, and what is under way may be from before the write.
@@ -99,11 +112,8 @@ export function giveUp(state: Cache, id: string, failure = noAnswer): CacheStep 
 /** @spec HttpCache!TickCache */
 export function tickCache(state: Cache): CacheStep {
   const { pages, open, now, setting } = state;
-  const isUsable = (stored: Stored) => {
-    const { whileRevalidate, ifError } = stored.policy;
-    return ageOf(state, stored) < Math.max(whileRevalidate, ifError);
-  };
-  const counts = open.size > 0 || [...pages.values()].flat().some(isUsable);
+  const counts =
+    open.size > 0 || [...pages.values()].flat().some((stored) => isUsable(state, stored));
   const isOver = !counts || now >= setting.secondsMax;
   return { state: isOver ? state : { ...state, now: now + 1 }, effects: [nextSecond] };
 }

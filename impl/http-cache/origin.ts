@@ -90,9 +90,16 @@ function representationFor({ pages }: Origin, request: Request): Response | unde
   return { status: 200, fields, body };
 }
 
-/** What the page says to whoever asks with these fields. */
+/** Further placeholders stay as they are. Otherwise a small request could produce a response of gigabytes. */
+const placeholdersMax = 16;
+
+/** The page for a request with these fields. */
 export function render(page: string, fields: Fields): string {
-  return page.replace(/\{([\w-]+)\}/g, (_, name: string) => fieldOf(fields, name) ?? 'nobody');
+  let count = 0;
+  return page.replace(/\{([\w-]+)\}/g, (placeholder, name: string) => {
+    count += 1;
+    return count > placeholdersMax ? placeholder : (fieldOf(fields, name) ?? 'nobody');
+  });
 }
 
 const isWrite = ({ method }: Request) => method === 'PUT' || method === 'DELETE';

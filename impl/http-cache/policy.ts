@@ -23,11 +23,18 @@ export interface Policy {
   readonly ifError: number;
 }
 
+/** The final status codes that RFC 9110 defines. */
+const knownStatus = /^(20[0-6]|30[0-578]|40\d|41[0-7]|42[126]|50[0-5])$/;
+
 /** Of a whole response to a GET: section 3, and 3.5 for requests with Authorization. */
 export function mayStore(request: Request, response: Response, isShared: boolean): boolean {
   const directives = directivesOf(response.fields);
   const allows = (...names: readonly string[]) => names.some((name) => directives.has(name));
-  if (allows('no-store') || varyOf(response.fields).includes('*')) return false;
+  if (response.status === 206 || response.status === 304) return false;
+  // `must-understand` limits storing to caches that know the status, and overrides `no-store` for them (section 5.2.2.3).
+  if (allows('must-understand') ? !knownStatus.test(`${response.status}`) : allows('no-store'))
+    return false;
+  if (varyOf(response.fields).includes('*')) return false;
   if (!isShared) return true;
   if (allows('private')) return false;
   const isAuthorized = fieldOf(request.fields, 'authorization') !== undefined;
@@ -98,7 +105,7 @@ export function matches({ request, response }: Answered, { method, fields }: Req
 
 /** RFC 9110, sections 13.1.2 and 13.1.3: the client has this response already. An ETag takes precedence over a date. */
 export function isKnown(request: Request, { status, fields }: Response): boolean {
-  if (status !== 200) return false;
+  if (status !== 200 || !['GET', 'HEAD'].includes(request.method)) return false;
   const tags = fieldOf(request.fields, 'if-none-match');
   if (tags !== undefined) return matchesWeakly(tags, fieldOf(fields, 'etag'));
   const modified = parseDate(fieldOf(fields, 'last-modified'));

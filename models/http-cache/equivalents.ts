@@ -18,8 +18,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'fields.ts secondsMax: 2_147_483_648 => 2147483647': veryLong,
   'policy.ts lifetimeOf: lifetime > 0 => (lifetime >= 0)': 'a lifetime of 0 is 0 either way',
   'cache.ts tickCache: open.size > 0 => (open.size >= 0)': idle,
-  'cache.ts tickCache.isUsable: ageOf(state, stored) < Math.max(whileRevalidate, ifError) => ageOf(state, stored) <= Math.max(whileRevalidate, ifError)':
-    'a page that is too old already grows older by a second',
   "origin.ts respond: ...fields, ['Date', formatDate(date)] => ['Date', formatDate(date)], ...fields":
     anyOrder,
   "origin.ts representationFor: ...page.fields, ['ETag', tag] => ['ETag', tag], ...page.fields":

@@ -4,6 +4,7 @@ import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { honestCaches } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { collapsedOnce, invariants } from './invariants.ts';
+import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { site } from './pages.ts';
@@ -63,7 +64,7 @@ export const model = defineModel({
     eventsMax: 170,
     settled,
   },
-  run: { protocol: () => httpCache({ ...chain, capacity: 1_000 }), workload: load },
+  run: { protocol: () => httpCache(cluster), workload: load, listen },
   // Two users of one browser, one after the other, and time.
   refine: {
     ...refined,

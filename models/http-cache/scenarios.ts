@@ -85,7 +85,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('a browser that has the page is told that it is still good, and gets no copy')
     .from(`${rfc} 4.3`)
     .play(get('alice'), talk, second('alice'), second('alice'), get('alice'), talk)
-    // He has it as well, and wants a part of it: his own affair.
+    // Bob's precondition and range are not forwarded.
     .play(
       call('bob', {
         ...getRequest('bob', 'y'),

@@ -3,6 +3,7 @@ import { defineModel, type LinkAssumption, ok, usualFaults } from 'lockstep/mode
 import { served } from './condition.ts';
 import { deregistering, deregistrationMapping } from './deregistration.ts';
 import { equivalents } from './equivalents.ts';
+import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { timeoutIsError } from './properties.ts';
@@ -63,7 +64,7 @@ export const model = defineModel({
     eventsMax: 150,
     settled,
   },
-  run: { workload: load },
+  run: { workload: load, listen },
   refine: {
     ...refined,
     config: 'MCLoadBalancerRefine.cfg',

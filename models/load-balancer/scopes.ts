@@ -3,7 +3,12 @@ import type { NodeId, Protocol, World } from 'lockstep/model';
 import type { Backend } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
-import type { BackendRecord, ChangeHeard, Limits } from '../../impl/load-balancer/message.ts';
+import type {
+  BackendRecord,
+  ChangeHeard,
+  Limits,
+  Setting,
+} from '../../impl/load-balancer/message.ts';
 
 /** The same everywhere, since the mapping and the condition count on them. */
 export const missesMax = 1;
@@ -26,6 +31,7 @@ const named = (kind: 'o' | 'a', count: number) =>
   Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
 
 interface Scope {
+  readonly setting: Setting;
   readonly protocol: Protocol;
   /** As `Once` and `Again` in the .cfg of the scope. */
   readonly requests: readonly string[];
@@ -38,15 +44,19 @@ function scope(
 ): Scope {
   const names = (kind: string, count: number) =>
     Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
-  const protocol = loadBalancer({
+  const setting = {
     clients: parties.clients,
     balancers: names('l', parties.l),
     backends: names('b', parties.b),
     seed: 'no client knows it',
     ...usual,
     ...limits,
-  });
-  return { protocol, requests: [...named('o', requests.once), ...named('a', requests.again)] };
+  };
+  return {
+    setting,
+    protocol: loadBalancer(setting),
+    requests: [...named('o', requests.once), ...named('a', requests.again)],
+  };
 }
 
 export const replayed = scope(

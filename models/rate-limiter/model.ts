@@ -4,6 +4,7 @@ import type { Setting } from '../../impl/rate-limiter/message.ts';
 import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
 import { withinBound } from './bound.ts';
 import { equivalents } from './equivalents.ts';
+import { listenWith } from './listen.ts';
 import { limits, locals, mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
@@ -73,6 +74,7 @@ export const model = defineModel({
     eventsMax: 120,
     settled,
   },
+  run: { listen: listenWith(setting) },
   refine: {
     ...refined,
     config: 'MCSharedLimitRefine.cfg',

@@ -7,11 +7,11 @@ const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 const daySeconds = 86_400;
 
-/** IMF-fixdate, RFC 850 and asctime. */
+/** IMF-fixdate, RFC 850 and asctime, in any case (RFC 9111, section 4.2). */
 const formats = [
-  /^\w{3}, (?<day>\d\d) (?<name>\w{3}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d) GMT$/,
-  /^\w{3,6}day, (?<day>\d\d)-(?<name>\w{3})-(?<year>\d\d) (?<time>\d\d:\d\d:\d\d) GMT$/,
-  /^\w{3} (?<name>\w{3}) (?<day>[ \d]\d) (?<time>\d\d:\d\d:\d\d) (?<year>\d{4})$/,
+  /^\w{3}, (?<day>\d\d) (?<name>\w{3}) (?<year>\d{4}) (?<time>\d\d:\d\d:\d\d) GMT$/i,
+  /^\w{3,6}day, (?<day>\d\d)-(?<name>\w{3})-(?<year>\d\d) (?<time>\d\d:\d\d:\d\d) GMT$/i,
+  /^\w{3} (?<name>\w{3}) (?<day>[ \d]\d) (?<time>\d\d:\d\d:\d\d) (?<year>\d{4})$/i,
 ];
 
 function fullYear(digits: string): number {
@@ -33,7 +33,7 @@ function daysTo(year: number, month: number): number {
 export function parseDate(text = ''): number {
   const parts = formats.find((format) => format.test(text))?.exec(text)?.groups;
   const { day, name = '', year = '', time = '' } = parts ?? {};
-  const month = months.indexOf(name);
+  const month = months.findIndex((one) => one.toLowerCase() === name.toLowerCase());
   if (month < 0) return Number.NaN;
   const [hours = 0, minutes = 0, seconds = 0] = time.split(':').map(Number);
   const date = daysTo(fullYear(year), month) + Number(day) - 1;

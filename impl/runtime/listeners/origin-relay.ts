@@ -2,11 +2,12 @@
  * Replaces one node of a protocol with a relay to a real HTTP server (`lockstep run --origin`). The user names the
  * server. A request chooses only the path, and redirects are passed on, never followed.
  */
-import { request as requestHttp } from 'node:http';
+import { type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
 import type { HttpAdapter } from '../../adapter.ts';
 import { send } from '../../lib/effects.ts';
-import { withFields } from '../../lib/http-fields/fields.ts';
+import { type Fields, fieldOf, withFields } from '../../lib/http-fields/fields.ts';
+import { parseDate } from '../../lib/http-fields/http-date.ts';
 import type { Envelope, Program, Protocol } from '../../protocol.ts';
 import { messageOf } from '../file-calls.ts';
 import {
@@ -60,6 +61,12 @@ function failure(status: number, reason: string): Reply {
   return { status, headers: [['Content-Type', 'text/plain']], body: `${reason}\n` };
 }
 
+/** A response without a valid `Date` gets the time of its arrival (RFC 9110, section 6.6.1). */
+function dated(fields: Fields): Fields {
+  const isValid = !Number.isNaN(parseDate(fieldOf(fields, 'date')));
+  return isValid ? fields : withFields(fields, [['Date', new Date().toUTCString()]]);
+}
+
 /** Each request has its own connection, so none fails on one that the server has just closed. */
 function exchange(url: URL, { method, target, headers, body }: Forwarded): Promise<Reply> {
   return new Promise((resolve, reject) => {
@@ -88,12 +95,15 @@ function exchange(url: URL, { method, target, headers, body }: Forwarded): Promi
     );
     const timer = setTimeout(() => end(late), timeoutMillis).unref();
     request.on('close', () => clearTimeout(timer));
-    request.on('error', reject);
+    let received: IncomingMessage | undefined;
+    // Bytes after a complete response are a parse error, which does not concern that response.
+    request.on('error', (error) => received?.complete || reject(error));
     request.on('upgrade', (_, socket) => {
       socket.destroy();
       end(failure(502, 'the origin has switched protocols'));
     });
     request.on('response', async (response) => {
+      received = response;
       const read = await readBody(response);
       if (read === 'incomplete')
         return end(failure(502, 'the response of the origin is incomplete'));
@@ -101,7 +111,7 @@ function exchange(url: URL, { method, target, headers, body }: Forwarded): Promi
         return end(failure(502, `the response of the origin has more than ${bodyBytesMax} bytes`));
       end({
         status: response.statusCode ?? 502,
-        headers: headersOf(response),
+        headers: dated(headersOf(response)),
         body: read.toString('latin1'),
       });
     });

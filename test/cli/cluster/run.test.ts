@@ -238,3 +238,49 @@ test.runIf(isWhole)(
     expect(await again.end()).toBe(0);
   },
 );
+
+test.each([
+  ['raft --listen', 'raft has no adapter for outside clients'],
+  ['http --listen 70000', '--listen takes a port'],
+  ['http --listen name:80', '--listen takes a port'],
+  ['http --listen --addresses nodes.json', '--listen cannot be combined with --addresses'],
+  ['http --listen --origin http://127.0.0.1', 'http has no origin'],
+  ['http-cache --origin http://127.0.0.1', '--origin needs --listen'],
+  ['http-cache --listen --origin http://127.0.0.1/path', '--origin must be a URL without a path'],
+])('run %s is refused', async (words, message) => {
+  const { status, stderr } = await lockstep(['run', ...words.split(' ')], home);
+  expect([status, stderr]).toEqual([64, expect.stringContaining(message)]);
+});
+
+test.runIf(isWhole)(
+  '--listen serves on loopback, outlives a killed server, and shares its data with a run without it',
+  async () => {
+    const where = ['http', '--data', join(home, 'listening'), '--tick', '50'];
+    const plain = start(...where);
+    await plain.until(/To send requests/);
+    expect(await plain.end()).toBe(0);
+
+    const cluster = start(...where, '--listen');
+    const [, url = ''] = await cluster.until(
+      /curl -i (http:\/\/127\.0\.0\.1:\d+\/resources\/list)\n/,
+    );
+    expect((await fetch(url, { method: 'POST', body: 'milk' })).status).toBe(200);
+    const [, pid] = await cluster.until(/server: runs \(process (\d+)\)/);
+    process.kill(Number(pid), 'SIGKILL');
+    await cluster.until(new RegExp(`server: runs \\(process (?!${pid}\\))`));
+    expect(await (await fetch(url)).json()).toEqual(['milk']);
+
+    const second = start('rate-limiter', '--listen', new URL(url).port);
+    await second.until(/the listener cannot start: .*EADDRINUSE/);
+    expect(await cluster.end()).toBe(0);
+
+    const again = start(...where);
+    await again.until(/To send requests/);
+    const { stdout } = await lockstep(
+      ['call', ...where.slice(0, 3), '{"method":"GET","path":"list"}'],
+      home,
+    );
+    expect(stdout).toContain('milk');
+    expect(await again.end()).toBe(0);
+  },
+);

@@ -1,0 +1,148 @@
+/** The HTTP listener with a small adapter of its own: routing, outcomes, malformed requests and limits. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { afterAll, expect, test } from 'vitest';
+import type { HttpRoute } from '../../../impl/adapter.ts';
+import type { CallResult } from '../../../impl/runtime/listeners/client-pool.ts';
+import { listenHttp } from '../../../impl/runtime/listeners/http-listener.ts';
+import { describedFetch } from './described.ts';
+
+function route(method: HttpRoute['method'], path: string, handle: HttpRoute['handle']): HttpRoute {
+  return {
+    method,
+    path,
+    summary: path,
+    responses: { 200: { description: 'Done', json: { type: 'array' } } },
+    handle,
+  };
+}
+
+const routes = [
+  route('GET', '/one/{a}/rest/{b+}', ({ parameters, query }) => ({
+    status: 200,
+    json: [parameters, query('q')],
+  })),
+  route('POST', '/size', ({ body }) => ({ status: 200, json: [body.length] })),
+  route('GET', '/outcome/{type}', ({ parameters }) => ({
+    operation: parameters.type,
+    ok: () => ({ status: 200, json: [] }),
+  })),
+  route('GET', '/header', ({ query }) => ({
+    status: 200,
+    json: [],
+    headers: [['X-Echo', query('q') ?? '']],
+  })),
+  route('GET', '/wrong/status', () => ({ status: 201, json: [] })),
+  route('GET', '/wrong/schema', () => ({ status: 200, json: {} })),
+];
+
+const warnings: string[] = [];
+const start = (receiveMillis: number) =>
+  listenHttp(
+    { type: 'http', routes, examples: [] },
+    {
+      title: 'test',
+      tickMillis: 10,
+      receiveMillis,
+      address: { host: '127.0.0.1', port: 0 },
+      clients: { call: async (type) => ({ type, reason: 'as planned' }) as CallResult },
+      onWarning: (text) => warnings.push(text),
+    },
+  );
+const listener = await start(30_000);
+afterAll(listener.close);
+const url = `http://127.0.0.1:${listener.address.port}`;
+const request = await describedFetch(url);
+
+/** The first bytes that the listener answers to a raw request. */
+async function answerTo(text: string, { address } = listener): Promise<string> {
+  const socket = connect(address).on('error', () => {});
+  socket.write(text);
+  const [bytes] = await once(socket, 'data');
+  socket.destroy();
+  return String(bytes);
+}
+
+test('parameters are decoded, and HEAD has the length of GET without its body', async () => {
+  const target = '/one/a%2Fb/rest/c/d?q=1+2';
+  const text = await (await request(target)).text();
+  expect(JSON.parse(text)).toEqual([{ a: 'a/b', b: 'c/d' }, '1 2']);
+  expect((await request(target, { method: 'HEAD' })).headers.get('content-length')).toBe(
+    `${text.length}`,
+  );
+});
+
+test.each([
+  ['ok', 200],
+  ['invalid', 400],
+  ['fail', 503],
+  ['busy', 503],
+  ['info', 504],
+])('the result %s is a %i', async (type, status) => {
+  expect((await request(`/outcome/${type}`)).status).toBe(status);
+});
+
+const end = 'HTTP/1.1\r\nHost: a\r\n';
+
+test.each([
+  ['an unknown path', `GET /one/a ${end}\r\n`, /^HTTP\/1.1 404/],
+  ['another method', `DELETE /header ${end}\r\n`, /^HTTP\/1.1 405.*Allow: GET, HEAD\r/s],
+  ['an absolute target', `GET http://a/header ${end}\r\n`, /^HTTP\/1.1 200/],
+  ['bad percent-encoding', `GET /outcome/%ff ${end}\r\n`, /^HTTP\/1.1 400/],
+  ['text that is not HTTP', 'hello\r\n\r\n', /^HTTP\/1.1 400/],
+  ['no Host', 'GET /header HTTP/1.1\r\n\r\n', /^HTTP\/1.1 400/],
+  [
+    'two framings',
+    `POST /size ${end}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n`,
+    /^HTTP\/1.1 400/,
+  ],
+  ['a large header', `GET /header ${end}X: ${'x'.repeat(2 ** 14)}\r\n\r\n`, /^HTTP\/1.1 431/],
+  [
+    'a large declared body',
+    `POST /size ${end}Content-Length: ${2 ** 19 + 1}\r\n\r\n`,
+    /^HTTP\/1.1 413/,
+  ],
+  [
+    'a large chunked body',
+    `POST /size ${end}Transfer-Encoding: chunked\r\n\r\n80001\r\n${'x'.repeat(2 ** 19 + 1)}`,
+    /^HTTP\/1.1 413/,
+  ],
+])('%s gets its status', async (_, text, expected) => {
+  expect(await answerTo(text)).toMatch(expected);
+});
+
+test('a body at the limit is read whole', async () => {
+  const response = await request('/size', { method: 'POST', body: Buffer.alloc(2 ** 19, 255) });
+  expect(await response.json()).toEqual([2 ** 19]);
+});
+
+test('a request that does not arrive in time gets 408', async () => {
+  const impatient = await start(100);
+  expect(await answerTo('GET /hea', impatient)).toMatch(/^HTTP\/1.1 408/);
+  expect(await answerTo(`POST /size ${end}Content-Length: 2\r\n\r\nx`, impatient)).toMatch(
+    /^HTTP\/1.1 408/,
+  );
+  impatient.close();
+});
+
+test('the connection after the 256th is closed', async () => {
+  const own = await start(30_000);
+  for (let count = 0; count < 256; count++)
+    await once(
+      connect(own.address).on('error', () => {}),
+      'connect',
+    );
+  await once(connect(own.address).resume(), 'close');
+  own.close();
+});
+
+test('a response that is not valid HTTP becomes a 500 and a warning', async () => {
+  const response = await request('/header?q=a%0D%0AX-Other:%201');
+  expect([response.status, response.headers.get('x-other')]).toEqual([500, null]);
+  expect(warnings).toEqual([expect.stringContaining('the adapter failed on GET /header')]);
+});
+
+test('the check against the description notices a wrong status and a wrong body', async () => {
+  await expect(request('/wrong/status')).rejects.toThrow('201 is not described');
+  await expect(request('/wrong/schema')).rejects.toThrow('{}');
+});

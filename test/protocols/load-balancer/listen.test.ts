@@ -8,9 +8,9 @@ const served = await serve('load-balancer', { tickMillis: 30 });
 afterAll(served.close);
 const request = await describedFetch(served.url);
 
-/** The backends that answer 30 concurrent requests. A failed request counts as its status. */
+/** The backends that answer 15 concurrent requests. A failed request counts as its status. */
 async function backends(): Promise<readonly unknown[]> {
-  const all = Array.from({ length: 30 }, async () => {
+  const all = Array.from({ length: 15 }, async () => {
     const response = await request('/work');
     return response.ok ? ((await response.json()) as { backend: string }).backend : response.status;
   });

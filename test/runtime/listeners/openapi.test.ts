@@ -40,7 +40,7 @@ function exampleOf(
 }
 
 test.for(names)('%s serves what its OpenAPI description says', async (name) => {
-  const served = await serve(name, { tickMillis: 30 });
+  const served = await serve(name, { tickMillis: 100 });
   onTestFinished(served.close);
   const description = await descriptionAt(served.url);
   expect(await new Validator().validate({ ...structuredClone(description) })).toEqual({

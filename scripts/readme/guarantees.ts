@@ -61,6 +61,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'range-partitioning': 'The key-value store is linearizable while ranges split, merge and move.',
     'consistent-hashing':
       'Only the keys of a joining or leaving node move, and the store stays linearizable meanwhile.',
+    'dns-load-balancing':
+      'A name never goes back to an older plan or to an empty record set, however long an enactor is delayed.',
     'load-balancer':
       'A request that is unsafe to retry runs at most once, and no request reaches a removed backend.',
     'primary-backup':

@@ -1,0 +1,89 @@
+/** DNS load balancing: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import type { Enactor } from '../../impl/dns-load-balancing/enactor.ts';
+import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
+import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
+import type { Zone } from '../../impl/dns-load-balancing/zone.ts';
+import { clusterOf, registered, replayed } from './cluster.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { monotonicRecords, stepProperties } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { dispensable, refineScope, settings } from './scopes.ts';
+import { soak } from './soak.ts';
+import { timedOf } from './timed.ts';
+import { settled, workload } from './workload.ts';
+
+function status(state: Enactor | Zone | Endpoint | object): string {
+  if ('plan' in state) return `has plan ${state.plan.generation}`;
+  if ('plans' in state) return `stores the plans ${[...state.plans.keys()].join(', ')}`;
+  if ('serving' in state) return state.serving ? 'is serving' : 'is not serving';
+  return 'is a client';
+}
+
+export const model = defineModel({
+  name: 'dns-load-balancing',
+  topic: 'Network load balancing',
+  book: ['18.1', '22'],
+  sources: [
+    'AWS, Summary of the Amazon DynamoDB Service Disruption in the Northern Virginia (US-EAST-1) Region, October 2025',
+    'RFC 1034, Domain Names: Concepts and Facilities',
+    'RFC 1794, DNS Support for Load Balancing',
+    'RFC 8305, Happy Eyeballs Version 2',
+  ],
+  configs: [
+    { file: 'MCDnsPlanEnactor.cfg', expect: ok(3026, 28_627, 27) },
+    { file: 'MCDnsPlanEnactorNames.cfg', expect: ok(3567, 26_801, 28) },
+    { file: 'MCDnsPlanEnactorLiveness.cfg', expect: ok(1184, 8675, 24) },
+    { file: 'MCDnsPlanEnactorRepair.cfg', expect: ok(611, 5502, 22) },
+    { file: 'MCDnsPlanEnactorDebugLateChange.cfg', expect: { violation: 'DebugLateChange' } },
+    { file: 'MCDnsPlanEnactorDebugStaleCache.cfg', expect: { violation: 'DebugStaleCache' } },
+  ],
+  mapping,
+  stepProperties,
+  timed: timedOf(replayed),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCDnsPlanEnactorReplay.cfg',
+    protocol: registered(replayed),
+    options: { network: 'copies' },
+    workload: workload(8),
+    faults: [...usualFaults, 'clock drift', 'pause'],
+    clock: { share: 0.5, delay: 2, drift: 0.05, pause: 40 },
+    settings,
+    survives: dispensable(replayed),
+    crashesMax: 4,
+    histories: 54,
+    eventsMax: 160,
+    settled,
+  },
+  refine: {
+    ...refineScope('MCDnsPlanEnactorRefine.cfg', { enactors: ['e1', 'e2'] }),
+    symmetric: [['e1', 'e2']],
+  },
+  refineAlso: [
+    {
+      ...refineScope('MCDnsPlanEnactorRefineCrash.cfg', {}),
+      faults: ['crash'],
+      crashesMax: 1,
+      crashable: ['e1', 'ns'],
+    },
+    refineScope('MCDnsPlanEnactorRefineClient.cfg', { clients: ['alice'] }, 1),
+    refineScope('MCDnsPlanEnactorRefineClientLarge.cfg', { clients: ['alice'], plansKept: 2 }),
+  ],
+  run: {
+    protocol: (servers?: number) => registered(settingsOf(clusterOf(3, servers ?? 3))),
+    workload: workload(Number.POSITIVE_INFINITY),
+    status,
+  },
+  condition: monotonicRecords(true),
+  evidence: {
+    operations: 100,
+    untaken: {},
+    effectiveFaults: { loss: 3, duplication: 3, crash: 3 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {},
+});

@@ -147,6 +147,7 @@ export const mapping = spec.mapping({
     deliver: delivered,
     timer: expired,
     input: expired,
+    restart: stutter,
     call({ node, event, after }) {
       const { name } = event.operation as Operation;
       return queried(after, node) === undefined ? stutter : ['Query', node, name];

@@ -5,6 +5,7 @@ import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
 import type { Zone } from '../../impl/dns-load-balancing/zone.ts';
 import { clusterOf, registered, replayed } from './cluster.ts';
+import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { monotonicRecords, stepProperties } from './properties.ts';
@@ -76,6 +77,7 @@ export const model = defineModel({
     protocol: (servers?: number) => registered(settingsOf(clusterOf(3, servers ?? 3))),
     workload: workload(Number.POSITIVE_INFINITY),
     status,
+    listen,
   },
   condition: monotonicRecords(true),
   evidence: {

@@ -1,7 +1,6 @@
 /** What clients can check in their histories, and the steps that the specification does not see: connections and records. */
 import {
   type Condition,
-  lastOperation,
   type RecordedOperation,
   type StepProperty,
   sameData,
@@ -95,7 +94,8 @@ export const stepProperties: readonly StepProperty[] = [
     'a call asks the name server, unless it connects to a cached name',
     ({ event }) => event.type === 'call',
     (step) => {
-      const { type, name } = lastOperation(step.world.history, step.node)?.operation as Operation;
+      const { type, name } = (step.event as { readonly operation?: unknown })
+        .operation as Operation;
       const isHit = type === 'connect' && step.before.cache.has(name);
       return isHit ? sent(step, 'Connect').length === 1 : sent(step, 'Question')[0]?.name === name;
     },

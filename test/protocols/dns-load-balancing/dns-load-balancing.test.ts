@@ -1,6 +1,14 @@
 /** The parts of DNS load balancing that no history of correct code reaches, and the strength of its client condition. */
-import { createWorld, played, type RecordedOperation, timer, work } from 'lockstep/model';
+
 import { expect, test } from 'vitest';
+import {
+  createWorld,
+  type FinishedRun,
+  played,
+  type RecordedOperation,
+  timer,
+  work,
+} from '../../../harness/model-api.ts';
 import { dnsLoadBalancing } from '../../../impl/dns-load-balancing/dns-load-balancing.ts';
 import { apply, recoverZone } from '../../../impl/dns-load-balancing/zone.ts';
 import { clusterOf, registered, replayed } from '../../../models/dns-load-balancing/cluster.ts';
@@ -8,6 +16,7 @@ import { monotonicRecords } from '../../../models/dns-load-balancing/properties.
 import { connect, resolve, setServing } from '../../../models/dns-load-balancing/workload.ts';
 
 const protocol = registered(replayed);
+const start = createWorld(protocol);
 const all = work(...protocol.nodes);
 const round = [all, timer('planner', 'check'), all];
 
@@ -20,7 +29,7 @@ test('the zone refuses a plan without addresses', () => {
 });
 
 test('a connection from the cache is not linearizable, which the condition allows', () => {
-  const world = played(createWorld(protocol), [
+  const moves = [
     ...round,
     resolve('alice'),
     all,
@@ -31,7 +40,8 @@ test('a connection from the cache is not linearizable, which the condition allow
     all,
     connect('alice'),
     all,
-  ]);
+  ];
+  const { world } = played(start, moves) as FinishedRun;
   expect(monotonicRecords(true).judge({ world, steps: [] })).toEqual({ verdict: 'ok' });
   expect(monotonicRecords(false).judge({ world, steps: [] })).toMatchObject({
     broken: 'NeverApplyOlder',
@@ -55,7 +65,7 @@ test.each([
     return: 2 * at + 1,
     ...(outcome && { outcome }),
   }));
-  const world = { ...createWorld(protocol), history };
+  const world = { ...start, history };
   expect(monotonicRecords(true).judge({ world, steps: [] })).toMatchObject({ broken });
 });
 

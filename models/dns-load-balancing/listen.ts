@@ -1,0 +1,50 @@
+/** The authoritative name server of `lockstep run dns-load-balancing --listen`, for the zone `example`. */
+import type { DnsResourceRecord, DnsResponse, ListenScope } from 'lockstep/model';
+import type { Operation } from '../../impl/dns-load-balancing/client.ts';
+import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
+import { type DnsRecord, isWithin } from '../../impl/dns-resolution/message.ts';
+import { clusterOf } from './cluster.ts';
+
+const zone = 'example';
+
+function soaOf({ ttl, serial }: DnsRecord): DnsResourceRecord {
+  const timers = { refresh: 3600, retry: 600, expire: 86_400, minimum: ttl };
+  const data = { mname: `ns.${zone}`, rname: `hostmaster.${zone}`, serial, ...timers };
+  return { name: zone, type: 'SOA', ttl, data };
+}
+
+function responseOf(type: string, records: readonly DnsRecord[]): DnsResponse {
+  const first = records[0] as DnsRecord;
+  const soa = soaOf(first);
+  const apex: DnsResourceRecord[] = [
+    soa,
+    { name: zone, type: 'NS', ttl: soa.ttl, data: `ns.${zone}` },
+  ];
+  const addresses = records.flatMap(({ name, ttl, content }): DnsResourceRecord[] =>
+    content.type === 'address' ? [{ name, ttl, type: 'A', data: content.value }] : [],
+  );
+  const all = first.name === zone ? apex : addresses;
+  const answers = all.filter((record) => type === 'ANY' || record.type === type);
+  if (answers.length > 0) return { code: 'NOERROR', answers };
+  return { code: all.length > 0 ? 'NOERROR' : 'NXDOMAIN', authorities: [soa] };
+}
+
+export const listen: ListenScope = {
+  protocol({ clients, servers = 3, tickMillis }) {
+    const cluster = clusterOf(3, servers);
+    const secondTicks = Math.ceil(1000 / tickMillis);
+    return dnsLoadBalancing({ ...cluster, clients: [...cluster.clients, ...clients], secondTicks });
+  },
+  adapter: {
+    type: 'dns',
+    role: 'authoritative',
+    examples: [['db.example'], ['+short', 'db.example']],
+    handle({ name, type }) {
+      if (!isWithin(name, zone)) return { code: 'REFUSED' };
+      return {
+        operation: { type: 'resolve', name } satisfies Operation,
+        ok: (records: readonly DnsRecord[]) => responseOf(type, records),
+      };
+    },
+  },
+};

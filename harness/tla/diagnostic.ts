@@ -83,3 +83,13 @@ export function evaluationFailure(error: unknown): EvaluationError {
     return new EvaluationError('a value is too large to store');
   throw error;
 }
+
+/** The result of an evaluation, or the EvaluationError that it throws. */
+export function orError<T>(compute: () => T): T | EvaluationError {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof EvaluationError) return error;
+    throw error;
+  }
+}

@@ -1,6 +1,6 @@
 /** The steps of Next that a WF or SF conjunct of the configuration's SPECIFICATION requires. */
 import type { Program } from './compile/program.ts';
-import { EvaluationError } from './diagnostic.ts';
+import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
 import { sourceText } from './source-text.ts';
 import type { Spec, State, Successor } from './spec.ts';
@@ -35,22 +35,35 @@ export function fairSuccessors(
     return mayHold(entries[index - 1] as () => boolean);
   });
   if (enabled.length === 0) return [];
-  return spec.successors(state).filter(({ action, state: next }) => {
+  const { successors, error } = enumerableSuccessors(spec, state);
+  const fair = successors.filter(({ action, state: next }) => {
     if (!isSelected(action) || next.every((value, i) => value === state[i])) return false;
     program.load(codes, 0);
     program.loadNext(Int32Array.from(next, codeOf), 0);
     return enabled.some((isTaken) => isTaken());
   });
+  if (fair.length === 0 && error !== undefined) throw error;
+  return fair;
+}
+
+/** If Next cannot be enumerated, as with `\E time \in Nat`, the successors of those actions that can, and the error. */
+function enumerableSuccessors(
+  spec: Spec,
+  state: State,
+): { readonly successors: readonly Successor[]; readonly error?: EvaluationError } {
+  const whole = orError(() => spec.successors(state));
+  if (!(whole instanceof EvaluationError)) return { successors: whole };
+  const successors = spec.steps.flatMap((action) => {
+    const open = spec.actions.get(action)?.parameters.map(() => undefined) ?? [];
+    const own = orError(() => spec.inferredSuccessors(action, open, state));
+    return own instanceof EvaluationError ? [] : own;
+  });
+  return { successors, error: whole };
 }
 
 /** ENABLED may have no value for an action that leaves variables open, although its steps can be tested. */
 function mayHold(isEnabled: () => boolean): boolean {
-  try {
-    return isEnabled();
-  } catch (error) {
-    if (error instanceof EvaluationError) return true;
-    throw error;
-  }
+  return orError(isEnabled) !== false;
 }
 
 /** The entries are pairs: whether a condition is enabled, and whether it is taken. */

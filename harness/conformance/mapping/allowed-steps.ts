@@ -3,7 +3,7 @@
  * `A(args) /\ [Next]_vars`, where Next is the next-state relation of the configuration. The action alone is not enough,
  * because Next may lack it, guard it or bound its arguments, and model checking has explored only the steps of Next.
  */
-import { EvaluationError } from '../../tla/diagnostic.ts';
+import { EvaluationError, orError } from '../../tla/diagnostic.ts';
 import type { Falsehood, Spec, State } from '../../tla/spec.ts';
 import type { Value } from '../../tla/values/value.ts';
 
@@ -68,13 +68,4 @@ export function describeFalsehood({ text, inNext, path }: Falsehood, action: str
   if (inNext === 'missing') return `${formula} has no disjunct for ${action}`;
   const where = inNext === undefined ? '' : ` in ${path[0]?.name ?? 'the next-state relation'}`;
   return `${formula} is false${where}`;
-}
-
-function orError<T>(compute: () => T): T | EvaluationError {
-  try {
-    return compute();
-  } catch (error) {
-    if (error instanceof EvaluationError) return error;
-    throw error;
-  }
 }

@@ -1,0 +1,36 @@
+/** The fair steps of a specification whose Next cannot be enumerated as a whole. */
+import { beforeAll, expect, test } from 'vitest';
+import { grammarFiles } from '../../../harness/files.ts';
+import { EvaluationError } from '../../../harness/tla/diagnostic.ts';
+import { loadSpec } from '../../../harness/tla/engine.ts';
+import { fairSuccessors } from '../../../harness/tla/fair-steps.ts';
+import { memoryResolver } from '../../../harness/tla/resolver.ts';
+import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
+
+beforeAll(() => loadGrammar(grammarFiles));
+
+function fairActions(isFair: string) {
+  const text = `---- MODULE Clock ----
+EXTENDS Naturals
+VARIABLES now, done
+Tick(time) == time > now /\\ now' = time /\\ UNCHANGED done
+Finish(n) == n \\notin done /\\ done' = done \\cup {n} /\\ UNCHANGED now
+Next == (\\E time \\in Nat : Tick(time)) \\/ \\E n \\in 1..2 : Finish(n)
+Spec == now = 0 /\\ done = {} /\\ [][Next]_<<now, done>> /\\ WF_<<now, done>>(${isFair})
+====`;
+  const spec = loadSpec({
+    resolver: memoryResolver({ 'Clock.tla': text }),
+    specPath: 'Clock.tla',
+    config: { text: 'SPECIFICATION Spec', file: 'Clock.cfg' },
+  });
+  const [state = []] = spec.initialStates();
+  return fairSuccessors(spec, state, () => true).map(({ action, args }) => [action, ...args]);
+}
+
+test('a fair action is found beside one with an infinite domain', () => {
+  expect(fairActions('Finish(2)')).toEqual([['Finish', 2]]);
+});
+
+test('a fair action with an infinite domain is an error, and not an empty list', () => {
+  expect(() => fairActions('Tick(5)')).toThrow(EvaluationError);
+});

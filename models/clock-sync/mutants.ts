@@ -76,4 +76,16 @@ export const mutants: readonly Mutant[] = [
     source: 'a timer that is not set again: the interval widens for ever',
     code: [patch(file('clock'), 'poll', ', setTimer(pollTimer, ticks)', '')],
   },
+  {
+    name: 'a clock that was once synchronized always polls at the long period',
+    source: 'after its servers have disagreed, calls fail until the next regular poll',
+    code: [
+      patch(
+        file('clock'),
+        'poll',
+        'read(settings, clock, monotonic) !== undefined',
+        'clock.slew !== null',
+      ),
+    ],
+  },
 ];

@@ -8,7 +8,7 @@ import {
   timeOf,
 } from 'lockstep/model';
 import type { Output } from '../../impl/clock-sync/client.ts';
-import { type Clock, read } from '../../impl/clock-sync/clock.ts';
+import { type Clock, poll, read } from '../../impl/clock-sync/clock.ts';
 import type { Message } from '../../impl/clock-sync/message.ts';
 import type { Calibrate, TimeServer } from '../../impl/clock-sync/server.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
@@ -55,6 +55,22 @@ export const stepProperties: readonly StepProperty[] = [
       const outcome = outcomeIn(step);
       if (reading === undefined) return outcome?.type === 'fail';
       return sameData(outcome, { type: 'ok', output: { ...reading, epoch: before.epoch } });
+    },
+  ),
+  // Histories keep the bound on falsetickers, so no clock in them loses its majority. This tries it on the states that they reach.
+  stepProperty<Clock>(
+    'a clock whose servers had stopped agreeing would give no reading, and poll at the retry period',
+    (step) => sent(step, 'TimeRequest').length > 0 && step.after.samples.size > 1,
+    ({ world, node, after }) => {
+      const [settings, { monotonic }] = [settingsOf(world), timeOf(world, node)];
+      const apart = [...after.samples].map(
+        ([server, sample], index) => [server, { ...sample, offset: index * 1e9 }] as const,
+      );
+      const clock = { ...after, samples: new Map(apart) };
+      const timer = poll(settings, clock, monotonic).effects.find((one) => 'ticks' in one);
+      return (
+        read(settings, clock, monotonic) === undefined && timer?.ticks === settings.pollRetryTicks
+      );
     },
   ),
   stepProperty<TimeServer>(

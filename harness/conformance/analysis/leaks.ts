@@ -31,8 +31,8 @@ export interface Leaks {
 
 /** In phases. Each doubles the one before, and so does the increase of a part that leaks. */
 const lengths = [2, 4, 8];
-/** A smaller last increase is taken for noise, such as longer numbers in names. */
-const increaseBytesMin = 200;
+/** A smaller first increase is taken for noise, such as longer numbers in names. */
+const increaseBytesMin = 100;
 
 type Parts = Readonly<Record<GrowingPart['place'], ReadonlyMap<string, number>>>;
 
@@ -49,7 +49,7 @@ export function analyzeLeaks(plan: Plan): Leaks {
 }
 
 function growsSteadily([short = 0, middle = 0, long = 0]: readonly number[]): boolean {
-  return middle > short && long - middle >= Math.max(increaseBytesMin, 1.25 * (middle - short));
+  return middle - short >= increaseBytesMin && long - middle >= 1.25 * (middle - short);
 }
 
 function restAfter(plan: Plan, length: number): { readonly rest: Rest; readonly parts: Parts } {

@@ -10,7 +10,7 @@ import type { World } from '../../simulation/world.ts';
 import type { Model } from '../model.ts';
 import { planOf, resolved } from '../soak/plan.ts';
 import type { TimedProperty } from '../timed/timed-property.ts';
-import { differs, type Occurrence, type SampledRun, timerKind } from './sample.ts';
+import { differs, type Occurrence, type SampledRun, spread, timerKind } from './sample.ts';
 import { hasFields, isRecord, pathBelow, roleOf } from './state-fields.ts';
 
 type Properties = Required<Pick<Model, 'invariants' | 'stepProperties' | 'timed'>>;
@@ -38,6 +38,9 @@ function propertiesOf(model: Model): Properties {
 /** The fields that were read, by role. `whole` has those that were enumerated, as a comparison or a copy does. */
 export type Reads = Map<string, { readonly named: Set<string>; readonly whole: Set<string> }>;
 
+/** The steps of a run after which the invariants are watched. One that reads a whole state is slow through a proxy. */
+const invariantStepsMax = 150;
+
 /** Runs all properties on the steps of a run, and adds what they read. */
 export function addReads(reads: Reads, { model, initial, steps }: SampledRun): void {
   const { invariants, stepProperties, timed } = propertiesOf(model);
@@ -48,6 +51,7 @@ export function addReads(reads: Reads, { model, initial, steps }: SampledRun): v
     return watch(world.nodes.get(node)?.state, '', { ...own, nodes: initial.protocol.nodes });
   };
   const observers = timed.map(({ observe }) => observe(new Map(), { reportsDisturbances: true }));
+  const sampled = new Set(spread(steps, invariantStepsMax));
   for (const step of steps) {
     const { node, event, effects, before, after } = step;
     if (!after.nodes.has(node)) continue;
@@ -67,7 +71,7 @@ export function addReads(reads: Reads, { model, initial, steps }: SampledRun): v
     });
     for (const observer of observers) ignoringErrors(() => observer.step(view()));
     if (after.nodes.get(node)?.up !== true) continue;
-    for (const { violation } of invariants)
+    for (const { violation } of sampled.has(step) ? invariants : [])
       ignoringErrors(() => violation(watched(after, node), node));
     if (!isHandled(step)) continue;
     for (const { appliesTo, holds } of stepProperties)

@@ -7,7 +7,7 @@ import type { Operation } from '../../impl/circuit-breaker/message.ts';
 import { sceneOf, sent } from './scene.ts';
 
 export const honestBreaker: Condition = {
-  name: 'what an honest breaker tells',
+  name: 'accurate, with rejections only after failures',
   judge({ world }) {
     for (const entry of world.history) {
       const verdict = judgeEntry(world, entry);

@@ -8,7 +8,7 @@ import { checksumOf, noBytes, type Transferred } from '../../impl/congestion-con
 import { type Flow, inflight } from '../../impl/congestion-control/sender.ts';
 
 export const carefulTransfers: Condition = {
-  name: 'careful transfers',
+  name: 'intact transfers within the congestion window',
   judge({ world, steps }: FinishedRun) {
     const words = wrongChecksum(world.history) ?? wrongWindow(steps);
     if (words === undefined) return { verdict: 'ok' };

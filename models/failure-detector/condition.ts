@@ -17,7 +17,7 @@ function refutationBeats(group: number): number {
 }
 
 export const honestDetectors: Condition = {
-  name: 'what honest detectors tell',
+  name: 'complete and eventually accurate',
   judge({ world, steps }) {
     const found = wrongAnswer(world) ?? wrongInTime(steps);
     return found === undefined ? { verdict: 'ok' } : { verdict: 'violation', ...found };

@@ -7,7 +7,7 @@ import { hybridClockAstray } from './near-real-time.ts';
 /** `driftMax`: what processes are configured with. */
 export function lockByTickets(driftMax: number): Condition {
   return {
-    name: 'a lock by tickets',
+    name: 'mutually exclusive, in timestamp order',
     judge: (run) =>
       twoInside(run) ??
       ticketOutOfOrder(run) ??

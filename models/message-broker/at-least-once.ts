@@ -16,7 +16,7 @@ import { groupOf, isSame, logOf, processedIn, type Told, tellOn, told, type Wron
 import { limits } from './scopes.ts';
 
 export const atLeastOnce: Condition = {
-  name: 'at least once, in order, in turns',
+  name: 'at least once, in order per group, and fair',
   judge: ({ world }) =>
     verdictOf(
       notInOnePlace(world) ?? reordered(world) ?? wrongStep(world) ?? unfairTurn(logOf(world)),

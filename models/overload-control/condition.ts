@@ -18,7 +18,7 @@ import { atTheDoor } from './admissions.ts';
 import { doneIn, lineMax } from './scopes.ts';
 
 export const answered: Condition = {
-  name: 'answers that are true and in time, from a door that keeps order',
+  name: 'at most once, timely, and shed by priority',
   judge({ world, steps }): ConditionVerdict {
     const wrong =
       world.history

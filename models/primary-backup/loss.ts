@@ -4,7 +4,7 @@ import type { Entry } from '../../impl/primary-backup/message.ts';
 import { diskOf, epochsOf, replicasOf, sent } from './disk.ts';
 
 export const lossWithinLag: Condition = {
-  name: 'a loss within the lag that was told',
+  name: 'within the reported replication lag',
   // It looks at what was sent.
   needsSteps: true,
   judge({ world }) {
@@ -14,7 +14,7 @@ export const lossWithinLag: Condition = {
       const left = inCommon(logs[epoch - 1] ?? [], newest);
       if (left >= position - answer.lag) continue;
       const words = `${dest} was answered at position ${position} with a lag of ${answer.lag}, and ${left} entries are left`;
-      return { verdict: 'violation', broken: 'a loss within the lag that was told', words };
+      return { verdict: 'violation', broken: 'within the reported replication lag', words };
     }
     return { verdict: 'ok' };
   },

@@ -10,7 +10,7 @@ import type { Answered } from '../../impl/primary-backup/message.ts';
 
 /** A key-value store, and each answer says that it is safe. */
 export const safeStore: SequentialObject<KvState, KvInput, Answered> = {
-  name: 'kv that loses nothing',
+  name: 'kv without loss in a failover',
   initial: kv.initial,
   apply: (state, input) =>
     kv.apply(state, input).map(({ state: next, output: value }) => ({

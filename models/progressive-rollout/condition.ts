@@ -58,7 +58,7 @@ function isTaken(one: Seen, other: Seen): boolean {
 }
 
 export const keptPromises: Condition = {
-  name: 'one answer for each user, and no failing version beyond its wave',
+  name: 'sticky per user, with a failing version confined to its wave',
   judge({ world }) {
     const seen = world.history.flatMap(pageIn);
     const mixed = seen.find(isMixed);

@@ -4,7 +4,7 @@ import { judgeLevel, promised } from './guarantees.ts';
 import { levels } from './workload.ts';
 
 export const eachLevel: Condition = {
-  name: 'what its levels guarantee',
+  name: 'consistent at the level of each read',
   judge({ world, steps }) {
     // In a simulated run without a clock, timers fire at any time, so drift is unbounded.
     const hasClocks = world.clock !== undefined || steps.length === 0;

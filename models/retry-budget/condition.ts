@@ -10,7 +10,7 @@ import { doneBy, retryCost, serversIn, triesMadeIn } from './scopes.ts';
 type Wrong = readonly [broken: string, words: string];
 
 export const answered: Condition = {
-  name: 'calls that end once, and are done as often as they may be',
+  name: 'within the retry budget and deadline',
   judge({ world, steps }) {
     const wrong = [
       ...world.history.flatMap((entry) => wronglyAnswered(world, entry)),

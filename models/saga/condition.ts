@@ -27,7 +27,7 @@ interface Sight {
 
 /** At any time; that nothing stays held is for `settled` to say. */
 export const wholeTrips: Condition = {
-  name: 'whole trips, each booked once',
+  name: 'atomic, with each step applied once',
   judge({ world }) {
     const { history } = world;
     const sights = [...history.flatMap(sightIn), ...books(world)];

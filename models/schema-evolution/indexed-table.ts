@@ -5,7 +5,7 @@ import type { Operation, Output } from '../../impl/schema-evolution/message.ts';
 type Rows = ReadonlyMap<string, string>;
 
 export const indexedTable: SequentialObject<Rows, Operation, Output> = {
-  name: 'a table in which every query finds exactly the rows that there are',
+  name: 'table with an index',
   initial: new Map(),
   apply(rows, operation) {
     switch (operation.type) {

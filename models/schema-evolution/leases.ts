@@ -13,7 +13,7 @@ const clocks: Clocks = {
 };
 
 export const leasesKept: Condition = {
-  name: 'a store that takes a version for a whole lease',
+  name: 'accepted throughout a schema lease',
   needsSteps: true,
   judge({ steps }) {
     for (const [to, step] of steps.entries()) {

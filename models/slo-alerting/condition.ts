@@ -38,7 +38,7 @@ const answerOf = ({ outcome }: RecordedOperation) =>
   (outcome as { readonly output: Answer }).output;
 
 export const counted: Condition = {
-  name: 'all that was flushed, counted once',
+  name: 'counted exactly once',
   judge({ world }) {
     const asked = world.history.filter(isAsked);
     const all = countsIn(world);

@@ -17,7 +17,7 @@ const promised: Readonly<Record<Mode, LevelName>> = {
 /** Judges by the level that belongs to the mode; for a separation, by another one. */
 export function isolation(levels: Readonly<Record<Mode, LevelName>> = promised): Condition {
   return {
-    name: 'isolation',
+    name: 'isolated at the configured level',
     judge({ world }) {
       const mode = modeOf(world);
       if (mode === undefined) return { verdict: 'ok' };

@@ -25,7 +25,7 @@ interface Session {
 }
 
 export const byteStreams: Condition = {
-  name: 'streams of bytes',
+  name: 'reliable, ordered byte streams',
   judge({ world }) {
     const sessions = sessionsIn(world.history);
     const wrong = sessions.find((reader) => !sessions.some((writer) => explains(writer, reader)));

@@ -13,7 +13,7 @@ const guaranteed = {
 /** By default the level is the one that the store guarantees. */
 export function isolation(level?: LevelName): Condition {
   return {
-    name: 'isolation',
+    name: 'isolated at the configured level',
     judge({ world }) {
       const store = world.nodes.get(storeName)?.state as Store | undefined;
       const { keys, isolation } = settingOf(world);

@@ -22,7 +22,6 @@ OneKey == {Txn("a#1", {}, {1}), Txn("b#1", {1}, {})}
 
 AnyRequest ==
     [id : STRING, reads : SUBSET Key, writes : SUBSET Key, stale : Nat]
-AnyTime == 0..100000000
 
 \* Reachable: a commit is decided, and a shard has not applied it yet.
 DebugInDoubt == ~(committed # {} /\ resolved # {} /\ prepared # {})

@@ -31,6 +31,8 @@ export async function openListener(
   const { name: title, run } = cluster.model;
   if (run?.listen === undefined) throw new TypeError(`${title} has no adapter`);
   const { adapter, setup = [] } = run.listen;
+  // A node that is still starting would make the first requests time out.
+  await cluster.seen();
   const clients = poolOf(cluster);
   for (const { node, operation } of options.isNew ? setup : []) {
     const result = await clients.call(operation, [node]);

@@ -10,7 +10,7 @@ import { openNode, type Ports, type RealNode } from '../../impl/runtime/node.ts'
 import { commandErrorOf } from '../command/command-error.ts';
 import { type LocatedModel, locateModel } from '../models/located-model.ts';
 import { type FaultyDisk, faultyDisk } from './faulty-disk.ts';
-import { type ListenSettings, protocolToServe } from './listen-scope.ts';
+import { type ListenSettings, listenerClients, protocolToServe } from './listen-scope.ts';
 import { type FaultCounts, type FaultRates, networkFaultInjector } from './network-faults.ts';
 import { mayLoseDisk, withinBounds } from './run-scope.ts';
 import { previewOf } from './state-preview.ts';
@@ -153,6 +153,8 @@ class NodeHost {
     const disk: FaultyDisk | undefined = hasFaultyDisk ? faultyDisk() : undefined;
     const { faults } = model.replay;
     this.#breakDisk = () => disk?.breakNext(faults.includes('failed sync') ? 'any' : 'records');
+    // The other nodes check each other's disks. Recording them in every client of the listener would take hundreds of syncs.
+    const isListenerClient = listening !== undefined && listenerClients.includes(settings.self);
     this.#node = await openNode({
       ...settings,
       ...(disk && { calls: disk.calls }),
@@ -165,7 +167,8 @@ class NodeHost {
       departures: networkFaults.departures,
       isDatagram: networkFaults.isDatagram,
       onLost: networkFaults.dropped,
-      mayLoseDisk: (peer) => mayLoseDisk(model, peer, settings.listen === undefined),
+      mayLoseDisk: (peer) =>
+        isListenerClient || mayLoseDisk(model, peer, settings.listen === undefined),
       onWarning: (text) => this.#sendReport({ kind: 'warning', text }),
       onHalt: (reason) => this.#sendReport({ kind: 'halted', reason }),
     });

@@ -67,6 +67,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'A request that is unsafe to retry runs at most once, and no request reaches a removed backend.',
     'primary-backup':
       'With synchronous or semi-synchronous replication, acknowledged writes survive a failover.',
+    'config-distribution':
+      'A proxy serves a whole, valid, published version, never goes back, and keeps serving while the control plane is down.',
     'live-migration':
       'Each key stays linearizable during the migration, which is reversible until its last step.',
     'lease-cache': 'A read that starts after a write has returned never sees an older value.',

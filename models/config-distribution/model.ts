@@ -1,0 +1,114 @@
+/** Configuration distribution: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
+import type { ControlPlane } from '../../impl/config-distribution/control-plane.ts';
+import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
+import type { Store } from '../../impl/config-distribution/store.ts';
+import { effectiveConfigs } from './condition.ts';
+import { equivalents } from './equivalents.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { stepPropertiesOf } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { scheduleMapping } from './schedule-mapping.ts';
+import { type Cluster, clusterOf, protocolFor, replayed } from './scopes.ts';
+import { settings, survivesOf } from './settings.ts';
+import { soak } from './soak.ts';
+import { delayTicks, timedOf } from './timed.ts';
+import { goodBadGood, goodGood, scripted, settled, workload } from './workload.ts';
+
+function refined(name: string, changes: Partial<Cluster>) {
+  const small = { stores: ['s1'], proxies: ['p1'], keys: ['x', 'y'], entriesMax: 1 };
+  return {
+    config: `MCConfigDistribution${name}.cfg`,
+    protocol: protocolFor({ ...replayed, ...small, snapshotBytes: 64, ...changes }),
+    options: { network: 'set' },
+    faults: [],
+    crashesMax: 0,
+    worldsMax: 50_000,
+  } as const;
+}
+
+const real: Cluster = { ...replayed, snapshotBytes: 1_024, uploadTicks: 10, pollTicks: 15 };
+
+function status(state: ControlPlane | Store | ProxyState): string {
+  if ('published' in state) return `has published version ${state.published.version}`;
+  if (!('applied' in state)) return `stores version ${state.stored?.version ?? 0}`;
+  const { applied, seen } = state;
+  const rejected = seen.version > applied.version ? `, has rejected ${seen.version}` : '';
+  return `serves version ${applied.version}${rejected}`;
+}
+
+export const model = defineModel({
+  name: 'config-distribution',
+  topic: 'Control planes and data planes',
+  book: ['22', '22.1', '28.4'],
+  sources: [
+    "MacCárthaigh, Reliability, constant work, and a good cup of coffee, Amazon Builders' Library",
+    "Magerramov, Avoiding overload in distributed systems by putting the smaller service in control, Amazon Builders' Library",
+    "Weiss and Furr, Static stability using Availability Zones, Amazon Builders' Library",
+  ],
+  configs: [
+    { file: 'MCConfigDistribution.cfg', expect: ok(483, 3162, 16) },
+    { file: 'MCConfigDistributionFaults.cfg', expect: ok(1818, 10_641, 19) },
+    { file: 'MCConfigDistributionDeltas.cfg', expect: ok(3445, 14_904, 13) },
+    { file: 'MCConfigDistributionLiveness.cfg', expect: ok(995, 4611, 15) },
+    { file: 'MCConfigDistributionDebugRejected.cfg', expect: { violation: 'DebugRejected' } },
+    { file: 'MCConfigDistributionDebugDisagree.cfg', expect: { violation: 'DebugDisagree' } },
+    { file: 'MCSchedule.cfg', expect: ok(2058, 10_612, 15) },
+    { file: 'MCScheduleDebugCollision.cfg', expect: { violation: 'DebugCollision' } },
+  ],
+  mapping,
+  mappings: [{ mapping: scheduleMapping, config: 'MCScheduleReplay.cfg' }],
+  stepProperties: stepPropertiesOf(({ world }) => clusterOf(world)),
+  timed: timedOf(replayed),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCConfigDistributionReplay.cfg',
+    protocol: protocolFor(replayed),
+    options: { network: 'copies' },
+    workload: workload(6),
+    faults: usualFaults,
+    clock: { share: 0.4, delay: delayTicks },
+    settings,
+    survives: survivesOf(replayed),
+    crashesMax: 6,
+    histories: 40,
+    eventsMax: 90,
+    settled,
+  },
+  refine: { ...refined('Refine', { stores: ['s1', 's2'] }), workload: scripted(goodGood) },
+  refineAlso: [
+    {
+      ...refined('RefineRestart', {}),
+      workload: scripted(goodBadGood.slice(0, 2)),
+      faults: ['crash'],
+      crashesMax: 2,
+    },
+    { ...refined('RefineCorrupt', {}), workload: scripted(goodGood, 1) },
+    { ...refined('RefineDeltas', { mode: 'deltas' }), workload: scripted(goodBadGood) },
+  ],
+  run: {
+    protocol: (servers?: number) =>
+      configDistribution({ ...real, stores: nodeNames('s', servers ?? 2) }),
+    workload: workload(Number.POSITIVE_INFINITY, real),
+    status,
+  },
+  condition: effectiveConfigs(replayed),
+  evidence: {
+    operations: 200,
+    untaken: {},
+    effectiveFaults: {
+      loss: 5,
+      duplication: 5,
+      reordering: 2,
+      partition: 5,
+      crash: 3,
+      'crash in the middle of a step': 5,
+    },
+  },
+  scenarios,
+  mutants,
+  equivalents,
+});

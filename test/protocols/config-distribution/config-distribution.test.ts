@@ -1,0 +1,134 @@
+/** The snapshot file against its definition, the options, the load of a large fleet, and the condition on clients' histories. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { played, work } from '../../../harness/conformance/moves.ts';
+import { nodeNames } from '../../../harness/conformance/node-names.ts';
+import type { Event } from '../../../harness/simulation/event.ts';
+import { createWorld } from '../../../harness/simulation/start.ts';
+import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
+import { nextConfig, noConfig } from '../../../impl/config-distribution/config.ts';
+import { configDistribution } from '../../../impl/config-distribution/config-distribution.ts';
+import { writeSnapshot } from '../../../impl/config-distribution/control-plane.ts';
+import { distributionSettings } from '../../../impl/config-distribution/options.ts';
+import { restart } from '../../../impl/config-distribution/proxy.ts';
+import { decodeSnapshot, encodeSnapshot } from '../../../impl/config-distribution/snapshot.ts';
+import type { Outcome } from '../../../impl/protocol.ts';
+import { effectiveConfigs } from '../../../models/config-distribution/condition.ts';
+import { replayed } from '../../../models/config-distribution/scopes.ts';
+import { publish, read } from '../../../models/config-distribution/workload.ts';
+
+const seeded = { seed: 42, numRuns: 200 };
+const nodes = { control: 'control', stores: ['s1'], proxies: ['p1'] };
+
+const text = fc.oneof(
+  fc.string({ unit: 'binary', maxLength: 6 }),
+  fc.constantFrom('__proto__', '\ud800', ' '),
+);
+const configs = fc
+  .array(fc.tuple(text, text), { maxLength: 5 })
+  .map((changes) => nextConfig(noConfig, changes));
+
+test('a snapshot has exactly its size and gives its configuration back, or does not fit', () => {
+  const property = fc.property(configs, fc.integer({ min: -2, max: 40 }), (config, spare) => {
+    const bytes = 8 + Buffer.byteLength(JSON.stringify([1, [...config.entries]])) + spare;
+    const file = encodeSnapshot(config, bytes);
+    const found = file && [Buffer.byteLength(file), decodeSnapshot(file)];
+    expect(found).toEqual(spare < 0 ? undefined : [bytes, config]);
+  });
+  fc.assert(property, seeded);
+});
+
+test('a file that is truncated, or changed in one place, is refused', () => {
+  const property = fc.property(configs, fc.nat(), (config, position) => {
+    const file = encodeSnapshot(config, 512) as string;
+    const at = position % file.length;
+    const changed = file.slice(0, at) + (file[at] === '7' ? '8' : '7') + file.slice(at + 1);
+    expect([file.slice(0, at), changed].map(decodeSnapshot)).toEqual([undefined, undefined]);
+  });
+  fc.assert(property, seeded);
+});
+
+test('the defaults are the documented ones, and an option out of range is refused by name', () => {
+  const limits = { snapshotBytes: 4_096, entriesMax: 200, uploadTicks: 40, pollTicks: 50 };
+  expect(distributionSettings(nodes)).toEqual({ ...nodes, ...limits, mode: 'snapshots' });
+  for (const name of Object.keys(limits))
+    expect(() => configDistribution({ ...nodes, [name]: 0 })).toThrow(name);
+  expect(() => configDistribution({ ...nodes, stores: [] })).toThrow('stores');
+  expect(() => configDistribution({ ...nodes, snapshotBytes: 2 ** 20 })).not.toThrow();
+  expect(() => configDistribution({ ...nodes, snapshotBytes: 2 ** 20 + 1 })).toThrow('at most');
+});
+
+test('a control plane whose snapshots were made too small uploads nothing, and keeps running', () => {
+  const settings = distributionSettings({ ...nodes, snapshotBytes: 16 });
+  const published = nextConfig(noConfig, [['key', 'value']]);
+  expect(writeSnapshot(settings, { published }).effects).toEqual([
+    { kind: 'setTimer', timer: 'upload', ticks: 40 },
+  ]);
+});
+
+test('1,000 proxies that restart together send each of 2 stores 10 polls in every tick', () => {
+  const proxies = nodeNames('p', 1_000);
+  const settings = distributionSettings({ ...nodes, stores: ['s1', 's2'], proxies });
+  const load = new Map<string, number>();
+  for (const proxy of proxies) {
+    const { state, effects } = restart(settings, proxy, []);
+    const key = JSON.stringify([state.nextStore, effects]);
+    load.set(key, (load.get(key) ?? 0) + 1);
+  }
+  expect([...load.values()]).toEqual(Array(100).fill(10));
+});
+
+const fire = (node: string, timer: string): Event => ({ type: 'timer', node, timer });
+const deliverAll = work('control', ...replayed.stores, ...replayed.proxies);
+
+function run(mode: 'snapshots' | 'deltas', moves: Parameters<typeof played>[1]): World {
+  const result = played(createWorld(configDistribution({ ...replayed, mode })), moves);
+  if (typeof result === 'string') throw new Error(result);
+  return result.world;
+}
+
+test('a burst of 20 changes costs 2 messages with snapshots, and 62 with deltas', () => {
+  const burst = Array.from({ length: 20 }, (_, number) => publish(['x', `v${number}`]));
+  const sent = (mode: 'snapshots' | 'deltas') =>
+    run(mode, [...burst, fire('control', 'upload')]).network.inFlight.length;
+  expect([sent('snapshots'), sent('deltas')]).toEqual([2, 62]);
+});
+
+test('reads are not linearizable: a later read at another proxy may be older', () => {
+  const distribute = (value: string, proxy: string) => [
+    publish(['x', value]),
+    fire('control', 'upload'),
+    fire(proxy, 'poll'),
+    deliverAll,
+  ];
+  const moves = [...distribute('a', 'p1'), ...distribute('b', 'p2')];
+  const world = run('snapshots', [...moves, read('p2', 'x'), read('p1', 'x')]);
+  expect(world.history.slice(2).map(({ outcome }) => outcome)).toMatchObject([
+    { output: { values: ['b'] } },
+    { output: { values: ['a'] } },
+  ]);
+  expect(effectiveConfigs(replayed).judge({ world, steps: [] })).toEqual({ verdict: 'ok' });
+});
+
+const ok = (output: unknown): Outcome => ({ type: 'ok', output });
+const served = (version: number, value: string) => ok({ version, values: [value] });
+
+test.each([
+  ['VersionMonotone', [served(2, 'b'), served(1, 'a')]],
+  ['NoTornSnapshot', [served(2, 'a')]],
+  ['BadConfigNeverApplied', [served(3, '')]],
+  ['StaticStability', [served(1, 'a'), { type: 'fail', reason: 'no configuration yet' }]],
+] as const)('the condition reports %s', (broken, outcomes) => {
+  const publications = ['a', 'b', ''].map((value, at) => ({
+    process: 'control',
+    operation: { type: 'publish', changes: [['x', value]] },
+    outcome: ok(at + 1),
+  }));
+  const operation = { type: 'read', keys: ['x'] };
+  const reads = outcomes.map((outcome) => ({ process: 'p1', operation, outcome }));
+  const history = [...publications, ...reads].map(
+    (one, at): RecordedOperation => ({ ...one, invoke: 2 * at, return: 2 * at + 1 }),
+  );
+  const world = { ...run('snapshots', []), history };
+  expect(effectiveConfigs(replayed).judge({ world, steps: [] })).toMatchObject({ broken });
+});

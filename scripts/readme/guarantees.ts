@@ -82,6 +82,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Queue length and queueing time are bounded, and the lowest priority is shed first.',
     'rate-limiter':
       'In any interval, all limiters together admit at most the rate plus a fixed burst.',
+    'merge-queue':
+      'Every commit of main passes the tests, and an approved change lands at most once, in order.',
     'progressive-rollout':
       'A version that fails in one wave reaches no later wave, and is rolled back.',
     'slo-alerting':

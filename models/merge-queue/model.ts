@@ -1,0 +1,71 @@
+/** The merge queue: what is checked, the expected results, and the evidence that a run must give. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import type { Queue } from '../../impl/merge-queue/builds.ts';
+import { greenMain } from './condition.ts';
+import { refine, refineAlso } from './exhaustive.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { stepProperties } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { clusterOf, fixed, settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { timedFor } from './timed.ts';
+import { settled, workload } from './workload.ts';
+
+export const model = defineModel({
+  name: 'merge-queue',
+  topic: 'Continuous delivery and deployment',
+  book: ['30', '30.1'],
+  sources: [
+    'Hoare, The Not Rocket Science Rule of Software Engineering, 2014',
+    'Ananthanarayanan et al., Keeping Master Green at Scale, EuroSys 2019',
+    'Zuul, Project Gating',
+  ],
+  configs: [
+    { file: 'MCMergeQueue.cfg', expect: ok(579, 1577, 30) },
+    { file: 'MCMergeQueueReview.cfg', expect: ok(1955, 5104, 19) },
+    { file: 'MCMergeQueueFlaky.cfg', expect: ok(325, 1072, 17) },
+    { file: 'MCMergeQueueLiveness.cfg', expect: ok(559, 1327, 25) },
+    { file: 'MCMergeQueueDebugSpeculation.cfg', expect: { violation: 'DebugSpeculation' } },
+    { file: 'MCMergeQueueDebugCrashAfterPush.cfg', expect: { violation: 'DebugCrashAfterPush' } },
+    { file: 'MCMergeQueueBrokenFalsePass.cfg', expect: { violation: 'MainAlwaysGreenInv' } },
+  ],
+  mapping,
+  stepProperties,
+  timed: timedFor(fixed),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCMergeQueueReplay.cfg',
+    protocol: clusterOf(fixed),
+    options: { network: 'copies' },
+    workload: workload(16),
+    faults: usualFaults,
+    clock: { share: 0.25 },
+    settings,
+    survives: [['ci1'], ['ci2']],
+    crashesMax: 4,
+    histories: 24,
+    eventsMax: 200,
+    settled,
+  },
+  refine,
+  refineAlso,
+  run: {
+    protocol: (runners?: number) => clusterOf({ ...fixed, runners: runners ?? fixed.runners }),
+    workload: workload(Number.POSITIVE_INFINITY),
+    status: (state: Queue | object) =>
+      'batches' in state
+        ? `has ${state.batches.length} batches after commit ${state.head.height}`
+        : 'runs',
+  },
+  condition: greenMain,
+  evidence: {
+    operations: 500,
+    untaken: {},
+    effectiveFaults: { loss: 5, duplication: 5, reordering: 5, partition: 5, crash: 10 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {},
+});

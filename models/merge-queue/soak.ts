@@ -40,7 +40,7 @@ function load({
     const isQueued = queue.batches.flat().some((change) => change.pull === pull);
     if (!isQueued && open.approved === open.revision) return { type: 'enqueue', pull };
   }
-  return undefined;
+  return random.chance(0.2) ? { type: 'status', pull: `${client}1` } : undefined;
 }
 
 const runsMax = ({ passesMin, failuresMin }: Setting): number => passesMin + failuresMin - 1;
@@ -120,7 +120,7 @@ export const soak = defineSoak({
     messagesPerOperationWithFault: (setting) => 1.5 * messagesPerOperation(setting),
     bytesPerOperation: (setting) => (messagesPerOperation(setting) * messageBytes) / 2,
     bytesPerOperationWithFault: (setting) => messagesPerOperation(setting) * messageBytes,
-    // Until all six changes are queued and built, at the rate of two clients and of the builds.
+    // The retries, the polls and the builds, and at most one message in a tick for clients that read a status.
     messagesPerTickInOutage: ({ depth }) =>
       2 / timing.retryTicks + 1 / timing.pollTicks + depth / timing.buildTicks + 1,
     messagesPerTickAtRest: 0,

@@ -31,7 +31,7 @@ const clocks: Clocks = {
 
 export function boundedStaleness(limits: Limits): Condition {
   return {
-    name: 'published, and right until a short time ago',
+    name: 'published, with bounded staleness',
     judge({ world: { history }, steps }) {
       for (const read of history) {
         const records = read.outcome?.type === 'ok' ? (read.outcome.output as DnsRecord[]) : [];

@@ -34,7 +34,7 @@ interface Write {
 }
 
 export const honestCaches: Condition = {
-  name: 'what users of caches may rely on',
+  name: 'private, read-your-writes, and no staler than allowed',
   judge({ world: { history }, steps }) {
     const writes = writesIn(history);
     for (const read of history) {

@@ -9,7 +9,7 @@ import { backendOf, backendsIn, doneIn, heardBy, queueMax, recordsOf } from './s
 type Wrong = readonly [broken: string, words: string];
 
 export const served: Condition = {
-  name: 'requests that are done once, by backends that are there',
+  name: 'at most once unless retried, and never at a removed backend',
   judge({ world, steps }) {
     const wrong = [
       ...world.history.flatMap((entry) => withoutCause(steps, entry)),

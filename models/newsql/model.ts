@@ -85,4 +85,5 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  equivalents: {},
 });

@@ -151,4 +151,21 @@ export const mutants: readonly Mutant[] = [
     code: [patch(file('participant'), 'admit', 'leader.clock.epoch', 'leader.self')],
     shownBy: names.lostLocks,
   },
+  {
+    name: 'the safe time includes a prepare timestamp',
+    source: `${paper} 4.1.3: a fractured read, if the transaction commits at exactly that timestamp`,
+    code: [patch(file('snapshot-reads'), 'safeTime', 'timestamp - 1', 'timestamp')],
+  },
+  {
+    name: 'a client that gives up while it aborts reports a failure',
+    source: 'Code review: a transaction that was reported as failed commits',
+    code: [
+      patch(
+        file('client'),
+        'giveUp',
+        "client.phase === 'reading'",
+        "client.phase !== 'committing'",
+      ),
+    ],
+  },
 ];

@@ -19,6 +19,7 @@ import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { isServer, type Layout, layoutOf, type Server, shardStateOf } from './layout.ts';
 import { awaitedIsLogged, grantsDiffer, refusalEndsWait } from './leader-properties.ts';
 import { abstracted } from './mapping.ts';
+import { outcomeIsUnknownAfterPrepare, safeTimeIsExact } from './rare-moments.ts';
 
 export const { sent, received } = messageReaders<Message>();
 
@@ -152,6 +153,8 @@ export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
   refusalEndsWait,
   grantsDiffer,
+  safeTimeIsExact,
+  outcomeIsUnknownAfterPrepare,
   stepProperty<Server>(
     'a deadline is timeoutTicks away when it is set, and nothing times out before it',
     ({ before, after }) => leads(before) && leads(after),

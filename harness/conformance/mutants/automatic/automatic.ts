@@ -175,33 +175,49 @@ interface Context {
   readonly model: Model;
   readonly options: AutomaticOptions;
   readonly graph: ModuleGraph;
-  readonly checkers: readonly (() => CodeMutantChecker)[];
+  readonly checkers: readonly ((control: MutantProtocols) => CodeMutantChecker)[];
+  readonly baseline: () => Baseline;
+  /** The unmutated code, loaded as a mutant is. */
+  readonly control: () => Promise<MutantProtocols>;
 }
 
 function createContext(model: Model, options: AutomaticOptions, compiler: Compiler): Context {
   const { seed, refineSpec, replaySpec, effort = 'full' } = options;
-  let baseline: Baseline | undefined;
-  const checkerOf = (how: keyof typeof bounds): (() => CodeMutantChecker) => {
+  const graph = createModuleGraph(
+    options.host,
+    transpileWith(compiler, () => [countLoops(compiler)]),
+  );
+  let made: Baseline | undefined;
+  const baseline = (): Baseline => {
+    made ??= baselineOf(model, { refine: refineSpec, replay: replaySpec });
+    return made;
+  };
+  let loaded: Promise<MutantProtocols> | undefined;
+  const control = (): Promise<MutantProtocols> => {
+    const meter = createStepMeter();
+    meter.allowLongSteps();
+    loaded ??= loadProtocols(graph, options.modelFile, new Map(), meter);
+    return loaded;
+  };
+  const checkerOf = (how: keyof typeof bounds): Context['checkers'][number] => {
     let checker: CodeMutantChecker | undefined;
-    const make = (): CodeMutantChecker => {
+    const make = (control: MutantProtocols): CodeMutantChecker => {
       const { worlds, newWorlds, known, histories } = bounds[how];
-      baseline ??= baselineOf(model, { refine: refineSpec, replay: replaySpec });
       const recorded = { worlds: Math.min(worlds, model.refine.worldsMax), histories: known, seed };
-      const calls = recordCalls(baseline, recorded);
-      return createCodeMutantChecker(baseline, calls, { seed, histories, newWorlds });
+      const calls = recordCalls(baseline(), recorded);
+      return createCodeMutantChecker(baseline(), calls, { seed, histories, newWorlds, control });
     };
-    return () => {
-      checker ??= make();
+    return (control) => {
+      checker ??= make(control);
       return checker;
     };
   };
   return {
     model,
     options,
-    graph: createModuleGraph(
-      options.host,
-      transpileWith(compiler, () => [countLoops(compiler)]),
-    ),
+    graph,
+    baseline,
+    control,
     // The quick check kills most mutants, so it runs before the full one.
     checkers: effort === 'full' ? [checkerOf('sample'), checkerOf('full')] : [checkerOf('sample')],
   };
@@ -220,9 +236,10 @@ async function statusOf(
   const meter = createStepMeter();
   const protocols = await loadMutant(edit, context, meter);
   if ('status' in protocols) return protocols;
+  const control = await context.control();
   let result: Status = { status: 'survived' };
   for (const checker of context.checkers) {
-    const outcome = checker().check(protocols);
+    const outcome = checker(control).check(protocols);
     if (meter.exceeded()) return { status: 'timed out' };
     result = statusFrom(outcome, listed);
     if (outcome.status === 'killed') return result;
@@ -230,19 +247,33 @@ async function statusOf(
   // The quick check trusts the list of equivalent mutants, which saves a soak for each.
   if (listed !== undefined && context.options.effort === 'sample') return result;
   meter.allowLongSteps();
-  const soaked = statusInSoak(protocols, context);
+  const soaked = statusInSoak(protocols, control, context);
   return meter.exceeded() ? { status: 'timed out' } : (soaked ?? result);
 }
 
 /** Undefined if the mutant survives the soak, or the model has none. */
 function statusInSoak(
-  { inSoak: cluster }: MutantProtocols,
-  { model, options }: Context,
+  protocols: MutantProtocols,
+  control: MutantProtocols,
+  context: Context,
 ): Status | undefined {
-  if (model.soak === undefined || cluster === undefined) return undefined;
-  const mutated = { ...model, soak: { ...model.soak, cluster } };
-  const { killedBy } = checkBySoak({ mutated, unmutated: model, seed: options.seed });
-  return killedBy === undefined ? undefined : { status: 'killed', killedBy };
+  const { model, install } = context.baseline();
+  const { soak } = model;
+  if (soak === undefined || protocols.inSoak === undefined) return undefined;
+  const running = (installed: MutantProtocols): Model => {
+    const cluster = (setting: unknown): Protocol => {
+      install(installed);
+      return soak.cluster(setting);
+    };
+    return { ...model, soak: { ...soak, cluster } };
+  };
+  try {
+    const trial = { mutated: running(protocols), unmutated: running(control) };
+    const { killedBy } = checkBySoak({ ...trial, seed: context.options.seed });
+    return killedBy === undefined ? undefined : { status: 'killed', killedBy };
+  } finally {
+    install();
+  }
 }
 
 async function statusOfSpec(edit: Sided, { model, options }: Context): Promise<Status> {
@@ -278,29 +309,37 @@ async function loadMutant(
 ): Promise<MutantProtocols | Status> {
   const { host, modelFile } = options;
   const text = applyEdit(host.read(edit.file) ?? '', edit);
-  const { step } = meter;
   try {
-    const exports = await graph.load(modelFile, new Map([[edit.file, text]]), { step });
-    const { refine, replay, soak } = exports.model as Model;
-    const protocol = (of: Protocol) => metered(of, meter);
-    const inSoak = soak && ((setting: unknown) => protocol(soak.cluster(setting)));
-    const inSetting = (setting: unknown) => {
-      meter.reset();
-      const own = replay.settings?.scope(setting).protocol;
-      return own && protocol(own);
-    };
-    return {
-      refine: protocol(refine.protocol),
-      replay: protocol(replay.protocol),
-      inSetting,
-      inSoak,
-    };
+    return await loadProtocols(graph, modelFile, new Map([[edit.file, text]]), meter);
   } catch (error) {
     if (error instanceof SyntaxError) return { status: 'stillborn', reason: error.message };
     if (error instanceof PatchError)
       return { status: 'survived', reason: `the model does not use this file: ${error.message}` };
     return { status: 'killed', killedBy: 'exception while loading' };
   }
+}
+
+async function loadProtocols(
+  graph: ModuleGraph,
+  modelFile: string,
+  patched: ReadonlyMap<string, string>,
+  meter: ReturnType<typeof createStepMeter>,
+): Promise<MutantProtocols> {
+  const exports = await graph.load(modelFile, patched, { step: meter.step });
+  const { refine, replay, soak } = exports.model as Model;
+  const protocol = (of: Protocol) => metered(of, meter);
+  const inSoak = soak && ((setting: unknown) => protocol(soak.cluster(setting)));
+  const inSetting = (setting: unknown) => {
+    meter.reset();
+    const own = replay.settings?.scope(setting).protocol;
+    return own && protocol(own);
+  };
+  return {
+    refine: protocol(refine.protocol),
+    replay: protocol(replay.protocol),
+    inSetting,
+    inSoak,
+  };
 }
 
 /** Entries of the model's `equivalents` that name no mutant, or a mutant that is not equivalent. */

@@ -35,7 +35,14 @@ export interface Protocols {
 
 export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline {
   let installed: Protocols | undefined;
-  const model = withSettingsOf(unmutated, () => installed);
+  // A model may look up a protocol's options by its identity, so a drawn protocol takes the mutant's fields in place.
+  const originals = new Map<Protocol, Protocol>();
+  const adopt = (own: Protocol, other: Protocol | undefined): Protocol => {
+    if (other === undefined) return own;
+    if (!originals.has(own)) originals.set(own, { ...own });
+    return Object.assign(own, other);
+  };
+  const model = withDrawnProtocolsOf(unmutated, () => installed, adopt);
   const caches = {
     refine: createSessionCache(),
     replay: createSessionCache(),
@@ -44,6 +51,8 @@ export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline
   const own = [model.refine.protocol, model.replay.protocol].map((protocol) => protocol.program);
   const install = (protocols?: Protocols): void => {
     installed = protocols;
+    for (const [protocol, original] of originals) Object.assign(protocol, original);
+    originals.clear();
     for (const [index, scope] of (['refine', 'replay'] as const).entries()) {
       const program = own[index] as Protocol['program'];
       const other = protocols?.[scope];
@@ -60,23 +69,37 @@ export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline
   };
 }
 
-/** A copy of the model whose settings run the programs of a mutant, while there is one. */
-function withSettingsOf(model: Model, mutant: () => Protocols | undefined): Model {
-  const { settings } = model.replay;
-  if (settings === undefined) return model;
+/** A copy of the model whose settings and soak run the programs of a mutant, while there is one. */
+function withDrawnProtocolsOf(
+  model: Model,
+  mutant: () => Protocols | undefined,
+  adopt: (own: Protocol, other: Protocol | undefined) => Protocol,
+): Model {
+  const { soak, replay } = model;
+  const { settings } = replay;
   const scope: Settings['scope'] = (setting) => {
-    const own = settings.scope(setting);
-    const protocol = mutant()?.inSetting?.(setting);
+    const own = settings?.scope(setting) ?? {};
+    const other = mutant()?.inSetting?.(setting);
+    const protocol = own.protocol === undefined ? other : adopt(own.protocol, other);
     return protocol === undefined ? own : { ...own, protocol };
   };
-  return { ...model, replay: { ...model.replay, settings: { ...settings, scope } } };
+  return {
+    ...model,
+    ...(settings && { replay: { ...replay, settings: { ...settings, scope } } }),
+    ...(soak && {
+      soak: {
+        ...soak,
+        cluster: (setting) => adopt(soak.cluster(setting), mutant()?.inSoak?.(setting)),
+      },
+    }),
+  };
 }
 
-/** A copy of the model for a mutant that has different nodes. */
+/** A copy of the model for a mutant that has different nodes in the fixed scopes. */
 export function withProtocols(model: Model, protocols: Protocols): Model {
   return {
     ...model,
-    replay: { ...withSettingsOf(model, () => protocols).replay, protocol: protocols.replay },
+    replay: { ...model.replay, protocol: protocols.replay },
     refine: { ...model.refine, protocol: protocols.refine },
   };
 }

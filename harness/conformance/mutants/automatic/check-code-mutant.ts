@@ -38,6 +38,11 @@ export interface CodeMutantOptions {
   readonly histories: number;
   /** The limit on explored worlds that the baseline does not reach. It is a count, so that results are reproducible. */
   readonly newWorlds: number;
+  /**
+   * The unmutated code, loaded as a mutant is. It confirms each kill, so that a check which fails for any reloaded code
+   * kills nothing. Default: the model's own programs.
+   */
+  readonly control?: Protocols | undefined;
 }
 
 export interface CodeMutantChecker {
@@ -55,7 +60,7 @@ export function createCodeMutantChecker(
   const inRefine = { ...noReport, cache: caches.refine };
   const inReplay = { ...noReport, cache: caches.replay };
   const kill = (failure: Failure, scope: 'refine' | 'replay', how = ''): MutantOutcome => {
-    baseline.install();
+    baseline.install(options.control);
     const unmutated =
       scope === 'refine'
         ? refineEvents(model, specs.refine, failure.events, inRefine)
@@ -121,7 +126,7 @@ export function createCodeMutantChecker(
     const session = bind(specs.replay, model.mapping, strict(mutated.replay), caches.replay);
     const failing = failingScenario(session, checksOf(mutated), model.scenarios);
     if (failing === undefined) return undefined;
-    baseline.install();
+    baseline.install(options.control);
     baselineScenario ??=
       failingScenario(baseline.replay, checksOf(model), model.scenarios) ?? 'none';
     if (baselineScenario !== 'none')
@@ -143,7 +148,7 @@ export function createCodeMutantChecker(
     if (result.failure !== undefined) return kill(result.failure, 'replay');
     const missed = missedIn(result);
     if (missed.length === 0) return undefined;
-    baseline.install();
+    baseline.install(options.control);
     unmutated ??= replay(model, specs.replay, replayOptions);
     const alike = missedIn(unmutated);
     if (missed.every((text) => alike.includes(text))) return undefined;
@@ -174,7 +179,7 @@ export function createCodeMutantChecker(
       return inVariations() ?? { status: 'durations', why };
     }
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
-    const install = () => mutated === model && baseline.install(protocols);
+    const install = () => baseline.install(protocols);
     install();
     // Confirming a failure switches back to the unmutated code, so the mutant is installed again after each attempt.
     const found = infection.kind === 'none' ? undefined : byInfection(mutated, infection);
@@ -204,7 +209,7 @@ export function createCodeMutantChecker(
       } catch (error) {
         // Some mutants fail at startup, or produce a state that makes the mapping or the workload throw.
         if (!(error instanceof Error)) throw error;
-        baseline.install();
+        baseline.install(options.control);
         // This throws if the unmutated code cannot run in a drawn setting either.
         if (varies(model)) unmutated ??= replay(model, specs.replay, replayOptions);
         return { status: 'killed', killedBy: `exception ${error.name}` };

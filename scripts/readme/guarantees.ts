@@ -63,6 +63,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Only the keys of a joining or leaving node move, and the store stays linearizable meanwhile.',
     'dns-load-balancing':
       'A name never goes back to an older plan or to an empty record set, however long an enactor is delayed.',
+    'l4-load-balancer':
+      'A connection keeps its backend when either the pool or the routes change, and a SYN flood evicts no established connection.',
     'load-balancer':
       'A request that is unsafe to retry runs at most once, and no request reaches a removed backend.',
     'primary-backup':

@@ -1,0 +1,77 @@
+/** Known bugs of layer 4 balancers, planted in the code and in the specification. Each says what a client loses. */
+import { brokenSpec, type Mutant, patch } from 'lockstep/model';
+
+const file = (name: string): string => `impl/l4-load-balancer/${name}.ts`;
+const broken = (why: string, killedBy: string) =>
+  brokenSpec(`MCL4LoadBalancerBroken${why}.cfg`, killedBy);
+
+export const mutants: readonly Mutant[] = [
+  {
+    name: 'there is no connection table',
+    source: 'Eisenbud et al. 2016, section 3.3: adding a backend resets open connections',
+    code: [patch(file('balancer'), 'forward', 'known(balancer, flow) ?? ', '')],
+    spec: broken('NoTable', 'PerConnectionConsistencyInv'),
+  },
+  {
+    name: 'after an ECMP move, the entry is made from the old pool',
+    source: 'Olteanu et al. 2018: a connection that was opened after the pool change is reset',
+    code: [
+      patch(
+        file('balancer'),
+        'forward',
+        'hashed(balancer, flow, settings)',
+        "hashed(packet.kind === 'Syn' ? balancer : { ...balancer, table: balancer.previousTable }, flow, settings)",
+      ),
+    ],
+    spec: broken('OldPool', 'PerConnectionConsistencyInv'),
+  },
+  {
+    name: 'the hash is taken modulo the number of backends',
+    source: 'RFC 2992, section 3: a pool change resets most untracked connections, not a few',
+    code: [
+      patch(
+        file('maglev'),
+        'ownerOf',
+        'table[murmur3(flow, seeds.flow) % table.length]',
+        '[...new Set(table)].sort()[murmur3(flow, seeds.flow) % new Set(table).size]',
+      ),
+    ],
+    spec: broken('Modulo', 'MinimalDisruptionInv'),
+  },
+  {
+    name: 'a SYN evicts an established connection',
+    source:
+      'Eisenbud et al. 2016, section 3.3: during a SYN flood, a pool change resets connections',
+    code: [
+      patch(
+        file('balancer'),
+        'track',
+        '.slice(-halfOpenMax)',
+        '.slice(-halfOpenMax), tracked: new Map([...tracked].slice(tracked.size >= trackedMax ? 1 : 0))',
+      ),
+    ],
+    spec: broken('Eviction', 'EstablishedSurvivesInv'),
+  },
+  {
+    name: 'an entry is valid again when its backend returns',
+    source: 'an entry without a generation: a flow goes to a backend that has lost its connections',
+    code: [patch(file('balancer'), 'isMemberSince', ' && member.joined <= generation', '')],
+    spec: broken('Resurrection', 'NoResurrectionProp'),
+  },
+  {
+    name: 'an ICMP error is hashed by its own source',
+    source:
+      'Cloudflare, Path MTU discovery in practice, 2015: the wrong backend gets it, and large answers never arrive',
+    code: [patch(file('message'), 'flowOf', "packet.kind === 'TooBig' ? packet.quoted : ", '')],
+  },
+  {
+    name: 'a balancer accepts an older pool',
+    source: 'a delayed update: new connections go to a backend that was removed',
+    code: [patch(file('balancer'), 'learnPool', '<= balancer', '=== balancer')],
+  },
+  {
+    name: 'a balancer forgets the pool when it restarts',
+    source: 'static stability: with the controller down, connections go to the first pool',
+    code: [patch(file('balancer'), 'learnPool', '[persist(pool)]', '[]')],
+  },
+];

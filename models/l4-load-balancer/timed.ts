@@ -1,0 +1,86 @@
+/** Every duration of the settings is exact: what it times happens neither earlier nor later. */
+import type { TimedProperty, TimedStep } from 'lockstep/model';
+import type { Balancer } from '../../impl/l4-load-balancer/balancer.ts';
+import type { Client } from '../../impl/l4-load-balancer/client.ts';
+import type { Controller } from '../../impl/l4-load-balancer/controller.ts';
+import { flowOf, type Message } from '../../impl/l4-load-balancer/message.ts';
+import type { Settings } from '../../impl/l4-load-balancer/options.ts';
+import type { Router } from '../../impl/l4-load-balancer/router.ts';
+import { exactTimeout } from '../lib/exact-timeout.ts';
+import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+
+const { sent, received } = messageReaders<Message>();
+
+const missing = (before: Iterable<string>, after: Iterable<string>): readonly string[] => {
+  const kept = new Set(after);
+  return [...before].filter((key) => !kept.has(key));
+};
+
+export function timedOf(settings: Settings): readonly TimedProperty[] {
+  const { balancers, backends } = settings;
+  const starts = (step: TimedStep, node: string): boolean =>
+    step.node === node && step.before === undefined && step.after !== undefined;
+  const announces = (step: TimedStep): boolean => sent(step, 'Announce', 'Poll').length === 2;
+  const probes = (step: TimedStep): boolean => sent(step, 'Probe').length === backends.length;
+  const flowIn = (step: TimedStep, kind: string): string | false => {
+    const packet = received(step, 'Routed')?.packet;
+    return packet?.kind === kind && flowOf(packet);
+  };
+  const failed = (step: TimedStep): string | false =>
+    backends.find((name) => 'timer' in step.event && step.event.timer === `unhealthy ${name}`) ??
+    false;
+  const completes = (step: TimedStep): boolean => outcomeIn(step) !== undefined;
+  const transmits = (step: TimedStep): boolean =>
+    step.event.type !== 'input' &&
+    sent(step, 'Inbound').some(({ packet }) => packet.kind !== 'Fin');
+  return [
+    exactTimeout('a balancer announces and polls after announceTicks', {
+      ticks: settings.announceTicks,
+      opens: announces,
+      ends: announces,
+    }),
+    exactTimeout('backends are probed after probeTicks', {
+      ticks: settings.probeTicks,
+      opens: probes,
+      ends: probes,
+    }),
+    exactTimeout<Router>('the route of a silent balancer is withdrawn after holdTicks', {
+      ticks: settings.holdTicks,
+      opens: (step) =>
+        starts(step, 'router') ? balancers : (received(step, 'Announce')?.source ?? false),
+      ends: ({ node, before, after }) =>
+        node === 'router' && after !== undefined && missing(before?.routes ?? [], after.routes),
+    }),
+    exactTimeout<Controller>('a silent backend is judged unhealthy after unhealthyTicks', {
+      ticks: settings.unhealthyTicks,
+      opens: (step) =>
+        starts(step, 'controller') ? backends : (received(step, 'Healthy')?.source ?? failed(step)),
+      ends: failed,
+    }),
+    exactTimeout<Balancer>('an idle connection is forgotten after idleTicks', {
+      ticks: settings.idleTicks,
+      opens(step) {
+        const flow = flowIn(step, 'Data');
+        return flow !== false && step.after?.tracked.has(flow) === true && flow;
+      },
+      cancels: (step) => flowIn(step, 'Fin'),
+      ends: ({ event, node, before, after }) =>
+        event.type === 'timer' &&
+        balancers.includes(node) &&
+        after !== undefined &&
+        missing(before?.tracked.keys() ?? [], after.tracked.keys()),
+    }),
+    exactTimeout<Client>('a client retransmits after retryTicks', {
+      ticks: settings.retryTicks,
+      opens: transmits,
+      cancels: completes,
+      ends: (step) => isTimer(step, '') && transmits(step),
+    }),
+    exactTimeout<Client>('a call times out after timeoutTicks', {
+      ticks: settings.timeoutTicks,
+      opens: (step) => step.event.type === 'call' && transmits(step),
+      cancels: (step) => !isTimer(step, '') && completes(step),
+      ends: (step) => isTimer(step, '') && completes(step),
+    }),
+  ].flat();
+}

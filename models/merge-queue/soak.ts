@@ -24,7 +24,8 @@ function load({
 }: SoakClientView<Setting>): Operation | undefined {
   const queue = state<Queue>(queueNode);
   const repository = state<Repository>(repositoryNode);
-  if (queue === undefined || repository === undefined) return undefined;
+  if (queue === undefined || repository === undefined)
+    return { type: 'status', pull: `${client}1` };
   const rewrite = (path: string) => [
     { path, from: repository.files.get(path) ?? null, to: `${sequence}` },
   ];

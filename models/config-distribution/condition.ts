@@ -80,7 +80,7 @@ function judge(history: readonly RecordedOperation[], cluster: Cluster): Conditi
 
 export function effectiveConfigs(cluster: Cluster): Condition {
   return {
-    name: 'a rising sequence of good published versions at each proxy',
+    name: 'monotonic reads of valid published versions',
     judge: ({ world }) => judge(world.history, cluster),
   };
 }

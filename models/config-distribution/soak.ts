@@ -51,16 +51,16 @@ export const soak = defineSoak({
   finalReads: ({ client, setting }) =>
     client === control ? [] : [{ type: 'read', keys: setting.keys }],
   survives: [
-    { name: 'the control plane is down', kind: 'node down', among: [control] },
-    { name: 'a store is down', kind: 'node down', among: ({ setting }) => setting.stores },
+    { name: 'control plane down', kind: 'node down', among: [control] },
+    { name: 'store down', kind: 'node down', among: ({ setting }) => setting.stores },
     {
-      name: 'a mass restart while the control plane and the stores are down',
+      name: 'mass restart with control plane and stores down',
       kind: 'all down',
       among: infrastructure,
       begin: (target, { setting }) => (target === control ? setting.proxies.flatMap(reboot) : []),
     },
     {
-      name: 'a corrupt file',
+      name: 'corrupt snapshot',
       among: ({ setting }) => setting.stores,
       begin: (store) => [corrupt(store, 'version')],
     },

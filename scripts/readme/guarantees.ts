@@ -71,6 +71,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'With synchronous or semi-synchronous replication, acknowledged writes survive a failover.',
     'config-distribution':
       'A proxy serves a whole, valid, published version, never goes back, and keeps serving while the control plane is down.',
+    'reconciliation-loop':
+      'Pods converge to the desired state, and no controller duplicates a pod or deletes a desired one, however stale its cache is.',
     'live-migration':
       'Each key stays linearizable during the migration, which is reversible until its last step.',
     'lease-cache': 'A read that starts after a write has returned never sees an older value.',

@@ -1,0 +1,145 @@
+/** The reconciliation loop: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
+import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
+import { autoscalerMapping } from './autoscaler-mapping.ts';
+import { equivalents } from './equivalents.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { desiredState } from './object.ts';
+import { invariantsOf, stepPropertiesOf } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { autoscaler, protocolFor, reduced, replayed } from './scopes.ts';
+import { settings, survivesOf } from './settings.ts';
+import { soak } from './soak.ts';
+import { delayTicks, timedOf } from './timed.ts';
+import {
+  recreate,
+  replace,
+  sampled,
+  sampledAndRecreated,
+  scripted,
+  settled,
+  updateAndFail,
+  workload,
+} from './workload.ts';
+
+const small = { ...replayed, names: ['web'], controllers: ['c1'], eventsMax: 2 };
+
+const exhaustive = {
+  protocol: reduced(small, small.controllers),
+  options: { network: 'set' },
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 20_000,
+} as const;
+
+function status(state: ApiServer | Informer | object): string {
+  if ('objects' in state) return `stores revision ${state.objects.revision}`;
+  return 'cache' in state ? `has seen revision ${state.cache.revision}` : 'is a user';
+}
+
+export const model = defineModel({
+  name: 'reconciliation-loop',
+  topic: 'Control planes and data planes',
+  book: ['22.2'],
+  sources: [
+    'Burns et al., Borg, Omega, and Kubernetes, ACM Queue 2016',
+    'Sun et al., Automatic Reliability Testing for Cluster Management Controllers, OSDI 2022',
+    'Sun et al., Anvil: Verifying Liveness of Cluster Management Controllers, OSDI 2024',
+    'Hellerstein et al., Feedback Control of Computing Systems, 2004',
+  ],
+  configs: [
+    { file: 'MCReconciler.cfg', expect: ok(935, 2790, 33) },
+    { file: 'MCReconcilerAnyEdits.cfg', expect: ok(3719, 8539, 25) },
+    { file: 'MCReconcilerDisruption.cfg', expect: ok(2741, 5245, 44) },
+    { file: 'MCReconcilerLiveness.cfg', expect: ok(2855, 11_027, 27) },
+    { file: 'MCReconcilerDebugStaleWrite.cfg', expect: { violation: 'DebugStaleWrite' } },
+    { file: 'MCAutoscaler.cfg', expect: ok(527, 1936, 16) },
+    { file: 'MCAutoscalerFlapping.cfg', expect: ok(921, 3865, 16) },
+  ],
+  mapping,
+  mappings: [{ mapping: autoscalerMapping, config: 'MCAutoscalerReplay.cfg' }],
+  invariants: invariantsOf(replayed),
+  stepProperties: stepPropertiesOf(replayed),
+  timed: timedOf(replayed),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCReconcilerReplay.cfg',
+    protocol: protocolFor(replayed),
+    options: { network: 'copies' },
+    workload: workload(5),
+    faults: usualFaults,
+    clock: { share: 0.3, delay: delayTicks },
+    settings,
+    survives: survivesOf(replayed),
+    crashesMax: 5,
+    histories: 60,
+    eventsMax: 160,
+    settled,
+  },
+  refine: {
+    ...exhaustive,
+    config: 'MCReconcilerRefine.cfg',
+    protocol: reduced({ ...small, controllers: replayed.controllers }, replayed.controllers),
+    workload: scripted(replace),
+  },
+  refineAlso: [
+    {
+      ...exhaustive,
+      config: 'MCReconcilerRefineCrash.cfg',
+      workload: scripted(recreate),
+      faults: ['crash'],
+      crashable: small.controllers,
+      crashesMax: 1,
+    },
+    {
+      ...exhaustive,
+      config: 'MCReconcilerRefineResync.cfg',
+      protocol: reduced(small, small.controllers, true),
+      workload: scripted(replace),
+    },
+    {
+      ...exhaustive,
+      config: 'MCReconcilerRefineDisruption.cfg',
+      workload: scripted(updateAndFail),
+    },
+    {
+      ...exhaustive,
+      config: 'MCAutoscalerRefine.cfg',
+      mapping: autoscalerMapping,
+      protocol: reduced(small, [autoscaler]),
+      workload: sampled,
+    },
+    {
+      ...exhaustive,
+      config: 'MCAutoscalerRefineRecreate.cfg',
+      mapping: autoscalerMapping,
+      protocol: reduced(small, [autoscaler]),
+      workload: sampledAndRecreated,
+    },
+  ],
+  run: {
+    protocol: (servers?: number) =>
+      protocolFor({ ...replayed, controllers: nodeNames('c', servers ?? 2), eventsMax: 32 }),
+    workload: workload(Number.POSITIVE_INFINITY, replayed),
+    status,
+  },
+  object: desiredState(replayed),
+  evidence: {
+    operations: 150,
+    untaken: {},
+    effectiveFaults: {
+      loss: 5,
+      duplication: 5,
+      reordering: 3,
+      partition: 3,
+      crash: 3,
+      'crash in the middle of a step': 5,
+    },
+  },
+  scenarios,
+  mutants,
+  equivalents,
+});

@@ -59,6 +59,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'http-cache':
       'A cache serves nothing staler than the origin allows, and no private response to another user.',
     'range-partitioning': 'The key-value store is linearizable while ranges split, merge and move.',
+    'blob-store':
+      'Blobs are linearizable. An acknowledged blob survives seals, bit rot and a garbage collector that races with its commit.',
     'consistent-hashing':
       'Only the keys of a joining or leaving node move, and the store stays linearizable meanwhile.',
     'dns-load-balancing':

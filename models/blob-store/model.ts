@@ -1,0 +1,81 @@
+/** The blob store: what is checked, the expected results, and the evidence that a run must give. */
+import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
+import { blobStore } from '../../impl/blob-store/blob-store.ts';
+import { blobMap } from './blob-map.ts';
+import { clients, fixed, protocolFor } from './cluster.ts';
+import { indexMapping } from './index-mapping.ts';
+import { mutants } from './mutants.ts';
+import { invariants } from './node-properties.ts';
+import { stepProperties } from './properties.ts';
+import { indexScope, repairScope, sealScope } from './refinement.ts';
+import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
+import { settled } from './settled.ts';
+import { soak } from './soak.ts';
+import { streamMapping } from './stream-mapping.ts';
+import { timedFor } from './timed.ts';
+import { anything, calls } from './workload.ts';
+
+const config = 'MCExtentStreamReplay.cfg';
+const onRequest =
+  'in random histories the custodian scans only on request; `settled` then scans until all is done';
+
+export const model = defineModel({
+  name: 'blob-store',
+  topic: 'File storage',
+  book: ['17', '17.1'],
+  sources: ['Calder et al., Windows Azure Storage, SOSP 2011, sections 4 and 5'],
+  configs: [
+    { file: 'MCExtentStream.cfg', expect: ok(1119, 4488, 25) },
+    { file: 'MCExtentStreamLiveness.cfg', expect: ok(3734, 17_491, 16) },
+    { file: 'MCExtentStreamDebugUnacked.cfg', expect: { violation: 'DebugOnlyAcked', states: 6 } },
+    { file: 'MCBlobIndex.cfg', expect: ok(2380, 42_302, 14) },
+  ],
+  mapping: streamMapping(1),
+  mappings: [
+    { mapping: streamMapping(2), config },
+    { mapping: indexMapping, config: 'MCBlobIndexReplay.cfg' },
+  ],
+  invariants,
+  stepProperties,
+  timed: timedFor(fixed),
+  soak,
+  fairness: { waived: { Seal: onRequest, Adopt: onRequest, Repair: onRequest } },
+  replay: {
+    config,
+    protocol: protocolFor(fixed),
+    options: { network: 'copies' },
+    workload: anything,
+    faults: [...usualFaults, 'torn write', 'failed sync', 'bit rot'],
+    diskFaultsMax: 2,
+    isRare: (timer) => timer === 'storage' || timer === 'retry',
+    clock: { share: 0.25 },
+    settings,
+    survives: [['e1'], ['e2'], ['custodian']],
+    crashesMax: 5,
+    histories: 28,
+    eventsMax: 260,
+    settled,
+  },
+  refine: sealScope,
+  refineAlso: [repairScope, indexScope],
+  run: {
+    protocol: () =>
+      blobStore({
+        managers: nodeNames('m', 3),
+        extentNodes: nodeNames('e', 4),
+        custodians: ['custodian'],
+        clients,
+      }),
+    workload: (world) => calls(world, Infinity),
+  },
+  object: blobMap,
+  evidence: {
+    operations: 150,
+    untaken: {},
+    effectiveFaults: { loss: 5, duplication: 5, reordering: 5, partition: 3, crash: 3 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {},
+});

@@ -1,0 +1,200 @@
+/** Scenarios of the blob store. Extent 1 is on e1, e2 and e3. A block has three bytes, and an extent two blocks. */
+import {
+  arrive,
+  crash,
+  type FinishedRun,
+  lose,
+  loseAll,
+  type Move,
+  type Moves,
+  reboot,
+  restart,
+  rot,
+  type Scenario,
+  scenario,
+  sync,
+  synced,
+  timer,
+  work,
+} from 'lockstep/model';
+import type { ExtentNode } from '../../impl/blob-store/extent-node.ts';
+import type { Operation } from '../../impl/blob-store/message.ts';
+
+import { extentsIn, newestStore } from './metadata.ts';
+import { close, get, put, remove, scan } from './workload.ts';
+
+const paper = 'Calder et al. 2011, section';
+const nodes = ['e1', 'e2', 'e3', 'e4'];
+const all = work('alice', 'bob', 'manager', 'custodian', ...nodes);
+const background = work('manager', 'custodian', ...nodes);
+const metadata = work('alice', 'manager');
+const timeout = timer('alice', 'storage');
+const scans = (count: number, move: Move = background): Moves =>
+  Array.from({ length: count }, () => [scan, move]).flat();
+
+function results({ world }: FinishedRun): string {
+  const lines = world.history.map(({ operation, outcome }) => {
+    const { type } = operation as Operation;
+    if (outcome?.type !== 'ok') return `${type} ${outcome?.type ?? 'waits'}`;
+    return type === 'get'
+      ? `get ${(outcome.output as { value: string } | null)?.value}`
+      : `${type} ok`;
+  });
+  return lines.join(', ');
+}
+
+/** The first extent as the manager has it, and the blocks of each node. `?` is a damaged block. */
+function firstExtent({ world }: FinishedRun): string {
+  const extent = extentsIn(newestStore(world)).find(({ id }) => id === 1);
+  const held = nodes.map((node) => {
+    const blocks =
+      (world.nodes.get(node)?.state as ExtentNode | undefined)?.replicas.get(1)?.blocks ?? [];
+    return blocks.map(({ bytes }) => bytes ?? '?').join('') || '-';
+  });
+  return `${extent ? `${extent.status} on ${extent.replicas.join(' ')}` : 'collected'}: ${held.join(' ')}`;
+}
+
+/** Only e1 gets the second block. */
+const tornAppend: Moves = [
+  put('alice', 'cat'),
+  all,
+  put('alice', 'dog', 'photo/1'),
+  ...arrive('Append e1'),
+  synced('e1'),
+];
+
+/** Alice has uploaded one block, and her commit is on its way. */
+const uploaded: Moves = [put('alice', 'cat'), metadata, work('alice', ...nodes)];
+
+export const names = {
+  failure: 'after a failure the extent is sealed, and the upload continues in a new one',
+  zombie: 'a replica that missed the seal is cut to the sealed length',
+  shortest: 'the seal takes the smallest length',
+  stale: 'a stale writer cannot append to a sealed extent',
+  inFlight: 'a block that is being synced when the fence comes is dropped',
+  rot: 'a rotten block is not returned, and is repaired from another replica',
+  collectorWins:
+    'the collector wins the race, so the commit is refused and the blob is uploaded again',
+  commitWins: 'the commit wins the race, so the collector is refused',
+};
+
+export const scenarios: readonly Scenario[] = [
+  scenario(names.failure)
+    .from(`${paper} 4.3.2`)
+    .play(
+      put('alice', 'cat'),
+      all,
+      crash('e1'),
+      put('alice', 'dog', 'photo/1'),
+      all,
+      timeout,
+      timeout,
+      all,
+    )
+    .play(get('alice'), all, scans(6))
+    .expect(results, 'put ok, put ok, get cat')
+    .expect(firstExtent, 'sealed on e4 e2 e3: - catdog catdog catdog'),
+  scenario(names.zombie)
+    .from(`${paper} 4.3.2`)
+    .play(
+      tornAppend,
+      loseAll,
+      crash('e1'),
+      close(1),
+      background,
+      scans(1),
+      restart('e1'),
+      background,
+    )
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
+  scenario(names.shortest)
+    .from(`${paper} 4.3.2`)
+    .play(tornAppend, loseAll, close(1), background, scans(1))
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
+  scenario(names.stale)
+    .from(`${paper} 4.3.3`)
+    .play(
+      put('alice', 'cat'),
+      all,
+      close(1),
+      background,
+      scans(1),
+      put('alice', 'dog', 'photo/1'),
+      all,
+    )
+    .play(get('bob', 'photo/1'), all)
+    .expect(results, 'put ok, put ok, get dog')
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
+  scenario(names.inFlight)
+    .from(`${paper} 4.3.2`)
+    .play(
+      tornAppend,
+      arrive('Append e2'),
+      lose('Append e3'),
+      close(1),
+      work('custodian', 'manager'),
+    )
+    .play(arrive('Survey e2'), sync('e2', '1'), background, scans(1))
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
+  scenario(names.rot)
+    .from(`${paper} 4.1`)
+    .play(
+      put('alice', 'cat'),
+      all,
+      rot('e1', 'extent-1', 1),
+      reboot('e1'),
+      get('bob'),
+      all,
+      scans(1),
+    )
+    .expect(results, 'put ok, get cat')
+    .expect(firstExtent, 'open on e1 e2 e3: cat cat cat -'),
+  scenario(names.collectorWins)
+    .from(`${paper} 4.1: extents that no stream refers to are collected`)
+    .play(uploaded, close(1), background, scans(2), all, get('bob'), all)
+    .expect(results, 'put ok, get cat')
+    .expect(firstExtent, 'collected: - - - -'),
+  scenario(names.commitWins)
+    .from(`${paper} 4.1`)
+    .play(uploaded, close(1), background, scans(1), scan, metadata, all, get('bob'), all)
+    .expect(results, 'put ok, get cat')
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
+  scenario('an extent is re-replicated although the only copy of its failed last block is lost')
+    .from(`${paper} 4.3.2`)
+    .play(
+      tornAppend,
+      loseAll,
+      close(1),
+      work('custodian', 'manager', 'e1'),
+      loseAll,
+      crash('e1'),
+      scans(5),
+    )
+    .expect(firstExtent, 'sealed on e4 e2 e3: - cat cat cat'),
+  scenario('a repair that is being synced when the seal cuts off its block is dropped')
+    .from(`${paper} 4.3.2`)
+    .play(
+      tornAppend,
+      arrive('Append e2'),
+      synced('e2'),
+      loseAll,
+      rot('e1', 'extent-1', 4),
+      reboot('e1'),
+    )
+    .play(timeout, arrive('Append e1'), loseAll, close(1), work('custodian', 'manager', 'e2', 'e3'))
+    .play(arrive('Survey e1', 'Read e1 e2', 'Block e2 e1'), scan, work('custodian', 'manager'))
+    .play(arrive('Survey e1'), background)
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
+  scenario('a get whose blob is replaced and collected looks it up again')
+    .from(`${paper} 4.1`)
+    .play(put('alice', 'cat'), all, get('bob'), work('bob', 'manager'), remove('alice'), metadata)
+    .play(
+      close(1),
+      background,
+      scans(2),
+      put('alice', 'dog'),
+      work('alice', 'manager', ...nodes),
+      all,
+    )
+    .expect(results, 'put ok, get dog, delete ok, put ok'),
+];

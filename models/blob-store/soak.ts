@@ -1,0 +1,177 @@
+/** The soak, always on Raft: blobs are overwritten without end while extent nodes, managers and the custodian fail. */
+import { crash, defineSoak, nodeNames, restart, usualFaults } from 'lockstep/model';
+import { nextId } from '../../impl/blob-store/stream-manager.ts';
+import { type Cluster, clients, fixed, protocolFor, raft } from './cluster.ts';
+import { extentsIn, newestStore } from './metadata.ts';
+import { propertiesFor } from './properties.ts';
+import { unfinishedWork } from './settled.ts';
+import { timedFor } from './timed.ts';
+
+type Setting = Pick<
+  Cluster,
+  | 'copies'
+  | 'extentBlocks'
+  | 'storageTicks'
+  | 'scanTicks'
+  | 'scanExtents'
+  | 'deadScans'
+  | 'graceScans'
+>;
+
+const keys = ['a', 'a/b', 'b'];
+const [managers, extentNodes] = [nodeNames('m', 3), nodeNames('e', 4)];
+const storageTicksMax = 12;
+
+const clusterFor = (setting: Setting): Cluster => ({
+  ...fixed,
+  ...setting,
+  raftServers: 3,
+  blockBytes: 4,
+  attemptsMax: 6,
+});
+
+/** Raft's longest election timeout, and the retry interval of its client. */
+const [electionTicks, retryTicks] = [40, 60];
+
+/** A command takes four messages and two syncs of up to two steps, and an append two messages and two syncs. */
+const [commandTicks, appendTicks] = [8, 4];
+
+/** A pause, and a put of two blocks that needs a new extent. */
+const operationTicks = 6 + 2 * commandTicks + 2 * appendTicks;
+
+/** As in Raft's soak, and the operation itself. */
+const managerTicks = 3 * electionTicks + 3 * retryTicks + operationTicks;
+
+/** Two timeouts and a new extent. */
+const extentNodeTicks = 2 * storageTicksMax + commandTicks + appendTicks + operationTicks;
+
+/** A request and its reply, and two rounds to two followers: the entry, and the news of its commit. */
+const commandMessages = 2 + 2 * 4;
+
+/** Scans with their surveys and reports, and heartbeats. */
+const backgroundPerTick = ({ scanTicks }: Setting): number =>
+  (commandMessages + 2 * extentNodes.length) / scanTicks + 4 / raft.heartbeatTicks;
+
+/** At most two commands and two appends. */
+const messagesPerOperation = (setting: Setting): number =>
+  2 * commandMessages +
+  2 * 2 * setting.copies +
+  (backgroundPerTick(setting) * operationTicks) / clients.length;
+
+/** Re-replication reads both blocks once more, from every other replica. */
+const messagesWithFault = (setting: Setting): number =>
+  messagesPerOperation(setting) + 2 * 2 * setting.copies;
+
+/** Two for each blob, one for each front end, and what is allocated while garbage is sealed and waits for its grace period. */
+const extentsMax = ({ graceScans, scanTicks, extentBlocks }: Setting): number =>
+  2 * keys.length +
+  clients.length +
+  ((graceScans + 3) * scanTicks * clients.length) / (commandTicks * extentBlocks);
+
+/** A message has about 150 bytes. A page goes to the custodian and on to each node, with about 100 bytes for an extent. */
+const bytesFor = (messages: number, setting: Setting): number => {
+  const pageBytes = 100 * Math.min(setting.scanExtents, extentsMax(setting));
+  return (
+    150 * messages +
+    ((1 + extentNodes.length) * pageBytes * operationTicks) / (setting.scanTicks * clients.length)
+  );
+};
+
+export const soak = defineSoak({
+  draw: (fc) =>
+    fc.record({
+      copies: fc.constantFrom(3, 2),
+      extentBlocks: fc.constantFrom(3, 5),
+      storageTicks: fc.constantFrom(8, storageTicksMax),
+      scanTicks: fc.constantFrom(15, 19),
+      scanExtents: fc.constantFrom(256, 6),
+      deadScans: fc.constantFrom(2, 3),
+      graceScans: fc.constantFrom(2, 3),
+    }),
+  cluster: (setting) => protocolFor(clusterFor(setting)),
+  stepProperties: (setting) => propertiesFor(clusterFor(setting)),
+  timed: (setting) => timedFor(clusterFor(setting)),
+  thinkTicks: [2, 6],
+  load({ random, sequence }) {
+    const key = random.pick(keys);
+    if (random.chance(0.5)) return { type: 'put', key, value: `v${sequence}`.padEnd(7, '.') };
+    return random.pick([
+      { type: 'get', key },
+      { type: 'get', key },
+      { type: 'delete', key },
+      { type: 'list', prefix: 'a', limit: 2 },
+    ]);
+  },
+  // The managers are not `crashable`, which keeps bit rot away from their logs.
+  operator({ phase, random }) {
+    if (phase !== 'transient faults' || !random.chance(0.04)) return [];
+    const manager = random.pick(managers);
+    return [crash(manager), restart(manager)];
+  },
+  finalReads: () => keys.map((key) => ({ type: 'get', key })),
+  faults: {
+    kinds: [...usualFaults, 'bit rot'],
+    crashable: [...extentNodes, 'custodian', ...clients],
+    diskFaultsMax: 1,
+  },
+  survives: [
+    {
+      kind: 'node down',
+      name: 'extent node down',
+      among: extentNodes,
+      failoverTicks: extentNodeTicks,
+    },
+    { kind: 'node down', name: 'manager down', among: managers },
+    { kind: 'outbound partition', among: extentNodes, failoverTicks: extentNodeTicks },
+    {
+      kind: 'node down',
+      name: 'custodian down',
+      among: ['custodian'],
+      failoverTicks: operationTicks,
+      ticks: 100,
+    },
+  ],
+  recoversFrom: ['network outage'],
+  runs: 6,
+  ticks: 300,
+  settleTicks: 400,
+  bounds: {
+    starvationTicks: operationTicks,
+    failoverTicks: managerTicks,
+    recoveryTicks: managerTicks,
+    errorRate: 0,
+    errorRateWithFault: 0,
+    messagesPerOperation,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => bytesFor(messagesPerOperation(setting), setting),
+    bytesPerOperationWithFault: (setting) => bytesFor(messagesWithFault(setting), setting),
+    // Each manager asks two others for votes, each front end repeats an append or a command, and so does the custodian.
+    messagesPerTickInOutage: ({ copies, storageTicks }) =>
+      (3 * 2) / (electionTicks / 2) + (clients.length * copies) / storageTicks + 1 / retryTicks,
+    messagesPerTickAtRest: backgroundPerTick,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+  checks: [
+    {
+      name: 'every extent is open or referenced, its replicas agree, and no node keeps a collected one',
+      at: 'rest',
+      holds: ({ world }) => unfinishedWork(world) ?? true,
+    },
+    {
+      name: 'every extent node gets new extents, also after it was suspected',
+      withinTicks: 400,
+      holds({ world }) {
+        const store = newestStore(world);
+        const recent = extentsIn(store).filter(
+          ({ id }) => id >= nextId(store) - extentNodes.length,
+        );
+        return (
+          recent.length < extentNodes.length ||
+          extentNodes.every((node) => recent.some(({ replicas }) => replicas.includes(node)))
+        );
+      },
+    },
+  ],
+});

@@ -1,0 +1,20 @@
+/** For mappings whose variables come from the messages that were ever sent. */
+import type { World } from 'lockstep/model';
+
+/**
+ * Folds `everSent` with a pure function. Consecutive worlds of a run differ in their last messages only, so the last result is
+ * continued where possible.
+ */
+export function foldSent<Facts, Message>(
+  initial: Facts,
+  next: (facts: Facts, message: Message) => Facts,
+): (world: World) => Facts {
+  let [known, facts]: [readonly unknown[], Facts] = [[], initial];
+  return ({ network: { everSent } }) => {
+    if (everSent === known) return facts;
+    if (known.some((message, index) => message !== everSent[index])) [known, facts] = [[], initial];
+    for (const message of everSent.slice(known.length)) facts = next(facts, message as Message);
+    known = everSent;
+    return facts;
+  };
+}

@@ -1,0 +1,132 @@
+/** The manager's state machine, the options, and the store with its real sizes on Raft. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { call, crash, played, work } from '../../../harness/conformance/moves.ts';
+import { checkLinearizable, toHistory } from '../../../harness/model-api.ts';
+import { apply } from '../../../harness/simulation/apply.ts';
+import { settle } from '../../../harness/simulation/settle.ts';
+import { createWorld } from '../../../harness/simulation/start.ts';
+import type { World } from '../../../harness/simulation/world.ts';
+import { commit, list } from '../../../impl/blob-store/blob-index.ts';
+import { blobStore } from '../../../impl/blob-store/blob-store.ts';
+import { defaultLimits } from '../../../impl/blob-store/limits.ts';
+import {
+  allocate,
+  type Change,
+  extentAt,
+  pageFrom,
+  withChange,
+} from '../../../impl/blob-store/stream-manager.ts';
+import type { Store } from '../../../impl/raft/state-machine.ts';
+import { blobMap } from '../../../models/blob-store/blob-map.ts';
+import { fixed, protocolFor } from '../../../models/blob-store/cluster.ts';
+import { get, put } from '../../../models/blob-store/workload.ts';
+
+const nodes = {
+  managers: ['m1'],
+  extentNodes: ['e1', 'e2', 'e3', 'e4'],
+  custodians: ['custodian'],
+  clients: ['alice'],
+};
+const config = { ...defaultLimits, ...nodes };
+
+function withExtents(count: number): Store {
+  let store: Store = new Map();
+  for (let made = 0; made < count; made++)
+    store = allocate(store, { writer: 'alice', suspects: [] }, config).state;
+  return store;
+}
+
+test.each([
+  [{ copies: 5 }, 'fewer extent nodes than copies'],
+  [{ custodians: [] }, 'the number of custodians must be'],
+  [{ clients: ['e1'] }, 'the same name'],
+  [{ blockBytes: 0 }, 'blockBytes must be a whole number'],
+])('the options %j are refused', (options, message) => {
+  expect(() => blobStore({ ...nodes, ...options })).toThrow(message);
+});
+
+test('a listing has the first keys with the prefix behind `after`', () => {
+  const key = fc.string({ unit: fc.constantFrom('a', 'b', ' '), maxLength: 3 });
+  const request = fc.record(
+    { prefix: key, after: key, limit: fc.integer({ min: 1, max: 4 }) },
+    { requiredKeys: ['prefix', 'limit'] },
+  );
+  const property = fc.property(
+    fc.array(key, { maxLength: 50, size: 'max' }),
+    request,
+    (keys, given) => {
+      const store = keys.reduce(
+        (state, name) => commit(state, { key: name, etag: '', blocks: [] }).state,
+        withExtents(1),
+      );
+      const operation = { type: 'list', ...given } as const;
+      expect(list(store, operation)).toEqual(
+        blobMap.apply(new Map(keys.map((name) => [name, ''])), operation)[0]?.output,
+      );
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 200 });
+});
+
+test('pages list every extent once, also beyond one digit, and their ranges leave no gap', () => {
+  const store = withExtents(11);
+  const pages = [1, 5, 9].map((from) => pageFrom(store, from, 4));
+  expect(pages.map(({ to, next }) => [to, next])).toEqual([
+    [5, 5],
+    [9, 9],
+    [12, 1],
+  ]);
+  expect(pages.flatMap(({ extents }) => extents.map(({ id }) => id)).join()).toBe(
+    '1,2,3,4,5,6,7,8,9,10,11',
+  );
+});
+
+test('the changes of a second custodian with a stale view have no effect', () => {
+  const changes: readonly Change[] = [
+    { type: 'seal', id: 1, length: 2, sealedBy: ['e1'] },
+    { type: 'seal', id: 1, length: 1, sealedBy: ['e2'] },
+    { type: 'close', id: 1 },
+    { type: 'replace', id: 1, from: 'e1', to: 'e4' },
+    { type: 'replace', id: 1, from: 'e2', to: 'e4' },
+  ];
+  expect(extentAt(changes.reduce(withChange, withExtents(2)), 1)).toMatchObject({
+    status: 'sealed',
+    length: 2,
+    replicas: ['e4', 'e2', 'e3'],
+  });
+});
+
+test('a blob of several real blocks survives the loss of a manager and of an extent node', () => {
+  const protocol = protocolFor({ ...fixed, ...defaultLimits, scanTicks: Infinity, raftServers: 3 });
+  const value = 'é'.repeat(70_000);
+  const down = ['m1', 'e1'];
+  const isDone = ({ history }: World): boolean =>
+    history.every(({ outcome }) => outcome !== undefined);
+  let { world } = settle(apply(createWorld(protocol, {}), put('alice', value)) as World, {
+    until: isDone,
+  });
+  for (const event of [...down.map((node) => crash(node)), get('bob')])
+    world = apply(world, event) as World;
+  const { outcome } = settle(world, { down, until: isDone }).world.history.at(-1) ?? {};
+  expect(outcome).toMatchObject({ type: 'ok', output: { value } });
+});
+
+test('the sequential store rejects a history in which an acknowledged blob is missing', () => {
+  const protocol = protocolFor(fixed);
+  const all = work(...protocol.nodes);
+  const run = played(createWorld(protocol, {}), [
+    put('alice', 'cat'),
+    all,
+    call('bob', { type: 'get', key: 'photo' }),
+    all,
+  ]);
+  const { history } = (run as { world: World }).world;
+  const lost = history.map((operation, index) =>
+    index === 1 ? { ...operation, outcome: { type: 'ok', output: null } as const } : operation,
+  );
+  const verdicts = [history, lost].map(
+    (each) => checkLinearizable(toHistory(each) as never, blobMap).verdict,
+  );
+  expect(verdicts).toEqual(['ok', 'violation']);
+});

@@ -58,6 +58,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     saga: 'Either all steps complete, or every completed step is compensated.',
     'http-cache':
       'A cache serves nothing staler than the origin allows, and no private response to another user.',
+    cdn: 'After a purge has succeeded, no edge serves an older page, and overlay routes never loop.',
     'range-partitioning': 'The key-value store is linearizable while ranges split, merge and move.',
     'blob-store':
       'Blobs are linearizable. An acknowledged blob survives seals, bit rot and a garbage collector that races with its commit.',

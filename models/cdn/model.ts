@@ -1,0 +1,103 @@
+/** The CDN: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { cdn } from '../../impl/cdn/cdn.ts';
+import { defaultTuning } from '../../impl/cdn/options.ts';
+import type { Server } from '../../impl/cdn/server.ts';
+import { purgeBarrier } from './condition.ts';
+import { equivalents } from './equivalents.ts';
+import { cluster, listen } from './listen.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { purgeLogMapping } from './purge-log-mapping.ts';
+import { refine, refineAlso } from './refine.ts';
+import { routingMapping } from './routing-mapping.ts';
+import { scenarios } from './scenarios.ts';
+import {
+  checksOf,
+  finite,
+  link,
+  registered,
+  replayed,
+  settings,
+  setupOf,
+  shield,
+  siteOf,
+} from './scopes.ts';
+import { soak } from './soak.ts';
+import { settled, workload } from './workload.ts';
+
+const fixed = checksOf(replayed);
+const real = { ...replayed, settings: { ...cluster, ...defaultTuning } };
+
+function status(state: Server | object): string {
+  if (!('overlay' in state)) return '';
+  const next = state.overlay.router.routes.get(shield)?.next ?? shield;
+  return `has ${state.cache.pages.size} pages${next === shield ? '' : `, detour via ${next}`}`;
+}
+
+export const model = defineModel({
+  name: 'cdn',
+  topic: 'Content delivery networks',
+  book: ['15', '15.1', '15.2'],
+  sources: [
+    'Nygren, Sitaraman and Sun, The Akamai Network, 2010',
+    'Andersen et al., Resilient Overlay Networks, SOSP 2001',
+    'Garcia-Luna-Aceves, Loop-Free Routing Using Diffusing Computations, 1993',
+    'RFC 8966, The Babel Routing Protocol',
+  ],
+  configs: [
+    { file: 'MCPurgeBarrier.cfg', expect: ok(1180, 2452, 17) },
+    { file: 'MCPurgeBarrierEdgesLarge.cfg', expect: ok(10_854, 28_682, 18) },
+    { file: 'MCPurgeBarrierFaultsLarge.cfg', expect: ok(57_211, 290_439, 20) },
+    { file: 'MCPurgeBarrierVariants.cfg', expect: ok(1571, 3307, 18) },
+    { file: 'MCPurgeBarrierDebugRace.cfg', expect: { violation: 'DebugFillRacesPurge' } },
+    { file: 'CdnHierarchyLiveness.cfg', expect: ok(432, 3715, 11) },
+    { file: 'MCPurgeLog.cfg', expect: ok(2493, 13_357, 19) },
+    { file: 'MCOverlayRouting.cfg', expect: ok(2110, 30_888, 18) },
+    { file: 'OverlayConvergence.cfg', expect: ok(934, 6743, 17) },
+  ],
+  mapping,
+  mappings: [
+    { mapping: purgeLogMapping, config: 'MCPurgeLogReplay.cfg' },
+    { mapping: routingMapping, config: 'MCOverlayRoutingReplay.cfg' },
+  ],
+  // The scopes of refine have other settings. Each drawn setting brings its own properties, and the invariants.
+  stepProperties: fixed.stepProperties.map((property) => ({
+    ...property,
+    appliesTo: (step) => setupOf(step.world) === replayed && property.appliesTo(step),
+  })),
+  timed: fixed.timed,
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'CdnHierarchyReplay.cfg',
+    protocol: finite(replayed),
+    options: { network: 'copies', link },
+    workload: workload(6),
+    faults: [...usualFaults, 'pause'],
+    clock: { share: 0.3, delay: 3, pause: 30 },
+    settings,
+    survives: [['e1'], ['origin']],
+    crashesMax: 4,
+    histories: 28,
+    eventsMax: 120,
+    settled,
+  },
+  refine,
+  refineAlso,
+  run: {
+    protocol: () => registered(cdn({ ...real.settings, site: siteOf(real) }), real),
+    workload: workload(Number.POSITIVE_INFINITY),
+    status,
+    listen,
+  },
+  condition: purgeBarrier,
+  evidence: {
+    operations: 300,
+    untaken: {},
+    effectiveFaults: { loss: 10, duplication: 3, reordering: 5, partition: 3, crash: 10 },
+  },
+  scenarios,
+  mutants,
+  equivalents,
+});

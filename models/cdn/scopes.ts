@@ -1,0 +1,164 @@
+/** The clusters in which the CDN is checked, and the settings that random histories draw. */
+import {
+  defineSettings,
+  type FastCheck,
+  type LinkAssumption,
+  type NodeId,
+  type Protocol,
+  similarNames,
+  type World,
+} from 'lockstep/model';
+import { cdn } from '../../impl/cdn/cdn.ts';
+import { type CdnSettings, serversOf, type Tuning } from '../../impl/cdn/options.ts';
+import type { Shield } from '../../impl/cdn/shield.ts';
+import { ticks, type Written } from '../../impl/http-cache/message.ts';
+import { timerParts } from '../../impl/lib/timer-name.ts';
+import { withoutEffects } from '../lib/manual-timers.ts';
+import { firstPage, type Kind } from './pages.ts';
+import { invariantsOf, stepPropertiesOf } from './properties.ts';
+import { timedOf } from './timed.ts';
+
+export const [origin, shield] = ['origin', 'shield'];
+
+export interface Setup {
+  readonly settings: CdnSettings;
+  /** CdnHierarchy.tla describes the first one. */
+  readonly uris: readonly string[];
+  readonly kind: Kind;
+  /** OverlayRouting.tla describes the routes to this node. */
+  readonly target: NodeId;
+  /** A node probes this often after each start, so that a history comes to rest. */
+  readonly rounds: number;
+}
+
+export const replayed: Setup = {
+  settings: {
+    origin,
+    shield,
+    pops: [['e1'], ['e2']],
+    clients: ['alice', 'bob', 'carol'],
+    capacity: 2,
+    originTicks: 20,
+    shieldTicks: 45,
+    edgeTicks: 70,
+    attemptsMax: 2,
+    purgeTicks: 35,
+    retryTicks: 9,
+    logMax: 3,
+    batchMax: 2,
+    probeTicks: 30,
+    lossesMax: 1,
+    hysteresisTicks: 2,
+  },
+  uris: ['/x', '/y', 'constructor'],
+  kind: 'lasting',
+  target: shield,
+  rounds: 5,
+};
+
+/** Requests and responses travel on connections, so they are not duplicated. */
+export const link = (_source: NodeId, _dest: NodeId, type: string): LinkAssumption => ({
+  order: 'any',
+  lossy: true,
+  duplicating: type !== 'Request' && type !== 'Response',
+});
+
+const known = new WeakMap<Protocol, Setup>();
+
+/** Lets the mappings and the workload find the setup of a world. */
+export function registered(protocol: Protocol, setup: Setup): Protocol {
+  known.set(protocol, setup);
+  return protocol;
+}
+
+export function setupOf({ protocol }: World): Setup {
+  return known.get(protocol) ?? replayed;
+}
+
+export function siteOf({ uris, kind }: Pick<Setup, 'uris' | 'kind'>): readonly Written[] {
+  return uris.map((uri, index) => firstPage(uri, index === 0 ? kind : 'fallback'));
+}
+
+/** Only an edge that stays down causes this many retransmissions. */
+const retriesMax = 30;
+
+/** The protocol without the timers that would go on for ever. */
+export function finite(setup: Setup): Protocol {
+  const protocol = cdn({ ...setup.settings, site: siteOf(setup) });
+  const isOver = (timer: string, state: Shield, monotonic: number): boolean => {
+    const [what, edge] = timerParts(timer);
+    if (what === 'probe') return state.overlay.round >= setup.rounds;
+    if (what === 'retry') return (state.cursors.get(edge)?.retries ?? 0) >= retriesMax;
+    return what === 'second' && monotonic >= 2 * ticks.second;
+  };
+  const programs = new Map(
+    protocol.nodes.map((node) => [
+      node,
+      withoutEffects(
+        protocol.program(node),
+        (effect, state, now) => effect.kind === 'setTimer' && isOver(effect.timer, state, now),
+      ),
+    ]),
+  );
+  const program = (node: NodeId) => programs.get(node) ?? protocol.program(node);
+  return registered({ ...protocol, program }, setup);
+}
+
+export const checksOf = ({ settings, rounds }: Setup) => ({
+  invariants: invariantsOf(settings),
+  stepProperties: stepPropertiesOf(settings),
+  timed: timedOf(settings, { rounds, retriesMax }),
+});
+
+export const drawTuning = (fc: FastCheck) =>
+  fc.record<Tuning>({
+    capacity: fc.constantFrom(8, 1, 2),
+    originTicks: fc.constantFrom(20, 13),
+    shieldTicks: fc.constantFrom(55, 62),
+    edgeTicks: fc.constantFrom(70, 81),
+    attemptsMax: fc.constantFrom(3, 1, 2),
+    purgeTicks: fc.constantFrom(35, 42),
+    retryTicks: fc.constantFrom(9, 15),
+    logMax: fc.constantFrom(1, 2, 8),
+    batchMax: fc.constantFrom(1, 2, 64),
+    probeTicks: fc.constantFrom(18, 25),
+    lossesMax: fc.constantFrom(1, 2, 3),
+    hysteresisTicks: fc.constantFrom(2, 1, 4),
+  });
+
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      tuning: drawTuning(fc),
+      // More edges probe less, or probes would crowd out the requests.
+      network: fc.constantFrom(
+        { pops: [['e1']], rounds: 0 },
+        { pops: [['e1', 'e10']], rounds: 0 },
+        { pops: [['e1', 'e10'], ['e2']], rounds: 0 },
+        { pops: [['e1'], ['e2']], rounds: 5 },
+        { pops: [['e1', 'e10'], ['e2']], rounds: 2 },
+      ),
+      uris: similarNames(fc, 3),
+      kind: fc.constantFrom<Kind>('lasting', 'lasting', 'lasting', 'uncacheable'),
+      target: fc.constantFrom(shield, 'e1'),
+    }),
+  scope({ tuning, network: { pops, rounds }, uris, kind, target }) {
+    const own = { ...replayed.settings, ...tuning, pops };
+    const setup = { settings: own, uris, kind, target, rounds };
+    return {
+      protocol: finite(setup),
+      ...checksOf(setup),
+      constants: {
+        Edge: new Set(pops.flat()),
+        Cacheable: kind === 'lasting',
+        Capacity: own.capacity,
+        LogMax: own.logMax,
+        BatchMax: own.batchMax,
+        Node: new Set(serversOf(own)),
+        Target: target,
+        Hysteresis: own.hysteresisTicks,
+      },
+    };
+  },
+  histories: 70,
+});

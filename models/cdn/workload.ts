@@ -1,0 +1,62 @@
+/** Clients read, write, delete and purge pages. Most requests are for the first page, and a write is usually purged. */
+import {
+  call,
+  type Event,
+  freeClients,
+  input,
+  lastOperation,
+  type NodeId,
+  openOperations,
+  type World,
+} from 'lockstep/model';
+import { serversOf } from '../../impl/cdn/options.ts';
+import type { Shield } from '../../impl/cdn/shield.ts';
+import type { Request } from '../../impl/http-cache/message.ts';
+import { bareRequest, getRequest, type Kind, kinds, languageOf, putRequest } from './pages.ts';
+import { cacheOf } from './projection.ts';
+import { setupOf, shield } from './scopes.ts';
+
+const allKinds = Object.keys(kinds) as readonly Kind[];
+
+function requestsFor(world: World, client: NodeId): readonly Request[] {
+  const { uris, kind } = setupOf(world);
+  const [first = '', ...others] = uris;
+  const { length } = world.history;
+  const other = others[length % others.length] as string;
+  const [text, language] = [`${client}${length}`, languageOf(client)];
+  const last = lastOperation(world.history, client)?.operation as Request | undefined;
+  const read = getRequest(first, language);
+  if (last?.method === 'PUT' || last?.method === 'DELETE') return [bareRequest('PURGE', last.uri)];
+  const rare = [
+    putRequest(other, text, allKinds[length % allKinds.length] as Kind),
+    bareRequest('PURGE', other),
+    bareRequest('PURGE', first),
+    bareRequest('DELETE', other),
+    bareRequest('HEAD', other),
+  ];
+  const usual = [read, read, read, putRequest(first, text, kind), getRequest(other, language)];
+  return [...usual, rare[length % rare.length] as Request];
+}
+
+export function workload(callsMax: number): (world: World) => readonly Event[] {
+  return (world) => {
+    const calls = freeClients(world, callsMax).flatMap((client) =>
+      requestsFor(world, client).map((request) => call(client, request)),
+    );
+    const caches = serversOf(setupOf(world).settings);
+    const node = caches[world.history.length % caches.length] as NodeId;
+    const mayEvict = calls.length > 0 && (cacheOf(world, node)?.pages.size ?? 0) > 0;
+    return mayEvict ? [...calls, input(node, { type: 'evict' })] : calls;
+  };
+}
+
+/** Every call is answered. Unless a node stays down, every edge has also acknowledged every purge. */
+export function settled(world: World): string | undefined {
+  const [open] = openOperations(world);
+  if (open !== undefined) return `${open.process} waits for an answer: FillsEndProp`;
+  if ([...world.nodes.values()].some(({ up }) => !up)) return undefined;
+  const state = world.nodes.get(shield)?.state as Shield;
+  const { head, cursors } = state;
+  const behind = [...cursors].find(([, { acked }]) => acked < head);
+  return behind && `${behind[0]} has not acknowledged purge ${head}: PurgeEventuallyEverywhereProp`;
+}

@@ -1,0 +1,103 @@
+/** Placement, the options, and where the guarantee of a purge ends. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { toHistory } from '../../../harness/conformance/replay/operations.ts';
+import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
+import { register } from '../../../harness/consistency/objects/register.ts';
+import { apply } from '../../../harness/simulation/apply.ts';
+import { openOperations } from '../../../harness/simulation/history.ts';
+import { settle } from '../../../harness/simulation/settle.ts';
+import { createWorld } from '../../../harness/simulation/start.ts';
+import type { RecordedOperation, World } from '../../../harness/simulation/world.ts';
+import { cdn } from '../../../impl/cdn/cdn.ts';
+import { placement } from '../../../impl/cdn/client.ts';
+import type { Request, Response } from '../../../impl/http-cache/message.ts';
+import { purgeBarrier } from '../../../models/cdn/condition.ts';
+import { bareRequest, getRequest, putRequest } from '../../../models/cdn/pages.ts';
+import { finite, replayed } from '../../../models/cdn/scopes.ts';
+
+const layout = { origin: 'origin', shield: 'shield', clients: ['alice', 'bob'] };
+const uris = Array.from({ length: 900 }, (_, index) => `/page/${index}`);
+
+test('a PoP spreads the URIs over its edges, and the loss of an edge moves only its own', () => {
+  const all = placement({ ...layout, pops: [['e1', 'e2', 'e3'], ['far']] });
+  const fewer = placement({ ...layout, pops: [['e1', 'e2'], ['far']] });
+  for (const edge of ['e1', 'e2', 'e3'])
+    expect(uris.filter((uri) => all('alice', uri)[0] === edge).length).toBeGreaterThan(200);
+  for (const uri of uris) {
+    expect(fewer('alice', uri)).toEqual(all('alice', uri).filter((edge) => edge !== 'e3'));
+    expect([all('alice', uri)[3], all('bob', uri)[0]]).toEqual(['far', 'far']);
+  }
+});
+
+test.each([
+  [{ pops: [] }, /pops/],
+  [{ pops: [['e1'], []] }, /pops/],
+  [{ pops: [['alice']] }, /distinct/],
+  [{ pops: [['e1']], logMax: 0 }, /logMax/],
+  [{ pops: [['e1']], probeTicks: 40_000 }, /probeTicks/],
+])('the options %j are refused', (options, cause) => {
+  expect(() => cdn({ ...layout, ...options })).toThrow(cause);
+});
+
+type Turn = readonly [client: string, action: 'read' | 'write' | 'purge'];
+
+/** Each call ends before the next one begins. */
+function play(turns: readonly Turn[]): World {
+  return turns.reduce(
+    (world, [node, action], at) => {
+      const operation = {
+        read: getRequest('/x', 'en'),
+        write: putRequest('/x', `v${at}`, 'lasting'),
+        purge: bareRequest('PURGE', '/x'),
+      }[action];
+      const called = apply(world, { type: 'call', node, operation }) as World;
+      return settle(called, { until: (now) => openOperations(now).length === 0 }).world;
+    },
+    createWorld(finite(replayed)),
+  );
+}
+
+function isLinearizable({ history }: World): boolean {
+  const accesses = history.flatMap((one): RecordedOperation[] => {
+    const { method, body = '' } = one.operation as Request;
+    const { output } = one.outcome as { output: Response };
+    const [operation, value] =
+      method === 'PUT'
+        ? [{ type: 'write', value: body.split(' ')[0] }, null]
+        : [{ type: 'read' }, output.body.split(' ')[0]];
+    return method === 'PURGE'
+      ? []
+      : [{ ...one, operation, outcome: { type: 'ok', output: value } }];
+  });
+  return checkLinearizable(toHistory(accesses), register('first')).verdict === 'ok';
+}
+
+const judge = (world: World) => purgeBarrier.judge({ world, steps: [] });
+
+test('generated histories respect every purge, and some of them are not linearizable', () => {
+  const turn = fc.tuple(
+    fc.constantFrom('alice', 'bob'),
+    fc.constantFrom('read', 'read', 'write', 'purge'),
+  );
+  const lists = fc.sample(fc.array(turn, { minLength: 8 }), { seed: 47, numRuns: 12 });
+  const worlds = lists.map(play);
+  expect(new Set(worlds.map((world) => judge(world).verdict))).toEqual(new Set(['ok']));
+  expect(new Set(worlds.map(isLinearizable))).toEqual(new Set([true, false]));
+});
+
+test('the condition notices an old page after a purge', () => {
+  const world = play([
+    ['alice', 'read'],
+    ['bob', 'write'],
+    ['bob', 'purge'],
+    ['alice', 'read'],
+  ]);
+  const [first, , , last] = world.history as RecordedOperation[];
+  const history = world.history.with(3, {
+    ...first,
+    invoke: last?.invoke,
+    return: last?.return,
+  } as RecordedOperation);
+  expect(judge({ ...world, history })).toMatchObject({ broken: 'NoServeAfterPurgeAck' });
+});

@@ -93,6 +93,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Every commit of main passes the tests, and an approved change lands at most once, in order.',
     'progressive-rollout':
       'A version that fails in one wave reaches no later wave, and is rolled back.',
+    'trace-sampling':
+      'A trace is kept or dropped as a whole, in bounded memory, and one that lost spans is marked incomplete.',
     'slo-alerting':
       'Every acknowledged sample is counted exactly once, and alerts fire within a set share of the error budget.',
   }),

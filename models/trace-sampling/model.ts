@@ -1,0 +1,91 @@
+/** Trace sampling: what is checked, the expected results, and the evidence that a run must give. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import type { Collector } from '../../impl/trace-sampling/collector.ts';
+import type { Store } from '../../impl/trace-sampling/store.ts';
+import { truthfulTraces } from './condition.ts';
+import { contextMapping } from './context-mapping.ts';
+import { refine, refineAlso, renumbered } from './exhaustive.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
+import { scenarios } from './scenarios.ts';
+import { clusterOf, fixed, settings } from './settings.ts';
+import { soak } from './soak.ts';
+import { timedFor } from './timed.ts';
+import { settled, workload } from './workload.ts';
+
+function status(state: Collector | Store): string {
+  if ('buffer' in state) return `buffers ${state.buffered} spans`;
+  return 'traces' in state ? `has ${state.traces.entries.size} traces` : 'runs';
+}
+
+export const model = defineModel({
+  name: 'trace-sampling',
+  topic: 'Observability',
+  book: ['32', '32.1', '32.2', '32.3'],
+  sources: [
+    'Sigelman et al., Dapper, a Large-Scale Distributed Systems Tracing Infrastructure, 2010',
+    'W3C, Trace Context Level 2',
+    'OpenTelemetry Collector, the tail sampling processor and the load-balancing exporter',
+  ],
+  configs: [
+    { file: 'MCTraceContext.cfg', expect: ok(771, 6790, 12) },
+    { file: 'MCTraceContextTwoTraces.cfg', expect: ok(3675, 30_208, 12) },
+    { file: 'MCTailSampling.cfg', expect: ok(100, 609, 10) },
+    { file: 'MCSamplingHistory.cfg', expect: ok(3060, 25_799, 14) },
+    { file: 'MCSamplingHistoryTwoCollectors.cfg', expect: ok(731, 5549, 14) },
+    { file: 'MCTraceContextDebugDraining.cfg', expect: { violation: 'DebugDraining' } },
+    { file: 'MCSamplingHistoryDebugForgotten.cfg', expect: { violation: 'DebugNeverPartial' } },
+    { file: 'MCSamplingHistoryDebugLateError.cfg', expect: { violation: 'DebugLateError' } },
+  ],
+  mapping,
+  mappings: [{ mapping: contextMapping, config: 'MCTraceContextReplay.cfg' }],
+  invariants,
+  stepProperties,
+  timed: timedFor(fixed),
+  soak,
+  fairness: { retransmits: true },
+  compaction: {
+    normalise: (state) => ('traces' in state ? renumbered(state.traces) : state),
+    why: 'only the order of the traces matters, not their positions',
+  },
+  replay: {
+    config: 'MCTailSamplingReplay.cfg',
+    protocol: clusterOf(fixed),
+    options: {
+      network: 'copies',
+      // A client's request travels over a connection. A copy of it would be another request.
+      link: (_source, _dest, type) => ({
+        order: 'any',
+        lossy: true,
+        duplicating: type !== 'Request',
+      }),
+    },
+    workload: workload(6),
+    faults: [...usualFaults, 'clock jump'],
+    clock: { share: 0.35, jump: 50 },
+    settings,
+    survives: [['c1'], ['store']],
+    crashesMax: 4,
+    histories: 24,
+    eventsMax: 200,
+    settled,
+  },
+  refine,
+  refineAlso,
+  run: {
+    protocol: (collectors?: number) =>
+      clusterOf({ ...fixed, collectors: collectors ?? fixed.collectors }),
+    workload: workload(Number.POSITIVE_INFINITY),
+    status,
+  },
+  condition: truthfulTraces,
+  evidence: {
+    operations: 300,
+    untaken: {},
+    effectiveFaults: { loss: 5, duplication: 5, reordering: 5, partition: 5, crash: 10 },
+  },
+  scenarios,
+  mutants,
+  equivalents: {},
+});

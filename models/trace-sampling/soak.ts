@@ -1,0 +1,152 @@
+/**
+ * The soak: requests never end, and collectors join and leave all the time. Each client reads its older traces back. Without a
+ * fault, the store must have exactly the traces that the policies ask for, and each of them whole.
+ */
+import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
+import {
+  brokerNode,
+  type Operation,
+  type Served,
+  storeNode,
+  type Trace,
+} from '../../impl/trace-sampling/message.ts';
+import { isInShare } from '../../impl/trace-sampling/sampling.ts';
+import { allOf, traceIdFor, trees, workOf } from './requests.ts';
+import { clusterOf, fixed, type Setting } from './settings.ts';
+import { timedFor } from './timed.ts';
+import { headersFor, members } from './workload.ts';
+
+/** A message takes at most a tick, and a request goes down and up three hops. */
+const requestTicks = 6;
+const thinkTicks = 2;
+
+/** The wait covers the two queued jobs of the longest tree, and the tables are full within the first phase. */
+const limits = {
+  waitTicks: 20,
+  callTicks: 9,
+  slowTicks: 9,
+  resendTicks: 4,
+  cacheMax: 12,
+  tracesMax: 24,
+};
+
+/** After this time a trace is in the store, or the queues that a fault has left are empty. */
+const storedTicks = limits.waitTicks + 2 * requestTicks;
+const drainTicks = 2 * storedTicks;
+
+interface Expected {
+  readonly traceId: string;
+  readonly at: number;
+  readonly isKept: boolean;
+}
+
+interface Memory {
+  /** The last time at which a fault was active or its recovery ran. */
+  disturbed: number;
+  readonly unread: Expected[];
+  readonly reading: Map<string, Expected>;
+  readonly problems: string[];
+}
+
+/** Notes what the client's last call returned. */
+function learn({ client, last, memory, now, setting }: SoakClientView<Setting, Memory>): void {
+  const expected = memory.reading.get(client);
+  memory.reading.delete(client);
+  if (last?.outcome?.type !== 'ok') return;
+  const operation = last.operation as Operation;
+  if (operation.type === 'request') {
+    const { traceId, isSampled } = last.outcome.output as Served;
+    const isWanted =
+      allOf(operation.work).some(({ fails }) => fails) ||
+      isInShare('tail', traceId, setting.tailPercent);
+    memory.unread.push({ traceId, at: now, isKept: isSampled && isWanted });
+  } else if (expected !== undefined && expected.at > memory.disturbed + drainTicks) {
+    const trace = last.outcome.output as Trace | null;
+    if (expected.isKept ? trace?.isComplete !== true : trace !== null)
+      memory.problems.push(
+        `trace ${expected.traceId} is ${trace === null ? 'missing' : 'incomplete or unwanted'}`,
+      );
+  }
+}
+
+function load(view: SoakClientView<Setting, Memory>): Operation {
+  const { client, memory, now, random, sequence, setting, phase } = view;
+  if (phase !== 'calm') memory.disturbed = now;
+  learn(view);
+  const due =
+    (memory.unread[0]?.at ?? now) + storedTicks <= now ? memory.unread.shift() : undefined;
+  if (due !== undefined) {
+    memory.reading.set(client, due);
+    return { type: 'trace', traceId: due.traceId };
+  }
+  const tree = random.pick(trees);
+  const services = nodeNames('s', setting.services);
+  const work = workOf({
+    tree,
+    serviceOf: () => random.pick(services),
+    failing: random.pick([0, 0, ...tree]),
+  });
+  return { type: 'request', headers: headersFor(traceIdFor(sequence), random.below(7)), work };
+}
+
+/** The request; at most three jobs of up to three messages; and four spans, each sent and acknowledged twice. */
+const messagesPerRequest = 2 + 3 * 3 + 4 * 4;
+
+/** A message has at most one span, or three pieces of work with their headers. Batches only share an envelope. */
+const messageBytes = 600;
+
+export const soak = defineSoak({
+  draw: (fc) =>
+    fc
+      .record({
+        collectors: fc.constantFrom(2, 3),
+        batchMax: fc.constantFrom(2, 32),
+        tailPercent: fc.constantFrom(25, 50),
+      })
+      .map((own): Setting => ({ ...fixed, ...limits, ...own })),
+  memory: (): Memory => ({ disturbed: 0, unread: [], reading: new Map(), problems: [] }),
+  cluster: clusterOf,
+  timed: timedFor,
+  // These need the clocks and timers of a simulated world, and replay checks them.
+  stepProperties: [],
+  condition: true,
+  load,
+  thinkTicks: [1, thinkTicks],
+  operator({ random, setting, isLoaded, state }) {
+    const ring = nodeNames('c', setting.collectors).filter(() => random.chance(0.6));
+    return isLoaded && ring.length > 0 && state('gateway') !== undefined ? [members(...ring)] : [];
+  },
+  // Tracing never stops the application.
+  survives: [
+    { kind: 'node down', among: ['c1', 'c2'] },
+    { kind: 'node isolated', among: [brokerNode] },
+  ],
+  recoversFrom: ['all down', { kind: 'node down', among: [storeNode], name: 'store down' }],
+  runs: 5,
+  bounds: {
+    starvationTicks: requestTicks + thinkTicks,
+    failoverTicks: requestTicks + thinkTicks,
+    recoveryTicks: 2 * limits.callTicks + requestTicks + 2 * thinkTicks,
+    errorRate: 0,
+    errorRateWithFault: 0,
+    // Half of the operations read a trace.
+    messagesPerOperation: (messagesPerRequest + 2) / 2,
+    messagesPerOperationWithFault: ({ attemptsMax }) =>
+      (messagesPerRequest + 2 + 4 * attemptsMax) / 2,
+    bytesPerOperation: (messagesPerRequest * messageBytes) / 2,
+    bytesPerOperationWithFault: messagesPerRequest * messageBytes,
+    // Two clients, whose requests take at least a pause and two messages.
+    messagesPerTickInOutage: messagesPerRequest,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+  checks: [
+    {
+      name: 'without a fault the store has exactly the wanted traces, each of them whole',
+      at: 'end of load',
+      holds: ({ memory }) => memory.problems[0] ?? true,
+    },
+  ],
+});

@@ -111,13 +111,17 @@ const leavingServers = (options: NodeOptions) => [
     ({ before, after }) =>
       leads(after) &&
       (!leads(before) || after.server.configuration !== before.server.configuration),
-    ({ node, after: { server } }) => {
+    ({ node, before, after: { server } }) => {
       const [previous, latest] = configurations(server).all.slice(-2);
       const removed =
         previous && latest
           ? membersOf(previous).filter((name) => !membersOf(latest).includes(name))
           : [];
-      return removed.every((name) => name === node || server.leaving.includes(name));
+      const known = leads(before) ? before.server.leaving : [];
+      return (
+        removed.every((name) => name === node || server.leaving.includes(name)) &&
+        server.leaving.every((name) => removed.includes(name) || known.includes(name))
+      );
     },
   ),
   stepProperty<Node>(

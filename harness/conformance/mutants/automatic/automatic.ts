@@ -10,7 +10,7 @@ import type { AutomaticMutant, AutomaticResult, OnProgress, Verdict } from '../.
 import { checkBySoak } from '../../soak/soak-mutant.ts';
 import { withImports } from '../imported-file.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from '../module-graph.ts';
-import { type Compiler, loadCompiler, PatchError } from '../patch.ts';
+import { type Compiler, loadCompiler } from '../patch.ts';
 import { transpileWith } from '../transpile.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
 import {
@@ -22,11 +22,12 @@ import {
 import { checkSpecMutant, type SpecSide } from './check-spec-mutant.ts';
 import { codeEdits } from './code-operators.ts';
 import { applyEdit, type NamedEdit, named } from './edit.ts';
+import { loadMutant, loadProtocols, type Status } from './load-mutant.ts';
 import { recordCalls } from './recorded-calls.ts';
 import { inSampleOrder } from './sample.ts';
 import { scoreOf } from './score.ts';
 import { specEdits } from './spec-operators.ts';
-import { countLoops, createStepMeter, metered } from './step-limit.ts';
+import { countLoops, createStepMeter, type StepMeter, usualStepsMax } from './step-limit.ts';
 import { typeErrors } from './type-check.ts';
 
 export interface AutomaticOptions {
@@ -179,6 +180,9 @@ interface Context {
   readonly baseline: () => Baseline;
   /** The unmutated code, loaded as a mutant is. */
   readonly control: () => Promise<MutantProtocols>;
+  readonly controlMeter: StepMeter;
+  /** The limit on loop iterations in one step. It rises if the unmutated code needs that many too. */
+  stepsMax: number;
 }
 
 function createContext(model: Model, options: AutomaticOptions, compiler: Compiler): Context {
@@ -193,10 +197,9 @@ function createContext(model: Model, options: AutomaticOptions, compiler: Compil
     return made;
   };
   let loaded: Promise<MutantProtocols> | undefined;
+  const controlMeter = createStepMeter(Number.POSITIVE_INFINITY);
   const control = (): Promise<MutantProtocols> => {
-    const meter = createStepMeter();
-    meter.allowLongSteps();
-    loaded ??= loadProtocols(graph, options.modelFile, new Map(), meter);
+    loaded ??= loadProtocols({ graph, options }, new Map(), controlMeter);
     return loaded;
   };
   const checkerOf = (how: keyof typeof bounds): Context['checkers'][number] => {
@@ -218,12 +221,12 @@ function createContext(model: Model, options: AutomaticOptions, compiler: Compil
     graph,
     baseline,
     control,
+    controlMeter,
+    stepsMax: usualStepsMax,
     // The quick check kills most mutants, so it runs before the full one.
     checkers: effort === 'full' ? [checkerOf('sample'), checkerOf('full')] : [checkerOf('sample')],
   };
 }
-
-type Status = Pick<AutomaticMutant, 'status' | 'killedBy' | 'events' | 'reason'>;
 
 async function statusOf(
   edit: Sided,
@@ -233,14 +236,21 @@ async function statusOf(
   if (edit.side === 'spec') return statusOfSpec(edit, context);
   if (typeError !== undefined) return { status: 'stillborn', reason: typeError };
   const listed = context.model.equivalents?.[edit.key];
-  const meter = createStepMeter();
+  // If the unmutated code does not load either, that is an error and not a kill.
+  const control = await context.control();
+  const meter = createStepMeter(context.stepsMax);
   const protocols = await loadMutant(edit, context, meter);
   if ('status' in protocols) return protocols;
-  const control = await context.control();
   let result: Status = { status: 'survived' };
   for (const checker of context.checkers) {
+    context.controlMeter.takePeak();
     const outcome = checker(control).check(protocols);
-    if (meter.exceeded()) return { status: 'timed out' };
+    if (meter.exceeded()) {
+      const needed = context.controlMeter.takePeak();
+      if (2 * needed <= context.stepsMax) return { status: 'timed out' };
+      context.stepsMax = 10 * needed;
+      return statusOf(edit, typeError, context);
+    }
     result = statusFrom(outcome, listed);
     if (outcome.status === 'killed') return result;
   }
@@ -299,47 +309,6 @@ function statusFrom(outcome: MutantOutcome, listed: string | undefined): Status 
   if (listed !== undefined) return { status: 'equivalent', reason: listed };
   if (outcome.status === 'durations') return { status: 'equivalent', reason: outcome.why };
   return { status: 'survived', reason: outcome.why };
-}
-
-/** Loads the mutant's protocols for refine and replay. Returns its status instead if it does not load. */
-async function loadMutant(
-  edit: NamedEdit,
-  { options, graph }: Context,
-  meter: ReturnType<typeof createStepMeter>,
-): Promise<MutantProtocols | Status> {
-  const { host, modelFile } = options;
-  const text = applyEdit(host.read(edit.file) ?? '', edit);
-  try {
-    return await loadProtocols(graph, modelFile, new Map([[edit.file, text]]), meter);
-  } catch (error) {
-    if (error instanceof SyntaxError) return { status: 'stillborn', reason: error.message };
-    if (error instanceof PatchError)
-      return { status: 'survived', reason: `the model does not use this file: ${error.message}` };
-    return { status: 'killed', killedBy: 'exception while loading' };
-  }
-}
-
-async function loadProtocols(
-  graph: ModuleGraph,
-  modelFile: string,
-  patched: ReadonlyMap<string, string>,
-  meter: ReturnType<typeof createStepMeter>,
-): Promise<MutantProtocols> {
-  const exports = await graph.load(modelFile, patched, { step: meter.step });
-  const { refine, replay, soak } = exports.model as Model;
-  const protocol = (of: Protocol) => metered(of, meter);
-  const inSoak = soak && ((setting: unknown) => protocol(soak.cluster(setting)));
-  const inSetting = (setting: unknown) => {
-    meter.reset();
-    const own = replay.settings?.scope(setting).protocol;
-    return own && protocol(own);
-  };
-  return {
-    refine: protocol(refine.protocol),
-    replay: protocol(replay.protocol),
-    inSetting,
-    inSoak,
-  };
 }
 
 /** Entries of the model's `equivalents` that name no mutant, or a mutant that is not equivalent. */

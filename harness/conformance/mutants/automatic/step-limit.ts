@@ -21,19 +21,23 @@ export interface StepMeter {
   readonly allowLongSteps: () => void;
   /** Whether the limit was ever reached. */
   readonly exceeded: () => boolean;
+  /** The most iterations of one handler call since this was last asked. */
+  readonly takePeak: () => number;
 }
 
-/** The limit for one handler call. Unmutated code needs a few dozen iterations. */
-const usualStepsMax = 10_000;
+/** The first limit for one handler call. Most code needs a few dozen iterations, but a checksum needs one for each byte. */
+export const usualStepsMax = 10_000;
 const longStepsMax = 20_000_000;
 
-export function createStepMeter(): StepMeter {
+export function createStepMeter(limit = usualStepsMax): StepMeter {
   let steps = 0;
-  let stepsMax = usualStepsMax;
+  let peak = 0;
+  let stepsMax = limit;
   let exceeded = false;
   return {
     step() {
       steps += 1;
+      if (steps > peak) peak = steps;
       // After the first time, fail at once. Otherwise every later call would run up to the limit.
       if (steps <= stepsMax && !exceeded) return;
       exceeded = true;
@@ -48,6 +52,11 @@ export function createStepMeter(): StepMeter {
       stepsMax = longStepsMax;
     },
     exceeded: () => exceeded,
+    takePeak() {
+      const most = peak;
+      peak = 0;
+      return most;
+    },
   };
 }
 

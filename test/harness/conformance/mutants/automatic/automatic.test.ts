@@ -126,6 +126,14 @@ describe('automatic mutants', () => {
       expect(status).toBe('timed out');
   });
 
+  it('do not time out in a long loop that the unmutated code has too', async () => {
+    const find = 'const last = state.last.get(source);';
+    const loop = 'for (let byte = 0; byte < 30_000; byte++) if (byte > 1e6) return undefined;';
+    const host = planted(find, `${loop}\n  ${find}`);
+    const result = await run({ host, only: 'byte > 1e6 => false', effort: 'sample' });
+    expect(result.mutants.map(({ status }) => status)).toEqual(['survived']);
+  });
+
   it('that no check detects survive', async () => {
     const find = 'if (client.busy) return undefined;';
     const replace = `if (client.busy) return undefined;\n  if (client.id > 1_000) return undefined;`;

@@ -94,6 +94,7 @@ function isExecutedOnce(step: NodeStep<ApiServer>, namesMax: number): boolean {
   const fails = mustFail(before, request, namesMax);
   if (replies[0]?.outcome.type !== (fails ? 'fail' : 'ok')) return false;
   if (fails && !sameData(after.objects, before.objects)) return false;
+  if (replies[0].outcome.type === 'fail' && replies[0].outcome.reason === '') return false;
   if (operation.type === 'get')
     return sameData(replies[0].outcome, {
       type: 'ok',

@@ -122,13 +122,15 @@ export const recreate: Script = ({ set }) => [
   set === null ? [apply('web', 1, 'a')] : [],
 ];
 
-/** For refinement: the user follows the script, and any pod may become ready. */
+/** For refinement: the user follows the script, and any pod may be reported ready, even after it is gone. */
 export function scripted(script: Script) {
   return (world: World): readonly Event[] => {
     const group = groupOf(storeOf(world), 'web');
+    const pods = revisionsOf(world).flatMap((objects) => groupOf(objects, 'web').pods);
+    const podsEver = new Map(pods.map(({ uid, ordinal }) => [uid, ordinal]));
     return [
       ...(script(group)[editsIn(world)] ?? []).map((operation) => request(world, operation)),
-      ...group.pods.map(({ ordinal, uid }) => write('web', { kind: 'ready', ordinal, uid })),
+      ...[...podsEver].map(([uid, ordinal]) => write('web', { kind: 'ready', ordinal, uid })),
     ];
   };
 }
@@ -137,7 +139,7 @@ export function scripted(script: Script) {
 export function sampled(world: World): readonly Event[] {
   const { set, pods } = groupOf(storeOf(world), 'web');
   if (set === null) return [request(world, apply('web', 2, 'a'))];
-  if (readyIn(world) > 0) return [10, 30].map((load) => sample('web', load, 1));
+  if (readyIn(world) > 0) return [10, 21].map((load) => sample('web', load, 1));
   const [pod] = pods;
   const { resourceVersion } = set;
   return pod === undefined

@@ -109,4 +109,30 @@ export const mutants: readonly Mutant[] = [
     source: 'a watch that resumes too late: the cache holds a state that never existed',
     code: [patch(file('informer'), 'observe', 'message.after > known', 'false')],
   },
+  {
+    name: 'a new write inherits the backoff of the one before',
+    source:
+      'a counter that is not reset: after one outage, every lost write of a rollout waits for the longest backoff',
+    code: [
+      patch(
+        file('controller'),
+        'enqueue',
+        'retries: 0',
+        'retries: state.expectations.get(name)?.retries ?? 0',
+      ),
+    ],
+  },
+  {
+    name: 'a set that is created again inherits the stabilization window',
+    source:
+      'Sun et al. 2022, unobserved states: the new set is scaled down on the samples of the old one',
+    code: [
+      patch(
+        file('autoscaler'),
+        'forgetDeleted',
+        'state.windows.get(name)?.uid === liveSet(state, name)?.uid',
+        'liveSet(state, name) !== undefined',
+      ),
+    ],
+  },
 ];

@@ -153,6 +153,12 @@ export function localPropertiesOf(cluster: Cluster): readonly StepProperty[] {
       (step) => (received(step, 'Events') ?? received(step, 'Listing')) !== undefined,
       followsWatch,
     ),
+    stepProperty<Controller>(
+      'a new decision starts with the shortest wait, whatever became of the one before',
+      (step) => step.event.type === 'deliver' && sent(step, 'Write').length > 0,
+      ({ effects }) =>
+        effects.every((one) => one.kind !== 'setTimer' || one.ticks === cluster.requeueTicks),
+    ),
     stepProperty<ApiServer>(
       'a write of the autoscaler takes effect if the set is unchanged',
       (step) => received(step, 'Write')?.source === autoscaler,

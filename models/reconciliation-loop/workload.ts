@@ -12,6 +12,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
+import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
 import type { Mutation, Operation } from '../../impl/reconciliation-loop/message.ts';
 import { type Group, groupOf, type Objects } from '../../impl/reconciliation-loop/objects.ts';
@@ -70,6 +71,15 @@ export function operationsOn(name: string, { set }: Group, turn: number): readon
   return [apply(name, replicas, other), resized, kill(name, 0), get(name), odd];
 }
 
+/** A set that a watcher has state about is deleted, and is created again at once, so that the watcher may never see it absent. */
+function recreations(world: World, objects: Objects): readonly Operation[] {
+  const windows = stateOf<Autoscaler>(world, autoscaler)?.windows ?? new Map();
+  return [...objects.groups].flatMap(([name, { set }]) => {
+    if (set === null) return apply(name, 1, 'a');
+    return windows.has(name) && world.time % 4 === 0 ? remove(name, 'background') : [];
+  });
+}
+
 /** Most calls go to one name, so that they meet the controllers' work. `real` is the cluster of a real run. */
 export function workload(callsMax: number, real?: Cluster): (world: World) => readonly Event[] {
   return (world) => {
@@ -93,7 +103,10 @@ export function workload(callsMax: number, real?: Cluster): (world: World) => re
     });
     // A user seldom edits a set whose pods are still starting, or no rollout would get far.
     const isBusy = ![...objects.groups.values()].every(isStable) && !real && world.time % 6 !== 0;
-    return [...(isBusy ? [] : calls), ...samples, ...giveUpAfter(world, 60)];
+    const [free] = freeClients(world, callsMax + 2);
+    const again =
+      free === undefined ? [] : recreations(world, objects).map((one) => call(free, one));
+    return [...(isBusy ? [] : calls), ...again, ...samples, ...giveUpAfter(world, 60)];
   };
 }
 

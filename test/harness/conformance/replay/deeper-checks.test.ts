@@ -4,10 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { defineSettings } from '../../../../harness/conformance/define-model.ts';
 import { defineMapping } from '../../../../harness/conformance/mapping/mapping.ts';
 import type { Model } from '../../../../harness/conformance/model.ts';
-import {
-  baselineOf,
-  type Protocols,
-} from '../../../../harness/conformance/mutants/automatic/baseline.ts';
+import { baselineOf } from '../../../../harness/conformance/mutants/automatic/baseline.ts';
 import { createCodeMutantChecker } from '../../../../harness/conformance/mutants/automatic/check-code-mutant.ts';
 import { recordCalls } from '../../../../harness/conformance/mutants/automatic/recorded-calls.ts';
 import { createMutantChecker } from '../../../../harness/conformance/mutants/check-mutant.ts';
@@ -234,38 +231,6 @@ describe('settings', () => {
     const checker = createCodeMutantChecker(baseline, calls, { histories: 12, newWorlds: 20 });
     expect(checker.check({ refine: protocol, replay: protocol }).status).toBe('alike');
     expect(checker.check({ refine: protocol, replay: protocol, inSetting }).status).toBe('killed');
-  });
-
-  it('kill no automatic mutant for being a copy of the code', () => {
-    const base = withSettings();
-    const { protocol, settings } = base.replay as Required<Model['replay']>;
-    const known = new WeakSet([protocol]);
-    const registered = (setting: unknown) => {
-      const scope = settings.scope(setting);
-      known.add(scope.protocol as Protocol);
-      return scope;
-    };
-    const isKnown = stepProperty(
-      'the model knows its protocol',
-      () => true,
-      ({ world }) => known.has(world.protocol),
-    );
-    const replayed = { ...base.replay, settings: { ...settings, scope: registered } };
-    const model = { ...base, stepProperties: [isKnown], replay: replayed };
-    const baseline = baselineOf(model, { replay: spec, refine: tallySpec('refine') });
-    const calls = recordCalls(baseline, { worlds: 20, histories: 2 });
-    const statusOf = (mutant: Protocols, control?: Protocols) =>
-      createCodeMutantChecker(baseline, calls, { histories: 12, newWorlds: 20, control }).check(
-        mutant,
-      ).status;
-    const copyOf = ({ replay }: Model): Protocols => ({
-      refine: { ...protocol },
-      replay: { ...protocol },
-      inSetting: (setting) => replay.settings?.scope(setting).protocol,
-    });
-    expect(statusOf(copyOf(base))).toBe('alike');
-    const faulty = copyOf(withSettings(forgetful));
-    expect([statusOf(faulty), statusOf(faulty, faulty)]).toEqual(['killed', 'faulty']);
   });
 
   it('are kept with the failing run of the study site', () => {

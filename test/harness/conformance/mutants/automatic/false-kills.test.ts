@@ -1,0 +1,55 @@
+/** An automatic mutant is a reloaded copy of the code. That alone must not count as a kill. */
+import { expect, test } from 'vitest';
+import { defineSettings } from '../../../../../harness/conformance/define-model.ts';
+import {
+  baselineOf,
+  type Protocols,
+} from '../../../../../harness/conformance/mutants/automatic/baseline.ts';
+import { createCodeMutantChecker } from '../../../../../harness/conformance/mutants/automatic/check-code-mutant.ts';
+import { recordCalls } from '../../../../../harness/conformance/mutants/automatic/recorded-calls.ts';
+import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
+import type { Protocol } from '../../../../../impl/protocol.ts';
+import { tally } from '../../tally.ts';
+import { clients, tallyModel } from '../../tally-model.ts';
+import { tallySpec } from '../../tally-spec.ts';
+
+const protocol = tally(clients);
+const known = new WeakSet([protocol]);
+const settings = defineSettings({
+  draw: (fc) => fc.constant('only'),
+  scope() {
+    const drawn = tally(clients);
+    known.add(drawn);
+    return { protocol: drawn };
+  },
+});
+const isKnown = stepProperty(
+  'the model finds its protocol by identity',
+  () => true,
+  ({ world }) => known.has(world.protocol),
+);
+const base = tallyModel({ protocol });
+const model = { ...base, stepProperties: [isKnown], replay: { ...base.replay, settings } };
+const baseline = baselineOf(model, { replay: tallySpec('replay'), refine: tallySpec('refine') });
+const calls = recordCalls(baseline, { worlds: 20, histories: 2 });
+
+const statusOf = (mutant: Protocols, control?: Protocols) =>
+  createCodeMutantChecker(baseline, calls, { histories: 12, newWorlds: 20, control }).check(mutant)
+    .status;
+const copyWith = (inSetting: () => Protocol): Protocols => ({
+  refine: { ...base.refine.protocol },
+  replay: { ...protocol },
+  inSetting,
+});
+
+test('a copy of the code is not killed in a drawn setting', () => {
+  expect(statusOf(copyWith(() => tally(clients)))).toBe('alike');
+});
+
+test('a failure that the reloaded, unmutated code has too is not a kill', () => {
+  const deaf = copyWith(() => {
+    const own = tally(clients);
+    return { ...own, program: (node) => ({ ...own.program(node), receive: () => undefined }) };
+  });
+  expect([statusOf(deaf), statusOf(deaf, deaf)]).toEqual(['killed', 'faulty']);
+});

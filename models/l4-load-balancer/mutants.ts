@@ -74,4 +74,10 @@ export const mutants: readonly Mutant[] = [
     source: 'static stability: with the controller down, connections go to the first pool',
     code: [patch(file('balancer'), 'learnPool', '[persist(pool)]', '[]')],
   },
+  {
+    name: 'the port of a half-open connection is not reserved',
+    source:
+      'a missing persist: after a restart, a client reuses ports and takes an old reply for a new one',
+    code: [patch(file('client'), 'halfOpen', '...takeBlock(number), ', '')],
+  },
 ];

@@ -13,7 +13,7 @@ const { sent, received } = messageReaders<Message>();
 const runOf = ({ port }: Echo): number => Math.floor(port / blockSize);
 
 export const oneBackendEach: Condition = {
-  name: 'served by one backend for each connection',
+  name: 'per-connection consistent',
   judge({ world }) {
     const open = new Map<string, Echo>();
     const ports = new Set<string>();
@@ -42,6 +42,21 @@ export const oneBackendEach: Condition = {
 };
 
 export const stepProperties: readonly StepProperty[] = [
+  stepProperty<Client>(
+    'a client uses only ports and numbers that it will not use again, even after a crash',
+    (step) => sent(step, 'Inbound').length > 0,
+    (step) => {
+      const { world, node, event, before, after } = step;
+      const reserved = (world.nodes.get(node)?.records.length ?? 0) * blockSize;
+      const packet = sent(step, 'Inbound')[0]?.packet;
+      const number =
+        packet?.kind === 'Data' ? packet.number : packet?.kind === 'Syn' && packet.from.port;
+      const isFirstUse = number !== false && (event.type === 'call' || event.type === 'input');
+      const isFresh = !isFirstUse || (number > before.number && number <= after.number);
+      const isInTime = !step.effects.some(({ kind }) => kind === 'persist') || persistsFirst(step);
+      return isFresh && isInTime && after.number <= reserved;
+    },
+  ),
   stepProperty<Client>(
     'a call ends with the reply to its data, or with a reset of its data',
     (step) => (received(step, 'Reply') ?? received(step, 'Reset')) !== undefined,

@@ -7,6 +7,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     tcp: 'The receiver reads the bytes that the sender wrote, in order and exactly once.',
     'congestion-control':
       'A sender stays within its congestion window, and flows that back off together converge to equal windows.',
+    'datagram-transport':
+      'Each stream is read in order, a gap in one never blocks another, and data goes only to validated addresses.',
     tls: 'The client authenticates the server, and session keys stay secret even if long-term keys leak later.',
     'dns-resolution':
       'An answer was published by its zone, and is stale by at most its TTL, or a fixed bound during an outage.',

@@ -1,0 +1,85 @@
+/** Known bugs of transports on datagrams, planted in the code and in the specifications. Each says what a client loses. */
+import { brokenSpec, type Mutant, patch } from 'lockstep/model';
+
+const file = (name: string): string => `impl/datagram-transport/${name}.ts`;
+
+export const mutants: readonly Mutant[] = [
+  {
+    name: 'a retransmission has the number of the lost packet',
+    source: 'RFC 9000, section 12.3: a nonce is reused, and an acknowledgement is ambiguous',
+    code: [
+      patch(
+        file('sender'),
+        'probe',
+        '...endpoint, flight,',
+        '...endpoint, next: endpoint.flight[0].number, flight,',
+      ),
+    ],
+    spec: brokenSpec('MCDatagramTransportBrokenSameNumber.cfg', 'PacketNumberNeverReusedInv'),
+  },
+  {
+    name: 'all streams share one reorder buffer',
+    source: 'HTTP/2 over TCP: one lost packet delays every stream',
+    code: [
+      patch(
+        file('receiver'),
+        'read',
+        "data === ''",
+        "data === '' || endpoint.arrived.ranges.length > 1 || endpoint.arrived.ranges[0][0] > 1",
+      ),
+    ],
+    spec: brokenSpec('MCDatagramTransportBrokenSharedBuffer.cfg', 'NoHeadOfLineAcrossStreamsInv'),
+  },
+  {
+    name: 'snapshots are applied in the order of their arrival',
+    source:
+      'RFC 9221, section 5: datagrams are not ordered, so the reader sees an older state again',
+    code: [
+      patch(file('receiver'), 'afterSnapshot', 'sequence > endpoint', 'sequence !== endpoint'),
+    ],
+    spec: brokenSpec('MCDatagramTransportBrokenArrivalOrder.cfg', 'SnapshotMonotoneProp'),
+  },
+  {
+    name: 'an acknowledgement of a packet that was never sent is believed',
+    source: 'RFC 9000, section 21.4: the peer controls loss detection, and data is lost or resent',
+    code: [patch(file('sender'), 'afterAck', 'largest >= next || ', '')],
+    spec: brokenSpec('MCDatagramTransportBrokenOptimisticAck.cfg', 'PerStreamOrderInv'),
+  },
+  {
+    name: "the connection's credit is ignored",
+    source: 'RFC 9000, section 4.1: many streams together overrun the memory of the receiver',
+    code: [patch(file('sender'), 'sendNew', 'totalRoom, ', '')],
+    spec: brokenSpec('MCDatagramTransportBrokenTotalCredit.cfg', 'CreditRespectedInv'),
+  },
+  {
+    name: 'the server migrates without validating the path',
+    source: 'RFC 9000, section 9.3.1: one forged packet redirects the traffic to a victim',
+    code: [
+      patch(
+        file('migration'),
+        'observe',
+        'if (!isHighest) return undefined;',
+        'if (!isHighest) return undefined; if (path !== server.path) return usePath(server, path, context);',
+      ),
+    ],
+    spec: brokenSpec('MCMigrationBrokenUnvalidated.cfg', 'MigrationOnlyValidatedInv'),
+  },
+  {
+    name: 'the amplification limit is counted for the connection',
+    source: 'RFC 9000, section 8: a victim receives what the bytes of another path have earned',
+    code: [patch(file('migration'), 'observe', 'budget: earned', 'budget: earned * packet.number')],
+    spec: brokenSpec('MCMigrationBrokenSharedBudget.cfg', 'AntiAmplificationInv'),
+  },
+  {
+    name: 'the echo of an earlier challenge validates a new address',
+    source: 'RFC 9000, section 8.2.3: a delayed response redirects the traffic to a victim',
+    code: [patch(file('migration'), 'observe', ' && frame.token >= candidate.firstToken', '')],
+    spec: brokenSpec('MCMigrationBrokenOldToken.cfg', 'MigrationOnlyValidatedInv'),
+  },
+  {
+    name: 'a restart keeps the connection ID',
+    source:
+      'RFC 9000, section 12.3: packet numbers repeat, and the peer discards new data as duplicates',
+    code: [patch(file('endpoint'), 'endpointProgram', 'connection + 1', 'Math.max(connection, 1)')],
+  },
+];

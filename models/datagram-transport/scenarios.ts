@@ -1,0 +1,89 @@
+/** Scenarios of the datagram transport. A result lists what the reads returned, and the addresses to which the server sent. */
+import {
+  arrive,
+  type FinishedRun,
+  lose,
+  loseAll,
+  overtake,
+  reboot,
+  type Scenario,
+  scenario,
+  timer,
+  work,
+} from 'lockstep/model';
+import type { Output } from '../../impl/datagram-transport/endpoint.ts';
+import type { Packet } from '../../impl/datagram-transport/packet.ts';
+import { victim } from './scopes.ts';
+import { latest, migrate, publish, read, spoof, write } from './workload.ts';
+
+const exchange = work('client', 'server');
+const up = 'Packet client server';
+
+function reads({ world }: FinishedRun): string {
+  const results = world.history.map(
+    ({ outcome }) => outcome?.type === 'ok' && (outcome.output as Output).data,
+  );
+  return results.flatMap((data) => (typeof data === 'string' ? `"${data}"` : [])).join(' ');
+}
+
+function serverSent({ world }: FinishedRun): string {
+  const packets = (world.network.everSent as readonly Packet[]).filter(
+    ({ source }) => source === 'server',
+  );
+  return packets.map(({ frame, path }) => `${frame.type} to ${path}`).join(', ');
+}
+
+export const scenarios: readonly Scenario[] = [
+  scenario('a lost packet blocks only its own stream')
+    .from('RFC 9000, section 13')
+    .play(
+      write('client', 0, 'a'),
+      write('client', 1, 'b'),
+      lose(up),
+      exchange,
+      read('server', 0),
+      read('server', 1),
+    )
+    .play(timer('client', 'probe'), exchange, read('server', 0))
+    .expect(reads, '"" "b" "a"'),
+  scenario('a slow reader stops the sender until it reads')
+    .from('RFC 9000, section 4')
+    .play(write('client', 0, 'abcdefg'), exchange, read('server', 0), exchange, read('server', 0))
+    .expect(reads, '"abcde" "fg"'),
+  scenario('a late snapshot does not replace a newer one')
+    .from('RFC 9221, section 5')
+    .play(
+      publish('client', 'old'),
+      publish('client', 'new'),
+      overtake(up),
+      arrive(up),
+      latest('server'),
+    )
+    .expect(reads, '"new"'),
+  scenario('the server follows the client after validating its new address')
+    .from('RFC 9000, section 9.3')
+    .play(migrate(2), exchange, write('server', 0, 'a'))
+    .expect(serverSent, 'PathChallenge to 2, Ack to 1, Ack to 2, Stream to 2'),
+  scenario('a forged address gets two challenges, and no data')
+    .from('RFC 9000, sections 8 and 9.3.1')
+    .play(
+      spoof(victim),
+      arrive(up),
+      write('server', 0, 'a'),
+      timer('server', 'challenge'),
+      timer('server', 'challenge'),
+    )
+    .expect(serverSent, 'PathChallenge to 9, Ack to 1, Stream to 1, PathChallenge to 9'),
+  scenario('a stateless reset tells the client that the server has restarted')
+    .from('RFC 9000, section 10.3')
+    .play(
+      reboot('server'),
+      loseAll,
+      write('client', 0, 'a'),
+      exchange,
+      write('client', 0, 'b'),
+      exchange,
+      read('server', 0),
+    )
+    .expect(reads, '"b"'),
+];

@@ -1,0 +1,95 @@
+/** The soak: both endpoints write and read all streams and publish, while the client moves and forges. Only data that arrives is service. */
+import { defineSoak, type SoakView } from 'lockstep/model';
+import type { Operation, Output } from '../../impl/datagram-transport/endpoint.ts';
+import { peerOf } from '../../impl/datagram-transport/packet.ts';
+import type { Endpoint } from '../../impl/datagram-transport/state.ts';
+import { acceptanceProperty, invariantsOf, stepPropertiesOf } from './properties.ts';
+import { connection, type Drawn, drawSettings, nodes, settingsFor, victim } from './scopes.ts';
+import { timedOf } from './timed.ts';
+import { bytesFor, migrate, spoof } from './workload.ts';
+
+const roundTripTicks = 2;
+const thinkTicks = 2;
+
+/** An endpoint publishes, writes, and reads twice. With nothing to read, it looks at the snapshot. */
+const cycleTicks = 4 * thinkTicks;
+
+/** Credit, data and their acknowledgements, each behind a snapshot and the credits of the other streams in a window of one packet. */
+const deliveryTicks = ({ streams }: Drawn): number =>
+  cycleTicks + 2 * (streams + 2) * roundTripTicks;
+
+/** A packet to the old address is lost: the client's ping, the validation, and a probe. */
+const migrationTicks = ({ probeTicksMin }: Drawn): number => 2 * roundTripTicks + 2 * probeTicksMin;
+
+/** In a cycle, an endpoint sends a frame and a snapshot and, for a read, a credit. Each is acknowledged. A migration takes five packets. */
+const messagesPerRead = 2 * 3 + 5;
+
+/** An ACK frame with 8 ranges is the largest. */
+const messageBytes = 250;
+
+function lag({ state }: SoakView<Drawn>, node: string): number {
+  const [own, peer] = [state<Endpoint>(node), state<Endpoint>(peerOf(node))];
+  return (own?.published ?? 0) - (peer?.latest.sequence ?? 0);
+}
+
+export const soak = defineSoak({
+  draw: drawSettings,
+  cluster: (setting) => connection(settingsFor(setting)),
+  servers: nodes,
+  invariants: (setting) => invariantsOf(settingsFor(setting)),
+  stepProperties: (setting) => [...stepPropertiesOf(settingsFor(setting)), acceptanceProperty()],
+  timed: (setting) => timedOf(settingsFor(setting)),
+  condition: true,
+  thinkTicks: [1, thinkTicks],
+  load({ client, state, calls, sequence, random, setting }): Operation {
+    const { incoming, outgoing } = state<Endpoint>(client) as Endpoint;
+    const ready = incoming.findIndex(({ read, buffered }) => buffered.has(read));
+    if (calls % 4 >= 2) return ready < 0 ? { type: 'latest' } : { type: 'read', stream: ready };
+    const stream = random.below(setting.streams);
+    if (calls % 4 === 0) return { type: 'publish', value: `v${sequence}` };
+    if (outgoing[stream]?.unsent !== '') return { type: 'latest' };
+    return {
+      type: 'write',
+      stream,
+      data: bytesFor(sequence, 1 + random.below(setting.frameBytes)),
+    };
+  },
+  isSuccess: (outcome, { type }) =>
+    type === 'read' && outcome.type === 'ok' && (outcome.output as Output).data !== '',
+  operator({ isLoaded, now, random }) {
+    if (!isLoaded || now % 50 !== 0) return [];
+    return [random.chance(0.5) ? migrate(1 + random.below(3)) : spoof(victim)];
+  },
+  operatorTicks: 5,
+  survives: [{ kind: 'packet loss', serves: () => true }],
+  recoversFrom: ['network outage', 'node down', 'outbound partition'],
+  runs: 6,
+  checks: [
+    {
+      name: 'a snapshot is at most as stale as a delivery takes',
+      withinTicks: (setting) =>
+        setting.probeTicksMax + migrationTicks(setting) + deliveryTicks(setting),
+      holds: (view) =>
+        nodes.every((node) => lag(view, node) <= deliveryTicks(view.setting) / cycleTicks),
+    },
+  ],
+  bounds: {
+    recoveryTicks: (setting) =>
+      setting.probeTicksMax + migrationTicks(setting) + deliveryTicks(setting),
+    // The timeout may back off to its maximum, for the credit and for the data.
+    failoverTicks: (setting) => 2 * setting.probeTicksMax + deliveryTicks(setting),
+    starvationTicks: (setting) => migrationTicks(setting) + deliveryTicks(setting),
+    errorRate: { waived: 'calls other than reads are no errors, but do not count as service' },
+    errorRateWithFault: { waived: 'as errorRate' },
+    messagesPerOperation: messagesPerRead,
+    messagesPerOperationWithFault: 2 * messagesPerRead,
+    bytesPerOperation: messageBytes * messagesPerRead,
+    bytesPerOperationWithFault: 2 * messageBytes * messagesPerRead,
+    // Each endpoint fills its window once, and then only probes. One that still receives acknowledges them.
+    messagesPerTickInOutage: ({ probeTicksMin }) => 4 / probeTicksMin,
+    messagesPerTickAtRest: 0,
+    openCallsAtRest: 0,
+    stateGrowth: 1.5,
+    diskGrowth: 1.5,
+  },
+});

@@ -58,3 +58,15 @@ test('the condition refuses a connection that two backends served', () => {
     broken: 'PerConnectionConsistency',
   });
 });
+
+test('a table size is accepted exactly if it is a prime', () => {
+  const isAccepted = (slots: number): boolean => {
+    try {
+      return l4LoadBalancer({ ...nodes, backends: ['b1'], slots }) !== undefined;
+    } catch {
+      return false;
+    }
+  };
+  const sizes = Array.from({ length: 30 }, (_, slots) => slots);
+  expect(sizes.filter(isAccepted)).toEqual([2, 3, 5, 7, 11, 13, 17, 19, 23, 29]);
+});

@@ -4,6 +4,7 @@ import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import type { Limits } from '../../impl/blob-store/limits.ts';
 import type { Message } from '../../impl/blob-store/message.ts';
 import type { Message as RaftMessage } from '../../impl/raft/message.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { singleServer } from './single-server.ts';
 
@@ -38,6 +39,8 @@ export const fixed: Cluster = {
   graceScans: 1,
 };
 
+const documented = { copies: 3, attemptsMax: 6, storageTicks: 10, scanExtents: 256 };
+
 /** A small log and frequent snapshots. */
 export const raft = {
   segmentFrames: 16,
@@ -59,7 +62,13 @@ export function protocolFor(
   const extentNodes = nodeNames('e', nodeCount);
   const custodians = ['custodian', 'custodian2'].slice(0, custodianCount);
   return {
-    ...blobStore({ ...manager, extentNodes, custodians, clients: frontEnds, ...limits }),
+    ...blobStore({
+      ...manager,
+      extentNodes,
+      custodians,
+      clients: frontEnds,
+      ...withoutDefaults(limits, documented),
+    }),
     cluster,
   };
 }

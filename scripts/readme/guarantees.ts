@@ -83,6 +83,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'lease-cache': 'A read that starts after a write has returned never sees an older value.',
     'message-broker':
       'Every confirmed message is processed at least once or dead-lettered, in order per group.',
+    'fault-isolation':
+      'A poison tenant takes down only its own shuffle shard, a failed cell only its own tenants, and a migrating tenant stays linearizable.',
     'retry-budget':
       'Retries add only a bounded share of load, and no server works on a request past its deadline.',
     'circuit-breaker':

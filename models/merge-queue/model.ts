@@ -67,5 +67,10 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents: {},
+  equivalents: {
+    'commit.ts commitOn: parent.id, content => content, parent.id':
+      'the hash covers the same data in another order',
+    'repository.ts directPush: send(webhook), send(replyTo(request, outcome)) => send(replyTo(request, outcome)), send(webhook)':
+      'the two messages go to different nodes, and either may be lost',
+  },
 });

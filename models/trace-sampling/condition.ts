@@ -8,9 +8,9 @@ import {
   type Trace,
   type Work,
 } from '../../impl/trace-sampling/message.ts';
-import { isInShare } from '../../impl/trace-sampling/sampling.ts';
+
 import { type Carried, carriedBy } from './headers.ts';
-import { allOf } from './requests.ts';
+import { allOf, isInShare } from './requests.ts';
 import { settingOf } from './settings.ts';
 
 export interface Traced extends Served {

@@ -8,7 +8,8 @@ import {
   type Trace,
 } from '../../impl/trace-sampling/message.ts';
 import { carriedBy, edgeCases, passedOn } from './headers.ts';
-import { workOf } from './requests.ts';
+import { isInShare, workOf } from './requests.ts';
+import { fixed } from './settings.ts';
 
 /** The messages that a node sends in the last of these steps. */
 function sentAfter(
@@ -31,18 +32,24 @@ function sentAfter(
 
 export function headerProblem(run: FinishedRun): string | undefined {
   const work = workOf({ tree: [1, 2], serviceOf: () => 's1' });
-  const wrong = edgeCases.find((headers) => {
+  const wrong = edgeCases.find((headers, number) => {
     const [call] = sentAfter(run, gatewayNode, {
       type: 'Request',
-      number: 1,
+      number,
       operation: { type: 'request', headers, work },
     });
     const given = carriedBy(headers);
     const passed = call?.type === 'Call' ? carriedBy(call.job.headers) : undefined;
     const [own = ''] = passed?.members ?? [];
     if (passed === undefined || !/^lockstep=c\d$/.test(own)) return true;
-    if (given === undefined)
-      return passed.members.length > 1 || JSON.stringify(headers).includes(passed.traceId);
+    if (given === undefined) {
+      const flags = isInShare('head', passed.traceId, fixed.headPercent) ? 3 : 2;
+      return (
+        passed.flags !== flags ||
+        passed.members.length > 1 ||
+        JSON.stringify(headers).includes(passed.traceId)
+      );
+    }
     return !sameData(
       { ...passed, parentId: given.parentId },
       { ...given, members: passedOn(own, given.members) },

@@ -1,7 +1,8 @@
 /** The call trees of the workloads, numbered as in TraceContext.tla, and the IDs of their traces. */
+
+import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 import type { Limits, Span, Work } from '../../impl/trace-sampling/message.ts';
-import { isInShare } from '../../impl/trace-sampling/sampling.ts';
 
 /** `Trees` of MCTraceContext.tla. */
 export const trees: readonly (readonly number[])[] = [
@@ -37,6 +38,11 @@ export const allOf = (work: Work): readonly Work[] => [work, ...work.children.fl
 
 export const numberOf = ({ name }: Pick<Span, 'name'>): number =>
   name === 'request' ? 1 : Number(name);
+
+/** A second definition of the sampled share: the first `percent` of 100 buckets. */
+export function isInShare(stage: string, traceId: string, percent: number): boolean {
+  return (murmur3(`${stage} ${traceId}`) % 100) + 1 <= percent;
+}
 
 /** Whether the tail sampling policy asks for the trace of this span. */
 export function matches(

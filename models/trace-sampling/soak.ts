@@ -10,8 +10,8 @@ import {
   storeNode,
   type Trace,
 } from '../../impl/trace-sampling/message.ts';
-import { isInShare } from '../../impl/trace-sampling/sampling.ts';
-import { allOf, traceIdFor, trees, workOf } from './requests.ts';
+
+import { allOf, isInShare, traceIdFor, trees, workOf } from './requests.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';
 import { timedFor } from './timed.ts';
 import { headersFor, members } from './workload.ts';

@@ -80,6 +80,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Pods converge to the desired state, and no controller duplicates a pod or deletes a desired one, however stale its cache is.',
     'live-migration':
       'Each key stays linearizable during the migration, which is reversible until its last step.',
+    'local-cache':
+      'A cached value is stale for less than its TTL, and a process reads its own writes.',
     'lease-cache': 'A read that starts after a write has returned never sees an older value.',
     'message-broker':
       'Every confirmed message is processed at least once or dead-lettered, in order per group.',

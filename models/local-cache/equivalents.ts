@@ -1,0 +1,3 @@
+/** Automatic mutants that change no behaviour, each with the reason. */
+
+export const equivalents: Readonly<Record<string, string>> = {};

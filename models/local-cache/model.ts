@@ -1,0 +1,78 @@
+/** The local cache: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { defaultTuning } from '../../impl/local-cache/options.ts';
+import type { Process } from '../../impl/local-cache/process-state.ts';
+import { freshReads } from './condition.ts';
+import { equivalents } from './equivalents.ts';
+import { mapping } from './mapping.ts';
+import { mutants } from './mutants.ts';
+import { invariants, stepPropertiesOf } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
+import { scenarios } from './scenarios.ts';
+import { link, registered, replayed, settings, setupOf } from './scopes.ts';
+import { soak } from './soak.ts';
+import { timedOf } from './timed.ts';
+import { settled, workload } from './workload.ts';
+
+export const model = defineModel({
+  name: 'local-cache',
+  topic: 'Caching',
+  book: ['20', '20.1', '20.2'],
+  sources: [
+    'Vitillo, Understanding Distributed Systems, 2nd edition, chapter 20',
+    'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1',
+  ],
+  configs: [
+    { file: 'MCFreshness.cfg', expect: ok(1588, 5800, 12) },
+    { file: 'MCFreshnessLarge.cfg', expect: ok(29_068, 147_456, 18) },
+    { file: 'MCFreshnessAside.cfg', expect: ok(1338, 5023, 12) },
+    { file: 'MCFreshnessBack.cfg', expect: ok(275, 700, 10) },
+    { file: 'MCFreshnessTime.cfg', expect: ok(1242, 4111, 13) },
+    { file: 'MCFreshnessLru.cfg', expect: ok(298, 1156, 10) },
+    { file: 'MCFreshnessJitter.cfg', expect: ok(340, 1030, 12) },
+    { file: 'MCFreshnessDebugStale.cfg', expect: { violation: 'DebugStale' } },
+    { file: 'MCLocalCache.cfg', expect: ok(679, 3703, 11) },
+  ],
+  mapping,
+  invariants,
+  // The scopes of refine have no replies to check. Each drawn setting brings its own properties.
+  stepProperties: stepPropertiesOf(replayed.settings).map((property) => ({
+    ...property,
+    appliesTo: (step) => setupOf(step.world) === replayed && property.appliesTo(step),
+  })),
+  timed: timedOf(replayed.settings),
+  soak,
+  fairness: { retransmits: true },
+  replay: {
+    config: 'MCLocalCacheReplay.cfg',
+    protocol: registered(replayed),
+    options: { network: 'copies', link },
+    workload: workload(12),
+    faults: [...usualFaults, 'clock jump', 'pause'],
+    clock: { share: 0.5, delay: 2, jump: 100, pause: 30 },
+    settings,
+    survives: [['p2'], ['p1', 'carol']],
+    crashesMax: 4,
+    histories: 30,
+    eventsMax: 130,
+    settled,
+  },
+  refine,
+  refineAlso,
+  run: {
+    protocol: () =>
+      registered({ ...replayed, settings: { ...replayed.settings, ...defaultTuning } }),
+    workload: workload(Number.POSITIVE_INFINITY),
+    status: (state: Process | object) =>
+      'cache' in state ? `has ${state.cache.links.size} entries` : '',
+  },
+  condition: freshReads,
+  evidence: {
+    operations: 600,
+    untaken: {},
+    effectiveFaults: { loss: 10, duplication: 5, reordering: 5, partition: 3, crash: 10 },
+  },
+  scenarios,
+  mutants,
+  equivalents,
+});

@@ -17,6 +17,7 @@ import {
 import type { Planner } from '../../impl/dns-load-balancing/planner.ts';
 import { recoverZone, type Zone, type ZoneRecord } from '../../impl/dns-load-balancing/zone.ts';
 import type { DnsRecord } from '../../impl/dns-resolution/message.ts';
+import { cached } from '../lib/cached.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { settingsIn, stateOf } from './cluster.ts';
 
@@ -56,15 +57,6 @@ const spec = defineSignature({
 type Actions = readonly ActionOf<typeof spec>[];
 
 const { sent } = messageReaders<Message>();
-
-/** The same plan gives the same object, whose conversion the engine caches. */
-function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const values = new WeakMap<Key, Value>();
-  return (key) => {
-    if (!values.has(key)) values.set(key, compute(key));
-    return values.get(key) as Value;
-  };
-}
 
 const planOf = cached(({ generation, addresses }: Plan) => ({
   generation,

@@ -83,6 +83,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'local-cache':
       'A cached value is stale for less than its TTL, and a process reads its own writes.',
     'lease-cache': 'A read that starts after a write has returned never sees an older value.',
+    'api-gateway':
+      'A revoked opaque token is refused at once and a signed one within a bound, and a partial or mixed response says so.',
     'message-broker':
       'Every confirmed message is processed at least once or dead-lettered, in order per group.',
     'fault-isolation':

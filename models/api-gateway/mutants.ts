@@ -1,0 +1,71 @@
+/** Known bugs of API gateways, planted in the code and in the specifications. Each says what a client loses. */
+import { brokenSpec, type Mutant, patch } from 'lockstep/model';
+
+const file = (name: string): string => `impl/api-gateway/${name}.ts`;
+const sessions = (why: string, killedBy: string) => brokenSpec(`MCGatewaySessionsBroken${why}.cfg`, killedBy);
+const composition = (why: string, killedBy: string) => brokenSpec(`MCCompositionBroken${why}.cfg`, killedBy);
+
+export const mutants: readonly Mutant[] = [
+  {
+    name: 'the header of a token chooses the algorithm',
+    source: 'CVE-2015-9235: anyone who has the public key can sign tokens for any user',
+    code: [
+      patch(file('jwt'), 'verifyJwt', "alg === 'EdDSA' &&", "alg === 'HS256' ? cryptography.hmac(publicKey, signed) === signature :"),
+    ],
+    spec: sessions('Algorithm', 'NoForgeInv'),
+  },
+  {
+    name: 'the reuse of a refresh token is not detected',
+    source: 'RFC 9700, section 4.14.2: a thief keeps the session for as long as its owner does',
+    code: [patch(file('auth-server'), 'refresh', 'handle.serial !== session.serial', 'false')],
+    spec: sessions('Reuse', 'RefreshReuseKillsFamilyProp'),
+  },
+  {
+    name: 'a restarted gateway starts with an empty revocation list',
+    source: 'a cache that fails open: a revoked token works again after every restart',
+    code: [patch(file('gateway'), 'receiveView', 'message.view.revoked', 'gateway.view === null ? [] : message.view.revoked')],
+    spec: sessions('FailOpen', 'RevokedWithinInv'),
+  },
+  {
+    name: 'a gateway uses a view of any age',
+    source: 'RFC 7662, section 4: a revoked token works until it expires',
+    code: [patch(file('authenticate'), 'verifyToken', ' || wall >= view.at + settings.lagTicks', '')],
+    spec: sessions('OldView', 'RevokedWithinInv'),
+  },
+  {
+    name: 'the old signing key is removed before its last token expires',
+    source: 'OpenID Connect Core 1.0, section 10.1.1: a rotation logs users out',
+    code: [patch(file('auth-server'), 'publishView', '...state.retired.keys(), ', '')],
+    spec: sessions('EarlyKey', 'KeyOverlapInv'),
+  },
+  {
+    name: 'parts of two versions are joined silently',
+    source: 'Vitillo, section 21.2: a client takes an inconsistent response for a consistent one',
+    code: [patch(file('composition'), 'compose', '.size > 1', '.size > 2')],
+    spec: composition('Mixed', 'OneVersionOrMarkedInv'),
+  },
+  {
+    name: 'the gateway retries a POST',
+    source: 'RFC 9110, section 9.2.2: an order is placed twice',
+    code: [patch(file('composition'), 'retry', "call.route.method === 'POST'", 'false')],
+    spec: composition('Retry', 'PostAtMostOnceInv'),
+  },
+  {
+    name: 'a response lacks a required part',
+    source: 'a partial failure that is reported as success: an order seems placed, and is not',
+    code: [patch(file('composition'), 'compose', 'lacking === undefined', 'parts.length > 0')],
+    spec: composition('Partial', 'PartialIsMarkedInv'),
+  },
+  {
+    name: 'the audience of a token is not checked',
+    source: 'RFC 8725, section 3.9: another API can use the tokens that it receives here',
+    code: [patch(file('jwt'), 'verifyJwt', ' || aud !== audience', '')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'the signature of a request does not cover its body',
+    source: 'RFC 9421, section 7.2.8: a captured request can be sent with other content',
+    code: [patch(file('authenticate'), 'verifySignature', '{ ...call, at }', "{ ...call, at, body: 'a' }")],
+    shownBy: 'soak',
+  },
+];

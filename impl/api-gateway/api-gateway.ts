@@ -3,7 +3,15 @@
  * option: symbolic in the simulator, and that of node:crypto behind `lockstep run --listen`.
  */
 import { protocolOf } from '../lib/define-protocol.ts';
-import { clockMax, integer, name, oneOf, refined, text, variants } from '../lib/validation/shape.ts';
+import {
+  clockMax,
+  integer,
+  name,
+  oneOf,
+  refined,
+  text,
+  variants,
+} from '../lib/validation/shape.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { authProgram, type RotateKey } from './auth-server.ts';

@@ -40,7 +40,11 @@ interface Decision {
 type AuthStep = Step<Sessions, Effect<Message, SessionRecord>>;
 
 /** @spec GatewaySessions!Login */
-export function login(settings: Settings, state: Sessions, { user, password, kind }: Login): Decision {
+export function login(
+  settings: Settings,
+  state: Sessions,
+  { user, password, kind }: Login,
+): Decision {
   const account = settings.accounts.get(user);
   if (!settings.cryptography.equal(account?.password ?? '', password) || account === undefined)
     return { result: refusal(401, 'the user or the password is wrong') };
@@ -137,7 +141,10 @@ export function authProgram(
       }
       if (message.type === 'Introspect') {
         const user = introspect(settings, present, message.token);
-        return { state, effects: [send({ type: 'Introspected', ...back, call: message.call, user })] };
+        return {
+          state,
+          effects: [send({ type: 'Introspected', ...back, call: message.call, user })],
+        };
       }
       const { result, record } = decide(settings, present, message.operation);
       const response = send({ type: 'Response', ...back, number: message.number, result });

@@ -21,7 +21,10 @@ export interface Client extends SingleAttemptClient {
 
 type ClientEffect = Effect<Message, BlockTaken, Result>;
 
-function at(gateway: NodeId, step: Step<SingleAttemptClient, ClientEffect>): Step<Client, ClientEffect> {
+function at(
+  gateway: NodeId,
+  step: Step<SingleAttemptClient, ClientEffect>,
+): Step<Client, ClientEffect> {
   return { state: { ...step.state, gateway }, effects: step.effects };
 }
 
@@ -33,7 +36,10 @@ export function clientProgram({
 }: Settings): Program<Client, MessageOf<'Response'>, BlockTaken, Operation, never, ClientEffect> {
   return {
     start: (self, records) =>
-      at(gateways[clients.indexOf(self) % gateways.length] as NodeId, startSingleAttempt(self, records)),
+      at(
+        gateways[clients.indexOf(self) % gateways.length] as NodeId,
+        startSingleAttempt(self, records),
+      ),
     call(client, operation) {
       const { self: source, number, gateway } = client;
       const request: Message =
@@ -47,6 +53,9 @@ export function clientProgram({
       return at(client.gateway, completeAttempt(client, { type: 'ok', output }));
     },
     timeout: (client) =>
-      at(nextServer(gateways, client.gateway), timeOutAttempt<Result>(client, { type: 'info', reason: 'timed out' })),
+      at(
+        nextServer(gateways, client.gateway),
+        timeOutAttempt<Result>(client, { type: 'info', reason: 'timed out' }),
+      ),
   };
 }

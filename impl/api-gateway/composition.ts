@@ -41,7 +41,11 @@ export function respond(request: MessageOf<'Request'>, result: Result): CallsSte
 const servicesOf = ({ required, optional }: Route): readonly string[] => [...required, ...optional];
 
 /** @spec Composition!FanOut */
-export function fanOut(settings: Settings, open: OpenCalls, call: Routed & { readonly user: string }): CallsStep {
+export function fanOut(
+  settings: Settings,
+  open: OpenCalls,
+  call: Routed & { readonly user: string },
+): CallsStep {
   return forward(settings, open, { ...call, round: 1, pending: new Map(), parts: new Map() });
 }
 
@@ -82,7 +86,10 @@ function instanceFor(
   const others = all.filter((instance) => instance !== pending.get(service));
   const busy = [...open.values()].map((call) => call.pending.get(service));
   const views = new Map(
-    all.map((one) => [one, { load: busy.filter((at) => at === one).length, cold: 0 } as InstanceView]),
+    all.map((one) => [
+      one,
+      { load: busy.filter((at) => at === one).length, cold: 0 } as InstanceView,
+    ]),
   );
   const among = others.length > 0 ? others : all;
   return choose(views, among, { choices: 2 } as BalancerLimits, callOf(request)) as NodeId;
@@ -92,12 +99,17 @@ function instanceFor(
  * A part from an earlier round is as good as one from this round.
  * @spec Composition!ReceivePart
  */
-export function receivePart(open: OpenCalls, { call: id, part }: MessageOf<'Part'>): CallsStep | undefined {
+export function receivePart(
+  open: OpenCalls,
+  { call: id, part }: MessageOf<'Part'>,
+): CallsStep | undefined {
   const before = open.get(id);
   if (before === undefined || before.parts.has(part.service)) return undefined;
   const pending = new Map([...before.pending].filter(([service]) => service !== part.service));
   const call = { ...before, pending, parts: withEntry(before.parts, part.service, part) };
-  return pending.size === 0 ? compose(open, call) : { state: withEntry(open, id, call), effects: [] };
+  return pending.size === 0
+    ? compose(open, call)
+    : { state: withEntry(open, id, call), effects: [] };
 }
 
 /** @spec Composition!Compose */

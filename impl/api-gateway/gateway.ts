@@ -56,7 +56,11 @@ function withCalls(gateway: Gateway, step: Step<OpenCalls, GatewayEffect>): Gate
   return { state: { ...gateway, open: step.state }, effects: step.effects };
 }
 
-function receiveRequest(context: Context, gateway: Gateway, request: MessageOf<'Request'>): GatewayStep {
+function receiveRequest(
+  context: Context,
+  gateway: Gateway,
+  request: MessageOf<'Request'>,
+): GatewayStep {
   const { settings, now } = context;
   const { credential, method, path } = request.operation;
   const route = findRoute(settings.routes, method, path);
@@ -65,15 +69,24 @@ function receiveRequest(context: Context, gateway: Gateway, request: MessageOf<'
     return refuse(gateway, request, refusal(503, 'too many calls are in progress'));
   const routed = { request, route };
   if (credential.type === 'signature')
-    return admit(context, gateway, [routed, verifySignature(settings, request.operation, now.wall)]);
+    return admit(context, gateway, [
+      routed,
+      verifySignature(settings, request.operation, now.wall),
+    ]);
   const { token } = credential;
-  const verdict = isOpaque(token) ? 'opaque' : verifyToken(settings, gateway.view, { token, wall: now.wall });
+  const verdict = isOpaque(token)
+    ? 'opaque'
+    : verifyToken(settings, gateway.view, { token, wall: now.wall });
   if (typeof verdict === 'object') return admit(context, gateway, [routed, verdict]);
   const ask = { source: request.dest, dest: settings.auth, call: callOf(request) };
   return {
     state: { ...gateway, waiting: withEntry(gateway.waiting, ask.call, { ...routed, token }) },
     effects: [
-      send(verdict === 'opaque' ? { type: 'Introspect', ...ask, token } : { type: 'FetchView', ...ask }),
+      send(
+        verdict === 'opaque'
+          ? { type: 'Introspect', ...ask, token }
+          : { type: 'FetchView', ...ask },
+      ),
       setTimer(ask.call, settings.tryTicks),
     ],
   };
@@ -94,7 +107,10 @@ function admit(
     return refuse(gateway, request, { ...refusal(429, 'too many calls'), waitTicks });
   }
   const buckets = withEntry(gateway.buckets, user, taken);
-  return withCalls({ ...gateway, buckets }, fanOut(settings, gateway.open, { request, route, user }));
+  return withCalls(
+    { ...gateway, buckets },
+    fanOut(settings, gateway.open, { request, route, user }),
+  );
 }
 
 /** Continues a call that waits for the authorization server. Undefined if it waits no longer. */
@@ -114,7 +130,11 @@ function resume(
  * the call's token, so a key that it lacks does not exist.
  * @spec GatewaySessions!ReceiveView
  */
-export function receiveView(context: Context, gateway: Gateway, message: MessageOf<'View'>): GatewayStep {
+export function receiveView(
+  context: Context,
+  gateway: Gateway,
+  message: MessageOf<'View'>,
+): GatewayStep {
   const view = { ...message.view, revoked: new Set(message.view.revoked) };
   const verdictOf = (token: string): Verdict => {
     const verdict = verifyToken(context.settings, view, { token, wall: context.now.wall });

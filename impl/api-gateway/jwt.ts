@@ -16,7 +16,8 @@ export interface Claims {
 
 /** The claims on the wire, with times in seconds. */
 export type Payload = Readonly<
-  Record<'iss' | 'aud' | 'sub' | 'client_id' | 'sid' | 'jti', string> & Record<'iat' | 'exp', number>
+  Record<'iss' | 'aud' | 'sub' | 'client_id' | 'sid' | 'jti', string> &
+    Record<'iat' | 'exp', number>
 >;
 
 /** A token that is split up, but not yet verified. */

@@ -108,7 +108,10 @@ export type Message =
   | Of<'Introspect', { call: string; token: string }>
   | Of<'Introspected', { call: string; user: string | null }>
   /** A service gets the authenticated user, and never the credential. */
-  | Of<'Forward', { call: string; round: number; user: string } & Omit<ApiCall, 'type' | 'credential'>>
+  | Of<
+      'Forward',
+      { call: string; round: number; user: string } & Omit<ApiCall, 'type' | 'credential'>
+    >
   | Of<'Part', { call: string; round: number; part: Part }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;

@@ -77,7 +77,8 @@ export function settingsOf(options: Cluster & Partial<Limits>): Settings {
   for (const { path, required, optional } of options.routes) {
     const all = [...required, ...optional];
     const unknown = all.find((service) => !options.services.get(service)?.length);
-    if (unknown !== undefined) throw new RangeError(`${path} needs ${unknown}, which has no instance`);
+    if (unknown !== undefined)
+      throw new RangeError(`${path} needs ${unknown}, which has no instance`);
     if (required.length === 0 || new Set(all).size < all.length)
       throw new RangeError(`${path} must have a required service, and no service twice`);
   }

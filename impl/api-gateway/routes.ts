@@ -15,7 +15,9 @@ export function findRoute(routes: readonly Route[], method: string, path: string
   const segments = path.split('/');
   const atPath = routes.filter((route) => matches(route.path.split('/'), segments));
   if (atPath.length === 0) return refusal(404, 'no route has this path');
-  return atPath.find((route) => route.method === method) ?? refusal(405, 'the path has other methods');
+  return (
+    atPath.find((route) => route.method === method) ?? refusal(405, 'the path has other methods')
+  );
 }
 
 /** A parameter does not match a dot segment, which a service might resolve to another path. */

@@ -21,7 +21,11 @@ export function serve(
   forward: MessageOf<'Forward'>,
 ): Step<Instance, ServiceEffect> {
   const { source: dest, dest: source, call, round, user, method, path, body } = forward;
-  const part = { service, version: state.version, body: `${user}: ${method} ${path} ${body}`.trimEnd() };
+  const part = {
+    service,
+    version: state.version,
+    body: `${user}: ${method} ${path} ${body}`.trimEnd(),
+  };
   return { state, effects: [send({ type: 'Part', source, dest, call, round, part })] };
 }
 

@@ -53,7 +53,13 @@ export function advanced({ tokenTicks }: Limits, state: Sessions, wall: number):
     if (time < ends) break;
     sessions = without(sessions, id);
   }
-  return { ...state, time, sessions, revoked: recent(state.revoked), retired: recent(state.retired) };
+  return {
+    ...state,
+    time,
+    sessions,
+    revoked: recent(state.revoked),
+    retired: recent(state.retired),
+  };
 }
 
 export function withRecord(limits: Limits, before: Sessions, record: SessionRecord): Sessions {
@@ -69,7 +75,11 @@ export function withRecord(limits: Limits, before: Sessions, record: SessionReco
       return { ...state, sessions: without(state.sessions, record.id), revoked };
     }
     case 'rotated':
-      return { ...state, key: state.key + 1, retired: withEntry(state.retired, state.key, state.time) };
+      return {
+        ...state,
+        key: state.key + 1,
+        retired: withEntry(state.retired, state.key, state.time),
+      };
     default: {
       const { time, opened, key, sessions, revoked, retired } = record;
       const tables = { revoked: sortedMap(revoked), retired: sortedMap(retired) };

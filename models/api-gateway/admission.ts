@@ -37,7 +37,10 @@ interface Moment {
 }
 
 /** The user as whom the call may be admitted, if any, and whether it may be refused. */
-function rightsOf(moment: Moment, arrival: Arrival): { user: string | undefined; mayRefuse: boolean } {
+function rightsOf(
+  moment: Moment,
+  arrival: Arrival,
+): { user: string | undefined; mayRefuse: boolean } {
   const { settings, skew, ledger, step, wall } = moment;
   const { credential, method, path, body } = arrival.operation;
   if (credential.type === 'signature') {
@@ -57,7 +60,10 @@ function rightsOf(moment: Moment, arrival: Arrival): { user: string | undefined;
     grant.kind === 'opaque'
       ? !arrival.wasRevoked && arrival.at - skew < grant.expires
       : now - skew < grant.expires && now < revokedAt + settings.lagTicks + 2 * skew;
-  return { user: mayAdmit ? user : undefined, mayRefuse: revokedAt <= now || now + skew >= grant.expires };
+  return {
+    user: mayAdmit ? user : undefined,
+    mayRefuse: revokedAt <= now || now + skew >= grant.expires,
+  };
 }
 
 /** Pays for a call, and returns 0 or else the ticks that are missing. */
@@ -71,7 +77,11 @@ function pay({ settings: { burst, refillTicks }, run, step }: Moment, user: stri
 }
 
 /** `result` is the refusal, or undefined for an admission. */
-function judgeDecision(moment: Moment, arrival: Arrival, result: Result | undefined): true | string {
+function judgeDecision(
+  moment: Moment,
+  arrival: Arrival,
+  result: Result | undefined,
+): true | string {
   const { settings, run, step, wall } = moment;
   const status = result ? statusOf(result) : 'admitted';
   const must = (wanted: string) => status === wanted || `the call is ${status}, not ${wanted}`;
@@ -79,23 +89,35 @@ function judgeDecision(moment: Moment, arrival: Arrival, result: Result | undefi
   if (typeof route === 'number') return must(`${route}`);
   const isFull = received(step, 'Request') !== undefined && run.calls.size > settings.callsMax;
   const viewAt = received(step, 'View')?.view.at ?? wall;
-  if (isFull || step.event.type === 'timer' || wall >= viewAt + settings.lagTicks) return must('503');
+  if (isFull || step.event.type === 'timer' || wall >= viewAt + settings.lagTicks)
+    return must('503');
   const { user, mayRefuse } = rightsOf(moment, arrival);
   if (user === undefined || (mayRefuse && status === '401')) return must('401');
   arrival.user = user;
   const wait = pay(moment, user);
   if (wait === 0) return must('admitted');
-  return (result?.type === 'error' && result.status === 429 && result.waitTicks === wait) || `the user must wait ${wait} ticks`;
+  return (
+    (result?.type === 'error' && result.status === 429 && result.waitTicks === wait) ||
+    `the user must wait ${wait} ticks`
+  );
 }
 
 /** A call may wait for the authorization server only if the table has room, and the gateway cannot decide by itself. */
-function judgeWait({ settings, ledger, run, step, wall }: Moment, { operation }: Arrival): true | string {
+function judgeWait(
+  { settings, ledger, run, step, wall }: Moment,
+  { operation }: Arrival,
+): true | string {
   if (run.calls.size > settings.callsMax) return 'too many calls are in progress';
-  if (sent(step, 'FetchView', 'Introspect').length !== 1) return 'the call is neither decided nor passed on';
+  if (sent(step, 'FetchView', 'Introspect').length !== 1)
+    return 'the call is neither decided nor passed on';
   const { credential } = operation;
-  const grant = credential.type === 'bearer' ? ledger.byAccessToken.get(credential.token) : undefined;
+  const grant =
+    credential.type === 'bearer' ? ledger.byAccessToken.get(credential.token) : undefined;
   const { view } = step.before as Gateway;
-  const isUsable = view !== null && wall < view.at + settings.lagTicks && view.keys.some(({ key }) => key === grant?.key);
+  const isUsable =
+    view !== null &&
+    wall < view.at + settings.lagTicks &&
+    view.keys.some(({ key }) => key === grant?.key);
   return !isUsable || 'the gateway asks although its view is recent';
 }
 
@@ -105,20 +127,29 @@ function judgeStep(moment: Moment): true | string | undefined {
   if (request !== undefined) {
     const { operation } = request;
     const { credential } = operation;
-    const grant = credential.type === 'bearer' ? ledger.byAccessToken.get(credential.token) : undefined;
+    const grant =
+      credential.type === 'bearer' ? ledger.byAccessToken.get(credential.token) : undefined;
     const wasRevoked = grant?.family.revokedAt !== undefined;
     run.calls.set(callOf(request), { operation, at: Math.floor(step.at), wasRevoked });
   }
   const [forwards, [response]] = [sent(step, 'Forward'), sent(step, 'Response')];
   const reply = received(step, 'View') ?? received(step, 'Introspected');
-  const id = response ? `${response.number} ${response.dest}` : (forwards[0]?.call ?? reply?.call ?? (request && callOf(request)));
+  const id = response
+    ? `${response.number} ${response.dest}`
+    : (forwards[0]?.call ?? reply?.call ?? (request && callOf(request)));
   const arrival = run.calls.get(id ?? '');
-  if (id === undefined || arrival === undefined) return step.effects.length === 0 ? undefined : 'it acts for no open call';
+  if (id === undefined || arrival === undefined)
+    return step.effects.length === 0 ? undefined : 'it acts for no open call';
   if (response === undefined && forwards.length === 0) return judgeWait(moment, arrival);
-  const verdict = arrival.user === undefined ? judgeDecision(moment, arrival, response?.result) : true;
+  const verdict =
+    arrival.user === undefined ? judgeDecision(moment, arrival, response?.result) : true;
   if (response !== undefined) run.calls.delete(id);
   const isIntact = forwards.every(
-    (one) => one.user === arrival.user && (['method', 'path', 'body'] as const).every((field) => one[field] === arrival.operation[field]),
+    (one) =>
+      one.user === arrival.user &&
+      (['method', 'path', 'body'] as const).every(
+        (field) => one[field] === arrival.operation[field],
+      ),
   );
   return verdict === true && !isIntact ? 'a service gets another user or request' : verdict;
 }

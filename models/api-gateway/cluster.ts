@@ -20,16 +20,24 @@ export function expectedRoute(method: string, path: string): Route | 404 | 405 {
   return atPath.find((route) => route.method === method) ?? (atPath.length > 0 ? 405 : 404);
 }
 
-const patterns = routes.map(({ path }) => new RegExp(`^${path.replace('{id}', '(?!\\.\\.?$)[^/]+')}$`));
+const patterns = routes.map(
+  ({ path }) => new RegExp(`^${path.replace('{id}', '(?!\\.\\.?$)[^/]+')}$`),
+);
 
-export function clusterOf(gateways: number, instances: number, users: readonly string[] = ['ann', 'ben']): Cluster {
+export function clusterOf(
+  gateways: number,
+  instances: number,
+  users: readonly string[] = ['ann', 'ben'],
+): Cluster {
   return {
     auth: 'auth',
     gateways: nodeNames('g', gateways),
     services: new Map(['users', 'orders'].map((name) => [name, nodeNames(name, instances)])),
     clients: ['alice', 'bob'],
     routes,
-    accounts: new Map(users.map((user) => [user, { password: `${user}-password`, apiKey: `${user}-key` }])),
+    accounts: new Map(
+      users.map((user) => [user, { password: `${user}-password`, apiKey: `${user}-key` }]),
+    ),
     secret: 'secret',
     cryptography: symbolic,
   };
@@ -78,8 +86,19 @@ export const drawSetting = (fc: FastCheck) =>
       refillTicks: fc.constantFrom(5, 17),
       callsMax: fc.constantFrom(50, 1, 2),
     })
-    .map(({ constants: [gateways, tokenTicks, sessionTicks, lagTicks, sessionsMax], ...rest }): Drawn => ({
-      gateways, tokenTicks, sessionTicks, lagTicks, sessionsMax, ...rest }));
+    .map(
+      ({
+        constants: [gateways, tokenTicks, sessionTicks, lagTicks, sessionsMax],
+        ...rest
+      }): Drawn => ({
+        gateways,
+        tokenTicks,
+        sessionTicks,
+        lagTicks,
+        sessionsMax,
+        ...rest,
+      }),
+    );
 
 export interface Drawn extends Omit<Limits, 'secondTicks'> {
   readonly gateways: number;

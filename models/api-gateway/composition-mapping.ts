@@ -1,5 +1,12 @@
 /** The mapping to specs/api-gateway/Composition.tla. The routes of messages come from the model's own routing. */
-import { type ActionOf, defineSignature, inferred, type MappingContext, stutter, type World } from 'lockstep/model';
+import {
+  type ActionOf,
+  defineSignature,
+  inferred,
+  type MappingContext,
+  stutter,
+  type World,
+} from 'lockstep/model';
 import { callOf, type OpenCall } from '../../impl/api-gateway/composition.ts';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import type { Message, MessageOf, Part } from '../../impl/api-gateway/message.ts';
@@ -26,7 +33,8 @@ type Actions = readonly ActionOf<typeof spec>[];
 const { sent } = messageReaders<Message>();
 
 /** `1 alice` is 10, and `1 bob` is 11. */
-const numberOf = (call: string): number => 10 * Number.parseInt(call, 10) + Number(call.endsWith('bob'));
+const numberOf = (call: string): number =>
+  10 * Number.parseInt(call, 10) + Number(call.endsWith('bob'));
 
 const routeOf = cached(({ method, required, optional }: Route) => ({
   method,
@@ -34,7 +42,8 @@ const routeOf = cached(({ method, required, optional }: Route) => ({
   optional: new Set(optional),
 }));
 
-const partsOf = (parts: Iterable<Part>) => new Set([...parts].map(({ service, version }) => ({ service, version })));
+const partsOf = (parts: Iterable<Part>) =>
+  new Set([...parts].map(({ service, version }) => ({ service, version })));
 
 const openOf = cached(({ request, route, round, parts }: OpenCall) => ({
   call: numberOf(callOf(request)),
@@ -57,26 +66,32 @@ const messagesOf = cached((everSent: World['network']['everSent']) => {
   const all = everSent as readonly Message[];
   const forwards = all.filter((one) => one.type === 'Forward');
   const replyOf = ({ call, round, source, part }: MessageOf<'Part'>) => {
-    const to = forwards.find((one) => one.call === call && one.round === round && one.dest === source);
+    const to = forwards.find(
+      (one) => one.call === call && one.round === round && one.dest === source,
+    );
     return { to: to ? forwardOf(to) : 'nothing', version: part.version };
   };
   const responseOf = ({ number, dest, result }: MessageOf<'Response'>) => {
     const first = forwards.find(({ call }) => call === `${number} ${dest}`);
     if (first === undefined) return [];
     const { call, route } = forwardOf(first);
-    if (result.type !== 'composed') return [{ call, route, status: 'status' in result && result.status }];
+    if (result.type !== 'composed')
+      return [{ call, route, status: 'status' in result && result.status }];
     const { parts, missing, mixed } = result;
     return [{ call, route, status: 200, parts: partsOf(parts), missing: new Set(missing), mixed }];
   };
   const variables = {
     forwards: new Set(forwards.map(forwardOf)),
     replies: new Set(all.filter((one) => one.type === 'Part').map(replyOf)),
-    responses: new Set<object>(all.flatMap((one): object[] => (one.type === 'Response' ? responseOf(one) : []))),
+    responses: new Set<object>(
+      all.flatMap((one): object[] => (one.type === 'Response' ? responseOf(one) : [])),
+    ),
   };
   return { replyOf, variables };
 });
 
-const openAt = (world: World, gateway: string) => stateOf<Gateway>(world, gateway)?.open ?? new Map<string, OpenCall>();
+const openAt = (world: World, gateway: string) =>
+  stateOf<Gateway>(world, gateway)?.open ?? new Map<string, OpenCall>();
 
 export const compositionMapping = spec.mapping({
   abstraction(world) {
@@ -87,7 +102,8 @@ export const compositionMapping = spec.mapping({
     deliver: done,
     timer: done,
     restart: stutter,
-    crash: ({ node, before }) => (settingsIn(before).gateways.includes(node) ? ['Crash', inferred] : stutter),
+    crash: ({ node, before }) =>
+      settingsIn(before).gateways.includes(node) ? ['Crash', inferred] : stutter,
   },
 });
 
@@ -95,8 +111,13 @@ export const compositionMapping = spec.mapping({
 function done(context: MappingContext): Actions {
   const { node, event, before, after } = context;
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
-  const [[forward], [part], [response]] = [sent(context, 'Forward'), sent(context, 'Part'), sent(context, 'Response')];
-  if (message?.type === 'Forward') return part ? [['Serve', forwardOf(message), part.part.version]] : [];
+  const [[forward], [part], [response]] = [
+    sent(context, 'Forward'),
+    sent(context, 'Part'),
+    sent(context, 'Response'),
+  ];
+  if (message?.type === 'Forward')
+    return part ? [['Serve', forwardOf(message), part.part.version]] : [];
   if (!settingsIn(before).gateways.includes(node)) return [];
   const open = openAt(before, node);
   if (message?.type === 'Part') {

@@ -17,7 +17,8 @@ interface Family {
 
 export type Grant = ReturnType<typeof grantOf> & { readonly family: Family };
 
-export const statusOf = (result: Result): string => (result.type === 'error' ? `${result.status}` : result.type);
+export const statusOf = (result: Result): string =>
+  result.type === 'error' ? `${result.status}` : result.type;
 
 export class Ledger {
   readonly byAccessToken = new Map<string, Grant>();
@@ -41,17 +42,25 @@ export class Ledger {
     const isDurable = step.effects.some(({ kind }) => kind === 'persist');
     const family = isDurable || result ? this.#apply(operation, now, isDurable) : undefined;
     if (result === undefined) return step.after === undefined ? undefined : 'there is no response';
-    if (!allowed.includes(statusOf(result))) return `${operation.type} got ${statusOf(result)}, not ${allowed.join(' or ')}`;
+    if (!allowed.includes(statusOf(result)))
+      return `${operation.type} got ${statusOf(result)}, not ${allowed.join(' or ')}`;
     if (result.type === 'keys') {
-      const needed = [...this.byAccessToken.values()].filter(({ key, expires }) => key > 0 && now + this.#skew < expires);
-      return needed.every((grant) => result.keys.some(({ key }) => key === grant.key)) || 'a key is missing';
+      const needed = [...this.byAccessToken.values()].filter(
+        ({ key, expires }) => key > 0 && now + this.#skew < expires,
+      );
+      return (
+        needed.every((grant) => result.keys.some(({ key }) => key === grant.key)) ||
+        'a key is missing'
+      );
     }
     if (result.type !== 'tokens') return true;
     if (family === undefined) return 'the grant is not durable';
     const grant = { ...grantOf(result), family };
     this.byAccessToken.set(result.accessToken, grant);
     this.#byRefreshToken.set(result.refreshToken, grant);
-    return Math.abs(grant.expires - result.ticks - now) <= this.#skew || 'the stated lifetime is wrong';
+    return (
+      Math.abs(grant.expires - result.ticks - now) <= this.#skew || 'the stated lifetime is wrong'
+    );
   }
 
   #allowed(operation: AuthOperation, now: number): readonly string[] {
@@ -61,7 +70,8 @@ export class Ledger {
     if (operation.type === 'login') {
       if (accounts.get(operation.user)?.password !== operation.password) return ['401'];
       const held = this.#families.filter(
-        ({ ends, revokedAt }) => now - slack < (revokedAt === undefined ? ends : revokedAt + tokenTicks),
+        ({ ends, revokedAt }) =>
+          now - slack < (revokedAt === undefined ? ends : revokedAt + tokenTicks),
       );
       return held.length >= sessionsMax ? ['tokens', '503'] : ['tokens'];
     }
@@ -76,7 +86,11 @@ export class Ledger {
   /** Returns the family that has got a new grant. */
   #apply(operation: AuthOperation, now: number, isDurable: boolean): Family | undefined {
     if (operation.type === 'login' && isDurable) {
-      this.#families.push({ user: operation.user, serial: 1, ends: now + this.#settings.sessionTicks });
+      this.#families.push({
+        user: operation.user,
+        serial: 1,
+        ends: now + this.#settings.sessionTicks,
+      });
       return this.#families.at(-1);
     }
     const grant = 'token' in operation ? this.#byRefreshToken.get(operation.token) : undefined;
@@ -88,7 +102,8 @@ export class Ledger {
       return family;
     }
     // A reuse goes unnoticed while the server's clock is past the end of the session.
-    if (operation.type === 'revoke' || isDurable || now + 2 * this.#skew < family.ends) family.revokedAt ??= now;
+    if (operation.type === 'revoke' || isDurable || now + 2 * this.#skew < family.ends)
+      family.revokedAt ??= now;
     return undefined;
   }
 }

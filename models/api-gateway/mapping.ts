@@ -1,10 +1,22 @@
 /** The mapping to specs/api-gateway/GatewaySessions.tla. `accepted` is what the code would accept, at every instant. */
-import { type ActionOf, defineSignature, type MappingContext, stutter, timeOf, type World } from 'lockstep/model';
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  stutter,
+  timeOf,
+  type World,
+} from 'lockstep/model';
 import { introspect } from '../../impl/api-gateway/auth-server.ts';
 import { type KnownView, verifyToken } from '../../impl/api-gateway/authenticate.ts';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import type { AuthOperation, Message, Tokens, View } from '../../impl/api-gateway/message.ts';
-import { advanced, recoverSessions, type SessionRecord, type Sessions } from '../../impl/api-gateway/sessions.ts';
+import {
+  advanced,
+  recoverSessions,
+  type SessionRecord,
+  type Sessions,
+} from '../../impl/api-gateway/sessions.ts';
 import { cached } from '../lib/cached.ts';
 import { settingsIn, stateOf } from './cluster.ts';
 import { forgeriesOf, grantOf } from './symbolic.ts';
@@ -36,7 +48,8 @@ const viewOf = cached(({ at, keys, revoked }: View | KnownView) => ({
   revoked: new Set(revoked),
 }));
 
-const timesOf = (table: ReadonlyMap<number, number>) => new Set([...table].map(([id, at]) => ({ id, at })));
+const timesOf = (table: ReadonlyMap<number, number>) =>
+  new Set([...table].map(([id, at]) => ({ id, at })));
 
 const serverOf = cached(({ sessions, revoked, retired, ...counters }: Sessions) => ({
   ...counters,
@@ -47,12 +60,15 @@ const serverOf = cached(({ sessions, revoked, retired, ...counters }: Sessions) 
 
 const messagesOf = cached((everSent: World['network']['everSent']) => {
   const all = everSent as readonly Message[];
-  const tokens = all.flatMap((one) => (one.type === 'Response' && one.result.type === 'tokens' ? [one.result] : []));
+  const tokens = all.flatMap((one) =>
+    one.type === 'Response' && one.result.type === 'tokens' ? [one.result] : [],
+  );
   const views = new Set(all.flatMap((one) => (one.type === 'View' ? [viewOf(one.view)] : [])));
   return { tokens, issued: new Set(tokens.map(grantOf)), views };
 });
 
-export const tokensIn = (world: World): readonly Tokens[] => messagesOf(world.network.everSent).tokens;
+export const tokensIn = (world: World): readonly Tokens[] =>
+  messagesOf(world.network.everSent).tokens;
 
 /** For each view, the results so far by time and token. Most events change neither. */
 const verdictsOf = cached((_: KnownView) => new Map<number, Map<Tokens, readonly unknown[]>>());
@@ -69,7 +85,9 @@ function acceptedBy(world: World, gateway: string): ReadonlySet<unknown> {
   const pairsOf = (tokens: Tokens): readonly unknown[] => {
     if (grantOf(tokens).kind === 'opaque' || !accepts(tokens.accessToken)) return [];
     const forgeries = forgeriesOf(settings, tokens.accessToken);
-    const forged = (['none', 'HS256', 'own key'] as const).filter((name) => accepts(forgeries[name]));
+    const forged = (['none', 'HS256', 'own key'] as const).filter((name) =>
+      accepts(forgeries[name]),
+    );
     return ['genuine', ...forged].map((signature) => [grantOf(tokens), signature]);
   };
   const known = verdictsOf(view).get(wall) ?? new Map<Tokens, readonly unknown[]>();
@@ -94,7 +112,12 @@ export const mapping = spec.mapping({
     };
     return {
       now,
-      skew: new Map(['auth', ...gateways].map((node) => [node, (world.clock && world.nodes.get(node)?.clock?.offset) ?? 0])),
+      skew: new Map(
+        ['auth', ...gateways].map((node) => [
+          node,
+          (world.clock && world.nodes.get(node)?.clock?.offset) ?? 0,
+        ]),
+      ),
       server: serverOf(server),
       issued,
       views,
@@ -115,9 +138,12 @@ export const mapping = spec.mapping({
     },
     input: (context) => committed(context, context.event.input as AuthOperation),
     restart: stutter,
-    crash: ({ node, before }) => (settingsIn(before).gateways.includes(node) ? ['CrashGateway', node] : stutter),
+    crash: ({ node, before }) =>
+      settingsIn(before).gateways.includes(node) ? ['CrashGateway', node] : stutter,
     jump: ({ event, before }) =>
-      ['auth', ...settingsIn(before).gateways].includes(event.node) ? ['Jump', event.node, event.offset] : stutter,
+      ['auth', ...settingsIn(before).gateways].includes(event.node)
+        ? ['Jump', event.node, event.offset]
+        : stutter,
     elapse({ before, after }) {
       const bits = [...(realTime(after) - realTime(before)).toString(2)].reverse();
       return bits.flatMap((bit, at): Actions => (bit === '1' ? [['Elapse', 2 ** at]] : []));
@@ -133,7 +159,8 @@ function committed(
   if (!effects.some(({ kind }) => kind === 'persist') || operation.type === 'keys') return [];
   if (operation.type === 'rotateKey') return [['RotateKey']];
   if (operation.type === 'login') {
-    const isRight = settingsIn(before).accounts.get(operation.user)?.password === operation.password;
+    const isRight =
+      settingsIn(before).accounts.get(operation.user)?.password === operation.password;
     return isRight ? [['Login', operation.kind]] : [];
   }
   const tokens = tokensIn(before).find(({ refreshToken }) => refreshToken === operation.token);

@@ -22,7 +22,8 @@ const options: WorldOptions = {
 };
 
 function status(state: Sessions | Gateway | Instance | object): string {
-  if ('sessions' in state) return `signs with key ${state.key}, and holds ${state.sessions.size} sessions`;
+  if ('sessions' in state)
+    return `signs with key ${state.key}, and holds ${state.sessions.size} sessions`;
   if ('waiting' in state) return `has ${state.waiting.size + state.open.size} calls in progress`;
   return 'version' in state ? `serves version ${state.version}` : 'is a client';
 }
@@ -42,7 +43,10 @@ export const model = defineModel({
     { file: 'MCGatewaySessionsRotation.cfg', expect: ok(2517, 17_954, 12) },
     { file: 'MCComposition.cfg', expect: ok(841, 2959, 11) },
     { file: 'MCCompositionVersions.cfg', expect: ok(1465, 4217, 9) },
-    { file: 'MCGatewaySessionsDebugRevokedAtOnce.cfg', expect: { violation: 'DebugRevokedAtOnce' } },
+    {
+      file: 'MCGatewaySessionsDebugRevokedAtOnce.cfg',
+      expect: { violation: 'DebugRevokedAtOnce' },
+    },
     { file: 'MCGatewaySessionsDebugTwoKeys.cfg', expect: { violation: 'DebugTwoKeys' } },
     { file: 'MCCompositionDebugDegraded.cfg', expect: { violation: 'DebugDegraded' } },
   ],
@@ -65,12 +69,33 @@ export const model = defineModel({
     histories: 50,
     eventsMax: 200,
   },
-  refine: sessionScope('MCGatewaySessionsRefine.cfg', { kinds: ['signed', 'opaque'], sessionTicks: 2, serialMax: 2, keyMax: 1, timeMax: 2 }),
+  refine: sessionScope('MCGatewaySessionsRefine.cfg', {
+    kinds: ['signed', 'opaque'],
+    sessionTicks: 2,
+    serialMax: 2,
+    keyMax: 1,
+    timeMax: 2,
+  }),
   refineAlso: [
-    sessionScope('MCGatewaySessionsRefineRotation.cfg', { kinds: ['signed'], sessionTicks: 3, serialMax: 1, keyMax: 2, timeMax: 2 }),
+    sessionScope('MCGatewaySessionsRefineRotation.cfg', {
+      kinds: ['signed'],
+      sessionTicks: 3,
+      serialMax: 1,
+      keyMax: 2,
+      timeMax: 2,
+    }),
     {
- ...sessionScope('MCGatewaySessionsRefineCrash.cfg', { kinds: ['signed'], sessionTicks: 3, serialMax: 1, keyMax: 1, timeMax: 1 }),
- faults: ['crash'], crashable: ['g1', 'auth'], crashesMax: 1 },
+      ...sessionScope('MCGatewaySessionsRefineCrash.cfg', {
+        kinds: ['signed'],
+        sessionTicks: 3,
+        serialMax: 1,
+        keyMax: 1,
+        timeMax: 1,
+      }),
+      faults: ['crash'],
+      crashable: ['g1', 'auth'],
+      crashesMax: 1,
+    },
     compositionScope(options, 'Retry'),
     compositionScope(options, 'Versions'),
   ],

@@ -2,15 +2,22 @@
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/api-gateway/${name}.ts`;
-const sessions = (why: string, killedBy: string) => brokenSpec(`MCGatewaySessionsBroken${why}.cfg`, killedBy);
-const composition = (why: string, killedBy: string) => brokenSpec(`MCCompositionBroken${why}.cfg`, killedBy);
+const sessions = (why: string, killedBy: string) =>
+  brokenSpec(`MCGatewaySessionsBroken${why}.cfg`, killedBy);
+const composition = (why: string, killedBy: string) =>
+  brokenSpec(`MCCompositionBroken${why}.cfg`, killedBy);
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'the header of a token chooses the algorithm',
     source: 'CVE-2015-9235: anyone who has the public key can sign tokens for any user',
     code: [
-      patch(file('jwt'), 'verifyJwt', "alg === 'EdDSA' &&", "alg === 'HS256' ? cryptography.hmac(publicKey, signed) === signature :"),
+      patch(
+        file('jwt'),
+        'verifyJwt',
+        "alg === 'EdDSA' &&",
+        "alg === 'HS256' ? cryptography.hmac(publicKey, signed) === signature :",
+      ),
     ],
     spec: sessions('Algorithm', 'NoForgeInv'),
   },
@@ -23,13 +30,22 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a restarted gateway starts with an empty revocation list',
     source: 'a cache that fails open: a revoked token works again after every restart',
-    code: [patch(file('gateway'), 'receiveView', 'message.view.revoked', 'gateway.view === null ? [] : message.view.revoked')],
+    code: [
+      patch(
+        file('gateway'),
+        'receiveView',
+        'message.view.revoked',
+        'gateway.view === null ? [] : message.view.revoked',
+      ),
+    ],
     spec: sessions('FailOpen', 'RevokedWithinInv'),
   },
   {
     name: 'a gateway uses a view of any age',
     source: 'RFC 7662, section 4: a revoked token works until it expires',
-    code: [patch(file('authenticate'), 'verifyToken', ' || wall >= view.at + settings.lagTicks', '')],
+    code: [
+      patch(file('authenticate'), 'verifyToken', ' || wall >= view.at + settings.lagTicks', ''),
+    ],
     spec: sessions('OldView', 'RevokedWithinInv'),
   },
   {
@@ -65,7 +81,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the signature of a request does not cover its body',
     source: 'RFC 9421, section 7.2.8: a captured request can be sent with other content',
-    code: [patch(file('authenticate'), 'verifySignature', '{ ...call, at }', "{ ...call, at, body: 'a' }")],
+    code: [
+      patch(
+        file('authenticate'),
+        'verifySignature',
+        '{ ...call, at }',
+        "{ ...call, at, body: 'a' }",
+      ),
+    ],
     shownBy: 'soak',
   },
 ];

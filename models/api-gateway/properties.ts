@@ -1,5 +1,11 @@
 /** What clients can check in their histories without a clock, and the steps that the specifications do not see. */
-import { type Condition, type RecordedOperation, type StepProperty, sameData, stepProperty } from 'lockstep/model';
+import {
+  type Condition,
+  type RecordedOperation,
+  type StepProperty,
+  sameData,
+  stepProperty,
+} from 'lockstep/model';
 import type { Client } from '../../impl/api-gateway/client.ts';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import type { Message, Operation, Result, TokenKind } from '../../impl/api-gateway/message.ts';
@@ -25,16 +31,23 @@ function firstViolation(history: readonly RecordedOperation[], atOnce: readonly 
     const operation = entry.operation as Operation;
     const result = (entry.outcome as { readonly output: Result }).output;
     if (result.type === 'error' || operation.type === 'keys') continue;
-    const violation = (broken: string) => ({ broken, words: `${entry.process}: ${JSON.stringify({ operation, result })}` });
+    const violation = (broken: string) => ({
+      broken,
+      words: `${entry.process}: ${JSON.stringify({ operation, result })}`,
+    });
     const { credential } = operation.type === 'call' ? operation : { credential: undefined };
     let family: Family | undefined;
     if (operation.type === 'login') family = { ...operation, revoked: Number.POSITIVE_INFINITY };
     else if (operation.type !== 'call') family = refresh.get(operation.token);
     else if (credential?.type === 'bearer') family = access.get(credential.token);
-    else family = { user: credential?.user ?? '', kind: 'signed', revoked: Number.POSITIVE_INFINITY };
+    else
+      family = { user: credential?.user ?? '', kind: 'signed', revoked: Number.POSITIVE_INFINITY };
     if (family === undefined) return violation('NoForge');
     if (operation.type === 'revoke') family.revoked = Math.min(family.revoked, entry.return ?? 0);
-    else if (family.revoked < entry.invoke && (operation.type === 'refresh' || atOnce.includes(family.kind)))
+    else if (
+      family.revoked < entry.invoke &&
+      (operation.type === 'refresh' || atOnce.includes(family.kind))
+    )
       return violation('RevokedAtOnce');
     if (operation.type === 'refresh' && used.has(operation.token)) return violation('RefreshOnce');
     if (operation.type === 'refresh') used.add(operation.token);
@@ -43,8 +56,10 @@ function firstViolation(history: readonly RecordedOperation[], atOnce: readonly 
       refresh.set(result.refreshToken, family);
     }
     if (operation.type !== 'call') continue;
-    const echo = `${family.user}: ${operation.method} ${operation.path} ${operation.body}`.trimEnd();
-    if (result.type !== 'composed' || result.parts.some(({ body }) => body !== echo)) return violation('TenantIsolation');
+    const echo =
+      `${family.user}: ${operation.method} ${operation.path} ${operation.body}`.trimEnd();
+    if (result.type !== 'composed' || result.parts.some(({ body }) => body !== echo))
+      return violation('TenantIsolation');
   }
   return undefined;
 }
@@ -69,9 +84,12 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => sent(step, 'Forward').length > 0,
     (step) =>
       sent(step, 'Forward').every(({ call, dest }) => {
-        const [service = '', all = []] = [...settingsIn(step.world).services].find(([, nodes]) => nodes.includes(dest)) ?? [];
+        const [service = '', all = []] =
+          [...settingsIn(step.world).services].find(([, nodes]) => nodes.includes(dest)) ?? [];
         const last = step.before.open.get(call)?.pending.get(service);
-        const loadOf = (node: string) => [...step.before.open.values()].filter(({ pending }) => pending.get(service) === node).length;
+        const loadOf = (node: string) =>
+          [...step.before.open.values()].filter(({ pending }) => pending.get(service) === node)
+            .length;
         const rivals = all.filter((node) => node !== dest && node !== last);
         if (step.after.open.get(call)?.pending.get(service) !== dest) return false;
         if (dest === last) return all.length === 1;
@@ -116,9 +134,13 @@ export const stepProperties: readonly StepProperty[] = [
     (step) => {
       const { before, after, event, world } = step;
       const hasMoved = after.gateway !== before.gateway;
-      if (event.type === 'timer') return outcomeIn(step)?.type === 'info' && hasMoved === settingsIn(world).gateways.length > 1;
+      if (event.type === 'timer')
+        return (
+          outcomeIn(step)?.type === 'info' && hasMoved === settingsIn(world).gateways.length > 1
+        );
       const response = received(step, 'Response');
-      const outcome = response?.number === before.number ? { type: 'ok', output: response.result } : undefined;
+      const outcome =
+        response?.number === before.number ? { type: 'ok', output: response.result } : undefined;
       return !hasMoved && sameData(outcomeIn(step), outcome);
     },
   ),

@@ -1,11 +1,28 @@
 /** The settings that random histories draw, and the small scopes of refinement. */
-import { call, defineSettings, type Effect, type Event, freeClients, input, type Protocol, type World } from 'lockstep/model';
+import {
+  call,
+  defineSettings,
+  type Effect,
+  type Event,
+  freeClients,
+  input,
+  type Protocol,
+  type World,
+} from 'lockstep/model';
 import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
 import type { Message, Operation, TokenKind } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
 import { withoutEffects } from '../lib/manual-timers.ts';
-import { clusterOf, drawSetting, registered, replayed, settingsFor, skewMax, stateOf } from './cluster.ts';
+import {
+  clusterOf,
+  drawSetting,
+  registered,
+  replayed,
+  settingsFor,
+  skewMax,
+  stateOf,
+} from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
 import { realTime, tokensIn } from './mapping.ts';
 import { grantOf } from './symbolic.ts';
@@ -31,9 +48,17 @@ export const settings = defineSettings({
   },
 });
 
-const small: Settings = { ...replayed, ...clusterOf(1, 1), clients: ['alice'], tokenTicks: 2, lagTicks: 1, sessionsMax: 2 };
+const small: Settings = {
+  ...replayed,
+  ...clusterOf(1, 1),
+  clients: ['alice'],
+  tokenTicks: 2,
+  lagTicks: 1,
+  sessionsMax: 2,
+};
 
-const messageIn = (effect: Effect) => (effect.kind === 'send' ? (effect.message as Message) : undefined);
+const messageIn = (effect: Effect) =>
+  effect.kind === 'send' ? (effect.message as Message) : undefined;
 
 /** The server takes operations as inputs, and sends only tokens, so request numbers and refusals do not multiply the states. */
 function withDirectOperations(own: Settings): Protocol {
@@ -42,7 +67,11 @@ function withDirectOperations(own: Settings): Protocol {
   const direct: typeof program.input = (state, operation, now) =>
     operation.type === 'rotateKey'
       ? program.input?.(state, operation, now)
-      : program.receive(state, { type: 'Auth', source: 'alice', dest: 'auth', number: 0, operation }, now);
+      : program.receive(
+          state,
+          { type: 'Auth', source: 'alice', dest: 'auth', number: 0, operation },
+          now,
+        );
   const auth = withoutEffects({ ...program, input: direct }, (effect) => {
     const message = messageIn(effect);
     return message?.type === 'Response' && message.result.type !== 'tokens';
@@ -50,7 +79,8 @@ function withDirectOperations(own: Settings): Protocol {
   return registered(own, {
     ...protocol,
     program: (node) => (node === 'auth' ? auth : protocol.program(node)),
-    validateInput: (given, node) => (node === 'auth' ? undefined : protocol.validateInput?.(given, node)),
+    validateInput: (given, node) =>
+      node === 'auth' ? undefined : protocol.validateInput?.(given, node),
   });
 }
 
@@ -73,7 +103,9 @@ export function sessionScope(config: string, bounds: SessionBounds) {
     const hasEffect = server.sessions.size > 0 || server.time < realTime(world);
     const operations = (hasEffect ? tokensIn(world) : []).flatMap((tokens): Operation[] => [
       { type: 'revoke', token: tokens.refreshToken },
-      ...(grantOf(tokens).serial < serialMax ? [{ type: 'refresh', token: tokens.refreshToken } as const] : []),
+      ...(grantOf(tokens).serial < serialMax
+        ? [{ type: 'refresh', token: tokens.refreshToken } as const]
+        : []),
     ]);
     const logins = server.opened === 0 ? kinds.map((kind) => login('ann', kind)) : [];
     const inputs = [...logins, ...operations].map((operation) => input('auth', operation));
@@ -95,7 +127,10 @@ export function compositionScope(options: World['options'], variant: 'Retry' | '
   const own = { ...small, triesMax: variant === 'Retry' ? 2 : 1 };
   const protocol = apiGateway(own);
   const client = withoutEffects(protocol.program('alice'), ({ kind }) => kind === 'setTimer');
-  const gateway = withoutEffects(protocol.program('g1'), (effect) => messageIn(effect)?.type === 'FetchView');
+  const gateway = withoutEffects(
+    protocol.program('g1'),
+    (effect) => messageIn(effect)?.type === 'FetchView',
+  );
   const workload = (world: World): readonly Event[] => [
     ...freeClients(world, 1).flatMap((client) =>
       ['GET /me', 'POST /orders'].map((line) => call(client, signed('ann', 0, target(line)))),
@@ -105,7 +140,10 @@ export function compositionScope(options: World['options'], variant: 'Retry' | '
   return {
     config: `MCCompositionRefine${variant}.cfg`,
     mapping: compositionMapping,
-    protocol: registered(own, { ...protocol, program: (node) => ({ g1: gateway, alice: client })[node] ?? protocol.program(node) }),
+    protocol: registered(own, {
+      ...protocol,
+      program: (node) => ({ g1: gateway, alice: client })[node] ?? protocol.program(node),
+    }),
     options,
     workload,
     faults: ['reordering', 'crash'],

@@ -3,7 +3,17 @@ import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Operation, Result, Tokens } from '../../impl/api-gateway/message.ts';
 import { type Drawn, drawSetting, registered, settingsFor } from './cluster.ts';
 import { timedOf } from './timed.ts';
-import { attacks, bearer, deploy, lines, login, rotateKey, signed, target, wrongLines } from './workload.ts';
+import {
+  attacks,
+  bearer,
+  deploy,
+  lines,
+  login,
+  rotateKey,
+  signed,
+  target,
+  wrongLines,
+} from './workload.ts';
 
 const roundTripTicks = 2;
 const thinkTicks = 3;
@@ -24,7 +34,8 @@ function load(view: SoakClientView<Drawn, Memory>): Operation {
   if (result?.type === 'tokens') {
     memory.current.set(client, result);
     memory.recent.splice(0, memory.recent.push(result) - 4);
-  } else if ((last?.operation as Operation | undefined)?.type === 'refresh') memory.current.delete(client);
+  } else if ((last?.operation as Operation | undefined)?.type === 'refresh')
+    memory.current.delete(client);
   const [tokens, user] = [memory.current.get(client), random.pick(setting.users)];
   if (tokens === undefined) return login(user, random.chance(0.6) ? 'signed' : 'opaque');
   const safe = lines.filter((line) => !line.startsWith('POST'));
@@ -41,7 +52,8 @@ function load(view: SoakClientView<Drawn, Memory>): Operation {
 /** A call goes to the gateway, to the authorization server and to the services. */
 const callTicks = thinkTicks + 3 * roundTripTicks;
 /** A call is lost or a POST fails, and the next call needs all its rounds. */
-const failoverTicks = ({ clientTicks, tryTicks, triesMax }: Drawn): number => clientTicks + (triesMax + 1) * tryTicks + 2 * callTicks;
+const failoverTicks = ({ clientTicks, tryTicks, triesMax }: Drawn): number =>
+  clientTicks + (triesMax + 1) * tryTicks + 2 * callTicks;
 /** A request, authentication and two parts in each round, each with its reply. */
 const messagesMax = (rounds: number): number => 2 * (2 + 2 * rounds);
 /** No message has more than two tokens. */
@@ -63,13 +75,18 @@ export const soak = defineSoak({
   // A refusal is service too, because the timed properties check its reason.
   isSuccess: (outcome) => outcome.type === 'ok' && !(outcome.output.status >= 500),
   operator: ({ now, isLoaded, random }) =>
-    isLoaded && now % rotationTicks === 0 ? [rotateKey, deploy('orders1', 1 + random.below(2))] : [],
+    isLoaded && now % rotationTicks === 0
+      ? [rotateKey, deploy('orders1', 1 + random.below(2))]
+      : [],
   survives: [
     { name: 'gateway down', kind: 'node down', among: ['g1'] },
     { name: 'instance down', kind: 'node down', among: ['users1'] },
     { name: 'instance hangs', kind: 'hung node', among: ['orders1'] },
   ],
-  recoversFrom: [{ name: 'authorization server down', kind: 'node down', among: ['auth'] }, 'all down'],
+  recoversFrom: [
+    { name: 'authorization server down', kind: 'node down', among: ['auth'] },
+    'all down',
+  ],
   runs: 8,
   bounds: {
     recoveryTicks: failoverTicks,

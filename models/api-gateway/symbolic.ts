@@ -30,7 +30,8 @@ export const secondTicks = 7;
 export const grantOf = cached(({ accessToken, refreshToken }: Tokens) => {
   const [, session = 0, serial = 0] = refreshToken.split('.').map(Number);
   const [use, , , expires] = accessToken.split('.');
-  if (use === 'opaque') return { session, serial, kind: 'opaque', key: 0, expires: Number(expires) };
+  if (use === 'opaque')
+    return { session, serial, kind: 'opaque', key: 0, expires: Number(expires) };
   const { key, payload } = partsOf(accessToken);
   return { session, serial, kind: 'signed', key, expires: Math.round(payload.exp * secondTicks) };
 });
@@ -41,7 +42,10 @@ export function forgeriesOf(settings: Settings, token: string) {
   const { key, payload, signature } = partsOf(token);
   const seed = seedOf(settings, key);
   const make = (header: object, claims: object, sign: (text: string) => string): string => {
-    const parts = [{ alg: 'EdDSA', typ: 'at+jwt', kid: `${key}`, ...header }, { ...payload, ...claims }];
+    const parts = [
+      { alg: 'EdDSA', typ: 'at+jwt', kid: `${key}`, ...header },
+      { ...payload, ...claims },
+    ];
     const text = parts.map(encodePart).join('.');
     return `${text}.${sign(text)}`;
   };
@@ -49,7 +53,9 @@ export function forgeriesOf(settings: Settings, token: string) {
   const genuine = (text: string): string => cryptography.sign(seed, text);
   return {
     none: make({ alg: 'none' }, {}, () => ''),
-    HS256: make({ alg: 'HS256' }, {}, (text) => cryptography.hmac(cryptography.publicKey(seed), text)),
+    HS256: make({ alg: 'HS256' }, {}, (text) =>
+      cryptography.hmac(cryptography.publicKey(seed), text),
+    ),
     'own key': make({}, {}, own),
     'future key': make({ kid: '999' }, {}, own),
     'other user': make({}, { sub: 'root' }, () => signature),

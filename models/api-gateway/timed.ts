@@ -19,10 +19,13 @@ function spread({ services }: Settings): TimedProperty {
       const forwards = sent(step, 'Forward');
       for (const { dest } of forwards) {
         const peers = [...services.values()].find((instances) => instances.includes(dest)) ?? [];
-        for (const peer of peers) skipped.set(peer, peer === dest ? 0 : (skipped.get(peer) ?? 0) + 1);
+        for (const peer of peers)
+          skipped.set(peer, peer === dest ? 0 : (skipped.get(peer) ?? 0) + 1);
       }
       if (forwards.length === 0) return undefined;
-      return [...skipped.values()].every((count) => count <= skippedMax) || `skipped: ${[...skipped]}`;
+      return (
+        [...skipped.values()].every((count) => count <= skippedMax) || `skipped: ${[...skipped]}`
+      );
     };
   });
 }

@@ -1,6 +1,14 @@
 /** curl, fetch and jose against `lockstep run api-gateway --listen`. */
 import { createHmac } from 'node:crypto';
-import { createLocalJWKSet, decodeJwt, generateKeyPair, type JSONWebKeySet, jwtVerify, SignJWT, UnsecuredJWT } from 'jose';
+import {
+  createLocalJWKSet,
+  decodeJwt,
+  generateKeyPair,
+  type JSONWebKeySet,
+  jwtVerify,
+  SignJWT,
+  UnsecuredJWT,
+} from 'jose';
 import { afterAll, expect, test } from 'vitest';
 import { audience, issuer } from '../../../impl/api-gateway/jwt.ts';
 import { describedFetch } from '../../runtime/listeners/described.ts';
@@ -19,21 +27,35 @@ interface Grant {
 /** On a busy machine a round may time out, so statuses are polled. */
 const slowly = { timeout: 30_000, interval: 150 };
 
-const post = (path: string, form: Record<string, string>) => request(path, { method: 'POST', body: new URLSearchParams(form) });
+const post = (path: string, form: Record<string, string>) =>
+  request(path, { method: 'POST', body: new URLSearchParams(form) });
 const login = async (username: string, format = 'signed') =>
-  (await (await post('/token', { grant_type: 'password', username, password: `${username}-password`, format })).json()) as Grant;
-const refresh = ({ refresh_token }: Grant) => post('/token', { grant_type: 'refresh_token', refresh_token });
+  (await (
+    await post('/token', {
+      grant_type: 'password',
+      username,
+      password: `${username}-password`,
+      format,
+    })
+  ).json()) as Grant;
+const refresh = ({ refresh_token }: Grant) =>
+  post('/token', { grant_type: 'refresh_token', refresh_token });
 const get = (token: string) => request('/me', { headers: { authorization: `Bearer ${token}` } });
-const expectStatus = (token: string, status: number) => expect.poll(async () => (await get(token)).status, slowly).toBe(status);
+const expectStatus = (token: string, status: number) =>
+  expect.poll(async () => (await get(token)).status, slowly).toBe(status);
 const keys = async () => (await (await request('/.well-known/jwks.json')).json()) as JSONWebKeySet;
 
 test.skipIf(isMissing('curl'))('curl logs in, calls, refreshes and revokes', async () => {
-  const curl = (path: string, ...words: string[]) => outputOf(['curl', '-si', ...words, `${served.url}${path}`]);
+  const curl = (path: string, ...words: string[]) =>
+    outputOf(['curl', '-si', ...words, `${served.url}${path}`]);
   const grantIn = (output: string) => JSON.parse(output.slice(output.indexOf('{'))) as Grant;
-  const me = ({ access_token }: Grant) => curl('/me', '-H', `Authorization: Bearer ${access_token}`);
+  const me = ({ access_token }: Grant) =>
+    curl('/me', '-H', `Authorization: Bearer ${access_token}`);
   const first = grantIn(await outputOf(served.examples[0] ?? []));
   await expect.poll(() => me(first), slowly).toMatch(/^HTTP\/1.1 200.*"ann: GET \/me"/s);
-  const second = grantIn(await curl('/token', '-d', `grant_type=refresh_token&refresh_token=${first.refresh_token}`));
+  const second = grantIn(
+    await curl('/token', '-d', `grant_type=refresh_token&refresh_token=${first.refresh_token}`),
+  );
   await expect.poll(() => me(second), slowly).toMatch(/^HTTP\/1.1 200/);
   expect(await curl('/revoke', '-d', `token=${second.refresh_token}`)).toMatch(/^HTTP\/1.1 200/);
   await expect.poll(() => me(second), slowly).toMatch(/^HTTP\/1.1 401.*WWW-Authenticate.*revoked/s);
@@ -45,7 +67,12 @@ test('jose verifies tokens of the old and the new key, and the gateway accepts b
   await expect.poll(async () => (await keys()).keys.length, slowly).toBe(2);
   const set = createLocalJWKSet(await keys());
   for (const [at, { access_token }] of [old, await login('ben')].entries()) {
-    const { payload, protectedHeader } = await jwtVerify(access_token, set, { issuer, audience, algorithms: ['EdDSA'], typ: 'at+jwt' });
+    const { payload, protectedHeader } = await jwtVerify(access_token, set, {
+      issuer,
+      audience,
+      algorithms: ['EdDSA'],
+      typ: 'at+jwt',
+    });
     expect([payload.sub, protectedHeader.kid]).toEqual(['ben', `${at + 1}`]);
     expect((payload.exp ?? 0) - (payload.iat ?? 0)).toBeCloseTo(300);
     await expectStatus(access_token, 200);
@@ -73,7 +100,9 @@ test('the reuse of a refresh token ends an opaque session at once', async () => 
 test('a request that is signed with an API key passes only unchanged and in time', async () => {
   const statusOf = async (body: string, ageTicks: number) => {
     const at = Math.floor(Date.now() / tickMillis) - ageTicks;
-    const signature = createHmac('sha256', 'ann-key').update(`${at}\nPUT\n/orders/7\nmilk`).digest('base64url');
+    const signature = createHmac('sha256', 'ann-key')
+      .update(`${at}\nPUT\n/orders/7\nmilk`)
+      .digest('base64url');
     const headers = { authorization: `HMAC ann:${at}:${signature}` };
     return (await request('/orders/7', { method: 'PUT', headers, body })).status;
   };

@@ -89,7 +89,7 @@ function grant(
     kind === 'signed'
       ? signJwt(settings, key, { ...handle, user, issuedAt: time })
       : mintHandle(settings, 'opaque', handle);
-  const refreshToken = mintHandle(settings, 'refresh', { ...handle, expires: ends });
+  const refreshToken = mintHandle(settings, 'refresh', handle);
   return {
     result: { type: 'tokens', accessToken, refreshToken, ticks: handle.expires - time },
     record: { type: 'granted', time, id, session },
@@ -98,7 +98,7 @@ function grant(
 
 /** @spec GatewaySessions!RotateKey */
 export function rotateKey(settings: Settings, state: Sessions, wall: number): AuthStep {
-  const record = { type: 'rotated', time: Math.max(state.time, wall) } as const;
+  const record = { type: 'rotated', time: wall } as const;
   return { state: withRecord(settings, state, record), effects: [persist(record)] };
 }
 

@@ -25,7 +25,7 @@ function matches(pattern: readonly string[], segments: readonly string[]): boole
   return (
     pattern.length === segments.length &&
     segments.every((segment, at) =>
-      pattern[at]?.startsWith('{') ? !['', '.', '..'].includes(segment) : pattern[at] === segment,
+      pattern[at]?.startsWith('{') ? !/^\.{0,2}$/.test(segment) : pattern[at] === segment,
     )
   );
 }

@@ -69,7 +69,7 @@ const constants = [
   [3, 23, 150, 90, 50],
   [1, 60, 45, 14, 1],
   [2, 23, 45, 14, 2],
-  [2, 60, 150, 6, 50],
+  [2, 60, 150, 2, 50],
 ] as const;
 
 export const drawSetting = (fc: FastCheck) =>

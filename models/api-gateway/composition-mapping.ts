@@ -101,6 +101,7 @@ export const compositionMapping = spec.mapping({
   actions: {
     deliver: done,
     timer: done,
+    input: stutter,
     restart: stutter,
     crash: ({ node, before }) =>
       settingsIn(before).gateways.includes(node) ? ['Crash', inferred] : stutter,

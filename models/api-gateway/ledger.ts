@@ -3,7 +3,7 @@ import type { TimedStep } from 'lockstep/model';
 import type { AuthOperation, Message, Result } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { grantOf } from './symbolic.ts';
+import { grantOf, partsOf } from './symbolic.ts';
 
 const { sent, received } = messageReaders<Message>();
 
@@ -24,6 +24,7 @@ export class Ledger {
   readonly byAccessToken = new Map<string, Grant>();
   readonly #byRefreshToken = new Map<string, Grant>();
   readonly #families: Family[] = [];
+  readonly #identifiers = new Set<string>();
   readonly #settings: Settings;
   readonly #skew: number;
 
@@ -53,14 +54,19 @@ export class Ledger {
         'a key is missing'
       );
     }
+    if (result.type === 'revoked') return isDurable || 'the revocation is not durable';
     if (result.type !== 'tokens') return true;
     if (family === undefined) return 'the grant is not durable';
     const grant = { ...grantOf(result), family };
     this.byAccessToken.set(result.accessToken, grant);
     this.#byRefreshToken.set(result.refreshToken, grant);
-    return (
-      Math.abs(grant.expires - result.ticks - now) <= this.#skew || 'the stated lifetime is wrong'
-    );
+    const issuedAt = grant.expires - result.ticks;
+    if (Math.abs(issuedAt - now) > this.#skew) return 'the stated lifetime is wrong';
+    if (grant.kind === 'opaque') return true;
+    const { iat, jti } = partsOf(result.accessToken).payload;
+    if (this.#identifiers.has(jti)) return 'two tokens have the same jti';
+    this.#identifiers.add(jti);
+    return Math.round(iat * this.#settings.secondTicks) === issuedAt || 'iat is wrong';
   }
 
   #allowed(operation: AuthOperation, now: number): readonly string[] {

@@ -137,6 +137,8 @@ export const mapping = spec.mapping({
       return message.type === 'Auth' ? committed(context, message.operation) : stutter;
     },
     input: (context) => committed(context, context.event.input as AuthOperation),
+    call: stutter,
+    timer: stutter,
     restart: stutter,
     crash: ({ node, before }) =>
       settingsIn(before).gateways.includes(node) ? ['CrashGateway', node] : stutter,

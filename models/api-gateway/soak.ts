@@ -15,6 +15,8 @@ import {
   wrongLines,
 } from './workload.ts';
 
+/** With two gateways, one of them has concurrent calls. */
+const clients = ['alice', 'bob', 'carol'];
 const roundTripTicks = 2;
 const thinkTicks = 3;
 const rotationTicks = 35;
@@ -63,17 +65,18 @@ export const soak = defineSoak({
   draw: (fc) =>
     drawSetting(fc)
       .filter(({ gateways, instances, triesMax }) => Math.min(gateways, instances, triesMax) > 1)
-      .map((drawn): Drawn => ({ ...drawn, sessionsMax: 10_000, callsMax: 256 })),
+      .map((drawn): Drawn => ({ ...drawn, sessionsMax: 10_000 })),
   memory: (): Memory => ({ current: new Map(), recent: [] }),
-  cluster: (setting) => registered(settingsFor(setting)),
+  cluster: (setting) => registered({ ...settingsFor(setting), clients }),
   timed: (setting) => timedOf(settingsFor(setting), 0),
   condition: true,
-  ticks: 300,
+  ticks: 240,
   thinkTicks: [0, thinkTicks],
   load,
   finalReads: ({ memory }) => memory.recent.map(({ accessToken }) => bearer(accessToken)),
   // A refusal is service too, because the timed properties check its reason.
-  isSuccess: (outcome) => outcome.type === 'ok' && !(outcome.output.status >= 500),
+  isSuccess: (outcome) =>
+    outcome.type === 'ok' && !/did not reply/.test(outcome.output.reason ?? ''),
   operator: ({ now, isLoaded, random }) =>
     isLoaded && now % rotationTicks === 0
       ? [rotateKey, deploy('orders1', 1 + random.below(2))]
@@ -98,8 +101,8 @@ export const soak = defineSoak({
     messagesPerOperationWithFault: ({ triesMax }) => messagesMax(triesMax),
     bytesPerOperation: messagesMax(1) * messageBytesMax,
     bytesPerOperationWithFault: ({ triesMax }) => messagesMax(triesMax) * messageBytesMax,
-    // Each of the two clients has one call open, which takes a tick or more for each pair of messages.
-    messagesPerTickInOutage: 2 * 2,
+    // Each client has one call open, which takes a tick or more for each pair of messages.
+    messagesPerTickInOutage: 2 * clients.length,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

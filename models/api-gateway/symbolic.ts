@@ -17,7 +17,7 @@ export const symbolic: Cryptography = {
     publicKey.startsWith('public(') && signature === `sign(${publicKey.slice(7, -1)},${text})`,
 };
 
-function partsOf(token: string) {
+export function partsOf(token: string) {
   const [header = '', payload = '', ...rest] = token.split('.');
   const key = Number(decodePart<{ kid: string }>(header)?.kid);
   return { key, payload: decodePart<Payload>(payload) as Payload, signature: rest.join('.') };

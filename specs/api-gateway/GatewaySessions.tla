@@ -136,8 +136,9 @@ Refresh(t) ==
            ELSE s.serial < MaxSerial /\ Grant([s EXCEPT !.serial = @ + 1])
 
 Revoke(t) ==
-    LET own == {s \in Present.sessions : s.id = t.session}
-    IN IF own = {} THEN Commit(Present, {}) ELSE \E s \in own : End(s)
+    /\ t \in issued
+    /\ LET own == {s \in Present.sessions : s.id = t.session}
+       IN IF own = {} THEN Commit(Present, {}) ELSE \E s \in own : End(s)
 
 RotateKey ==
     /\ server.key < MaxKey

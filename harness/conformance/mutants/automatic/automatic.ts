@@ -246,6 +246,8 @@ async function statusOf(
     context.controlMeter.takePeak();
     const outcome = checker(control).check(protocols);
     if (meter.exceeded()) {
+      // The limit may have struck in a step that was only previewed, so the control gets the whole check.
+      checker(control).check(control);
       const needed = context.controlMeter.takePeak();
       if (2 * needed <= context.stepsMax) return { status: 'timed out' };
       context.stepsMax = 10 * needed;

@@ -99,6 +99,15 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'an edge that is cut off from all other caches still serves what it has',
   },
   {
+    name: 'the backoff of an edge is never reset',
+    source:
+      'RFC 6298, section 5: after one outage, every lost batch delays a purge by the longest wait',
+    code: [
+      patch(file('shield'), 'receiveAck', 'retries: 0', 'retries: cursorOf(shield, edge).retries'),
+    ],
+    shownBy: 'an edge that has fallen behind the purge log drops all its pages',
+  },
+  {
     name: 'a write is repeated at another edge',
     source: 'RFC 9110, section 9.2.2: the first copy arrives late, and overwrites a later write',
     code: [

@@ -184,10 +184,24 @@ function purgeProperties({ shield, capacity, pops }: CdnSettings): readonly Step
   ];
 }
 
+/** The timed properties derive the backoff from this count. */
+const backoffCount = stepProperty<Shield>(
+  "an edge's backoff grows with each retransmission, and ends when its cursor moves",
+  ({ before }) => 'cursors' in before,
+  (step) =>
+    [...step.after.cursors].every(([edge, { acked, retries }]) => {
+      const old = step.before.cursors.get(edge);
+      if (acked !== old?.acked) return retries === 0;
+      const isRetry = step.event.type === 'timer' && step.event.timer === `retry ${edge}`;
+      return retries === old.retries + (isRetry ? 1 : 0);
+    }),
+);
+
 export function stepPropertiesOf(settings: CdnSettings): readonly StepProperty[] {
   return [
     ...clientProperties(settings),
     ...overlayProperties(settings),
     ...purgeProperties(settings),
+    backoffCount,
   ];
 }

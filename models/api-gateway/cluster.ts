@@ -72,12 +72,15 @@ const constants = [
   [2, 60, 150, 2, 50],
 ] as const;
 
+/** In a JWT this name needs UTF-8, and both characters in which base64url differs from base64. */
+const stem = 'zoë???>>>';
+
 export const drawSetting = (fc: FastCheck) =>
   fc
     .record({
       constants: fc.constantFrom(...constants),
       instances: fc.constantFrom(2, 1, 3),
-      users: fc.constantFrom(2, 1).chain((count) => similarNames(fc, count, { stem: 'zoë' })),
+      users: fc.constantFrom(2, 1).chain((count) => similarNames(fc, count, { stem })),
       windowTicks: fc.constantFrom(9, 4),
       tryTicks: fc.constantFrom(8, 5),
       triesMax: fc.constantFrom(2, 1, 3),

@@ -55,6 +55,12 @@ export const mutants: readonly Mutant[] = [
     spec: sessions('EarlyKey', 'KeyOverlapInv'),
   },
   {
+    name: 'a refresh sets the session counter back',
+    source:
+      'a reused identifier: the next login takes over a session, and its tokens act as another user',
+    code: [patch(file('sessions'), 'withRecord', 'Math.max(state.opened, record.id)', 'record.id')],
+  },
+  {
     name: 'parts of two versions are joined silently',
     source: 'Vitillo, section 21.2: a client takes an inconsistent response for a consistent one',
     code: [patch(file('composition'), 'compose', '.size > 1', '.size > 2')],

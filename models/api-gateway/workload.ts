@@ -131,24 +131,16 @@ function operationsIn(world: World): readonly Operation[] {
   const refreshes = recent.map(
     ({ refreshToken: token }): Operation => ({ type: 'refresh', token }),
   );
-  const turns: readonly (readonly Operation[])[] = [
-    calls,
-    [...refreshes, { type: 'revoke', token: pick(all).refreshToken }],
-    [...calls, { type: 'keys' }, bearer('', target(pick(wrongLines)))],
-    logins,
-    [...calls, pick(attacksIn(history)(settings, now))],
-    [...calls, ...refreshes],
+  const turns: readonly (() => readonly Operation[])[] = [
+    () => calls,
+    () => [...refreshes, { type: 'revoke', token: pick(all).refreshToken }],
+    () => [...calls, { type: 'keys' }, bearer('', target(pick(wrongLines)))],
+    () => logins,
+    () => [...calls, pick(attacks(settings, all.at(-1), now))],
+    () => [...calls, ...refreshes],
   ];
-  return turns[turn % turns.length] ?? [];
+  return turns[turn % turns.length]?.() ?? [];
 }
-
-const attacksIn = cached((history: World['history']) => {
-  let known: readonly Operation[] | undefined;
-  return (settings: Settings, now: number) => {
-    known ??= attacks(settings, tokensOf(history).at(-1), now);
-    return known;
-  };
-});
 
 export function workload(callsMax: number): (world: World) => readonly Event[] {
   return (world) => {

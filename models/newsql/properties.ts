@@ -10,9 +10,11 @@ import {
 } from 'lockstep/model';
 import { read } from '../../impl/clock-sync/clock.ts';
 import { clockSettings } from '../../impl/clock-sync/options.ts';
+import { sizeOf } from '../../impl/lib/validation/shape.ts';
 import type { Client } from '../../impl/newsql/client.ts';
 import type { Leader } from '../../impl/newsql/leader.ts';
 import { clientOf, type Message, numberOf, txOf } from '../../impl/newsql/message.ts';
+import { settingsOf } from '../../impl/newsql/options.ts';
 import { type ShardState, shardMachine } from '../../impl/newsql/shard-state.ts';
 import { conflictingHolders, isOlder } from '../../impl/two-phase-locking/locks.ts';
 import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
@@ -30,6 +32,15 @@ const leads = (state: unknown): boolean => isServer(state) && state.host !== nul
 
 const { snapshot } = shardMachine({ shard: 0, versionsMax: 1 });
 const restorable = new WeakSet<ShardState>();
+
+const grantsAreDistinct = nodeInvariant<Server>(
+  'no two transactions at a leader have the same grant',
+  leads,
+  ({ host }) => {
+    const grants = [...(host as Leader).transactions.values()].flatMap(({ grant }) => grant || []);
+    return new Set(grants).size === grants.length;
+  },
+);
 
 export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
   return [
@@ -83,6 +94,7 @@ export function invariantsOf({ options }: Layout): readonly NodeInvariant[] {
         );
       },
     ),
+    grantsAreDistinct,
     nodeInvariant<Server>(
       'a client has at most one unprepared transaction at a leader',
       leads,
@@ -148,6 +160,11 @@ export const localStepProperties: readonly StepProperty[] = [
   ),
 ];
 
+const repliesOf = (step: NodeStep<Server>) => [
+  ...sent(step, 'ReadReply'),
+  ...sent(step, 'SnapshotReply'),
+];
+
 /** These read the clocks and the history variables of a simulated world. */
 export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
@@ -155,6 +172,16 @@ export const stepProperties: readonly StepProperty[] = [
   grantsDiffer,
   safeTimeIsExact,
   outcomeIsUnknownAfterPrepare,
+  stepProperty<Server>(
+    'the rows of a reply are within rowsBytesMax',
+    (step) => repliesOf(step).length > 0,
+    (step) => {
+      const { rowsBytesMax } = settingsOf(layoutOf(step.world).options);
+      return repliesOf(step).every(
+        ({ rows }) => rows.reduce((bytes, row) => bytes + sizeOf(row), 0) <= rowsBytesMax,
+      );
+    },
+  ),
   stepProperty<Server>(
     'a deadline is timeoutTicks away when it is set, and nothing times out before it',
     ({ before, after }) => leads(before) && leads(after),
@@ -236,7 +263,10 @@ export const stepProperties: readonly StepProperty[] = [
       const isLast = step.before.attempts >= (layoutOf(step.world).options.attemptsMax ?? 20);
       const outcome = outcomeIn(step);
       if (outcome === undefined) return !isLast && step.after.attempts === step.before.attempts + 1;
-      return step.after.attempts === 0 && (outcome.type === 'ok' || isLast);
+      return (
+        step.after.attempts === 0 &&
+        (outcome.type === 'ok' || isLast || outcome.reason === 'too large')
+      );
     },
   ),
   stepProperty<Client>(

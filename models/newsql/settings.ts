@@ -27,6 +27,7 @@ export interface Drawn {
   readonly resendTicks: number;
   readonly timeoutTicks: number;
   readonly attemptsMax: number;
+  readonly rowsBytesMax?: number;
 }
 
 /** The positions of the keys at which the second and later shards begin. */
@@ -60,6 +61,8 @@ export const settings = defineSettings({
       ...drawLimits(fc),
       replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
       attemptsMax: fc.constantFrom(20, 2),
+      // The small limit admits about two rows.
+      rowsBytesMax: fc.constantFrom(1 << 22, 1 << 22, 120),
     }),
   scope(drawn) {
     const layout = layoutFor(drawn);

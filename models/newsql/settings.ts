@@ -61,8 +61,8 @@ export const settings = defineSettings({
       ...drawLimits(fc),
       replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
       attemptsMax: fc.constantFrom(20, 2),
-      // The small limit admits about two rows.
-      rowsBytesMax: fc.constantFrom(1 << 22, 1 << 22, 120),
+      // The small limit admits one short row.
+      rowsBytesMax: fc.constantFrom(1 << 22, 1 << 22, 60),
     }),
   scope(drawn) {
     const layout = layoutFor(drawn);

@@ -1,7 +1,8 @@
 /**
  * Replicas compare their Merkle trees and send each other what differs. Once all others have had the same root as a replica,
  * they have seen all that it has written, and tombstones can go. Only the floor stays, a stable version vector. A late
- * copy of a deleted value lies below the floor, and is ignored. specs/dynamo-store/MerkleSync.tla models the design.
+ * copy of a deleted value lies below the floor, and is ignored. specs/dynamo-store/MerkleSync.tla models the design,
+ * and AntiEntropy.tla these messages.
  */
 
 import type { CausalContext } from '../crdts/causal-context.ts';
@@ -28,7 +29,15 @@ function rootOf({ tree, floor }: Replica): string {
   return sha256(`${rootHash(tree)} ${textOf(floor)}`);
 }
 
-/** Compares with the next replica that may lack something. The timer stops once all replicas agree. */
+/** The hash that a replica sends for a node of its tree. */
+export function hashOfNode(state: Replica, path: string): string {
+  return path === '' ? rootOf(state) : hashAt(state.tree, path);
+}
+
+/**
+ * Compares with the next replica that may lack something. The timer stops once all replicas agree.
+ * @spec AntiEntropy!Start
+ */
 export function start(state: Replica): ReplicaStep | undefined {
   const { self: source, floor, behind } = state;
   const [dest, ...others] = behind;
@@ -43,14 +52,14 @@ export function start(state: Replica): ReplicaStep | undefined {
 /**
  * Where hashes differ, the nodes below are compared next, and of a leaf the entries are sent. The nodes of a message are all on one
  * level.
+ * @spec AntiEntropy!Compare
  */
 export function compare(
   state: Replica,
   { source: dest, dest: source, nodes }: MessageOf<'Compare'>,
 ): ReplicaStep {
   const { tree, floor } = state;
-  const hashOf = (path: string) => (path === '' ? rootOf(state) : hashAt(tree, path));
-  const differing = nodes.filter(({ path, hash }) => hashOf(path) !== hash);
+  const differing = nodes.filter(({ path, hash }) => hashOfNode(state, path) !== hash);
   const [first] = differing;
   if (first === undefined) {
     // Both learn from equal roots. `learn` ignores the hash of any other node.
@@ -67,6 +76,7 @@ export function compare(
   return { state, effects: [send({ type: 'Compare', source, dest, nodes: below, floor })] };
 }
 
+/** @spec AntiEntropy!SendLeaf */
 function sendLeaf(
   { self: source, tree, floor }: Replica,
   dest: NodeId,
@@ -90,6 +100,7 @@ export function receiveLeaf(
 
 /**
  * Another replica has had the same root as this one has now. Once all others have, they have seen every write that was made here.
+ * @spec AntiEntropy!Learn
  */
 export function learn(
   state: Replica,
@@ -117,6 +128,7 @@ export function withFloor<M extends { readonly floor: CausalContext }>(
  * Raises the floor and collects the tombstones below it. The floor is durable before any record that relies on it, since it
  * alone rejects late copies of collected values. The other replicas learn it in the next comparison.
  * @spec Tombstones!RaiseFloor
+ * @spec AntiEntropy!RaiseFloor
  */
 export function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
   if (isWithin(heard, state.floor)) return { state, effects: [] };
@@ -129,6 +141,7 @@ export function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
  * A deleted key goes if all have seen the deletion. A tombstone with a newer sibling goes too. One that is itself the newest
  * sibling stays: without it an older value would come first, as if it had come back.
  * @spec Tombstones!Collect
+ * @spec AntiEntropy!Collect
  */
 export function collect(state: Replica): Replica {
   const { tree, tombstoned, floor } = state;

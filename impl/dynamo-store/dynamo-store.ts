@@ -6,6 +6,7 @@ import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './coordinator.ts';
+import { emptyTree } from './merkle.ts';
 import type { Setting } from './message.ts';
 import { placementOf, usesRing } from './placement.ts';
 import { type ReplicaProgram, replicaProgram } from './replica-program.ts';
@@ -50,7 +51,7 @@ const defaults = { virtualNodes: 16, pageMax: 100 } satisfies Partial<Setting>;
 
 function settingOf(options: Options): Setting {
   const { replicas, clients, spares = [], compares = true } = options;
-  const { replicationFactor = replicas.length } = options;
+  const { replicationFactor = replicas.length, smallLeafMax = emptyTree.smallLeafMax } = options;
   const { virtualNodes = defaults.virtualNodes, pageMax = defaults.pageMax } = options;
   // A single replica never collects tombstones, which takes a comparison with another one.
   checkCount('replicationFactor', replicationFactor, Math.min(2, replicas.length));
@@ -58,12 +59,13 @@ function settingOf(options: Options): Setting {
     throw new RangeError(`replicationFactor must be at most ${replicas.length}`);
   checkCount('virtualNodes', virtualNodes, 1);
   checkCount('pageMax', pageMax, 1);
+  checkCount('smallLeafMax', smallLeafMax, 0);
   const quorum = majority(replicationFactor);
   const { readQuorum = quorum, writeQuorum = quorum } = options;
   checkQuorums({ readQuorum, writeQuorum }, replicationFactor);
   const numbersAtOnce = blockOf(options.numbersAtOnce);
   const sizes = { replicationFactor, readQuorum, writeQuorum, virtualNodes, pageMax };
-  return { replicas, spares, clients, ...sizes, numbersAtOnce, compares };
+  return { replicas, spares, clients, ...sizes, smallLeafMax, numbersAtOnce, compares };
 }
 
 function checkCount(name: string, count: number, min: number): void {

@@ -24,11 +24,15 @@ export interface MerkleTree {
    * A small leaf is hashed as a whole, when its hash is needed.
    */
   readonly largeLeaves: ReadonlyMap<number, bigint>;
+  /** A leaf with more entries is large. */
+  readonly smallLeafMax: number;
 }
 
-export const emptyTree: MerkleTree = { entries: new Map(), largeLeaves: new Map() };
-
-const smallLeafMax = 32;
+export const emptyTree: MerkleTree = {
+  entries: new Map(),
+  largeLeaves: new Map(),
+  smallLeafMax: 32,
+};
 
 type Piece = ReadonlyMap<string, Entry>;
 const noEntries: Piece = new Map();
@@ -49,13 +53,14 @@ export function withLeafEntry(tree: MerkleTree, key: string, entry: Entry | unde
   const entries = entry ? withValue(tree.entries, key, entry) : withoutKey(tree.entries, key);
   const index = pieceOf(key);
   const leaf = entries.get(index) as Piece;
-  if (leaf.size <= smallLeafMax) return { entries, largeLeaves: without(tree.largeLeaves, index) };
+  if (leaf.size <= tree.smallLeafMax)
+    return { ...tree, entries, largeLeaves: without(tree.largeLeaves, index) };
   const before = tree.largeLeaves.get(index);
   const hash =
     before === undefined
       ? [...leaf].reduce((all, [name, one]) => all ^ hashOfEntry(name, one), 0n)
       : before ^ hashOfEntry(key, tree.entries.get(index)?.get(key)) ^ hashOfEntry(key, entry);
-  return { entries, largeLeaves: withEntry(tree.largeLeaves, index, hash) };
+  return { ...tree, entries, largeLeaves: withEntry(tree.largeLeaves, index, hash) };
 }
 
 function hashOfEntry(key: string, entry: Entry | undefined): bigint {

@@ -18,7 +18,7 @@ export function recover(
   const empty: Replica = {
     setting,
     self,
-    tree: emptyTree,
+    tree: { ...emptyTree, smallLeafMax: setting.smallLeafMax },
     tombstoned: new Set(),
     items: new Map(),
     clock: 0,

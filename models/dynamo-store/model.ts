@@ -1,5 +1,6 @@
 /** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
+import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
@@ -13,6 +14,7 @@ import {
   oneRead,
   replayed,
   strongRead,
+  threeReplicas,
   withReplicas,
 } from './scopes.ts';
 import { settings, table } from './settings.ts';
@@ -53,6 +55,7 @@ export const model = defineModel({
     { file: 'MCDynamoQuorumLiveness.cfg', expect: ok(24, 182, 8) },
     { file: 'MCRangeQuery.cfg', expect: ok(1467, 3056, 12) },
     { file: 'MCMerkleSync.cfg', expect: ok(852, 7670, 21) },
+    { file: 'MCAntiEntropy.cfg', expect: ok(12_439, 144_614, 18) },
     { file: 'MCTombstones.cfg', expect: ok(93, 3488, 11) },
     { file: 'MCTombstonesLiveness.cfg', expect: ok(165, 6161, 11) },
     { file: 'MCMerkleSyncLarge.cfg', expect: ok(63_252, 652_715, 30) },
@@ -71,7 +74,10 @@ export const model = defineModel({
     },
   ],
   mapping,
-  mappings: [{ mapping: tombstones, config: 'MCTombstonesReplay.cfg' }],
+  mappings: [
+    { mapping: tombstones, config: 'MCTombstonesReplay.cfg' },
+    { mapping: antiEntropy, config: 'MCAntiEntropyReplay.cfg' },
+  ],
   fairness: {},
   invariants,
   stepProperties,
@@ -104,7 +110,7 @@ export const model = defineModel({
       protocol: oneHint,
       workload: each(put('alice', 'new')),
       waived: {
-        KeepHint: { edges: 10, why: 'nobody keeps a hint for the replica that made the version' },
+        KeepHint: { edges: 10, why: 'no hint is kept for the replica that made the version' },
       },
     },
     {
@@ -120,6 +126,12 @@ export const model = defineModel({
       ...refined,
       config: 'MCDynamoQuorumCodeRefineLarge.cfg',
       protocol: strongRead,
+      workload: each(put('alice', 'new', strong), get('bob', strong)),
+    },
+    {
+      ...refined,
+      config: 'MCDynamoQuorumThreeRefine.cfg',
+      protocol: threeReplicas,
       workload: each(put('alice', 'new', strong), get('bob', strong)),
     },
   ],

@@ -4,6 +4,7 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const antiEntropy = 'impl/dynamo-store/anti-entropy.ts';
 const coordinator = 'impl/dynamo-store/coordinator.ts';
 const entry = 'impl/dynamo-store/entry.ts';
+const merkle = 'impl/dynamo-store/merkle.ts';
 const replica = 'impl/dynamo-store/replica.ts';
 
 export const mutants: readonly Mutant[] = [
@@ -247,5 +248,35 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+  },
+  {
+    name: 'the hash of a large leaf keeps the entry that a write replaces',
+    source:
+      'an incremental hash that depends on history. Equal replicas never have equal roots, so tombstones stay and fill the disk',
+    code: [
+      patch(merkle, 'withLeafEntry', ' ^ hashOfEntry(key, tree.entries.get(index)?.get(key))', ''),
+    ],
+    shownBy: 36,
+  },
+  {
+    name: 'a leaf that becomes small keeps its incremental hash',
+    source:
+      'a cache that is not invalidated. Anti-entropy skips the leaf, so a replica stays stale',
+    code: [patch(merkle, 'withLeafEntry', 'without(tree.largeLeaves, index)', 'tree.largeLeaves')],
+    shownBy: 37,
+  },
+  {
+    name: 'a replica believes the confirmation of a root that it no longer has',
+    source:
+      'a stale reply. The floor covers a write that other replicas lack, and they then ignore it',
+    code: [patch(antiEntropy, 'learn', 'if (hash !== rootOf(state)) return undefined;', '')],
+    shownBy: 'n2 and n3 confirm that they have the same as n1, but n1 has changed since',
+    spec: brokenSpec('MCAntiEntropyBrokenStaleRoot.cfg', 'MerkleSoundInv'),
+  },
+  {
+    name: 'a comparison descends into equal subtrees too',
+    source:
+      'a Merkle tree that prunes nothing. Repair traffic competes with the requests of clients',
+    code: [patch(antiEntropy, 'compare', 'differing.flatMap(', 'nodes.flatMap(')],
   },
 ];

@@ -10,12 +10,13 @@ import {
   within,
 } from 'lockstep/model';
 import type { Client } from '../../impl/dynamo-store/client.ts';
-import { seenIn } from '../../impl/dynamo-store/entry.ts';
+import { type Entry, seenIn } from '../../impl/dynamo-store/entry.ts';
 import { hasSortKey } from '../../impl/dynamo-store/items.ts';
+import { emptyTree, type MerkleTree, withLeafEntry } from '../../impl/dynamo-store/merkle.ts';
 import { type Message, type MessageOf, ticks } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
 import { keepsAny } from '../../impl/dynamo-store/spare.ts';
-import { valueAt } from '../../impl/lib/collections/large-map.ts';
+import { pieceOf, valueAt } from '../../impl/lib/collections/large-map.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
 import { entriesIn, type NodeState, preferenceOf, rangesIn, replicaIn, spareIn } from './layout.ts';
 import { messageOf, sentBy } from './operations.ts';
@@ -31,7 +32,40 @@ function ofEachReplica(name: string, holds: (replica: Replica) => boolean) {
   );
 }
 
+const entryHashes = new WeakMap<Entry, bigint>();
+
+/** The hash of a large leaf that has only this entry. */
+function hashOfEntry([key, entry]: readonly [string, Entry]): bigint {
+  const hash =
+    entryHashes.get(entry) ??
+    withLeafEntry({ ...emptyTree, smallLeafMax: 0 }, key, entry).largeLeaves.get(pieceOf(key)) ??
+    0n;
+  entryHashes.set(entry, hash);
+  return hash;
+}
+
+/** The stored hashes of a tree, computed from its entries alone. All other hashes are computed on demand. */
+function rebuiltLeaves({ entries }: MerkleTree, smallLeafMax: number): MerkleTree['largeLeaves'] {
+  const large = [...entries].filter(([, leaf]) => leaf.size > smallLeafMax);
+  return new Map(
+    large.map(([index, leaf]) => [
+      index,
+      [...leaf].reduce((all, row) => all ^ hashOfEntry(row), 0n),
+    ]),
+  );
+}
+
 export const invariants = [
+  ofEachReplica(
+    'a Merkle tree equals the one that is rebuilt from its entries',
+    ({ tree, setting }) => {
+      const rebuilt = rebuiltLeaves(tree, setting.smallLeafMax);
+      return (
+        rebuilt.size === tree.largeLeaves.size &&
+        [...rebuilt].every(([index, hash]) => tree.largeLeaves.get(index) === hash)
+      );
+    },
+  ),
   ofEachReplica('the indexes of a replica agree with its entries', (replica) => {
     const entries = entriesIn(replica);
     const items = entries.filter(([key]) => hasSortKey(key));

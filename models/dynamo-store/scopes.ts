@@ -34,10 +34,18 @@ export const strongRead = dynamoStore({ ...small, clients: ['alice', 'bob'] });
 export const oneHint = dynamoStore({ ...small, spares: ['spare'], clients: ['alice'] });
 export const oneCrash = dynamoStore({ ...small, clients: ['alice'] });
 
+/** Three replicas with majority quorums. */
+export const threeReplicas = dynamoStore({
+  replicas: nodeNames('n', 3),
+  clients: ['alice', 'bob'],
+  compares: false,
+});
+
 /** By the list of clients, which is the same object in a protocol and in its worlds. */
 const names = new Map<readonly NodeId[], readonly string[]>([
   [oneRead.clients, ['strongPut1', 'weakGet1']],
   [strongRead.clients, ['strongPut1', 'strongGet1']],
+  [threeReplicas.clients, ['strongPut1', 'strongGet1']],
   [oneHint.clients, ['weakPut1']],
   [oneCrash.clients, ['strongPut1']],
 ]);

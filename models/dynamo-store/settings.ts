@@ -44,7 +44,9 @@ export const settings = defineSettings({
     const { replicationFactor, readQuorum, writeQuorum } = quorums;
     const replicas = nodeNames('n', count);
     const spares = count === replicationFactor ? usual.spares : [];
-    const setting = { ...usual, replicas, spares, ...quorums, ...options };
+    // Leaves are large from 1, 2 or 100 entries on.
+    const smallLeafMax = options.pageMax - 1;
+    const setting = { ...usual, replicas, spares, smallLeafMax, ...quorums, ...options };
     const loads = { sparse, dense: anything({ callsMax: 8, kindMax }), table: table(sorts) };
     // The specification has one fallback node for its key.
     const workload = count > replicationFactor + 1 ? loads.table : loads[load];

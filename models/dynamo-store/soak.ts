@@ -86,13 +86,15 @@ export const soak = defineSoak({
       { replicas: 3, keys: 1, thinkTicks: slowTicks },
       { replicas: 4, factor: 3, keys: 3, thinkTicks: 6 },
     ),
-  cluster: ({ replicas, factor = replicas }) =>
+  cluster: ({ replicas, factor = replicas, keys: count }) =>
     dynamoStore({
       replicas: nodeNames('n', replicas),
       replicationFactor: factor,
       spares: ['spare'],
       clients,
       pageMax,
+      // Two of the keys share a leaf, which then changes between small and large.
+      smallLeafMax: count > 1 ? 1 : 0,
     }),
   servers: ({ replicas }) => nodeNames('n', replicas),
   load: (view) => (view.setting.factor === undefined ? load(view) : tableLoad(view)),

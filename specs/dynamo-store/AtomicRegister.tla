@@ -1,6 +1,6 @@
 --------------------------- MODULE AtomicRegister ---------------------------
 (***************************************************************************)
-(* What strong operations on one register promise: an operation that       *)
+(* What strong operations on one register guarantee: an operation that     *)
 (* begins after another one has ended sees everything that the other one   *)
 (* had seen or written.                                                    *)
 (*                                                                         *)

@@ -1,7 +1,7 @@
 --------------------------- MODULE DynamoClients ---------------------------
 (***************************************************************************)
-(* What DynamoQuorum.tla promises its clients.  This module adds no steps. *)
-(* It records which operations had ended when each one began.              *)
+(* What DynamoQuorum.tla guarantees its clients.  This module adds no      *)
+(* steps. It records which operations had ended when each one began.       *)
 (***************************************************************************)
 EXTENDS DynamoQuorum
 
@@ -29,7 +29,7 @@ AtomicReadInv ==
     \A o \in Strong : view[o] # None =>
         \A p \in before[o] \cap Strong : Known(p) \subseteq view[o]
 
-\* The same promise as a refinement of a register without replicas.
+\* The same guarantee as a refinement of a register without replicas.
 AllKnown(operations) == UNION {Known(o) : o \in operations \cap Strong}
 
 AtomicRegister == INSTANCE AtomicRegister WITH

@@ -1,7 +1,7 @@
 ------------------------- MODULE MCDynamoQuorumCode -------------------------
 (***************************************************************************)
 (* For the models in MCDynamoQuorumCode*.cfg, with which the code is       *)
-(* compared.  What clients are promised is judged by what they see.        *)
+(* compared.  The guarantees to clients are checked on their history.      *)
 (***************************************************************************)
 EXTENDS DynamoQuorum
 

@@ -1,5 +1,5 @@
 /**
- * What clients may rely on. Time is counted in beats of the observer. The judge counts them itself and does not trust the observer's
+ * What clients may rely on. Time is counted in beats of the observer. The checker counts them itself and does not trust the observer's
  * own count.
  */
 import type { Applied, Condition, NodeId, World } from 'lockstep/model';
@@ -36,7 +36,7 @@ function wrongInTime(steps: readonly Applied[]): Broken | undefined {
   return undefined;
 }
 
-/** Judges only the node that found out by itself. Others may have heard it by gossip. */
+/** Checks only the node that found out by itself. Others may have heard it by gossip. */
 function tooEarly(past: readonly Applied[], step: Applied, j: NodeId): Broken | undefined {
   const { node: i, before, after } = step;
   const [old, now] = [memberIn(before, i, j), memberIn(after, i, j)];

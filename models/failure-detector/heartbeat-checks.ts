@@ -65,6 +65,19 @@ export const heartbeatSteps = [
       ),
   ),
   stepProperty<Observer>(
+    'the timeout after a heartbeat is the shortest silence at which phi reaches the threshold',
+    (step) => received(step, 'Heartbeat') !== undefined && step.before !== step.after,
+    (step) => {
+      const { source } = received(step, 'Heartbeat') as Heartbeat;
+      const ticks = step.world.nodes.get(step.node)?.timers.get(`suspect ${source}`);
+      return ticks === timeoutFor(step.after, source) || `the timeout is ${ticks} ticks`;
+    },
+  ),
+];
+
+/** These read the node's monotonic clock, which the worlds of a soak do not have. */
+export const heartbeatClockSteps = [
+  stepProperty<Observer>(
     'exactly the newest heartbeats count, and the window has the last intervals without an outage',
     (step) => received(step, 'Heartbeat') !== undefined,
     (step) => {
@@ -78,15 +91,6 @@ export const heartbeatSteps = [
       const expected = [sequence, now, false, ...window.slice(-after.setting.samplesMax)].join();
       const actual = [peer.sequence, peer.heardAt, peer.isSuspected, ...peer.intervals].join();
       return actual === expected || `${source} is at ${actual}, and not ${expected}`;
-    },
-  ),
-  stepProperty<Observer>(
-    'the timeout after a heartbeat is the shortest silence at which phi reaches the threshold',
-    (step) => received(step, 'Heartbeat') !== undefined && step.before !== step.after,
-    (step) => {
-      const { source } = received(step, 'Heartbeat') as Heartbeat;
-      const ticks = step.world.nodes.get(step.node)?.timers.get(`suspect ${source}`);
-      return ticks === timeoutFor(step.after, source) || `the timeout is ${ticks} ticks`;
     },
   ),
   stepProperty<Observer>(

@@ -1,4 +1,4 @@
-/** Failure detection: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of the failure detectors: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, nodeNames, ok } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
 import { honestDetectors } from './condition.ts';
@@ -8,7 +8,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { returning, watching } from './scopes.ts';
+import { probingIndirectly, returning, watching } from './scopes.ts';
 import { clock, clockFaults, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, goodbye, settled } from './workload.ts';
@@ -102,6 +102,21 @@ export const model = defineModel({
       crashable: ['b'],
       crashesMax: 1,
       waived: waits(2),
+    },
+    // A third node helps with the probe, and carries the suspicion and the refutation.
+    {
+      ...small,
+      config: 'MCSwimThreeRefine.cfg',
+      protocol: probingIndirectly,
+      faults: [],
+      crashesMax: 0,
+      waived: {
+        Suspect: {
+          edges: 9,
+          why: 'members are probed in turn, so c is not always the next suspect',
+        },
+        Hear: { edges: 6, why: 'the dead are not probed, and this scope has no other gossip' },
+      },
     },
   ],
   run: { protocol: (count?: number) => failureDetector({ nodes: nodeNames('n', count ?? 5) }) },

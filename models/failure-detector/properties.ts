@@ -1,10 +1,11 @@
 /** Checks of what Swim.tla leaves out: the limit of the local health multiplier, and the durations of beats and suspicions. */
 import { nodeInvariant, notBefore, within } from 'lockstep/model';
 import { type Detector, isMember } from '../../impl/failure-detector/membership.ts';
-import { heartbeatSteps, heartbeatTimed } from './heartbeat-checks.ts';
+import { heartbeatClockSteps, heartbeatSteps, heartbeatTimed } from './heartbeat-checks.ts';
 import { isSwim, probeSteps } from './probe-checks.ts';
 
-export const stepProperties = [...probeSteps, ...heartbeatSteps];
+export const soakSteps = [...probeSteps, ...heartbeatSteps];
+export const stepProperties = [...soakSteps, ...heartbeatClockSteps];
 
 export const invariants = [
   nodeInvariant<Detector>(

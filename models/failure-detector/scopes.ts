@@ -1,11 +1,11 @@
 /** Small groups, for `refine`. */
 
-import type { Protocol } from 'lockstep/model';
+import type { Effect, Protocol } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
 
-const pair = (incarnationMax: number) =>
+const group = (nodes: readonly string[], incarnationMax: number) =>
   failureDetector({
-    nodes: ['a', 'b'],
+    nodes,
     seeds: ['a'],
     windowBeats: 1,
     doubtMax: 0,
@@ -14,7 +14,7 @@ const pair = (incarnationMax: number) =>
     incarnationMax,
   });
 
-/** One watches, and the other only answers. */
+/** One node probes, and the others only answer. */
 function watchedBy(watcher: string, protocol: Protocol): Protocol {
   const program = (node: string) => {
     const whole = protocol.program(node);
@@ -23,5 +23,25 @@ function watchedBy(watcher: string, protocol: Protocol): Protocol {
   return { ...protocol, program };
 }
 
-export const watching = watchedBy('a', pair(2));
-export const returning = watchedBy('a', pair(1));
+const isNews = (effect: Effect): boolean =>
+  effect.kind === 'send' && effect.message.type === 'News';
+
+/** Nothing from a reaches b. The replies to `Join` are lost too: they multiply the worlds, and probes carry the same claims. */
+function withCutLink(protocol: Protocol): Protocol {
+  const program: Protocol['program'] = (node) => {
+    const whole = protocol.program(node);
+    return {
+      ...whole,
+      receive(state, message) {
+        if (message.source === 'a' && node === 'b') return undefined;
+        const step = whole.receive(state, message);
+        return step && { ...step, effects: step.effects.filter((effect) => !isNews(effect)) };
+      },
+    };
+  };
+  return { ...protocol, program };
+}
+
+export const watching = watchedBy('a', group(['a', 'b'], 2));
+export const returning = watchedBy('a', group(['a', 'b'], 1));
+export const probingIndirectly = withCutLink(watchedBy('a', group(['a', 'b', 'c'], 2)));

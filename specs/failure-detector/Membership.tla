@@ -1,9 +1,9 @@
 ----------------------------- MODULE Membership -----------------------------
 (***************************************************************************)
-(* What a group of failure detectors promises at every moment.  Each node  *)
-(* numbers its own incarnations, and no other node may begin one.  A node  *)
-(* that has news of another one never goes back to older news, unless it   *)
-(* crashes and forgets everything.                                         *)
+(* What a group of failure detectors guarantees at every moment.  Each     *)
+(* node numbers its own incarnations, and no other node may begin one.  A  *)
+(* node that has news of another one never goes back to older news, unless *)
+(* it crashes and forgets everything.                                      *)
 (*                                                                         *)
 (* That detectors are right in the end is a liveness property, in          *)
 (* Swim.tla.                                                               *)

@@ -10,8 +10,9 @@
 (*                                                                         *)
 (* An observer may fall asleep, as in a long garbage collection.  While it *)
 (* sleeps it hears nothing and counts nothing.  When it wakes up, the      *)
-(* overdue beat fires before it reads its mail.  That costs one beat more. *)
-(* Dadgar, Phillips and Currey, "Lifeguard", 2017, on slow observers.      *)
+(* overdue beat fires before it reads its messages.  That costs one beat   *)
+(* more. Dadgar, Phillips and Currey, "Lifeguard", 2017, on slow           *)
+(* observers.                                                              *)
 (***************************************************************************)
 EXTENDS Swim
 

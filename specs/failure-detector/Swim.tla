@@ -157,7 +157,7 @@ RefinesMembership == Membership!Spec
 (* cannot go on for ever.                                                  *)
 (***************************************************************************)
 \* Only members probe and are probed.  So a node that has left need not hear
-\* any more news, and nobody need hear that a node has left once more.
+\* any more news, and no node need hear that a node has left once more.
 IsWatching(i, j) ==
     IsMember(i) /\ ~(view[i][j].status = "left" /\ view[j][j].status = "left")
 

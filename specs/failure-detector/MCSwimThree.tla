@@ -1,0 +1,44 @@
+---------------------------- MODULE MCSwimThree ----------------------------
+(***************************************************************************)
+(* For the comparison with the code on three nodes.  No message of a       *)
+(* reaches b, so a probes b through the helper c.  The helper also carries *)
+(* the suspicion to b, and the refutation back.                            *)
+(***************************************************************************)
+EXTENDS MCSwimCode
+
+CONSTANTS a, b, c
+
+Knows(i, j) == view[i][j] # Unknown
+
+\* Whether any message can bring this news of j to i.
+HasRoute(i, j, news) ==
+    CASE i = a -> news.inc > 1 => view[c][j].inc > 1
+      [] i = b -> j = c /\ Knows(c, b)
+      [] i = c -> Knows(a, c) /\ Knows(a, j) /\ (j = b => Knows(c, a))
+
+HearOverRoutes(i, j, news) ==
+    /\ i # j
+    /\ IsSaid(j, news)
+    /\ Newer(news, view[i][j])
+    /\ HasRoute(i, j, news)
+    /\ view' = [view EXCEPT ![i][j] = news]
+    /\ UNCHANGED <<inc, told>>
+
+\* Only the watcher counts protocol periods.
+WatcherConfirms(i, j) ==
+    /\ i = Watcher
+    /\ view[i][j].status = "suspect"
+    /\ Say(i, j, "dead", view[i][j].inc)
+    /\ UNCHANGED inc
+
+\* b can hear of a suspicion only from the helper.
+RefuteAfterHelper(j) ==
+    /\ j = b
+    /\ view[c][b].status \in {"suspect", "dead"}
+    /\ view[c][b].inc = inc[b]
+    /\ Begin(b)
+
+\* The search ends where the helper is suspected, or b for a second time.
+OneSuspicion == \A claim \in told : claim.node = b /\ claim.inc = 1
+
+=============================================================================

@@ -34,7 +34,7 @@ export interface LockNode {
   readonly now: number;
   /** The lock that the client has asked for, until it is inside. */
   readonly wanted: string | undefined;
-  /** The reorder buffer. Its letters are not acknowledged, so a crash may lose them. */
+  /** The reorder buffer. Its messages are not acknowledged, so a crash may lose them. */
   readonly early: readonly Letter[];
 }
 
@@ -99,7 +99,7 @@ export function lockProgram(setting: Setting): LockProgram {
     return step && ending(step, { type: 'fail', reason: 'has given up' });
   }
 
-  /** Takes the letter if it is the next one, and then the buffered letters that follow it. */
+  /** Takes the message if it is the next one, and then the buffered messages that follow it. */
   function take(state: LockNode, letter: Letter): NodeStep {
     const first: NodeStep = { state: buffered(state, letter, reorderMax), effects: [] };
     const step = forEachItem(first, [letter, ...state.early], (now, next) =>
@@ -144,7 +144,7 @@ type Outcome = Extract<LockEffect, { kind: 'complete' }>['outcome'];
 
 const retryLater: LockEffect = { kind: 'setTimer', timer: 'retry', ticks: retryTicks };
 
-/** Retransmits all unacknowledged letters. */
+/** Retransmits all unacknowledged messages. */
 function timeout(state: LockNode): NodeStep | undefined {
   const letters = [...state.known.links.values()].flatMap(({ waiting }) => waiting);
   if (letters.length === 0) return undefined;
@@ -167,7 +167,7 @@ function enter(step: NodeStep): NodeStep {
   return ending({ ...step, state: { ...step.state, wanted: undefined } }, { type: 'ok', output });
 }
 
-/** Tells the sender how many of its letters are taken. A reply to the last one says as much. */
+/** Tells the sender how many of its messages are taken. A reply to the last one says as much. */
 function acknowledging(step: NodeStep, dest: string): NodeStep {
   if (step.effects.at(-1)?.kind === 'send') return step;
   const { known } = step.state;
@@ -180,7 +180,7 @@ function acknowledging(step: NodeStep, dest: string): NodeStep {
   return { ...step, effects: [...step.effects, received] };
 }
 
-/** Without this buffer each overtaking letter would wait for a retransmission, and so would all behind it. */
+/** Without this buffer each overtaking message would wait for a retransmission, and so would all behind it. */
 function buffered(state: LockNode, letter: Letter, reorderMax: number): LockNode {
   const gap = letter.number - linkTo(state.known, letter.source).taken - 1;
   if (gap < 1 || gap > reorderMax) return state;
@@ -199,7 +199,7 @@ function isWaiting({ known }: LockNode): boolean {
   return [...known.links.values()].some(({ waiting }) => waiting.length > 0);
 }
 
-/** The timer is set as long as letters wait for their acknowledgement. */
+/** The timer is set as long as messages wait for their acknowledgement. */
 function withRetry(before: LockNode, step: NodeStep): NodeStep {
   const [was, is] = [isWaiting(before), isWaiting(step.state)];
   if (was === is) return step;

@@ -1,4 +1,4 @@
-/** What processes say to each other, and what they write down. Names of locks are the callers', any text. */
+/** The messages and the records of the processes. Names of locks are the callers', any text. */
 import type { Envelope, NodeId } from '../protocol.ts';
 import type { Stamp } from './stamp.ts';
 
@@ -35,7 +35,7 @@ export type LetterOf<Type extends Letter['type']> = Extract<Letter, { type: Type
 
 export type Message =
   | Letter
-  /** So many letters have been taken. */
+  /** So many messages have been taken. */
   | (Envelope & { readonly type: 'Received'; readonly taken: number });
 
 /** An event, with the clocks that it has. All that a process knows follows from its events. */
@@ -49,9 +49,9 @@ export interface Setting {
   readonly processes: readonly NodeId[];
   /** By how many milliseconds right clocks may differ. */
   readonly driftMax: number;
-  /** So many letters to one process may wait until they are acknowledged; then there are no new requests. */
+  /** So many messages to one process may wait until they are acknowledged; then there are no new requests. */
   readonly waitingMax: number;
-  /** How many letters of one process are buffered when they overtake an earlier one. */
+  /** How many messages of one process are buffered when they overtake an earlier one. */
   readonly reorderMax: number;
 }
 

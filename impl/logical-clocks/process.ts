@@ -14,9 +14,9 @@ export interface Process {
   readonly self: NodeId;
   /** Of the last event. */
   readonly stamp: Stamp;
-  /** By lock and process, the time of each request that is known. Nothing is kept of locks that nobody wants. */
+  /** By lock and process, the time of each request that is known. Nothing is kept of locks without requests. */
   readonly queue: ReadonlyMap<string, ReadonlyMap<NodeId, number>>;
-  /** The time of the last letter of each other process. */
+  /** The time of the last message of each other process. */
   readonly heard: ReadonlyMap<NodeId, number>;
   readonly links: ReadonlyMap<NodeId, Link>;
 }
@@ -42,7 +42,7 @@ export function ticketFor({ self, queue }: Process, lock: string): Ticket | unde
   return time === undefined ? undefined : { time, process: self };
 }
 
-/** The fifth rule: the own request is before all others, and before the last letter of everybody else. */
+/** The fifth rule: the own request is before all others, and before the last message of every other process. */
 export function isInside(state: Process, lock: string): boolean {
   const own = ticketFor(state, lock);
   if (own === undefined) return false;

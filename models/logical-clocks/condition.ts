@@ -1,4 +1,4 @@
-/** All that a run is judged by: what clients rely on, and what the clocks say of it. */
+/** The condition of a run: the guarantees to clients, and the correctness of the timestamps. */
 import type { Condition } from 'lockstep/model';
 import { clocksThatLie } from './happened-before.ts';
 import { ticketOutOfOrder, twoInside } from './mutual-exclusion.ts';

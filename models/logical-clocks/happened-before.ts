@@ -40,7 +40,7 @@ function eventsOf(world: World): readonly Node[] {
 const letterName = (letter: Pick<Letter, 'source' | 'dest' | 'number'>) =>
   `${letter.source} ${letter.dest} ${letter.number}`;
 
-/** By letter, the event in which it was sent. */
+/** By message, the event in which it was sent. */
 function sendersIn({ nodes }: World): ReadonlyMap<string, string> {
   const senders = new Map<string, string>();
   for (const [source, { records }] of nodes) {

@@ -1,7 +1,6 @@
 /**
- * Where the world of impl/logical-clocks and specs/logical-clocks/LamportMutex.tla meet. Each event that a process writes down
- * is one action. A letter is under way from when one end of a link has sent it until the other end has taken it, however often
- * the network loses or doubles it.
+ * Maps worlds of impl/logical-clocks to states of specs/logical-clocks/LamportMutex.tla. Each event that a process persists is one
+ * action. A message is in flight until its receiver has processed it, however often the network loses or duplicates it.
  */
 import {
   type ActionOf,

@@ -1,4 +1,4 @@
-/** Locks by logical clocks: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of Lamport's lock: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { lockByTickets } from './condition.ts';
 import { equivalents } from './equivalents.ts';
@@ -8,7 +8,7 @@ import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { driftMax, pair, three } from './scopes.ts';
+import { driftMax, pair, three, trio } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, settled, until } from './workload.ts';
@@ -71,6 +71,17 @@ export const model = defineModel({
     crashesMax: 1,
     worldsMax: 30_000,
   },
+  refineAlso: [
+    {
+      config: 'MCLamportMutexTrioRefine.cfg',
+      protocol: trio,
+      options: { network: 'set' },
+      workload: until(1, { mayGiveUp: false }),
+      faults: [],
+      crashesMax: 0,
+      worldsMax: 30_000,
+    },
+  ],
   run,
   condition: lockByTickets(driftMax),
   evidence: {

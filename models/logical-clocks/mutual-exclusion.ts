@@ -58,7 +58,7 @@ function lastOf({ history }: World, node: string): Operation | undefined {
   return history.findLast(({ process }) => process === node)?.operation as Operation | undefined;
 }
 
-/** Needs nothing but the history, so it also judges processes that ran for real. */
+/** Needs nothing but the history, so it also checks the runs of a real cluster. */
 export function ticketOutOfOrder({ world: { history } }: FinishedRun): Violation | undefined {
   const grants = history
     .filter(({ operation }) => (operation as Operation).type === 'acquire')

@@ -19,12 +19,12 @@ const isReceipt = (effect: LockEffect) =>
   effect.kind === 'send' && effect.message.type === 'Received';
 
 /**
- * Two processes that acknowledge by their letters alone. Separate acknowledgements would make many more worlds, which differ
+ * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many more worlds, which differ
  * only in who knows what has arrived.
  */
-function withoutReceipts(): Protocol<LockProgram> {
+function withoutReceipts(processes: readonly string[]): Protocol<LockProgram> {
   const protocol = logicalClocks({
-    processes: ['alice', 'bob'],
+    processes,
     driftMax,
     waitingMax: 8,
     reorderMax: 0,
@@ -40,4 +40,5 @@ function withoutReceipts(): Protocol<LockProgram> {
   return { ...protocol, program: () => program };
 }
 
-export const pair = withoutReceipts();
+export const pair = withoutReceipts(['alice', 'bob']);
+export const trio = withoutReceipts(['alice', 'bob', 'carol']);

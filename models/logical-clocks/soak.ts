@@ -29,6 +29,11 @@ function load({ client, state, setting, random }: SoakClientView<Setting>): Oper
 /** Locks are granted in the order of the requests, so each other process has at most one turn first. */
 const waitTicks = ({ processes }: Setting): number => processes * (thinkTicks + roundTripTicks);
 
+/** Two calls take a request, a reply and a release for each peer. Each is acknowledged, and may be sent twice. */
+const messagesPerOperation = ({ processes }: Setting): number => 6 * (processes - 1);
+/** A message has a header, the name of a lock and three clocks. Only the vector clock grows, by a number for each process. */
+const messageBytes = ({ processes }: Setting): number => 110 + 4 * processes;
+
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -53,8 +58,8 @@ export const soak = defineSoak({
     recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),
     starvationTicks: waitTicks,
     errorRate: 0,
-    // Two calls take a request, a reply and a release for each peer. Each is acknowledged, and may be sent twice.
-    messagesPerOperation: ({ processes }) => 6 * (processes - 1),
+    messagesPerOperation,
+    bytesPerOperation: (setting) => messagesPerOperation(setting) * messageBytes(setting),
     // Each link repeats the unacknowledged messages: at most waitingMax, and a release.
     messagesPerTickInOutage: ({ processes, waitingMax }) =>
       (processes * (processes - 1) * (waitingMax + 1)) / retryTicks,

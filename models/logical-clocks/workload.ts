@@ -58,21 +58,21 @@ function isStale({ nodes, time }: World, name: string): boolean {
   return state !== undefined && Math.abs(time - state.now) > 10;
 }
 
-/** Each process wants one lock until it is too late for the specification, waits or gives up, and gives it back. */
-export function until(timeMax: number) {
+/** Each process wants one lock until it is too late for the specification, waits or gives up, and releases it. */
+export function until(timeMax: number, { mayGiveUp = true } = {}) {
   return (world: World): readonly Event[] =>
     world.protocol.nodes.flatMap((name) => {
       const process = processIn(world, name);
       if (world.nodes.get(name)?.up !== true) return [];
       if (isInside(process, jobs)) return [release(name)];
-      if (ticketFor(process, jobs) !== undefined) return [giveUp(name)];
+      if (ticketFor(process, jobs) !== undefined) return mayGiveUp ? [giveUp(name)] : [];
       return process.stamp.time < timeMax ? [acquire(name)] : [];
     });
 }
 
 /**
- * When the faults have stopped: a client waits for a lock only while another one is inside; every letter has arrived; and
- * nothing is kept of a lock that nobody wants.
+ * When the faults have stopped: a client waits for a lock only while another one is inside; every message has arrived; and
+ * nothing is kept of a lock without requests.
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const holders = holdersIn(run);

@@ -30,7 +30,7 @@ Enter(ticket) ==
     /\ inside' = {ticket}
     /\ UNCHANGED asked
 
-\* Also before it was granted: nobody has to wait for ever.
+\* Also before it was granted: no client has to wait for ever.
 Leave(ticket) ==
     /\ ticket \in asked
     /\ asked' = asked \ {ticket}

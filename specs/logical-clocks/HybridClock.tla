@@ -59,7 +59,7 @@ Tick(p) ==
     /\ now' = [now EXCEPT ![p] = @ + 1]
     /\ UNCHANGED <<hybrid, sent>>
 
-\* Somebody sets a clock.
+\* A physical clock is set.
 Jump(p) ==
     /\ p \in Wrong
     /\ \E t \in 0..MaxTime : now' = [now EXCEPT ![p] = t]

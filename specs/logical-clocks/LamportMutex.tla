@@ -2,12 +2,13 @@
 (***************************************************************************)
 (* Mutual exclusion without a server.  Every process keeps a queue of all  *)
 (* requests, in the order of their timestamps, and enters when its own is  *)
-(* the first and nobody can send an earlier one any more.  Lamport, "Time, *)
-(* Clocks, and the Ordering of Events in a Distributed System", CACM 1978. *)
-(* Four of his rules are actions here, and the fifth is `Inside'.          *)
+(* the first and no process can send an earlier one any more.  Lamport,    *)
+(* "Time, Clocks, and the Ordering of Events in a Distributed System",     *)
+(* CACM 1978. Four of his rules are actions here, and the fifth is         *)
+(* `Inside'.                                                               *)
 (*                                                                         *)
-(* Links are queues: nothing is lost, doubled or overtaken.  The code has  *)
-(* to make them so.  Here that is assumed, as in the paper.                *)
+(* Links are reliable and FIFO: nothing is lost, duplicated or reordered.  *)
+(* The code has to make them so.  Here that is assumed, as in the paper.   *)
 (*                                                                         *)
 (* There are many locks.  Each message tells the time of its sender, so a  *)
 (* reply about one lock also counts for the requests for all others.       *)
@@ -26,7 +27,7 @@ VARIABLES
     clock,  \* clock[p]: the time of the last event of p
     queue,  \* queue[p]: the requests that p knows of
     heard,  \* heard[p][q]: the time of the last message of q that p has taken
-    net     \* net[p][q]: the messages under way from p to q
+    net     \* net[p][q]: the messages in flight from p to q
 
 vars == <<clock, queue, heard, net>>
 
@@ -82,7 +83,7 @@ Inside(p, lock) ==
             IsBefore(own, [time |-> heard[p][q], process |-> q])
 
 \* A process may take back its request before it is inside: its client has
-\* lost patience, or it has crashed.
+\* timed out, or it has crashed.
 MayGiveUp == TRUE
 
 ----------------------------------------------------------------------------
@@ -158,7 +159,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* Messages arrive, and nobody stays inside for ever.
+\* Messages arrive, and no process stays inside for ever.
 Fairness ==
     \A p \in Process :
         /\ \A q \in Process \ {p} :
@@ -197,7 +198,7 @@ FirstComeLock == INSTANCE FirstComeLock WITH
 
 RefinesFirstComeLock == FirstComeLock!Spec
 
-\* If nobody gives up, everybody gets every lock that he asks for.
+\* If no process gives up, every request is granted.
 RequestGrantedProp ==
     \A p \in Process : \A lock \in Lock :
         OwnRequests(p, lock) # {} ~> Inside(p, lock)

@@ -13,7 +13,7 @@ Three == <<alice, bob, carol>>
 Never == FALSE
 
 ----------------------------------------------------------------------------
-\* Equal times are not told apart by name: both come first.
+\* Ties are not broken by name: both come first.
 IsBeforeOrTied(a, b) == a.time <= b.time
 
 \* The first in its own queue does not wait for the others.
@@ -51,8 +51,8 @@ DeadSpec ==
                     \/ TakeRelease(alice, q))
     /\ \A lock \in Lock : WF_vars(Inside(alice, lock) /\ Release(alice, lock))
 
-\* Expected to fail: a process that is first in its own queue may still have
-\* to wait, since an earlier request can be under way.
+\* Expected to fail: a process that is first in its own queue may still have to
+\* wait, since an earlier request can be in flight.
 DebugFirstIsInside ==
     \A p \in Process : \A lock \in Lock : \A own \in OwnRequests(p, lock) :
         (\A other \in queue[p] \ {own} : IsBefore(own, other))

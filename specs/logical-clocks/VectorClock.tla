@@ -19,7 +19,7 @@ VARIABLES
     vector,  \* vector[p][n]: the vector clock of the n-th event of p
     time,    \* time[p][n]: its Lamport clock
     past     \* past[p][n]: that event and all that happened before it.  No
-             \*   program has this: it is what the clocks are judged by
+             \*   program has this: the clocks are checked against it
 
 vars == <<vector, time, past>>
 

@@ -78,7 +78,7 @@ function sightIn({ world, steps }: FinishedRun, index: number): Sight | undefine
   return { object, session, saw: dotsOf(saw), update: { id, input, ...stamp } };
 }
 
-/** Elements of a sequence are told apart by their names; what they are must be right as well. */
+/** Elements of a sequence are identified by their dots; their values must be right as well. */
 const nameOf = (dot: Dot, elem: unknown): string => `${elem}@${dot}`;
 
 function named({ value, dots }: Extract<Output, { value: unknown }>): unknown {

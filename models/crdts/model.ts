@@ -7,7 +7,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedTypes, replayed, schema } from './scopes.ts';
+import { refined, refinedThree, refinedTypes, replayed, schema } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { beginnings, clients, owners, settled } from './workload.ts';
@@ -92,6 +92,21 @@ export const model = defineModel({
       crashesMax: 1,
       diskFaultsMax: 1,
       worldsMax: 20_000,
+    },
+    {
+      config: 'MCCrdtCoreThreeRefine.cfg',
+      protocol: refinedThree,
+      options: { network: 'set' },
+      workload: owners,
+      faults: [],
+      crashesMax: 0,
+      worldsMax: 20_000,
+      waived: {
+        Merge: {
+          edges: 36,
+          why: 'in the code a message reaches only the peer that it was made for',
+        },
+      },
     },
     ...['MCCrdtCoreCodeRefineTypes.cfg', 'MCCrdtCoreCodeRefineTypesLarge.cfg'].map(
       (config): RefineScopeDefinition => ({

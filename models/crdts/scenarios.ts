@@ -89,7 +89,7 @@ export const scenarios: readonly Scenario[] = [
     .play(ready, update('a', 'labels', add('A')), update('a', 'text', insert(root, 'A')))
     .play(tell('a', 'b'), tell('a', 'c'))
     .play(update('b', 'labels', remove('A')), update('b', 'text', erase('a#1.2')))
-    // Everybody sees it, and everybody hears that everybody has: then the tombstone goes.
+    // Once every replica knows that all have seen the deletion, the tombstone goes.
     .play(tell('b', 'a'), tell('b', 'c'), tell('a', 'b'), tell('c', 'b'))
     .play(tell('c', 'a'), collect('a'), collect('b'))
     // The disk of a is what it was before b removed anything; a does not know, and goes on typing.

@@ -1,4 +1,4 @@
-/** The fixed scopes: a store of all six types, one with a sequence, and one with the five other types. */
+/** The fixed scopes: a store of all six types, two with a sequence, and one with the five other types. */
 import type { NodeId, Protocol, World } from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
 import type { Options } from '../../impl/crdts/options.ts';
@@ -33,6 +33,13 @@ const refinedSetting = {
   replicas: ['a', 'b'],
 } as const satisfies Setting;
 
+/** As `One`, on three replicas. */
+const threeSetting = {
+  ...refinedSetting,
+  restoresMax: 0,
+  replicas: ['a', 'b', 'c'],
+} as const satisfies Setting;
+
 /** As `Five`. */
 const typesSetting = {
   schema: {
@@ -59,6 +66,7 @@ export function protocolOf(setting: Setting, options: Partial<Options> = without
 
 export const replayed = protocolOf(replayedSetting);
 export const refined = protocolOf(refinedSetting);
+export const refinedThree = protocolOf(threeSetting);
 export const refinedTypes = protocolOf(typesSetting);
 
 export function settingOf({ protocol }: World): Setting {

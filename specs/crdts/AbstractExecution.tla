@@ -1,12 +1,12 @@
 --------------------------- MODULE AbstractExecution ---------------------------
 (***************************************************************************)
-(* What replicated objects are to those who use them, whatever is sent     *)
-(* behind their backs: an abstract execution (Burckhardt, Gotsman, Yang    *)
-(* and Zawirski, POPL 2014). Updates are made by somebody who has seen     *)
-(* some others; they become visible to others together with all that their *)
-(* author had seen; and what is told is a function of what is visible.     *)
-(* Who was given an old backup sees less than before, and never anything   *)
-(* else.                                                                   *)
+(* The behaviour of replicated objects as clients see it, without          *)
+(* messages: an abstract execution (Burckhardt, Gotsman, Yang and          *)
+(* Zawirski, POPL 2014). Updates are made by a replica that has seen some  *)
+(* others; they become visible to others together with all that their      *)
+(* author had seen; and a read returns a function of the visible updates.  *)
+(* A replica that is restored from an old backup sees less than before,    *)
+(* and never anything else.                                                *)
 (***************************************************************************)
 EXTENDS CrdtTypes
 
@@ -21,8 +21,8 @@ vars == <<seen, obs, value>>
 
 Of(o, tags, known) == {t \in tags : known[t].object = o}
 
-\* Everybody is told what the type says to what is visible, and the same to
-\* the same.
+\* Each replica returns what its type specifies for the visible updates, and
+\* equal sets of updates give equal values.
 Lawful(s, b, v) ==
   /\ \A r \in Replica : \A o \in Object :
        Allowed(o, v[r][o], Of(o, s[r], b), b)
@@ -39,7 +39,7 @@ Init ==
 
 OnlyOf(r) == \A p \in Replica \ {r} : seen'[p] = seen[p]
 
-\* An update under a name that nobody has ever used.
+\* An update under a name that no replica has ever used.
 Do(r) ==
   /\ OnlyOf(r)
   /\ \E t \in DOMAIN obs' \ DOMAIN obs :

@@ -173,9 +173,9 @@ Merge(r, m) ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Garbage. An update is stable when everybody is known to have seen it,   *)
-(* and all that they had seen then has arrived here. Stable deltas need    *)
-(* not be sent, and stable deletions need no tombstones.                   *)
+(* Garbage collection. An update is stable when all replicas are known to  *)
+(* have seen it, and all that they had seen then has arrived here. Stable  *)
+(* deltas need not be sent, and stable deletions need no tombstones.       *)
 (***************************************************************************)
 StableTags(r) ==
   {t \in seen[r] :
@@ -215,7 +215,7 @@ Restart(r) ==
 
 LastSaved(r) == saved[r][Len(saved[r])]
 
-\* Backups of a disk that will never be needed are not told apart.
+\* Backups of a disk that will never be needed are not distinguished.
 Snapshot(r) ==
   /\ restores < MaxRestore
   /\ LastSaved(r) # Durable(r)

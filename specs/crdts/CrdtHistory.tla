@@ -27,13 +27,13 @@ HistoryChange(r) ==
 HistoryRest(r) == Rest(r) /\ UNCHANGED obs
 
 HistoryInit == Init /\ obs = << >>
-\* For models in which everybody has begun.
+\* For models in which every replica has an incarnation.
 HistoryInitNamed == InitAs("named") /\ obs = << >>
 
 HistoryNext == \E r \in Replica : HistoryChange(r) \/ HistoryRest(r)
 
-\* Who is up sends again and again what it has now, and what somebody sends
-\* again and again arrives. Nobody owes updates, and faults owe nothing.
+\* A replica that is up keeps sending its current state, and a message that is
+\* sent infinitely often arrives. Updates and faults need not happen.
 Current(r, p) ==
   \E m \in net : m.source = p /\ SeenBy(m) = seen[p] /\ Merge(r, m)
 

@@ -69,8 +69,8 @@ Lists ==
      o \in {p \in Object : Schema[p] = "Rga"}}
 ListOrderAgreementInv == \A list, other \in Lists : RGA!Agree(list, other)
 
-\* Nobody has discarded what somebody may still insert behind: as long as all
-\* disks are what they were, deltas that have their past find their place.
+\* No replica has discarded an element behind which another may still insert:
+\* unless a backup was restored, every causally ready delta can be merged.
 GcSafeInv ==
   restores = 0 =>
     \A m \in net : \A r \in Replica :

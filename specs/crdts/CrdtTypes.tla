@@ -60,8 +60,8 @@ Value(o, state) ==
     [] Schema[o] = "OrSet" -> ORS!Value(state)
     [] Schema[o] = "Rga" -> RGA!Value(state)
 
-\* The type's abstract specification: whether this may be told to somebody
-\* who sees these updates, with what is known of each of them (Burckhardt,
+\* The type's abstract specification: whether this may be returned by a read
+\* that sees these updates, with what is known of each of them (Burckhardt,
 \* Gotsman, Yang and Zawirski, POPL 2014, section 3).
 Allowed(o, value, visible, obs) ==
   CASE Schema[o] = "GCounter" -> GC!Allowed(value, visible, obs)

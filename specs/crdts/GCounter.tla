@@ -24,7 +24,7 @@ Mutate(state, update, moment) ==
 
 Value(state) == Sum(state, DOMAIN state)
 
-\* What a reader is told who sees these updates, and nothing else.
+\* The result of a read that sees exactly these updates.
 Allowed(value, visible, obs) ==
   value = Sum([t \in visible |-> obs[t].update.amount], visible)
 

@@ -30,7 +30,7 @@ OneRga == [x |-> "Rga"]
 (***************************************************************************)
 (* Bugs of the types.                                                      *)
 (***************************************************************************)
-\* Nobody remembers what it has seen: the removed and the unknown are one.
+\* Without causal contexts, a removed element looks like an unknown one.
 PartWithoutContext(store, o) == [state |-> store.state[o], seen |-> {}]
 
 \* What only one side has seen is forgotten.

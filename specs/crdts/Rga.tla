@@ -25,9 +25,9 @@ Merged(a, b, tag) ==
   IF tag \notin DOMAIN a THEN b[tag] ELSE IF tag \notin DOMAIN b THEN a[tag]
   ELSE [a[tag] EXCEPT !.deleted = @ \cup b[tag].deleted]
 
-\* What one side has seen and has no more it has discarded, so it is dead for
-\* everybody; it comes back, as a tombstone, if a node that stays hangs under
-\* it: somebody whose disk was an old backup may have inserted there.
+\* An element that one side has seen and no longer stores was discarded, so it
+\* is deleted everywhere. It returns as a tombstone if a remaining element
+\* descends from it: a replica with an old backup may have inserted there.
 Join(a, b) ==
   LET all == [t \in DOMAIN a.state \cup DOMAIN b.state |->
                Merged(a.state, b.state, t)]

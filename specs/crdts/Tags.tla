@@ -14,7 +14,7 @@ CONSTANT Rank       \* the order of the replicas: a function to numbers
 
 Actor(tag) == <<tag[1], tag[2]>>
 
-\* The order of actors that everybody computes alike.
+\* The order of actors that all replicas compute alike.
 Less(actor, other) ==
   \/ Rank[actor[1]] < Rank[other[1]]
   \/ Rank[actor[1]] = Rank[other[1]] /\ actor[2] < other[2]

@@ -168,4 +168,9 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
   },
+  {
+    name: 'a reply may have rows of any size',
+    source: 'Code review: a scan whose reply is too large to send is never answered',
+    code: [patch(file('versions'), 'rowsAt', 'bytes > bytesMax', 'false')],
+  },
 ];

@@ -61,11 +61,10 @@ export const settings = defineSettings({
       ...drawLimits(fc),
       replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
       attemptsMax: fc.constantFrom(20, 2),
-      // The small limit admits one short row.
-      rowsBytesMax: fc.constantFrom(1 << 22, 1 << 22, 60),
     }),
   scope(drawn) {
-    const layout = layoutFor(drawn);
+    // One shard has no two-phase commit to explore, so it gets a limit that admits only one short row.
+    const layout = layoutFor(drawn.replicas.length > 1 ? drawn : { ...drawn, rowsBytesMax: 60 });
     return {
       protocol: observed(layout),
       invariants: invariantsOf(layout),

@@ -75,7 +75,7 @@ export const heartbeatSteps = [
   ),
 ];
 
-/** These read the node's monotonic clock, which the worlds of a soak do not have. */
+/** These read the monotonic clock of the node. Only replay checks them. */
 export const heartbeatClockSteps = [
   stepProperty<Observer>(
     'exactly the newest heartbeats count, and the window has the last intervals without an outage',

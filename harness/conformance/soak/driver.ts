@@ -153,7 +153,10 @@ export class Driver {
   /** The current state as a world. It shares the history and the records, which grow in place. */
   world(): World {
     const { protocol, history, network } = this;
-    const nodes = new Map([...this.machines].map(([node, machine]) => [node, machine.snapshot()]));
+    const time = (machine: Machine) => (protocol.readsClock ? this.#timeOf(machine) : undefined);
+    const nodes = new Map(
+      [...this.machines].map(([node, machine]) => [node, machine.snapshot(time(machine))]),
+    );
     const everSent = (): readonly Envelope[] => {
       for (const message of this.#sent.splice(0))
         if (network.linkOf(message).order === 'any') this.#everSent.set(keyOf(message), message);

@@ -1,5 +1,6 @@
 /** One node of a soak: its program, its volatile state and timers, and its records and files. It is modified in place. */
-import type { NodeId, Program, StorageEffect } from '../../../impl/protocol.ts';
+import type { NodeId, Program, StorageEffect, Time } from '../../../impl/protocol.ts';
+import { exactRate, newClock } from '../../simulation/clock.ts';
 import {
   beginSync,
   type Disk,
@@ -74,10 +75,12 @@ export class Machine {
     this.disk = disk;
   }
 
-  snapshot(): NodeWorld {
+  /** `time` is what the node's clocks show, if its protocol reads them. */
+  snapshot(time: Time | undefined): NodeWorld {
     const { up, state, records, disk, crashes } = this;
     const timers = new Map([...this.timers].map(([timer, { ticks }]) => [timer, ticks]));
-    return { up, state, records, disk, timers, crashes };
+    const clock = time && { ...newClock, reading: time.monotonic * exactRate, offset: time.wall };
+    return { up, state, records, disk, timers, crashes, ...(clock && { clock }) };
   }
 }
 

@@ -5,6 +5,7 @@ import { withSoak } from '../../../../harness/conformance/soak/soak-mutant.ts';
 import { defineSoak, type SoakScope } from '../../../../harness/conformance/soak/soak-scope.ts';
 import { stepProperty } from '../../../../harness/conformance/step-property.ts';
 import { within } from '../../../../harness/conformance/timed/bounds.ts';
+import { sameData, timeOf } from '../../../../harness/model-api.ts';
 import { reproduceSoak, soakLines } from '../../../../scripts/soak/soak-report.ts';
 import { type Bug, bounds, register, registerModel, type Server } from './register.ts';
 
@@ -19,6 +20,28 @@ test('correct code meets every bound', () => {
     Object.keys(bounds).map((name) => [name, 'met']),
   );
   expect(result.checked).toEqual(['finalReads', 'compaction', 'linearizability']);
+});
+
+test("a step property reads the node's clocks from the world", () => {
+  let last = { monotonic: 0, wall: 0 };
+  const cluster = () => {
+    const protocol = register();
+    const server = protocol.program('s');
+    const receive: typeof server.receive = (state, message, now) => {
+      last = now ?? last;
+      return server.receive(state, message);
+    };
+    const program = (node: string) =>
+      node === 's' ? { ...server, receive } : protocol.program(node);
+    return { ...protocol, program, readsClock: true };
+  };
+  const seesSameTime = stepProperty(
+    'the world has the time that the handler got',
+    ({ node, event }) => node === 's' && event.type === 'deliver',
+    ({ world }) => sameData(timeOf(world, 's'), last),
+  );
+  expect(violated(undefined, { cluster, stepProperties: [seesSameTime] })).toEqual([]);
+  expect(last.wall).toBeGreaterThan(last.monotonic);
 });
 
 describe('a violation', () => {

@@ -28,6 +28,7 @@ function withHost(state: Replica, change: Partial<Reader>): Replica {
   return { ...state, host: { ...state.host, ...change } };
 }
 
+/** @spec ReadClocks!Promise */
 function promise(state: Replica): ReplicaStep {
   const { setting } = state.host;
   if (setting.leaseTicks === 0) return undefined;

@@ -1,6 +1,6 @@
 /**
  * The read paths, as the host of a Raft server. A read waits until its level allows a reply from this replica's store. The levels
- * differ in who must agree: a majority for each read, a majority for a while, the leader for a while, the session token, or nobody.
+ * differ in who must agree: a majority for each read, a majority for a while, the leader for a while, or no other node.
  */
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
@@ -63,6 +63,7 @@ function mayReply(state: Reader, read: Waiting, replica: View): boolean {
   }
 }
 
+/** @spec ReadClocks!HasLease */
 function hasLease({ lease }: Reader, { leadingTerm, now }: View): boolean {
   return leadingTerm !== null && lease?.isConfirmed === true && now.monotonic < lease.until;
 }
@@ -86,7 +87,10 @@ function serve(state: Reader, replica: View): ReaderStep {
   return { state: next, effects };
 }
 
-/** @spec ReadConsistency!Reply */
+/**
+ * @spec ReadConsistency!Reply
+ * @spec ReadIndex!Reply
+ */
 function reply(state: Reader, { source: dest, number, keys }: Waiting, replica: View): ReaderStep {
   const { self: source, state: store } = replica;
   const values = keys.map((key) => valueIn(store, key));
@@ -109,7 +113,10 @@ function wait(state: Reader, read: Waiting, replica: View): ReaderStep {
   return askReadIndex(state, read, replica);
 }
 
-/** A lease read without a lease is a strong read, whose confirmation also grants the next lease. */
+/**
+ * A lease read without a lease is a strong read, whose confirmation also grants the next lease.
+ * @spec ReadIndex!AskReadIndex
+ */
 function askReadIndex(state: Reader, read: Waiting, replica: View): ReaderStep {
   const round = state.round + 1;
   const next = { ...state, round, reads: [...state.reads, { ...read, round }] };
@@ -119,13 +126,17 @@ function askReadIndex(state: Reader, read: Waiting, replica: View): ReaderStep {
   return { state: step.state, effects: [...step.effects, readIndex(round)] };
 }
 
+/** @spec ReadClocks!AskLease */
 function askLease(state: Reader, { now }: View): ReaderStep {
   const ticks = state.setting.leaseTicks;
   const lease = { round: state.round, until: now.monotonic + ticks, isConfirmed: false };
   return { state: { ...state, lease }, effects: [setTimer('lease', ticks)] };
 }
 
-/** A follower read: asks for the leader's revision, by a strong read of no keys. */
+/**
+ * A follower read: asks for the leader's revision, by a strong read of no keys.
+ * @spec ReadClocks!AskBound
+ */
 function askBound(state: Reader, dest: NodeId, { self: source, now }: View): ReaderStep {
   const ticks = state.setting.boundTicks;
   const number = state.number + 1;

@@ -1,5 +1,5 @@
 /**
- * What clients of each level are promised, judged by what they saw. A read of several keys is one transaction, and so is a
+ * The guarantee of each level, checked on client histories. A read of several keys is one transaction, and so is a
  * write; reads of other levels are left out, since they guarantee less or something else.
  */
 import {
@@ -18,7 +18,7 @@ import type { Level, Operation, Output } from '../../impl/read-consistency/messa
 
 type Recorded = readonly RecordedOperation[];
 
-/** `with`: levels whose reads are judged together with those of this one: their guarantee holds between them. */
+/** `with`: levels whose reads are checked together with those of this one: their guarantee holds between them. */
 export interface Promised {
   readonly is: LevelName;
   readonly with: readonly Level[];

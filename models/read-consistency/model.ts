@@ -4,26 +4,38 @@ import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { clocksMapping } from './clocks-mapping.ts';
 import { eachLevel } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { readIndexMapping } from './read-index-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, refined, replayed, replicas } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { timed } from './timed.ts';
-import { keys, readsAndWrites, settled, writeThenRead } from './workload.ts';
+import { keys, levels, readsAndWrites, settled, writeThenRead } from './workload.ts';
 
 /** Every duplicate of a read would begin another read index round, without end. So messages are only reordered. */
 const small = {
   options: { network: 'copies' },
-  workload: writeThenRead,
+  workload: writeThenRead(levels),
   faults: ['reordering'],
   crashesMax: 0,
   worldsMax: 20_000,
 } as const;
+
+/** The edges that the code does not take. */
+const waived = ({ applies, replies }: Record<'applies' | 'replies', number>) => ({
+  Apply: { edges: applies, why: 'a follower applies an entry only after the leader has' },
+  Return: { edges: 1, why: 'a write is acknowledged only after the leader has applied it' },
+  Reply: {
+    edges: replies,
+    why: 'a read is sent once here, and only the leader confirms a read index',
+  },
+});
 
 export const model = defineModel({
   name: 'read-consistency',
@@ -38,9 +50,9 @@ export const model = defineModel({
     { file: 'MCReadConsistency.cfg', expect: ok(4743, 27_241, 15) },
     { file: 'MCReadConsistencyLiveness.cfg', expect: ok(2025, 13_020, 18) },
     { file: 'MCReadConsistencyLarge.cfg', expect: ok(49_494, 600_413, 20) },
-    { file: 'MCReadIndex.cfg', expect: ok(3509, 31_060, 17) },
-    { file: 'MCReadClocksLease.cfg', expect: ok(744, 2_375, 15) },
-    { file: 'MCReadClocksBound.cfg', expect: ok(400, 1_201, 11) },
+    { file: 'MCReadIndex.cfg', expect: ok(1142, 8188, 15) },
+    { file: 'MCReadClocksLease.cfg', expect: ok(46_716, 329_245, 17) },
+    { file: 'MCReadClocksBound.cfg', expect: ok(688, 5_637, 13) },
     { file: 'MCReadConsistencyDebugAny.cfg', expect: { violation: 'DebugAnyGoesOn', states: 6 } },
     {
       file: 'MCReadClocksDebugMissed.cfg',
@@ -48,6 +60,10 @@ export const model = defineModel({
     },
   ],
   mapping,
+  mappings: [
+    { mapping: readIndexMapping, config: 'MCReadIndexReplay.cfg' },
+    { mapping: clocksMapping, config: 'MCReadClocksReplay.cfg' },
+  ],
   replay: {
     config: 'MCReadConsistencyReplay.cfg',
     protocol: replayed,
@@ -66,15 +82,18 @@ export const model = defineModel({
     ...small,
     config: 'MCReadConsistencyRefine.cfg',
     protocol: refined(2),
-    waived: {
-      Apply: { edges: 1, why: 'a follower applies an entry only after the leader has' },
-      Return: { edges: 1, why: 'a write is acknowledged only after the leader has applied it' },
-      Reply: {
-        edges: 4,
-        why: 'a read is sent once here, and only the leader confirms a read index',
-      },
-    },
+    waived: waived({ applies: 1, replies: 4 }),
   },
+  refineAlso: [
+    {
+      ...small,
+      config: 'MCReadConsistencyRefineThreeLarge.cfg',
+      protocol: refined(3),
+      workload: writeThenRead(['strong', 'session', 'any']),
+      worldsMax: 200_000,
+      waived: waived({ applies: 2, replies: 7 }),
+    },
+  ],
   run: {
     protocol: (count?: number) =>
       readConsistency({ replicas: nodeNames('r', count ?? 3), clients }),

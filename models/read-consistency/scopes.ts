@@ -31,6 +31,11 @@ export const replayedOptions = {
   raft: smallRaft,
 } satisfies ReadConsistencyOptions;
 
+/** How much longer than a lease a promise must last: a third, and one tick for rounding. Without leases there are no promises. */
+export function marginOf(leaseTicks: number): number {
+  return leaseTicks === 0 ? 0 : Math.ceil(leaseTicks / 3) + 1;
+}
+
 export const replayed = withStoppedClocks(readConsistency(replayedOptions));
 
 /** The first replica leads already. */
@@ -43,4 +48,12 @@ export function refined(size: number, callers = ['alice']): Protocol {
 
 export function replicasOf({ protocol }: World): readonly string[] {
   return protocol.nodes.filter((node) => !protocol.clients.includes(node));
+}
+
+/** A function over the replicas, as a mapping gives it. */
+export function byReplica<Value>(
+  world: World,
+  pick: (node: string) => Value,
+): ReadonlyMap<string, Value> {
+  return new Map(replicasOf(world).map((node) => [node, pick(node)]));
 }

@@ -1,12 +1,12 @@
 /** The drawn settings of random histories. They run on a clock, with drift, jumps and pauses, and the code reads it. */
 import { defineSettings, minoritiesOf, nodeNames, similarNames, usualFaults } from 'lockstep/model';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
-import { clients, smallRaft } from './scopes.ts';
+import { clients, marginOf, smallRaft } from './scopes.ts';
 import { driftMax } from './timed.ts';
 import { readsAndWrites } from './workload.ts';
 
 export const settings = defineSettings({
-  histories: 8,
+  histories: 12,
   draw: (fc) =>
     fc.record({
       size: fc.constantFrom(3, 3, 4, 5),
@@ -25,7 +25,14 @@ export const settings = defineSettings({
     return {
       protocol: readConsistency({ replicas, clients, raft: smallRaft, ...options }),
       workload: readsAndWrites(keys, 25),
-      constants: { Replica: new Set(replicas) },
+      constants: {
+        Replica: new Set(replicas),
+        Leaseholder: new Set(replicas),
+        Follower: new Set(replicas),
+        Lease: options.leaseTicks,
+        Margin: marginOf(options.leaseTicks),
+        Bound: options.boundTicks,
+      },
       survives: minoritiesOf(replicas),
       faults: [...usualFaults, 'clock drift', 'clock jump', 'pause'],
       clock: { share: 1, delay: 2, drift: driftMax, jump: 100, pause: 70 },

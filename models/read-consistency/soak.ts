@@ -32,6 +32,13 @@ const serviceTicks = (setting: Setting): number =>
 const messagesMax = ({ replicas }: Setting): number =>
   4 + (replicas - 1) * (4 + (2 * (thinkTicks + callTicks)) / heartbeatTicks / clients.length);
 
+/** During a failover a call may go to every replica in turn and be redirected, and an election takes four messages for each follower. */
+const messagesWithFault = (setting: Setting): number =>
+  messagesMax(setting) + 2 * setting.replicas + 4 * (setting.replicas - 1);
+
+/** An AppendEntries with one write. Every other message is smaller, and a batch takes the place of several messages. */
+const messageBytes = 220;
+
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record({
@@ -71,6 +78,9 @@ export const soak = defineSoak({
     starvationTicks: 2 * retryTicks + thinkTicks + callTicks,
     errorRate: 0,
     messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => messagesMax(setting) * messageBytes,
+    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
     // The measurement may include one more heartbeat.
     messagesPerTickAtRest: ({ replicas }) => (1.2 * 2 * (replicas - 1)) / heartbeatTicks,
     openCallsAtRest: 0,

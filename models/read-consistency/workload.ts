@@ -64,11 +64,13 @@ export function readsAndWrites(names: readonly string[], callsMax: number) {
   };
 }
 
-/** For `refine`: a write, and then one read at any level from any replica. */
-export function writeThenRead(world: World): readonly Event[] {
-  if (freeClients(world, 2).length === 0) return [];
-  if (callsOf(world, 'alice') === 0) return [put('alice', 'a')];
-  return replicasOf(world).flatMap((at) => levels.map((level) => read('alice', level, at)));
+/** For `refine`: a write, and then one read at any of these levels from any replica. */
+export function writeThenRead(offered: readonly Level[]) {
+  return (world: World): readonly Event[] => {
+    if (freeClients(world, 2).length === 0) return [];
+    if (callsOf(world, 'alice') === 0) return [put('alice', 'a')];
+    return replicasOf(world).flatMap((at) => offered.map((level) => read('alice', level, at)));
+  };
 }
 
 /** When the faults have stopped, every call has ended, a replica leads, and all have the same log. */

@@ -1,32 +1,46 @@
 ---------------------------- MODULE MCReadClocks ----------------------------
 (***************************************************************************)
-(* For the models in MCReadClocks*.cfg: one of the two levels at a time,   *)
-(* and the bugs that they put in the place of a definition.                *)
+(* For the models in MCReadClocks*.cfg: the comparison with the code, and  *)
+(* the bugs that replace a definition.                                     *)
 (***************************************************************************)
 EXTENDS ReadClocks
 
-CONSTANTS r1, r2, r3
+\* In generated histories clocks drift without a limit, so there is no common
+\* Tick.  A timer keeps the duration with which it was set, until it runs out.
+PromiseEnds(r) ==
+    /\ promise' = [promise EXCEPT ![r] = 0]
+    /\ UNCHANGED <<voted, leasing, following, replies, ended>>
 
-Never == FALSE
+\* A vote that no promise forbids: one in a leadership transfer, or one that is
+\* sent after the replica has accepted the winner.
+Join(r, t) ==
+    /\ voted' = [voted EXCEPT ![r] = t]
+    /\ UNCHANGED <<promise, leasing, following, replies, ended>>
 
+\* A lease read that has waited for a read index of its own: see ReadIndex.tla.
+ReadByIndex(r) == Reply
+
+ReplayNext ==
+    \/ Step
+    \/ \E r \in Replica :
+        PromiseEnds(r) \/ ReadByIndex(r) \/ \E t \in Term : Join(r, t)
+
+ReplaySpec == Init /\ [][ReplayNext]_vars
+
+----------------------------------------------------------------------------
 \* The leader begins to count when the answers have come.
 TickFromAnswer ==
-    /\ promise' = [r \in Replica |-> Less(promise[r])]
-    /\ ended' = IF ended \in 0..(Oldest - 1) THEN ended + 1 ELSE ended
-    /\ lease' \in {Less(lease)} \cup (IF lease = Lease THEN {lease} ELSE {})
-    /\ UNCHANGED <<joined, promised, lost, following>>
+    \E slow \in SUBSET {r \in Replica : lease[r].left = Lease} :
+        lease' = Run(lease, slow, NoLease) /\ UNCHANGED lost
 
-\* Who confirms that the leader leads may grant an epoch in the next moment.
-ConfirmOnly(r) ==
-    /\ lease > 0
-    /\ r # Leader
-    /\ r \notin joined
-    /\ promised' = promised \cup {r}
-    /\ UNCHANGED <<granting, promise, lease, lost, following>>
+\* A follower confirms the leader, and may vote in the next moment.
+ConfirmOnly(q, r) ==
+    /\ q # r
+    /\ voted[q] <= lease[r].term
+    /\ promised' = [promised EXCEPT ![r] = @ \cup {q}]
+    /\ UNCHANGED <<voted, promise, lease, lost, following, replies, ended>>
 
-\* What a follower was told is good for some reads, however long they take.
-TickWithoutBound ==
-    /\ ended' = IF ended \in 0..(Oldest - 1) THEN ended + 1 ELSE ended
-    /\ UNCHANGED <<joined, leasing, following>>
+\* The leader's revision is good for some reads, however long they take.
+TickWithoutBound == UNCHANGED following
 
 ============================================================================

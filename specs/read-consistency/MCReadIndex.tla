@@ -1,6 +1,8 @@
 ----------------------------- MODULE MCReadIndex -----------------------------
-EXTENDS ReadIndex
+EXTENDS ReadIndex, TLC
+
+Symmetric == Permutations(Replica)
 
 \* In the place of a condition that a leader skips.
-Always(t) == TRUE
+Always(r, k) == TRUE
 =============================================================================

@@ -2,150 +2,207 @@
 (***************************************************************************)
 (* Two ways to read with clocks.  A strong read asks a majority each time. *)
 (* These ask once, and rely on the answer for a while:                     *)
-(*   a lease   A majority promises the leader to grant no later epoch for  *)
-(*             a while.  It answers alone for as long (Gray and Cheriton,  *)
+(*   lease     A majority promises the leader not to vote for a while, and *)
+(*             the leader answers alone meanwhile (Gray and Cheriton,      *)
 (*             "Leases", SOSP 1989; Ongaro 2014, section 6.4.1).           *)
-(*   bounded   A follower asks how much is committed, and answers for a    *)
-(*             while without knowing more.  Nobody promises anything.      *)
-(* Both count the time from the question, and not from the answer.         *)
+(*   bounded   A follower asks for the leader's revision, and answers      *)
+(*             alone for a while.  This needs no promise.                  *)
+(* Both count the time from the request, and not from the answer.          *)
 (*                                                                         *)
-(* The log has one write here, which the next leader makes.  Only the      *)
-(* speed of clocks matters, not the time that they show.  The clocks of    *)
-(* the replicas that answer may be slow: they lose up to Drift ticks.      *)
+(* The properties follow one write, which the leader of the last term      *)
+(* makes.  Only the rate of clocks matters, not the time that they show.   *)
+(* The clock of a replica that answers may lose up to Drift ticks.         *)
+(* Leadership transfers are not modelled.                                  *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
     Replica,
-    Leader,      \* of the first epoch
-    Lease,       \* ticks for which the leader answers alone
-    Margin,      \* a promise lasts so many ticks longer
-    Bound,       \* ticks for which a follower answers alone
-    Drift        \* ticks that a clock may lose in that time
+    Leaseholder,  \* the replicas that may ask for a lease
+    Follower,     \* the replicas that may ask for a bound
+    Request,      \* the identifiers of those requests
+    Lease,        \* ticks for which a leader answers alone
+    Margin,       \* a promise lasts so many ticks longer
+    Bound,        \* ticks for which a follower answers alone
+    Drift,        \* ticks that a clock may lose in that time
+    MaxTerm, MaxRevision, MaxReplies  \* bounds
 
 VARIABLES
-    joined,      \* the replicas that have granted the next epoch
-    ended,       \* ticks since the write of its leader has ended, or -1
-    promise,     \* promise[r]: ticks until r may grant an epoch
-    lease,       \* ticks until the leader stops, by its own clock
-    promised,    \* the replicas that have promised since the leader asked
-    lost,        \* ticks that the leader's clock has lost since it asked
-    bound,       \* ticks until the follower stops, by its own clock
-    told,        \* the log that it knows: "before" or "after" the write, or
-                 \*   "nothing" before the answer
-    slept        \* ticks that the follower's clock has lost since it asked
+    voted,     \* voted[r]: the latest term in which r has voted; at first 1
+    promise,   \* promise[r]: ticks until r may vote
+    lease,     \* lease[r]: its term, and the ticks left by the clock of r
+    bound,     \* bound[r]: the ticks left, and the leader's revision or 0
+    replies,   \* how many lease reads and bounded reads were answered
+    promised,  \* promised[r]: the replicas that have promised since r asked
+    lost,      \* lost[r]: ticks that the clock of r has lost in its lease
+    slept,     \* slept[r]: the same for its bound
+    ended      \* ticks since the write has ended, or -1
 
-granting == <<joined, ended>>
-leasing == <<promise, lease, promised, lost>>
-following == <<bound, told, slept>>
-vars == <<granting, leasing, following>>
+leasing == <<lease, promised, lost>>
+following == <<bound, slept>>
+vars == <<voted, promise, leasing, following, replies, ended>>
 
+Term == 1..MaxTerm
+Revision == 1..MaxRevision
 Oldest == Bound + Drift + 1
+NoLease == [request |-> 0, term |-> 0, left |-> 0]
+NoBound == [request |-> 0, revision |-> 0, left |-> 0]
+IsMajority(S) == 2 * Cardinality(S) > Cardinality(Replica)
+All(value) == [r \in Replica |-> value]
 
 TypeOK ==
-    /\ joined \subseteq Replica
-    /\ ended \in -1..Oldest
+    /\ voted \in [Replica -> Term]
     /\ promise \in [Replica -> 0..(Lease + Margin)]
-    /\ lease \in 0..Lease
-    /\ promised \subseteq Replica \ {Leader}
-    /\ lost \in 0..Drift
-    /\ bound \in 0..Bound
-    /\ told \in {"nothing", "before", "after"}
-    /\ slept \in 0..Drift
+    /\ \A r \in Replica :
+        /\ lease[r].left \in 0..Lease /\ lease[r].term \in 0..MaxTerm
+        /\ bound[r].left \in 0..Bound /\ bound[r].revision \in 0..MaxRevision
+        /\ promised[r] \subseteq Replica \ {r}
+        /\ {lost[r], slept[r]} \subseteq 0..Drift
+    /\ replies \in 0..MaxReplies
+    /\ ended \in -1..Oldest
 
 Init ==
-    /\ joined = {} /\ ended = -1
-    /\ promise = [r \in Replica |-> 0]
-    /\ lease = 0 /\ promised = {} /\ lost = 0
-    /\ bound = 0 /\ told = "nothing" /\ slept = 0
+    /\ voted = All(1) /\ promise = All(0)
+    /\ lease = All(NoLease) /\ promised = All({}) /\ lost = All(0)
+    /\ bound = All(NoBound) /\ slept = All(0)
+    /\ replies = 0 /\ ended = -1
 
-Majority(S) == 2 * Cardinality(S) > Cardinality(Replica)
+Reply ==
+    /\ replies < MaxReplies
+    /\ replies' = replies + 1
+    /\ UNCHANGED <<voted, promise, leasing, following, ended>>
 
 ----------------------------------------------------------------------------
-Grant(r) ==
-    /\ r \notin joined
+Vote(r, t) ==
     /\ promise[r] = 0
-    /\ joined' = joined \cup {r}
-    /\ UNCHANGED <<ended, leasing, following>>
+    /\ t > voted[r]
+    /\ voted' = [voted EXCEPT ![r] = t]
+    /\ UNCHANGED <<promise, leasing, following, replies, ended>>
 
-\* The next leader has a majority, and its first write ends.
+\* The leader of the last term has a majority, and its write ends.
 EndWrite ==
-    /\ Majority(joined)
+    /\ IsMajority({r \in Replica : voted[r] = MaxTerm})
     /\ ended = -1
     /\ ended' = 0
-    /\ UNCHANGED <<joined, leasing, following>>
+    /\ UNCHANGED <<voted, promise, leasing, following, replies>>
 
 ----------------------------------------------------------------------------
-AskLease ==
-    /\ lease = 0
-    /\ lease' = Lease
-    /\ promised' = {}
-    /\ lost' = 0
-    /\ UNCHANGED <<granting, promise, following>>
+SetLease(r, new) ==
+    /\ lease' = [lease EXCEPT ![r] = new]
+    /\ promised' = [promised EXCEPT ![r] = {}]
+    /\ lost' = [lost EXCEPT ![r] = 0]
+    /\ UNCHANGED <<voted, promise, following, replies, ended>>
 
-\* A restart changes nothing: a replica that comes back acts as if it had just
-\* given a promise.
-Promise(r) ==
-    /\ lease > 0
-    /\ r # Leader
-    /\ r \notin joined
-    /\ promise' = [promise EXCEPT ![r] = Lease + Margin]
-    /\ promised' = promised \cup {r}
-    /\ UNCHANGED <<granting, lease, lost, following>>
+AskLease(r, k, t) ==
+    /\ lease[r] = NoLease
+    /\ voted[r] = t
+    /\ SetLease(r, [request |-> k, term |-> t, left |-> Lease])
 
-HasLease ==
-    /\ lease > 0
-    /\ Leader \notin joined
-    /\ Majority(promised \cup {Leader})
+\* A leader may give up its lease early: it steps down, or crashes.
+DropLease(r) == SetLease(r, NoLease)
 
-----------------------------------------------------------------------------
-AskBound ==
-    /\ bound = 0
-    /\ bound' = Bound
-    /\ told' = "nothing"
-    /\ slept' = 0
-    /\ UNCHANGED <<granting, leasing>>
+\* q accepts an AppendEntries, or crashes: after a restart it acts as if it had
+\* just promised.
+Promise(q) ==
+    /\ promise' = [promise EXCEPT ![q] = Lease + Margin]
+    /\ UNCHANGED <<voted, leasing, following, replies, ended>>
 
-\* The answer comes from the present leader: a majority has confirmed it.
-HearBound ==
-    /\ bound > 0
-    /\ told = "nothing"
-    /\ told' = IF ended >= 0 THEN "after" ELSE "before"
-    /\ UNCHANGED <<granting, leasing, bound, slept>>
+\* q accepts an AppendEntries that r has sent since it asked for its lease.
+Confirm(q, r) ==
+    /\ q # r
+    /\ voted[q] <= lease[r].term
+    /\ promise' = [promise EXCEPT ![q] = Lease + Margin]
+    /\ promised' = [promised EXCEPT ![r] = @ \cup {q}]
+    /\ UNCHANGED <<voted, lease, lost, following, replies, ended>>
 
-HasBound == bound > 0 /\ told # "nothing"
+HasLease(r) ==
+    /\ lease[r].left > 0
+    /\ voted[r] = lease[r].term
+    /\ IsMajority(promised[r] \cup {r})
+
+ReadByLease(r) == HasLease(r) /\ Reply
 
 ----------------------------------------------------------------------------
-Less(n) == IF n > 0 THEN n - 1 ELSE 0
+SetBound(r, new) ==
+    /\ bound' = [bound EXCEPT ![r] = new]
+    /\ slept' = [slept EXCEPT ![r] = 0]
+    /\ UNCHANGED <<voted, promise, leasing, replies, ended>>
 
-\* A clock that stands still loses a tick.
-Runs(left, missed) ==
-    {<<Less(left), missed>>}
-        \cup IF left > 0 /\ missed < Drift THEN {<<left, missed + 1>>} ELSE {}
+AskBound(r, k) ==
+    /\ bound[r] = NoBound
+    /\ SetBound(r, [request |-> k, revision |-> 0, left |-> Bound])
+
+DropBound(r) == SetBound(r, NoBound)
+
+\* The answer is a strong read, so it shows the write, revision 2, if that has
+\* ended.
+HearBound(r, n) ==
+    /\ bound[r].left > 0
+    /\ ended >= 0 => n >= 2
+    /\ bound' = [bound EXCEPT ![r].revision = n]
+    /\ UNCHANGED <<voted, promise, leasing, slept, replies, ended>>
+
+MayShow(r, n) == bound[r].left > 0 /\ bound[r].revision \in 1..n
+
+ReadByBound(r, n) == MayShow(r, n) /\ Reply
+
+----------------------------------------------------------------------------
+\* The clocks that may stand still for this tick, and so lose it.
+Slow(timer, missed) ==
+    SUBSET {r \in Replica : timer[r].left > 0 /\ missed[r] < Drift}
+
+Run(timer, slow, none) ==
+    [r \in Replica |-> CASE r \in slow -> timer[r]
+                         [] r \notin slow /\ timer[r].left > 1 ->
+                                [timer[r] EXCEPT !.left = @ - 1]
+                         [] OTHER -> none]
+
+Miss(missed, slow) ==
+    [r \in Replica |-> IF r \in slow THEN missed[r] + 1 ELSE missed[r]]
+
+TickLeases ==
+    \E slow \in Slow(lease, lost) :
+        lease' = Run(lease, slow, NoLease) /\ lost' = Miss(lost, slow)
+
+TickBounds ==
+    \E slow \in Slow(bound, slept) :
+        bound' = Run(bound, slow, NoBound) /\ slept' = Miss(slept, slow)
 
 Tick ==
-    /\ promise' = [r \in Replica |-> Less(promise[r])]
+    /\ promise' = [r \in Replica |-> IF promise[r] > 0 THEN promise[r] - 1
+                                                       ELSE 0]
     /\ ended' = IF ended \in 0..(Oldest - 1) THEN ended + 1 ELSE ended
-    /\ \E clock \in Runs(lease, lost) : lease' = clock[1] /\ lost' = clock[2]
-    /\ \E clock \in Runs(bound, slept) : bound' = clock[1] /\ slept' = clock[2]
-    /\ UNCHANGED <<joined, promised, told>>
+    /\ TickLeases
+    /\ TickBounds
+    /\ UNCHANGED <<voted, promised, replies>>
 
-ClockedNext ==
-    \/ Tick \/ EndWrite \/ AskLease \/ AskBound \/ HearBound
-    \/ \E r \in Replica : Grant(r) \/ Promise(r)
+\* All steps of the replicas.
+Step ==
+    \/ \E r \in Replica : Promise(r) \/ \E t \in Term : Vote(r, t)
+    \/ \E r \in Leaseholder :
+        \/ \E k \in Request, t \in {voted[r]} : AskLease(r, k, t)
+        \/ \E q \in Replica : Confirm(q, r)
+        \/ ReadByLease(r) \/ DropLease(r)
+    \/ \E r \in Follower :
+        \/ \E k \in Request : AskBound(r, k)
+        \/ \E n \in Revision : HearBound(r, n) \/ ReadByBound(r, n)
+        \/ DropBound(r)
+
+ClockedNext == Step \/ Tick \/ EndWrite
 
 Spec == Init /\ [][ClockedNext]_vars
 
 ----------------------------------------------------------------------------
-\* While a leader has its lease, nobody else has written.  That is so as long
-\* as Drift <= Margin.
-LeaseFreshInv == HasLease => ended = -1
+\* While a leader has its lease, no later leader has written.  That is so as
+\* long as Drift <= Margin.
+LeaseFreshInv ==
+    \A r \in Replica : HasLease(r) /\ lease[r].term < MaxTerm => ended = -1
 
-\* A follower misses no write that ended longer ago than the bound, and what
+\* A follower misses no write that ended longer ago than the bound, plus what
 \* its clock can have lost.
-BoundedStaleInv == HasBound /\ told = "before" => ended <= Bound + Drift
+BoundedStaleInv == \A r \in Replica : MayShow(r, 1) => ended <= Bound + Drift
 
 \* Expected to fail: a follower misses a write that has ended.
-DebugBoundedIsFresh == HasBound /\ told = "before" => ended = -1
+DebugBoundedIsFresh == \A r \in Replica : MayShow(r, 1) => ended = -1
 
 =============================================================================

@@ -14,6 +14,7 @@ import type { Level } from '../../../impl/read-consistency/message.ts';
 import { judgeLevel, promised } from '../../../models/read-consistency/guarantees.ts';
 import { refined } from '../../../models/read-consistency/scopes.ts';
 import { put, read } from '../../../models/read-consistency/workload.ts';
+import { isWhole } from '../../effort.ts';
 
 const choices = fc.array(fc.nat(1_000), { minLength: 60, maxLength: 160 });
 
@@ -51,7 +52,7 @@ function atFollower(level: Level): Outside {
 
 describe('on generated histories', () => {
   test('each level keeps its promise, and a strong read all of them', () => {
-    for (const list of fc.sample(choices, { seed: 7, numRuns: 10 })) {
+    for (const list of fc.sample(choices, { seed: 7, numRuns: isWhole ? 40 : 10 })) {
       for (const level of ['strong', 'session', 'any'] as const) {
         const world = play(list, atFollower(level));
         expect(keeps(world, level, level)).toBe(true);

@@ -1,0 +1,187 @@
+/**
+ * Maps worlds of impl/read-consistency to ReadClocks.tla. A promise, a lease and a bound have the duration of their timer until they
+ * run out. A lease and a bound run out when the timer is due, even if a pause keeps it from firing.
+ */
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  type NodeId,
+  timeOf,
+  type World,
+} from 'lockstep/model';
+import type { ServerMessage } from '../../impl/raft/message.ts';
+import type { Message } from '../../impl/read-consistency/message.ts';
+import { reusing } from '../lib/reusing.ts';
+import { messageReaders } from '../lib/step-io.ts';
+import { byReplica, marginOf, replayedOptions, replicasOf } from './scopes.ts';
+import { settings } from './settings.ts';
+import { newReplies, requestOf, roundOf, trafficOf, unseenEvents } from './traffic.ts';
+import { replicaIn } from './workload.ts';
+
+const spec = defineSignature({
+  module: 'ReadClocks',
+  variables: [
+    'voted',
+    'promise',
+    'lease',
+    'bound',
+    'replies',
+    'promised',
+    'lost',
+    'slept',
+    'ended',
+  ],
+  actions: {
+    Vote: ['r', 't'],
+    Join: ['r', 't'],
+    Promise: ['q'],
+    Confirm: ['q', 'r'],
+    PromiseEnds: ['r'],
+    AskLease: ['r', 'k', 't'],
+    DropLease: ['r'],
+    ReadByLease: ['r'],
+    ReadByIndex: ['r'],
+    AskBound: ['r', 'k'],
+    HearBound: ['r', 'n'],
+    DropBound: ['r'],
+    ReadByBound: ['r', 'n'],
+  },
+});
+type Action = ActionOf<typeof spec>;
+const { received } = messageReaders<Message | ServerMessage>();
+
+/** The size of `Request`. An identifier only has to differ from the one before. */
+const requests = 7;
+const noLease = { request: 0, term: 0, left: 0 };
+const noBound = { request: 0, revision: 0, left: 0 };
+
+export const clocksMapping = spec.mapping({
+  hidden: ['promised', 'lost', 'slept', 'ended'],
+  abstraction: reusing((world) => {
+    const { votes, replies } = trafficOf(world);
+    return {
+      voted: byReplica(world, (node) => votes.get(node) ?? 1),
+      promise: byReplica(world, (node) => promiseAt(world, node)),
+      lease: byReplica(world, (node) => leaseAt(world, node) ?? noLease),
+      bound: byReplica(world, (node) => boundAt(world, node) ?? noBound),
+      replies: (replies.lease ?? 0) + (replies.bounded ?? 0),
+    };
+  }),
+  actions: {
+    ...unseenEvents,
+    deliver: actionsOf,
+    timer: actionsOf,
+    sync: actionsOf,
+    input: actionsOf,
+    elapse: (step) => replicasOf(step.after).flatMap((node) => endings({ ...step, node })),
+    restart: ({ node, after }) =>
+      !after.protocol.clients.includes(node) && replicaIn(after, node)?.raft.isNew
+        ? ['PromiseEnds', node]
+        : [],
+    crash: ({ node, after }) =>
+      after.protocol.clients.includes(node)
+        ? []
+        : [
+            ['DropLease', node],
+            ['DropBound', node],
+            ['Promise', node],
+          ],
+  },
+});
+
+function actionsOf(step: MappingContext): readonly Action[] {
+  if (step.after.protocol.clients.includes(step.node)) return [];
+  return [endings, votes, promises, beginnings, reads].flatMap((part) => part(step));
+}
+
+/** What a crash ends is left to its own rule. */
+function endings({ node, before, after }: MappingContext): readonly Action[] {
+  if (replicaIn(after, node) === undefined) return [];
+  const [lease, bound] = [leaseAt(before, node), boundAt(before, node)];
+  const actions: Action[] = [];
+  if (lease && lease.request !== leaseAt(after, node)?.request) actions.push(['DropLease', node]);
+  if (bound && bound.request !== boundAt(after, node)?.request) actions.push(['DropBound', node]);
+  return actions;
+}
+
+function beginnings({ node, before, after }: MappingContext): readonly Action[] {
+  const [lease, bound] = [leaseAt(after, node), boundAt(after, node)];
+  const actions: Action[] = [];
+  if (lease && lease.request !== leaseAt(before, node)?.request)
+    actions.push(['AskLease', node, lease.request, lease.term]);
+  if (bound && bound.request !== boundAt(before, node)?.request)
+    actions.push(['AskBound', node, bound.request]);
+  return actions;
+}
+
+/** A vote is sent once it is durable. By then the replica may have accepted the winner, or moved on to a later term. */
+function votes({ node, before, after }: MappingContext): readonly Action[] {
+  const term = trafficOf(after).votes.get(node) ?? 1;
+  if (term === (trafficOf(before).votes.get(node) ?? 1)) return [];
+  const { currentTerm = 0, leader = null } = replicaIn(before, node)?.raft.server ?? {};
+  const isLate = currentTerm > term || (currentTerm === term && leader !== null);
+  const isTransfer = (after.network.everSent as readonly ServerMessage[]).some(
+    (sent) => sent.type === 'RequestVoteRequest' && sent.term === term && sent.transfer === true,
+  );
+  return [[isLate || isTransfer ? 'Join' : 'Vote', node, term]];
+}
+
+function promises(step: MappingContext): readonly Action[] {
+  const { event, node, before, after, effects } = step;
+  if (event.type === 'timer' && event.timer === 'promise') return [['PromiseEnds', node]];
+  const request = received(step, 'AppendEntriesRequest');
+  const own = replicaIn(before, node)?.raft.server.currentTerm;
+  if (request === undefined || own === undefined || request.term < own) return [];
+  // A crash in the middle of the step stands for the timer.
+  const isSet = effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'promise');
+  if (!isSet && replicaIn(after, node) !== undefined) return [];
+  const leader = replicaIn(before, request.source);
+  const round = roundOf(leader, leader?.host.lease?.round) ?? Number.POSITIVE_INFINITY;
+  const confirms = leaseAt(before, request.source)?.term === request.term && request.round >= round;
+  if (confirms) return [['Confirm', node, request.source]];
+  return promiseAt(before, node) === promiseAt(after, node) ? [] : [['Promise', node]];
+}
+
+function reads(step: MappingContext): readonly Action[] {
+  const { node, before, after } = step;
+  const [old, answer] = [replicaIn(before, node), received(step, 'Value')];
+  const actions: Action[] = [];
+  if (answer && boundAt(before, node) && answer.number === old?.host.bound?.number)
+    actions.push(['HearBound', node, answer.at]);
+  for (const { at } of newReplies(step, 'bounded')) actions.push(['ReadByBound', node, at]);
+  for (const reply of newReplies(step, 'lease')) {
+    const id = requestOf(old, reply);
+    const isOwn =
+      roundOf(old, id) !== undefined && roundOf(replicaIn(after, node), id) === undefined;
+    actions.push([isOwn ? 'ReadByIndex' : 'ReadByLease', node]);
+  }
+  return actions;
+}
+
+/** A replica that is down has promised in full, since its restart will. */
+function promiseAt(world: World, node: NodeId): number {
+  const { leaseTicks } = settings.of(world) ?? replayedOptions;
+  const { up, timers } = world.nodes.get(node) ?? {};
+  return up ? (timers?.get('promise') ?? 0) : leaseTicks + marginOf(leaseTicks);
+}
+
+function leaseAt(world: World, node: NodeId): typeof noLease | undefined {
+  const [replica, left] = [replicaIn(world, node), durationOf(world, node, 'lease')];
+  if (replica?.host.lease === undefined || left === 0) return undefined;
+  const term = replica.raft.server.currentTerm;
+  return { request: replica.host.lease.round % requests, term, left };
+}
+
+function boundAt(world: World, node: NodeId): typeof noBound | undefined {
+  const [bound, left] = [replicaIn(world, node)?.host.bound, durationOf(world, node, 'bound')];
+  if (bound === undefined || left === 0) return undefined;
+  return { request: bound.number % requests, revision: bound.revision ?? 0, left };
+}
+
+/** The ticks with which the timer was set; 0 once it is due. */
+function durationOf(world: World, node: NodeId, timer: string): number {
+  const { timers, clock } = world.nodes.get(node) ?? {};
+  const due = world.protocol.readsClock ? clock?.due.get(timer) : undefined;
+  return due !== undefined && due <= timeOf(world, node).monotonic ? 0 : (timers?.get(timer) ?? 0);
+}

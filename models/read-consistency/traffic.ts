@@ -1,0 +1,126 @@
+/** What the messages of a run say about terms, votes and replies. No crash takes that back, so the further mappings read it here. */
+import { type MappingContext, type NodeId, stutter, type World } from 'lockstep/model';
+import type { ServerMessage } from '../../impl/raft/message.ts';
+import type { Level, Message, ReadReply } from '../../impl/read-consistency/message.ts';
+import type { Replica } from '../../impl/read-consistency/promises.ts';
+
+type AnyMessage = Message | ServerMessage;
+
+interface Traffic {
+  /** The latest term in which each replica has sent a message. */
+  readonly terms: ReadonlyMap<NodeId, number>;
+  /** The latest term in which each replica has asked for votes or granted one. */
+  readonly votes: ReadonlyMap<NodeId, number>;
+  /** By `term leader follower`, the last round that the follower has confirmed. */
+  readonly rounds: ReadonlyMap<string, number>;
+  /** By `client number`. */
+  readonly levels: ReadonlyMap<string, Level>;
+  /** The number of distinct replies at each level. */
+  readonly replies: Readonly<Partial<Record<Level, number>>>;
+}
+
+const silence: Traffic = {
+  terms: new Map(),
+  votes: new Map(),
+  rounds: new Map(),
+  levels: new Map(),
+  replies: {},
+};
+
+/** A mapping with hidden variables needs a rule for every type of event that occurs. */
+export const unseenEvents = {
+  call: stutter,
+  restart: stutter,
+  drop: stutter,
+  duplicate: stutter,
+  partition: stutter,
+  heal: stutter,
+  startClock: stutter,
+  elapse: stutter,
+  drift: stutter,
+  jump: stutter,
+  pause: stutter,
+} as const;
+
+const byMessages = new WeakMap<object, Traffic>();
+let recent = { messages: [] as readonly unknown[], traffic: silence };
+
+export function trafficOf({ network: { everSent } }: World): Traffic {
+  const known = byMessages.get(everSent);
+  if (known !== undefined) return known;
+  // Consecutive worlds of a run differ in their last messages only.
+  if (recent.messages.some((message, index) => everSent[index] !== message))
+    recent = { messages: [], traffic: silence };
+  const added = (everSent as readonly AnyMessage[]).slice(recent.messages.length);
+  recent = { messages: everSent, traffic: added.reduce(withMessage, recent.traffic) };
+  byMessages.set(everSent, recent.traffic);
+  return recent.traffic;
+}
+
+function withMessage(traffic: Traffic, message: AnyMessage): Traffic {
+  const { terms, votes, rounds, levels, replies } = traffic;
+  const { source, dest } = message;
+  if (message.type === 'Read')
+    return {
+      ...traffic,
+      levels: new Map(levels).set(`${source} ${message.number}`, message.level),
+    };
+  if (message.type === 'Value') {
+    const level = levels.get(`${dest} ${message.number}`) as Level;
+    return { ...traffic, replies: { ...replies, [level]: (replies[level] ?? 0) + 1 } };
+  }
+  return {
+    ...traffic,
+    terms: raised(terms, source, termOf(message)),
+    votes: raised(votes, source, voteOf(message)),
+    rounds:
+      message.type === 'AppendEntriesResponse'
+        ? raised(rounds, `${message.term} ${dest} ${source}`, message.round)
+        : rounds,
+  };
+}
+
+function raised(
+  map: ReadonlyMap<string, number>,
+  key: string,
+  value: number,
+): ReadonlyMap<string, number> {
+  return value > (map.get(key) ?? 0) ? new Map(map).set(key, value) : map;
+}
+
+/** The sender's term, if the message can vote for a leader or confirm one; otherwise 0. */
+export function termOf(message: AnyMessage): number {
+  return message.type === 'AppendEntriesResponse' ? message.term : voteOf(message);
+}
+
+function voteOf(message: AnyMessage): number {
+  if (message.type === 'RequestVoteRequest') return message.term;
+  return message.type === 'RequestVoteResponse' && message.voteGranted ? message.term : 0;
+}
+
+/** The messages that the step sends for the first time. */
+export function newMessages({ before, after }: MappingContext): readonly AnyMessage[] {
+  return (after.network.everSent as readonly AnyMessage[]).slice(before.network.everSent.length);
+}
+
+/** The step's new replies to reads of this level. */
+export function newReplies(step: MappingContext, level: Level): readonly ReadReply[] {
+  const { levels } = trafficOf(step.after);
+  return newMessages(step).filter(
+    (message): message is ReadReply =>
+      message.type === 'Value' && levels.get(`${message.dest} ${message.number}`) === level,
+  );
+}
+
+/** Raft's round for the read index request with this id, while that is pending. */
+export function roundOf(replica: Replica | undefined, id: number | undefined): number | undefined {
+  const reads = [...(replica?.raft.server.reads ?? []), ...(replica?.raft.stable.reads ?? [])];
+  return reads.find(({ request }) => request.operation.readIndexId === id)?.round;
+}
+
+/** The id of the read index request for which the read of this reply has waited. */
+export function requestOf(replica: Replica | undefined, reply: ReadReply): number | undefined {
+  const reads = replica?.host.reads ?? [];
+  return reads.find(({ source, number }) => source === reply.dest && number === reply.number)
+    ?.round;
+}

@@ -82,7 +82,8 @@ export function stop(state: Client, lock: string): ClientStep {
   return { state: { ...next, watched: undefined }, effects: [cancel, told] };
 }
 
-/** A beat has passed. Returns undefined if that was the last one of the lease. */
+/** A beat has passed. Returns undefined if that was the last one of the lease.
+ *  @spec SteadyClocks!Tick */
 export function tick(state: Client, lock: string, now: Time): ClientStep | undefined {
   const session = state.sessions.get(lock);
   if (session === undefined) return undefined;
@@ -91,7 +92,8 @@ export function tick(state: Client, lock: string, now: Time): ClientStep | undef
   return { state: withSession(state, lock, { ...session, beat }), effects: [nextBeat(lock)] };
 }
 
-/** It asks with every beat, so a few requests may be lost. */
+/** It asks with every beat, so a few requests may be lost.
+ *  @spec SteadyClocks!Renew */
 export function renew(state: Client, lock: string): ClientStep | undefined {
   const session = state.sessions.get(lock);
   if (!session?.leads) return undefined;
@@ -102,7 +104,8 @@ export function renew(state: Client, lock: string): ClientStep | undefined {
   return { state, effects: sendTo(setting, request) };
 }
 
-/** The renewed lease counts from the request. Answers may overtake each other. */
+/** The renewed lease counts from the request. Answers may overtake each other.
+ *  @spec SteadyClocks!GoOn */
 export function goOn(
   state: Client,
   { lock, token, beat }: MessageOf<'Renewed'>,

@@ -50,6 +50,7 @@ export const settings = defineSettings({
     return {
       protocol: leaderLease({ ...nodes, clients, ...group, ...options }),
       workload: anything(clients, { other }),
+      constants: { Length: options.beats + 1 },
       faults: [...usualFaults, 'clock drift', 'clock jump', 'pause'],
       // The margin of one beat covers this drift for leases of up to five beats.
       clock: { share: 1, delay: 2, drift: 0.05, jump: 100, pause: 70 },

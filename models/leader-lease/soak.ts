@@ -45,6 +45,15 @@ const raftFactor = ({ replicated }: Setting): number => (replicated ? (3 + 8 + 1
 const heartbeatsPerTick = ({ replicated }: Setting): number =>
   replicated ? 4 / smallRaft.heartbeatTicks : 0;
 
+/** An acquisition, and the repeated requests of the two clients that may wait meanwhile. */
+const messagesMax = (setting: Setting): number =>
+  raftFactor(setting) * (4 + (2 * (thinkTicks + callTicks)) / ticks.retry);
+/** Each success may follow a call that repeats its request until it gives up. */
+const messagesWithFault = (setting: Setting): number =>
+  messagesMax(setting) + (raftFactor(setting) * giveUpTicks) / ticks.retry;
+/** The largest message is a Write, or on Raft an AppendEntries with one grant. */
+const messageBytes = ({ replicated }: Setting): number => (replicated ? 250 : 85);
+
 /** A store of one node does not survive its own failure, so there the fault hits a client. */
 function storeLeaderOrClients({ setting, state }: SoakView<Setting>): readonly string[] {
   const group = setting.replicated ? [nodes.store, ...replicas] : [];
@@ -80,9 +89,10 @@ export const soak = defineSoak({
     failoverTicks: (setting) =>
       (setting.beats + 1) * ticks.beat + serviceTicks + raftTicks(setting),
     starvationTicks: { waived: 'waiting clients do not queue, so the lock is not fair' },
-    // An acquisition, and the repeated requests of the two clients that may wait meanwhile.
-    messagesPerOperation: (setting) =>
-      raftFactor(setting) * (4 + (2 * (thinkTicks + callTicks)) / ticks.retry),
+    messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => messagesMax(setting) * messageBytes(setting),
+    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes(setting),
     // Leaders go on renewing.
     messagesPerTickAtRest: (setting) =>
       (raftFactor(setting) * (2 * setting.locks + 1)) / ticks.beat + heartbeatsPerTick(setting),

@@ -1,6 +1,6 @@
 /**
  * What clients may rely on while clocks are steady: there is one leader at a time. In a generated run timers fire at any moment.
- * So before the judge calls two leaders a violation, it asks whether steady clocks could have produced the run.
+ * So before the check calls two leaders a violation, it asks whether steady clocks could have produced the run.
  */
 import {
   type Applied,
@@ -15,7 +15,7 @@ import { sessionOf } from './mapping.ts';
 /** How much longer a tick of a steady client's clock may be than it should: 3 beats of a leader must end before 4 of the store. */
 const slowest = 1.33;
 
-/** With `Infinity` it judges all runs, even those in which a process is paused. That is more than leases can guarantee. */
+/** With `Infinity` it checks all runs, even those in which a process is paused. That is more than leases can guarantee. */
 export function oneLeader(slowness = slowest): Condition {
   return {
     name: 'one leader at a time',

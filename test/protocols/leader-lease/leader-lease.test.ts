@@ -1,4 +1,4 @@
-/** Options and names of locks come from strangers, and compacted records mean the same as all of them. */
+/** Options and names of locks are untrusted input, and compacted records mean the same as all of them. */
 import { describe, expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { leaderLease } from '../../../impl/leader-lease/leader-lease.ts';

@@ -1,5 +1,5 @@
 /**
- * One leader at a time: the judge sees two leaders where clocks were steady, and blames nobody where a process slept. Without
+ * One leader at a time: the check finds two leaders where clocks were steady, and reports nothing where a process paused. Without
  * that excuse the condition is more than leases can promise, and a generated history shows it.
  */
 import { expect, test } from 'vitest';

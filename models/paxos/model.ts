@@ -69,7 +69,7 @@ export const model = defineModel({
     eventsMax: 180,
     settled,
   },
-  // Two clients who meet. Both acceptors must join a ballot, and one is enough to accept.
+  // Two clients that contend. Both acceptors must join a ballot, and one is enough to accept.
   refine: {
     config: 'MCCasPaxosRefine.cfg',
     protocol: paxos({ ...pair, clients: ['alice', 'bob'], attemptsMax: 1, acceptQuorum: 1 }),

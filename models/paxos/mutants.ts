@@ -13,7 +13,7 @@ const simple = 'Lamport, Paxos Made Simple, 2001, section 2.2';
 export const mutants: readonly Mutant[] = [
   {
     name: 'a proposer ignores the value that is reported to it',
-    source: `${simple}: phase 2 is free only if nothing was reported`,
+    source: `${simple}: phase 2 is free only if nothing was reported. An acknowledged write is lost`,
     code: [
       patch(
         client,
@@ -28,7 +28,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a proposer goes on from the lowest ballot that is reported to it',
-    source: `${simple}: the value of the highest-numbered proposal`,
+    source: `${simple}: the value of the highest-numbered proposal. An old value replaces an acknowledged write`,
     code: [
       patch(
         client,
@@ -42,7 +42,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor accepts below its promise',
-    source: 'the promise kept in the first phase and not looked at in the second',
+    source:
+      'a promise that phase 2 does not check. Two conflicting writes both succeed, and one is lost',
     code: [patch(acceptor, 'accept', 'if (isBelow(ballot, promised)) return undefined;', '')],
     shownBy: "Alice's proposal comes late, and an acceptor that has joined Bob's ballot refuses it",
     spec: brokenSpec('MCCasPaxosBrokenBelow.cfg', 'ChainInv'),
@@ -50,7 +51,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an acceptor with an empty disk takes part',
     source:
-      'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: a replica with a lost disk must wait',
+      'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: a replica with a lost disk must wait. A quorum misses an acknowledged write',
     code: [patch(acceptor, 'receive', 'if (!state.formatted) return undefined;', '')],
     shownBy:
       'an acceptor loses its disk and comes back with amnesia: it keeps silent, and nothing is lost',
@@ -58,14 +59,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor says what is not yet durable',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response',
+    source:
+      'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response. A crash loses an acknowledged write',
     code: [patch(acceptor, 'write', `[persist(record), ...said]`, `[...said, persist(record)]`)],
     shownBy:
       'an acceptor crashes as it joins the ballot of Bob, and keeps a promise that it has not said',
   },
   {
     name: 'one acceptor is taken for a quorum',
-    source: 'Howard, Malkhi and Spiegelman 2016: the quorums of the two phases must meet',
+    source:
+      'Howard, Malkhi and Spiegelman 2016: the quorums of the two phases must intersect. A read misses an acknowledged write',
     code: [
       patch(
         client,
@@ -79,7 +82,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client adds up what was accepted in different ballots',
-    source: `${simple}: a value is chosen when a majority has accepted one proposal`,
+    source: `${simple}: a value is chosen when a majority has accepted one proposal. A write is acknowledged, and later lost`,
     code: [
       patch(
         client,
@@ -94,7 +97,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a read does not write, where a quorum reports one and the same ballot',
-    source: 'reads in one round trip: linearizable, but an old write can show up after them',
+    source:
+      'reads in one round trip. They are linearizable, but an abandoned write can appear after a read that did not show it',
     code: [
       patch(
         client,
@@ -111,7 +115,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a compare-and-set that is tried again is carried out again',
-    source: 'a client that hears nothing, tries again, and finds its own value',
+    source:
+      'a retry after a lost reply finds its own value. A compare-and-set that took effect is reported as failed',
     code: [
       patch(register, 'carryOut', 'its.number === number', 'its.number === number && number < 0'),
     ],
@@ -120,7 +125,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed uses its ballots once more',
-    source: 'ballots counted in memory: a restart begins with the first one again',
+    source:
+      'ballots counted in memory. One ballot gets two values, and an acknowledged write can be lost',
     code: [patch(client, 'call', '[...takeBlock(number), ...step.effects]', 'step.effects')],
     shownBy: 'Alice crashes, and her next request is not taken for the last one',
     spec: brokenSpec('MCCasPaxosBrokenSameBallot.cfg', 'RefinesAtomicRegister'),
@@ -134,7 +140,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client takes a request that the register has forgotten for one that was never done',
-    source: 'memory that is bounded, and a client that does not know the bound',
+    source:
+      'a bounded table of requests whose bound the client ignores. A write is applied twice, and undoes a later one',
     code: [
       patch(register, 'carryOut', 'if (!isBelow(register.forgotten, first)) return undefined;', ''),
     ],
@@ -142,7 +149,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a deleted register is removed before all acceptors know',
-    source: `${rystsov}: a majority is enough to delete, and not to remove`,
+    source: `${rystsov}: a majority is enough to delete, and not to remove. A deleted value comes back`,
     code: [patch(removal, 'announce', 'waiting.length > 0', 'waiting.length > 1')],
     shownBy:
       'one acceptor has not heard that Bob deletes the value of Alice, and the others must not forget it',
@@ -150,14 +157,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor forgets with a register which ballot it has joined',
-    source: `${rystsov}: messages of before must not bring a register back`,
+    source: `${rystsov}: removal must keep the promise. A delayed message brings a deleted value back`,
     code: [patch(acceptor, 'cellOf', 'promised: removed', 'promised: noBallot')],
     shownBy:
       'Bob deletes a register, which takes no memory then, and a late proposal of Alice does not bring it back',
   },
   {
     name: 'a register that was removed is taken for one that was never used',
-    source: 'a retry finds nothing, and is carried out once more',
+    source:
+      'a retry finds no record of its request. A write is applied again after the key was deleted',
     code: [patch(acceptor, 'cellOf', 'emptyRegister(removed)', 'emptyRegister(noBallot)')],
     shownBy:
       'Alice tries again after her value was read and deleted, and does not write it once more',

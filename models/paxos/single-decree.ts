@@ -26,7 +26,7 @@ const { received, sent } = messageReaders<Message>();
 const isProposer = (state: object): boolean => 'highest' in state;
 
 /** The first proposal wins, and every call returns it. */
-const consensus: SequentialObject<string | null, Propose, string> = {
+export const consensus: SequentialObject<string | null, Propose, string> = {
   name: 'consensus',
   initial: null,
   apply: (chosen, { value }) => [{ state: chosen ?? value, output: chosen ?? value }],

@@ -25,6 +25,15 @@ const acceptorsOf = ({ acceptors }: Setting): readonly NodeId[] => nodeNames('a'
 /** The first four timeouts of a request. Each is followed by a ballot with priority, which only another such ballot defeats. */
 const fourTimeouts = 10 + 20 + 40 + 80;
 
+/** A ballot takes four messages for each acceptor, and a removal one. A request may need three ballots on average. */
+const messagesMax = ({ acceptors }: Setting): number => (3 * 4 + 1) * acceptors;
+
+/** The sizes of a message without a register, of a proposal without requests, and of one remembered request. */
+const bytes = { header: 100, proposal: 140, request: 60 };
+/** Half of the messages carry a register. */
+const bytesMax = (setting: Setting): number =>
+  messagesMax(setting) * (bytes.header + (bytes.proposal + setting.remembered * bytes.request) / 2);
+
 /** A register outlives a read only if the read has failed, or its client has crashed before the removal was complete. */
 interface Memory {
   /** The keys for which each reader was responsible at its last call. */
@@ -101,9 +110,10 @@ export const soak = defineSoak<Setting, Memory>({
     // The longest timeout may have just begun.
     recoveryTicks: 80 + fourTimeouts,
     failoverTicks: 80 + fourTimeouts,
-    // A ballot takes four messages for each acceptor, and a removal one. A request may need three ballots on average.
-    messagesPerOperation: ({ acceptors }) => (3 * 4 + 1) * acceptors,
-    messagesPerOperationWithFault: ({ acceptors }) => (3 * 4 + 1) * acceptors,
+    messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesMax,
+    bytesPerOperation: bytesMax,
+    bytesPerOperationWithFault: bytesMax,
     // Without a quorum, each client begins at most one ballot in 10 ticks, and retries a batch of removals in 20.
     messagesPerTickInOutage: ({ acceptors }) => 5 * acceptors * (1 / 10 + 16 / 20),
     errorRate: { waived: contention },

@@ -73,7 +73,7 @@ function choices({ history }: World, register: string): readonly Operation[] {
   ];
 }
 
-/** When the faults have stopped: everybody has an answer, and nobody waits for anything. */
+/** When the faults have stopped: every call is answered, and no node waits. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   return open === undefined ? idleTimer(run) : `${open.process} waits for an answer`;

@@ -22,7 +22,7 @@ Next == \E value \in Value : Choose(value)
 Spec == Init /\ [][Next]_chosen
 
 ----------------------------------------------------------------------------
-\* Nobody ever sees two values.
+\* At most one value is ever chosen.
 AgreementInv == Cardinality(chosen) <= 1
 
 \* In the end, there is one.

@@ -54,7 +54,7 @@ Init ==
 Send(message) == messages' = messages \cup {message}
 
 ----------------------------------------------------------------------------
-\* Phase 1a: the proposer of ballot b asks who joins.
+\* Phase 1a: the proposer of ballot b asks for promises.
 Prepare(b) ==
     /\ [type |-> "Prepare", ballot |-> b] \notin messages
     /\ Send([type |-> "Prepare", ballot |-> b])

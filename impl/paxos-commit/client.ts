@@ -62,7 +62,7 @@ function ask(state: Client): ClientStep | undefined {
   };
 }
 
-/** A query without an answer has not happened; a request may yet have its effect, and nobody can say. */
+/** A query without an answer has not happened; a request may yet have its effect, so its outcome is unknown. */
 function giveUp(state: Client): ClientStep | undefined {
   const type = state.open === 'commit' ? 'info' : 'fail';
   return completeOperation(state, { type, reason: 'no answer' });

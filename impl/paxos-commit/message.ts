@@ -1,5 +1,5 @@
 /**
- * What the nodes of one transaction share in Paxos Commit: who they are, what they say, what they write. The vote of each
+ * What the nodes of one transaction share in Paxos Commit: their names, messages and records. The vote of each
  * participant is an instance of Paxos of its own (Gray and Lamport 2006, section 4), so that messages of its phases name
  * the participant. Fields are those of specs/paxos-commit/PaxosCommit.tla; the envelope is ours.
  */
@@ -18,7 +18,7 @@ export interface Proposal {
 export const noProposal = { ballot: -1, vote: 'none' } as const;
 export type LastProposal = Proposal | typeof noProposal;
 
-/** The constants RM and Acceptor of the spec, and who there is beside them. */
+/** The constants RM and Acceptor of the spec, and the other nodes. */
 export interface Transaction {
   readonly participants: readonly NodeId[];
   /** They remember the votes; a majority of them must be up. */

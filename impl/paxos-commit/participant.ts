@@ -1,5 +1,5 @@
 /**
- * A participant. It votes once, by proposing its vote in ballot 0 of its own instance: no first phase, since nobody else
+ * A participant. It votes once, by proposing its vote in ballot 0 of its own instance: no first phase, since no other node
  * proposes there, and no detour over a leader. From then on it waits, but not for any one node: any leader that has heard from a
  * majority of the acceptors can tell it the outcome.
  * The data are one value that is `old` until the commit; while in doubt it is locked.
@@ -123,7 +123,7 @@ function recover(
   }
 }
 
-/** Reads the value; fails while it is locked, since nobody can say whether it is the old or the new one. */
+/** Reads the value; fails while it is locked, since the decision is not known yet. */
 export interface Read {
   readonly type: 'read';
 }

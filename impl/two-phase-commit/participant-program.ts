@@ -19,7 +19,7 @@ import {
 } from './participant.ts';
 import type { LogRecord, Message, Output, Transaction, TransactionEffect } from './transaction.ts';
 
-/** Reads the value; fails while it is locked, since nobody can say whether it is the old or the new one. */
+/** Reads the value; fails while it is locked, since the decision is not known yet. */
 export interface Read {
   readonly type: 'read';
 }

@@ -46,7 +46,7 @@ export type Output = Decision | 'old' | 'new';
 
 export type TransactionEffect = Effect<Message, LogRecord, Output>;
 
-/** Everyone who must learn the decision. The client is one of them: it can be in doubt as a participant can. */
+/** The nodes that must learn the decision. The client is one of them: it can be in doubt as a participant can. */
 export function partiesOf({ participants, client }: Transaction): readonly NodeId[] {
   return [...participants, client];
 }
@@ -76,7 +76,7 @@ export const ticks = {
   memory: 100,
 } as const;
 
-/** One timer for each message that somebody waits for: `prepare rm1`. */
+/** One timer for each message that is retransmitted: `prepare rm1`. */
 export function timerOf(what: string, node: NodeId): string {
   return `${what} ${node}`;
 }

@@ -13,7 +13,7 @@ import type { Transaction } from './transaction.ts';
 
 export type TwoPhaseCommitProgram = CoordinatorProgram | ParticipantProgram | ClientProgram;
 
-/** Throws RangeError if there are no participants, if a reader is none, or if two nodes have one name. */
+/** Throws RangeError if there are no participants, if a reader is not a participant, or if two nodes have one name. */
 export function twoPhaseCommit(transaction: Transaction): Protocol<TwoPhaseCommitProgram> {
   const { participants, readers, coordinator, client } = transaction;
   const nodes = [coordinator, ...participants, client];

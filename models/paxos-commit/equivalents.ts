@@ -14,7 +14,7 @@ export const equivalents: Readonly<Record<string, string>> = {
     'in which order they are told',
   'leader.ts doubt: indexOf => lastIndexOf': 'no leader is there twice',
   "participant.ts refuse: state.phase !== 'working' => false":
-    'only who works is told that the work has failed',
+    'only a working participant gets the input that its work has failed',
   "participant.ts inquire: state.phase !== 'prepared' => false":
     'its timer is set for the prepared alone, and cancelled by both decisions',
   'leader.ts safe: last.ballot > top.ballot => last.ballot >= top.ballot':

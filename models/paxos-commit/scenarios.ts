@@ -112,7 +112,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('lost messages are sent again, and nothing is written twice')
     .from('Gray and Lamport 2006, section 4: all that is said is on stable storage')
     .play(requested, arriveAll('Prepare'), arriveAll('Phase2a'), lose('Phase2b'))
-    // Who is in doubt says its vote again, also after a crash.
+    // A participant in doubt repeats its vote, also after a crash.
     .play(
       crash('rm1'),
       restart('rm1'),
@@ -159,7 +159,9 @@ export const scenarios: readonly Scenario[] = [
         'rm1 working prepared aborted; rm2 working refused; client aborted',
     ),
   scenario('a participant in doubt refuses to read, and a committed one reads the new value')
-    .from('Gray and Lamport 2006, section 2: who is prepared may have to do either')
+    .from(
+      'Gray and Lamport 2006, section 2: a prepared participant must be able to commit or abort',
+    )
     .play(requested, call('rm1', 'read'), prepare('rm1'), call('rm1', 'read'))
     .play(crash('rm1'), restart('rm1'), timer('rm1', 'resend'))
     .play(arrive('Inquiry', 'rm1', 'leader1'))
@@ -279,7 +281,7 @@ export const scenarios: readonly Scenario[] = [
   ),
   comingBack(
     'a leader that comes back knows every ballot that it has begun, not only the last one',
-    // A ballot for somebody else: that one it writes down last.
+    // It persists a ballot for another participant last.
     timer('leader1', 'doubt rm2'),
   ),
   scenario('late and repeated promises lead to no second proposal')

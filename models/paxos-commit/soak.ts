@@ -28,6 +28,22 @@ function takeoverTicks({ leaders }: { readonly leaders: number }): number {
   return leaders * doubtTicks + 3 * (leaders * resendTicks + transactionTicks);
 }
 
+type Sizes = Readonly<Record<'participants' | 'acceptors' | 'leaders', number>>;
+
+/**
+ * The request, a Prepare and a vote at each acceptor for each participant, its acceptance at each leader, and each leader's
+ * decision. Every fifth transaction may be refused, which makes 1.25 times as many. A short phase may have one more.
+ */
+function messagesMax({ participants, acceptors, leaders }: Sizes): number {
+  return 1.4 * (1 + participants * (1 + acceptors * (1 + leaders)) + leaders * (participants + 1));
+}
+
+/** During a fault, a transaction may need a ballot for each vote, which costs less than a second run of the protocol. */
+const messagesWithFault = (sizes: Sizes): number => 2 * messagesMax(sizes);
+
+/** The largest message is a Phase1b, which reports one vote. */
+const messageBytes = 100;
+
 const named =
   (prefix: string) =>
   ({ protocol }: { readonly protocol: { readonly nodes: readonly string[] } }) =>
@@ -61,11 +77,10 @@ export const soak = defineSoak({
     starvationTicks: oneClientCommits,
     errorRate: readsAreNoService,
     errorRateWithFault: readsAreNoService,
-    // The request, a Prepare and a vote at each acceptor for each participant, its acceptance at each leader, and each
-    // leader's decision. Every fifth transaction may be refused, which makes 1.25 times as many.
-    // A short phase may have one more.
-    messagesPerOperation: ({ participants, acceptors, leaders }) =>
-      1.4 * (1 + participants * (1 + acceptors * (1 + leaders)) + leaders * (participants + 1)),
+    messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: (setting) => messagesMax(setting) * messageBytes,
+    bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes,
     // In every resend interval, each participant in doubt repeats its vote, which every acceptor reports to every leader.
     // The leaders' ballots cost no more than that. Two transactions may be open.
     messagesPerTickInOutage: ({ participants, acceptors, leaders }) =>

@@ -1,5 +1,5 @@
 /**
- * The workload of a transaction, and what it may see of it: as in two-phase commit, and judged by the same object.
+ * The workload of a transaction, and what it may see of it: as in two-phase commit, and checked by the same object.
  * The transaction ends as long as a majority of the acceptors and one leader are up.
  */
 import {
@@ -30,7 +30,7 @@ export function workload(transaction: Transaction) {
         events.push(input(rm, 'refuse'));
       }
     }
-    // Somebody who has seen a leader go down looks for another.
+    // When a leader is down, an operator asks another to take over.
     if (leaders.some((leader) => !isUp(world, leader))) {
       const awake = (leader: NodeId) => stateOf<{ awake: boolean }>(world, leader)?.awake ?? true;
       events.push(
@@ -41,7 +41,7 @@ export function workload(transaction: Transaction) {
   };
 }
 
-/** All that the outside may do where every step is looked at: nobody asks, and work ends one way or the other. */
+/** The workload of `refine`: there are no queries, and the work succeeds or fails. */
 export function everything({ participants, leaders }: Transaction) {
   return (world: World): readonly Event[] => [
     ...participants.flatMap((rm) =>

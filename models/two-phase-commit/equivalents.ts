@@ -1,6 +1,6 @@
 /** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
 
-/** The guard is that of the specification; in the code nobody calls the function where it is false. */
+/** The guard is that of the specification; the code never calls the function where it is false. */
 const neverFalse = {
   "client.ts requestCommit: state.phase !== 'waiting' => false":
     'called by retry alone, which asks whether an operation is open; learnOutcome, which ends the waiting, closes it',
@@ -12,7 +12,7 @@ const neverFalse = {
   "coordinator.ts requestVote: state.phase !== 'collecting' => false":
     'its timers are set by beginCommit and all cancelled by both decisions (NoIdleTimer)',
   'coordinator.ts requestVote: state.votes.has(rm) => false':
-    'the step that counts the vote cancels the timer, so it never fires for one who has voted',
+    'the step that counts the vote cancels the timer, so it never fires for a participant that has voted',
   "coordinator.ts decideCommit: state.phase !== 'collecting' => false":
     'called after countVote has refused the vote. Not collecting, it refuses as well, but then votes are empty, and one vote is too few. Not so with one participant alone, which no scope has: test/protocols/two-phase-commit/handlers.test.ts',
   'coordinator.ts sendDecision: votes.has(party) => false':
@@ -30,7 +30,7 @@ const neverFalse = {
   'participant.ts inquire: !advisers.includes(node) => false':
     'the timers of inquiries are set for advisers alone',
   "participant.ts acknowledge: state.phase !== 'committed' => false":
-    'called for a Commit, after commit has refused: nobody who has aborted is told Commit (ConsistentInv); and by a timer that only a commit sets',
+    'called for a Commit, after commit has refused: no participant that has aborted receives Commit (ConsistentInv); and by a timer that only a commit sets',
 } as const;
 
 export const equivalents: Readonly<Record<string, string>> = {

@@ -140,7 +140,7 @@ function sent(roles: Roles, { before }: MappingContext, message: Envelope): Spec
 /** A message after which there is nothing to be seen. */
 function given({ coordinator, client }: Roles, { type, source, dest }: Envelope): Mapped {
   if (dest === client) return ['LearnOutcome', type === 'Commit' ? 'committed' : 'aborted'];
-  // Who prepares writes it, and so it has been seen: who is asked and writes nothing leaves.
+  // Preparing writes a record, so a participant that is asked and writes none is a reader that leaves.
   if (dest !== coordinator) return [type === 'Prepare' ? 'Leave' : 'Refuse', dest];
   switch (type) {
     case 'Request':

@@ -28,6 +28,7 @@ const replayed = transactionOf(['rm1', 'rm2', 'rm3', 'rm4'], {
   cooperative: true,
 });
 const refined = transactionOf(['rm1', 'rm2'], { readers: [], cooperative: false });
+const refinedThree = transactionOf(['rm1', 'rm2', 'rm3'], { readers: [], cooperative: false });
 const refinedAlone = transactionOf(['rm1'], { readers: [], cooperative: false });
 /** One of them only reads. */
 const refinedReader = transactionOf(['rm1', 'rm2'], { readers: ['rm2'], cooperative: false });
@@ -131,6 +132,7 @@ export const model = defineModel({
     compared('Large', refined, ['rm1', 'tm']),
     compared('Reader', refinedReader),
     compared('ReaderLarge', refinedReader, ['rm2', 'tm']),
+    { ...compared('ThreeLarge', refinedThree), worldsMax: 400_000 },
   ],
   fairness: {
     waived: {

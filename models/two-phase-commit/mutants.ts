@@ -1,4 +1,4 @@
-/** Bugs with a history: the ways in which two-phase commit is got wrong, in the code and in the spec. */
+/** Known bugs of two-phase commit, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const coordinator = 'impl/two-phase-commit/coordinator.ts';
@@ -12,7 +12,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator announces a commit before it has logged it',
     source:
-      'Gray 1978; Mohan et al. 1986, section 2: the commit record is forced before the messages',
+      'Gray 1978; Mohan et al. 1986, section 2: the commit record is forced before the messages. After a crash, a transaction that the client saw committed is aborted',
     code: [
       patch(coordinator, 'decideCommit', `...stopCollecting(state),`, ''),
       patch(
@@ -31,7 +31,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator commits although a vote is missing',
     source:
-      'a quorum rule carried over from consensus; Gray and Lamport 2006, section 3, rule it out',
+      'a quorum rule from consensus, which Gray and Lamport 2006, section 3, rule out. The client sees a commit, and one participant aborts',
     code: [
       patch(
         coordinator,
@@ -52,7 +52,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator aborts although all have agreed',
     source:
-      'Gray and Lamport 2006, section 2, and AC4 of Bernstein et al. 1987: who always aborts keeps every other promise',
+      'Gray and Lamport 2006, section 2, and AC4 of Bernstein et al. 1987: always aborting is safe. No transaction of the client ever commits',
     code: [
       patch(
         coordinator,
@@ -68,7 +68,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator forgets a commit before it is acknowledged',
     source:
-      'presumed abort misread as needing no acknowledgements at all; Mohan et al. 1986, section 3',
+      'presumed abort without acknowledgements; Mohan et al. 1986, section 3. A participant in doubt aborts its part of a committed transaction',
     code: [
       patch(
         coordinator,
@@ -89,7 +89,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator forgets a commit before the client knows',
     source:
-      'the in-doubt client: a lost reply, a retry, and a status table that was cleaned too early',
+      'a status table that is cleaned too early. After a lost reply, the client hears that its committed transaction has aborted',
     code: [
       patch(
         coordinator,
@@ -109,7 +109,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator presumes an abort before it has decided',
-    source: 'not decided taken for not known: an inquiry that overtakes the votes',
+    source:
+      'an undecided transaction taken for an unknown one. A party that inquires early aborts, and the others commit',
     code: [
       patch(
         coordinator,
@@ -123,7 +124,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator recovers without reading its log',
-    source: 'a restart that begins with an empty transaction table',
+    source:
+      'a restart with an empty transaction table. A committed transaction is reported as aborted',
     code: [
       patch(
         coordinator,
@@ -137,7 +139,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant votes yes before its vote is durable',
-    source: 'Gray 1978; found again wherever the vote is sent and the log is flushed later',
+    source:
+      'Gray 1978: the vote is sent before the log is flushed. A crash loses one part of a committed transaction',
     code: [
       patch(
         participant,
@@ -151,9 +154,9 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCTwoPhaseCommitBrokenVote.cfg', 'ClientTruthInv'),
   },
   {
-    name: 'a participant in doubt runs out of patience and aborts',
+    name: 'a participant in doubt times out and aborts',
     source:
-      'the transaction timeout that also ends prepared branches; XA calls it a heuristic rollback',
+      'a transaction timeout that also ends prepared branches, which XA calls a heuristic rollback. One part of a committed transaction is lost',
     code: [
       patch(
         programs.participant,
@@ -167,7 +170,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant in doubt aborts when it recovers',
-    source: 'recovery that rolls back everything without a commit record, prepared or not',
+    source:
+      'recovery that rolls back everything without a commit record. One part of a committed transaction is lost',
     code: [
       patch(
         participant,
@@ -181,7 +185,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant that lost its work in a crash prepares all the same',
-    source: 'a branch that is opened again under the same identifier by a request that is late',
+    source:
+      'a branch that a late request opens again under the same identifier. The transaction commits without some of its writes',
     code: [
       patch(
         participant,
@@ -195,7 +200,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant obeys an abort after it has committed',
-    source: 'a late or duplicated decision applied without looking at the state it meets',
+    source:
+      'a late or duplicated decision that is applied in any state. A committed write is rolled back',
     code: [
       patch(
         participant,
@@ -210,7 +216,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a participant in doubt advises a peer to abort',
     source:
-      'cooperative termination that answers for want of knowledge; Bernstein et al. 1987, section 7.4',
+      'cooperative termination that guesses; Bernstein et al. 1987, section 7.4. The peer loses its part of a committed transaction',
     code: [
       patch(
         participant,
@@ -225,7 +231,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant that has written votes read-only, and leaves',
-    source: 'a resource manager that decides by the statement it saw last; Mohan et al. 1986, 3',
+    source:
+      'a resource manager that only looks at the last statement; Mohan et al. 1986, section 3. The transaction commits without its writes',
     code: [
       patch(
         participant,
@@ -245,7 +252,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a reader that lost its locks in a crash votes read-only all the same',
-    source: 'nothing was written, so nothing seems to be lost: but the locks were',
+    source:
+      'read locks that a crash has released. The transaction commits on the basis of data that may have changed',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'reading'`)],
     shownBy: 1,
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReading.cfg', 'RefinesTCommit'),
@@ -253,21 +261,23 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a reader that has left takes itself for aborted when it recovers',
     source:
-      'no record, so it aborted: true of who must write one before it votes. Read-only votes and cooperative termination, each right by itself',
+      'read-only votes combined with cooperative termination. The reader advises a peer to abort a committed transaction',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'aborted'`)],
     shownBy: 1,
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReader.cfg', 'ClientTruthInv'),
   },
   {
-    name: 'the commit record does not say who has left',
-    source: 'Mohan et al. 1986, section 3: the record names those that the decision is for',
+    name: 'the commit record does not name the readers',
+    source:
+      'Mohan et al. 1986, section 3: the record names the participants that need the decision. After a restart the coordinator sends the commit to readers, and waits for their acknowledgements',
     code: [patch(coordinator, 'decideCommit', '[...decided.votes.keys()].sort()', '[]')],
     shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenNameless.cfg', 'ReadersLeaveInv'),
   },
   {
     name: 'the client confirms what it has not logged',
-    source: 'an acknowledgement sent from memory: the retry after the crash meets the presumption',
+    source:
+      'an acknowledgement sent from memory. After a crash the client asks again, and hears that its committed transaction has aborted',
     code: [patch(client, 'learnOutcome', `persist(decision),`, '')],
     shownBy: 'a participant that is asked twice votes twice',
     spec: brokenSpec('MCTwoPhaseCommitBrokenConfirm.cfg', 'ClientTruthInv'),

@@ -96,7 +96,7 @@ function ending(phases: string, { world }: FinishedRun): string | undefined {
 export const scenarios: readonly Scenario[] = [
   scenario('a commit without faults, and a question afterwards')
     .from(
-      'Mohan et al. 1986, section 3: two forced records of each who wrote, none of who only read, one to be forgotten',
+      'Mohan et al. 1986, section 3: two forced records for each writer, none for a reader, and one to forget',
     )
     .play(call('commit'))
     .settle()
@@ -156,7 +156,7 @@ export const scenarios: readonly Scenario[] = [
         : `it took ${sentIn(steps)}`,
     ),
   scenario('every copy of a message gets its answer')
-    .from('Mohan et al. 1986, section 3: nobody is told more often than he must be')
+    .from('Mohan et al. 1986, section 3: no message is sent more often than necessary')
     .play(commit)
     .play(timer('tm', 'prepare rm1'), twice('Prepare', 'tm', 'rm1'), deliver('Yes', 'rm1', 'tm'))
     .play(left, prepare('rm2'), prepare('rm3'), vote('rm2'), ask('rm2', 'tm'), vote('rm3'))
@@ -189,7 +189,9 @@ export const scenarios: readonly Scenario[] = [
     .play(deliver('Commit', 'rm1', 'rm2'))
     .check((run) => ending('committed,committed,prepared', run)),
   scenario('everybody crashes after the commit point, and acknowledgements are lost')
-    .from('Mohan et al. 1986, section 3: who recovers prepared asks, who recovers committed tells')
+    .from(
+      'Mohan et al. 1986, section 3: a node that recovers prepared inquires, and one that recovers committed announces it',
+    )
     .play(commit, rms.flatMap(prepare), rms.flatMap(vote), left, reboot('tm'), reboot('rm1'))
     .play(ask('rm1', 'tm'), deliver('Inquiry', 'rm1', 'tm'), deliver('Commit', 'tm', 'rm1'))
     .play(timer('rm1', 'ack'), { type: 'drop', message: ackOf('rm1') } as const)
@@ -207,7 +209,9 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .check((run) => answering('committed', run)),
   scenario('a forgotten commit is taken for an abort, and a participant has committed')
-    .from('Mohan et al. 1986, section 3: who asks after it was forgotten is told of an abort')
+    .from(
+      'Mohan et al. 1986, section 3: an inquiry about a forgotten transaction is answered with an abort',
+    )
     .play(commit, rms.flatMap(prepare), rms.flatMap(vote), left, ask('rm1', 'tm'))
     .play(rms.flatMap(informed), timer('tm', 'decision client'), deliver('Commit', 'tm', 'client'))
     .play(timer('client', 'ack'), deliver('Ack', 'client', 'tm'), timer('tm', 'forget'))

@@ -22,6 +22,12 @@ const deadlineTicks = 40;
 /** Four messages in a row, and the client's pause. */
 const transactionTicks = 4 + 2;
 
+/** Four messages for each participant and three for the client. Every fifth transaction may be refused. */
+const messagesPerCommit = ({ writers, readers }: Record<'writers' | 'readers', number>): number =>
+  1.25 * (4 * (writers + readers) + 3);
+/** A message is only its type, two names and the number of its instance. */
+const messageBytes = 50;
+
 const servers = ({ coordinator, participants }: Transaction) => [coordinator, ...participants];
 
 export const soak = defineSoak({
@@ -63,11 +69,11 @@ export const soak = defineSoak({
     starvationTicks: oneClientCommits,
     errorRate: readsAreNoService,
     errorRateWithFault: readsAreNoService,
-    // Four messages for each participant and three for the client. Every fifth transaction may be refused.
-    messagesPerOperation: ({ writers, readers }) => 1.25 * (4 * (writers + readers) + 3) + 1,
+    messagesPerOperation: (setting) => messagesPerCommit(setting) + 1,
     // Under 5 % loss, retransmissions cost far less than a second run of the protocol.
-    messagesPerOperationWithFault: ({ writers, readers }) =>
-      2 * 1.25 * (4 * (writers + readers) + 3),
+    messagesPerOperationWithFault: (setting) => 2 * messagesPerCommit(setting),
+    bytesPerOperation: (setting) => (messagesPerCommit(setting) + 1) * messageBytes,
+    bytesPerOperationWithFault: (setting) => 2 * messagesPerCommit(setting) * messageBytes,
     // Each node repeats one message and may get an answer, for the open transaction and for the one before it.
     messagesPerTickInOutage: ({ writers, readers }) => (4 * (writers + readers + 1)) / resendTicks,
     messagesPerTickAtRest: 0,

@@ -9,12 +9,12 @@
 (*                                                                         *)
 (* Ballot 0 of a participant's instance is its own: it has no first phase, *)
 (* and the vote is the proposal.  Higher ballots belong to leaders.  One   *)
-(* who finds that nothing can have been chosen proposes "aborted".         *)
+(* that finds that nothing can have been chosen proposes "aborted".        *)
 (*                                                                         *)
 (* `messages' holds every message ever sent, so that loss, duplication and *)
 (* reordering need no actions.  What an acceptor promised and accepted,    *)
 (* and whether a participant is prepared, is durable before it is said: a  *)
-(* crash and recovery is a pause, and whoever never comes back is one who  *)
+(* crash and recovery is a pause, and a node that never comes back simply  *)
 (* takes no more steps.                                                    *)
 (*                                                                         *)
 (* Not modelled: who leads and how one is elected (any ballot can begin at *)
@@ -25,7 +25,7 @@ EXTENDS Integers, FiniteSets
 
 CONSTANTS
     RM,            \* the participants ("resource managers")
-    Acceptor,      \* who remembers the votes; a majority survives
+    Acceptor,      \* they store the votes; a majority survives
     MaxBallot,     \* the ballots are 0..MaxBallot
     Doubted        \* whose votes are waited for in vain: RM, but for bounds
 
@@ -138,7 +138,7 @@ Accept(acc, rm, ballot, vote) ==
 (***************************************************************************)
 (* The leaders.  A ballot has one, which has no state but its messages.    *)
 (***************************************************************************)
-\* Phase 1a: somebody has waited long enough for the vote of rm.
+\* Phase 1a: a leader has timed out waiting for the vote of rm.
 BeginBallot(ballot, rm) ==
     /\ rm \in Doubted
     /\ [type |-> "Phase1a", rm |-> rm, ballot |-> ballot] \notin messages

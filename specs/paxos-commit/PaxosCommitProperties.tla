@@ -1,8 +1,8 @@
 ----------------------- MODULE PaxosCommitProperties -----------------------
 (***************************************************************************)
 (* What Paxos Commit promises: all that TCommit does, and that it does not *)
-(* block, whoever of its parties is gone for ever, as long as a majority   *)
-(* of the acceptors and somebody who leads are there.                      *)
+(* block, whichever nodes are down for ever, as long as a majority         *)
+(* of the acceptors and one leader are up.                                 *)
 (***************************************************************************)
 EXTENDS PaxosCommit
 
@@ -22,7 +22,7 @@ OneVoteInv == \A rm \in RM : ~(Chosen(rm, "prepared") /\ Chosen(rm, "aborted"))
 VoteTruthInv ==
     \A rm \in RM : Chosen(rm, "prepared") => phase[rm] # "working"
 
-\* Who aborts has a reason: somebody has refused, or was waited for in vain.
+\* A transaction aborts only if a participant has refused, or has timed out.
 NontrivialInv ==
     [type |-> "Abort"] \in messages
         => \E rm \in RM :
@@ -63,7 +63,7 @@ Fairness ==
 
 FairSpec == Spec /\ Fairness
 
-\* Every participant that is up decides, whoever else is gone.
+\* Every participant that is up decides, whichever others are down.
 EventuallyDecidedProp ==
     \A rm \in RM \ Gone : <>(phase[rm] \in {"committed", "aborted"})
 

@@ -82,7 +82,7 @@ PrepareUnlogged(rm) ==
     /\ Enter(rm, "prepared")
     /\ UNCHANGED <<votes, acks, log>>
 
-\* Runs out of patience in doubt, as it may before.
+\* Times out in doubt, as it may before.
 RefuseInDoubt(rm) ==
     /\ phase[rm] \in {"working", "prepared"}
     /\ Enter(rm, "aborted")
@@ -140,7 +140,7 @@ RecoverReaderAborting(node) ==
     /\ Enter(node, IF node \in Reader THEN "aborted" ELSE Recovered(node))
     /\ UNCHANGED <<votes, acks, log>>
 
-\* The commit record does not say who has left.
+\* The commit record does not name the readers.
 CrashNameless(node) ==
     /\ node \in Fallible
     /\ phase[node] # "down"

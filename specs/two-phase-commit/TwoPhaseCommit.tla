@@ -30,7 +30,7 @@ CONSTANTS
     MaxCrash       \* how many crashes there can be, all nodes together
 
 Node == RM \cup {TM, Client}
-Party == RM \cup {Client}             \* who must learn the decision
+Party == RM \cup {Client}             \* they must learn the decision
 Decision == {"committed", "aborted"}
 
 ASSUME TM \notin RM /\ Client \notin RM \cup {TM} /\ Reader \subseteq RM
@@ -218,7 +218,7 @@ VoteYes(rm) ==
     /\ phase[rm] = "prepared"
     /\ Send("Yes", rm, TM)
 
-\* Who only read has nothing to undo or to redo: it votes and is gone.
+\* A reader has nothing to undo or to redo: it votes and is gone.
 Leave(rm) ==
     /\ phase[rm] = "reading"
     /\ Sent("Prepare", TM, rm)

@@ -50,7 +50,7 @@ WriteAheadInv ==
         /\ Sent("Commit", TM, party) => HasWritten(TM, "committed")
         /\ Sent("Ack", party, TM) => HasWritten(party, "committed")
 
-\* Who only read writes nothing, and there is no second phase for it: it is
+\* A reader writes nothing, and there is no second phase for it: it is
 \* told of no commit.
 ReadersLeaveInv ==
     \A rm \in Reader :
@@ -67,7 +67,7 @@ NoUnilateralProp ==
 (***************************************************************************)
 (* Liveness.  Every step but sending the same again brings the run nearer  *)
 (* to its end, so it is enough that no node rests while it can do          *)
-(* something.  To give up is such a thing, too: patience is finite.        *)
+(* something.  To give up is such a thing, too: timeouts are finite.       *)
 (* Nothing is assumed of the client's asking, nor of crashes.              *)
 (***************************************************************************)
 NodeFairness ==

@@ -1,4 +1,4 @@
-/** The object that judges what clients of a transaction saw: it must refuse what two-phase commit promises away. */
+/** The object that checks what clients of a transaction saw: it must refuse what two-phase commit rules out. */
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';

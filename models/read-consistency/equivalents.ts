@@ -1,11 +1,8 @@
 /** Automatic mutants that are not bugs, with the reason. The keys are those of `mutants --automatic`. */
 
-const time = 'how long a node waits is a matter of configuration';
-
 export const equivalents: Readonly<Record<string, string>> = {
   'reading.ts askBound: 1 => 2': 'requests are compared by their numbers, which may have gaps',
   'reading.ts askReadIndex: 1 => 2': 'requests are compared by their ids, which may have gaps',
-  'message.ts promiseTicks: 1 => 2': time,
   'read-consistency.ts readConsistency: ...replicas, ...clients => ...clients, ...replicas':
     'no node depends on the order in which nodes are listed',
   "client.ts followerLevels: 'session', 'any' => 'any', 'session'": 'a list that is only searched',

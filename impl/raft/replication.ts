@@ -140,7 +140,12 @@ export function handleAppendEntriesRequest(
   const { currentTerm } = server;
   if (term === currentTerm && server.role === 'Leader') return undefined;
   if (term < currentTerm) {
-    const refusal = respond(server, message, { term: currentTerm, success: false });
+    // Rounds restart in each term. If the sender leads again, the old round must not confirm its new reads.
+    const refusal = respond(
+      server,
+      { ...message, round: 0 },
+      { term: currentTerm, success: false },
+    );
     return { state: server, effects: [refusal] };
   }
   const following = follow(server, { term, votedFor: voteIn(server, term), leader: source });

@@ -112,6 +112,19 @@ function changesNoCount(server: Server, message: Response): boolean {
   );
 }
 
+/** The peer, in the leader's term, refuses a request that the leader sent in an earlier term and in the same round. */
+function confirmsNothing(leader: Server, peer: string): boolean {
+  const { self: source, currentTerm, round } = leader;
+  const empty = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  const old = { ...empty, source, dest: peer, term: currentTerm - 1, round };
+  const follower: Server = { ...leader, self: peer, role: 'Follower' };
+  const step = handleAppendEntriesRequest(follower, {
+    message: { type: 'AppendEntriesRequest', ...old },
+  });
+  const refusals = step === undefined ? [] : sent(step, 'AppendEntriesResponse');
+  return refusals.every((refusal) => changesNoCount(leader, refusal));
+}
+
 function answersChunk(server: Server, message: MessageOf<'SnapshotChunk'>): boolean {
   const step = receiveChunk(server, message);
   const [answer] = step === undefined ? [] : sent(step, 'SnapshotChunkResponse');
@@ -190,5 +203,14 @@ export const lateMessages = [
       const message = received(step, 'AppendEntriesResponse') as Response;
       return firstProblem(lateResponses(server, message), (late) => changesNoCount(server, late));
     },
+  ),
+  stepProperty<Node>(
+    'the refusal of a request from an earlier term confirms no read',
+    ({ before, after }) => leads(after) && after.server.reads.length > before.server.reads.length,
+    ({ node, after: { server } }) =>
+      firstProblem(
+        server.servers.filter((name) => name !== node),
+        (peer) => confirmsNothing(server, peer),
+      ),
   ),
 ];

@@ -271,4 +271,11 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'soak',
   },
+  {
+    name: 'the refusal of an earlier term echoes its round',
+    source:
+      'Ongaro 2014, section 6.4: a leader that was elected again takes it for a confirmation, and serves a stale read',
+    code: [patch(replication, 'handleAppendEntriesRequest', '{ ...message, round: 0 }', 'message')],
+    shownBy: 'several reads are confirmed by one round',
+  },
 ];

@@ -55,7 +55,7 @@ export const twoTerms: RefineScopeDefinition = {
     HandleRequestVoteRequest: { edges: 154, why: needsCopy },
     HandleRequestVoteResponse: { edges: 2, why: needsCopy },
     HandleTimeoutNowRequest: { edges: 3, why: needsCopy },
-    HandleAppendEntriesRequest: { edges: 182, why: needsCopy },
+    HandleAppendEntriesRequest: { edges: 170, why: needsCopy },
     HandleAppendEntriesResponse: { edges: 2, why: needsCopy },
   },
 };

@@ -106,10 +106,12 @@ AppendEntriesResponse(s, m, term, success, matched, hint) ==
    matchIndex |-> matched, hintIndex |-> hint,
    hintTerm |-> IF hint = 0 THEN 0 ELSE TermAt(s, hint), round |-> m.round]
 
-\* The sender's term is over.
+\* The sender's term is over. It may lead again by now, with new rounds, so
+\* the refusal must not carry the old round.
 RefuseAppendEntries(s, m) ==
   /\ m.term < currentTerm[s]
-  /\ Send(AppendEntriesResponse(s, m, currentTerm[s], FALSE, 0, 0))
+  /\ Send(AppendEntriesResponse(s, [m EXCEPT !.round = 0], currentTerm[s],
+                                FALSE, 0, 0))
   /\ UNCHANGED <<electionVars, leaderVars, logVars>>
 
 AcceptAppendEntries(s, m) ==

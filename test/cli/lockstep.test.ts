@@ -64,7 +64,11 @@ test('--help groups the commands by task, with an example for each group', async
     ([, title, example, rows = '']) => [title, example, rows.match(/(?<=^ {2})\S+/gm)?.join(' ')],
   );
   expect(groups).toEqual([
-    ['Verify a protocol', 'verify', 'list verify replay refine drive validate soak mutants new'],
+    [
+      'Verify a protocol',
+      'verify',
+      'list verify replay refine drive validate soak mutants analyze new',
+    ],
     ['Check a TLA+ specification', 'check', 'check tlc translate repl'],
     ['Check a history', 'judge', 'judge'],
     ['Run a cluster', 'run', 'run call test-drive'],

@@ -68,12 +68,17 @@ function availabilityLines({ outages, singlePoints }: Availability): Lines {
       ),
     ),
   ];
+  const undecided = outages
+    .filter(({ operations }) => Object.values(operations).includes('not tried'))
+    .map(({ node }) => node)
+    .filter((node) => !singlePoints.includes(node));
   const columns = [{ title: 'node' }, { title: 'throughput', align: 'right' as const }];
   return services.length === 0
     ? ['nothing succeeds even without an outage, so there is nothing to compare']
     : [
         table([...columns, ...services.map((title) => ({ title }))], outages.map(row)),
         `single points of failure: ${listed(singlePoints)}`,
+        ...(undecided.length > 0 ? [`undecided, for lack of calls: ${listed(undecided)}`] : []),
       ];
 }
 

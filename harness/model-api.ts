@@ -43,6 +43,7 @@ export {
   type RunScopeDefinition,
   type ScopeDefinition,
 } from './conformance/define-model.ts';
+export type { Cell, Chart, Lesson, Widget } from './conformance/lesson.ts';
 export {
   type Expectation,
   type FurtherMapping,
@@ -221,3 +222,4 @@ export { notBefore, within } from './conformance/timed/bounds.ts';
 export type { ClockScope } from './conformance/timed/clock-scope.ts';
 export type { TimedProperty, TimedStep } from './conformance/timed/timed-property.ts';
 export { timeOf } from './simulation/clock.ts';
+export { type TimedEvent, type TimedRun, timedRun } from './simulation/timed-run.ts';

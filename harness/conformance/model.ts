@@ -8,6 +8,7 @@ import type { Fault, FaultScope } from '../simulation/fault.ts';
 import type { World, WorldOptions } from '../simulation/world.ts';
 import type { CompactionRule } from './compaction.ts';
 import type { Condition, FinishedRun } from './condition.ts';
+import type { Lesson } from './lesson.ts';
 import type { Mapping } from './mapping/mapping.ts';
 import type { Mutant } from './mutants/mutant.ts';
 import type { NodeInvariant } from './node-invariant.ts';
@@ -228,6 +229,8 @@ export interface Model {
    * given, even empty, `verify` tries a sample of automatic mutants.
    */
   readonly equivalents?: Readonly<Record<string, string>>;
+  /** A picture of the state, and charts, for the study site. */
+  readonly lesson?: Lesson;
 }
 
 /**

@@ -38,6 +38,7 @@ export interface TimedOperation {
   readonly outcome?: Outcome;
 }
 
+/** The result of `timedRun`: the clients' operations, every step, and the final world. */
 export interface TimedRun {
   readonly operations: readonly TimedOperation[];
   readonly steps: readonly TimedStep[];
@@ -55,7 +56,12 @@ export interface TimedStep {
 
 const connection: LinkAssumption = { order: 'fifo', lossy: true, duplicating: false };
 
-/** Throws RangeError for a time that is not a whole number, and Error if one of `events` is not enabled at its time. */
+/**
+ * Runs a protocol on one exact clock. Throws RangeError for a time that is not a whole number, and Error if one of
+ * `events` is not enabled at its time.
+ *
+ * @example timedRun(protocol, { until: 100, events: [{ at: 5, event: { type: 'call', operation } }] }).operations
+ */
 export function timedRun(protocol: Protocol, options: TimedOptions): TimedRun {
   const { link = () => connection } = options;
   const run = new Run(createWorld(protocol, { link }), options);

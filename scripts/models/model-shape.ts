@@ -39,6 +39,7 @@ const modelShape = {
   'mappings?': 'list',
   'invariants?': 'list',
   'stepProperties?': 'list',
+  'lesson?': { 'picture?': 'function', 'charts?': 'list' },
   'compaction?': { normalise: 'function', why: 'text' },
   'fairness?': { 'waived?': {} },
   replay: {

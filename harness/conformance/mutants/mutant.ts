@@ -18,6 +18,8 @@ export interface Mutant {
   readonly name: string;
   /** Where the bug is described: a paper, an issue, an incident. */
   readonly source: string;
+  /** One sentence on what a client loses. The study site shows it. */
+  readonly harm?: string;
   readonly code?: readonly CodePatch[];
   /**
    * A hint that speeds up the search: the name of a scenario that exposes the bug, the number of a history of the default

@@ -1,0 +1,35 @@
+/** What the study site takes from each model: its picture, its charts, and the runs that the README's diagrams name. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { bind } from '../../harness/conformance/mapping/session.ts';
+import { scenarioRuns } from '../../harness/conformance/replay/play-scenario.ts';
+import { checksOf } from '../../harness/conformance/replay/run.ts';
+import { loadFor } from '../../harness/home.ts';
+import { createWorld } from '../../harness/simulation/start.ts';
+import { locateModel } from '../../scripts/models/located-model.ts';
+import { isWhole } from '../effort.ts';
+import { selectedProtocols } from '../selected-protocols.ts';
+
+describe.runIf(isWhole).each(selectedProtocols)('%s', (name) => {
+  test('its picture draws the worlds of its scenarios and scopes, and changes', async (context) => {
+    const model = await locateModel(name);
+    const { picture } = model.lesson ?? {};
+    if (picture === undefined) return context.skip();
+    const spec = await loadFor(model.home, model.replay.config);
+    const runs = scenarioRuns(bind(spec, model.mapping, model.replay), checksOf(model), model);
+    const worlds = [...runs].flatMap(({ steps }) => steps.map(({ after }) => after));
+    worlds.push(createWorld(model.refine.protocol, model.refine.options));
+    const drawn = new Set(worlds.map((world) => JSON.stringify(picture(world))));
+    expect(drawn.size).toBeGreaterThan(3);
+    expect([...drawn].filter((text) => /undefined|NaN|\[object /.test(text))).toEqual([]);
+  });
+
+  test('the comments in its README name scenarios, mutants and charts that exist', async () => {
+    const { scenarios = [], mutants, lesson } = await locateModel(name);
+    const known = { scenario: scenarios, bug: mutants, chart: lesson?.charts ?? [] };
+    const text = readFileSync(`specs/${name}/README.md`, 'utf8');
+    for (const [, kind, wanted] of text.matchAll(/<!-- (scenario|bug|chart): (.*?) -->/g)) {
+      expect(known[kind as keyof typeof known].map((each) => each.name)).toContain(wanted);
+    }
+  });
+});

@@ -1,6 +1,6 @@
 /**
- * The breaker as a process beside the callers, such as a sidecar proxy. It never repeats a call, and nothing that it knows is
- * durable: after a crash all circuits are closed, and it learns again which shards are sick.
+ * The breaker as a proxy between callers and the service, such as a sidecar. It never retries a call. It has no durable state, so
+ * after a crash all circuits are closed.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -19,7 +19,7 @@ import type { BreakerEffect, Caller, Ending, Message, MessageOf, Setting } from 
 
 export interface Breaker {
   readonly circuits: Circuits;
-  /** The calls under way, late ones too: somebody waits for each. */
+  /** The calls in flight, including those of earlier epochs. */
   readonly calls: ReadonlyMap<string, Caller & { readonly ticket: Ticket }>;
 }
 
@@ -44,7 +44,7 @@ export function begin(state: Breaker, message: MessageOf<'Ask'>, setting: Settin
   };
 }
 
-/** What does not begin is rejected, at once and without a word to the service.
+/** Fails fast: the service never sees the call.
  *  @spec CircuitBreaker!Reject */
 export function reject(state: Breaker, message: MessageOf<'Ask'>, setting: Setting): BreakerStep {
   const { circuits } = admit(state.circuits, message.shard);
@@ -56,21 +56,24 @@ export function reject(state: Breaker, message: MessageOf<'Ask'>, setting: Setti
 }
 
 /** @spec CircuitBreaker!Result */
-export function result(state: Breaker, message: MessageOf<'Result'>, setting: Setting) {
+export function result(
+  state: Breaker,
+  message: MessageOf<'Result'>,
+  setting: Setting,
+): BreakerStep {
   const id = idOf(message);
   const step = end(state, id, message.reply, setting);
   if (step === undefined) return undefined;
-  const noTimer: BreakerEffect = cancelTimer(`slow ${id}`);
-  return { ...step, effects: [noTimer, ...step.effects] };
+  return { ...step, effects: [cancelTimer(`slow ${id}`), ...step.effects] };
 }
 
-/** Slow is failed. An answer that comes after this finds no call, so it is not counted once more.
+/** A timeout counts as a failure. A later result finds no call, so it is not counted again.
  *  @spec CircuitBreaker!Timeout */
 export function timeout(state: Breaker, id: string, setting: Setting): BreakerStep {
   return end(state, id, { type: 'slow' }, setting);
 }
 
-/** The caller is told in any case. Whether it counts, its ticket says. */
+/** The caller always gets the result. The ticket decides whether the circuit counts it. */
 function end(state: Breaker, id: string, ending: Ending, setting: Setting): BreakerStep {
   const call = state.calls.get(id);
   if (call === undefined) return undefined;
@@ -97,19 +100,14 @@ export function coolDown(state: Breaker, shard: string): BreakerStep {
 
 export type BreakerProgram = Program<Breaker, Message, never, never, never, BreakerEffect>;
 
-/** `circuits`: those of a breaker that has just started. */
+/** `circuits` is the initial, empty table. */
 export function breakerProgram(setting: Setting, circuits: Circuits): BreakerProgram {
   return {
     start: () => ({ state: { circuits, calls: new Map() }, effects: [] }),
     receive(state, message) {
-      switch (message.type) {
-        case 'Ask':
-          return begin(state, message, setting) ?? reject(state, message, setting);
-        case 'Result':
-          return result(state, message, setting);
-        default:
-          return undefined;
-      }
+      if (message.type === 'Ask')
+        return begin(state, message, setting) ?? reject(state, message, setting);
+      return message.type === 'Result' ? result(state, message, setting) : undefined;
     },
     timeout(state, timer) {
       const [what, subject] = timerParts(timer);

@@ -1,4 +1,4 @@
-/** Callers, a circuit breaker, and a service with shards that fail one by one, configured. */
+/** The protocol: callers, a circuit breaker, and a service whose shards fail independently. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -12,7 +12,7 @@ import { circuitBreakerShapes } from './shapes.ts';
 
 export type CircuitBreakerProgram = BreakerProgram | ServiceProgram | ClientProgram;
 
-/** Throws RangeError where the limits make no sense. */
+/** Throws RangeError for invalid limits. */
 export function circuitBreaker(
   setting: Setting,
   clients: readonly NodeId[],

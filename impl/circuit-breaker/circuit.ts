@@ -1,40 +1,39 @@
 /**
- * One circuit: does it let a call through, and what does the end of a call make of it? A mode begins with nothing, so calls from
- * before must not be counted: circuits.ts sees to that.
+ * The state machine of one circuit: closed, open or half-open. Every transition resets the counters, so results of earlier calls
+ * must not be counted. circuits.ts filters them out.
  */
 
 export interface Circuit {
   readonly mode: 'closed' | 'open' | 'half-open';
-  /** How many calls ago each recent failure was. Successes need no place: they only make failures older. */
+  /** The sliding window: for each failure in it, the number of results since then. Successes need no entry. */
   readonly failures: readonly number[];
-  /** Half-open: how many probes were let through, and how many of them have succeeded. */
-  readonly begun: number;
-  readonly passed: number;
+  /** The probes that were admitted in this half-open state. */
+  readonly probesStarted: number;
+  readonly probesPassed: number;
 }
 
-/** When a circuit opens and closes. */
 export interface Thresholds {
-  /** Of so many calls a circuit remembers how they ended. */
+  /** The size of the sliding window, in calls. */
   readonly window: number;
-  /** So many failures among them open it. */
+  /** The number of failures in the window that opens the circuit. */
   readonly threshold: number;
-  /** So many successes in a row close it again. */
+  /** The number of probes that a half-open circuit admits. It closes when all have succeeded. */
   readonly probes: number;
 }
 
 export function fresh(mode: Circuit['mode']): Circuit {
-  return { mode, failures: [], begun: 0, passed: 0 };
+  return { mode, failures: [], probesStarted: 0, probesPassed: 0 };
 }
 
-/** Undefined: the call is rejected. A probe takes its place when it begins, however many callers there are. */
-export function letThrough(circuit: Circuit, { probes }: Thresholds): Circuit | undefined {
-  const { mode, begun } = circuit;
+/** The circuit after admitting a call, or undefined if it rejects the call. A probe is counted when it starts. */
+export function tryAcquire(circuit: Circuit, { probes }: Thresholds): Circuit | undefined {
+  const { mode, probesStarted } = circuit;
   if (mode === 'closed') return circuit;
-  if (mode === 'open' || begun === probes) return undefined;
-  return { ...circuit, begun: begun + 1 };
+  if (mode === 'open' || probesStarted === probes) return undefined;
+  return { ...circuit, probesStarted: probesStarted + 1 };
 }
 
-/** A call that began in this mode has ended. */
+/** Records the result of a call that started in the current state. */
 export function count(circuit: Circuit, ok: boolean, limits: Thresholds): Circuit {
   return circuit.mode === 'closed'
     ? countClosed(circuit, ok, limits)
@@ -49,6 +48,6 @@ function countClosed(circuit: Circuit, ok: boolean, { window, threshold }: Thres
 
 function countProbe(circuit: Circuit, ok: boolean, { probes }: Thresholds): Circuit {
   if (!ok) return fresh('open');
-  const passed = circuit.passed + 1;
-  return passed === probes ? fresh('closed') : { ...circuit, passed };
+  const probesPassed = circuit.probesPassed + 1;
+  return probesPassed === probes ? fresh('closed') : { ...circuit, probesPassed };
 }

@@ -1,24 +1,32 @@
 /**
- * The circuits of all shards: a breaker without network, clock or threads, for any service to put around its calls. Ask `admit`
- * before a call, and `report` with its ticket how it ended; too slow is failed. When a circuit has opened, wait, and call
- * `coolDown`.
+ * The circuits of all shards, in an LRU table. This is a breaker without network or clock, for use as a library: call `admit` before
+ * a call and `report` after it, and `coolDown` some time after a circuit has opened. Each takes O(log n) for n shards.
  *
- * Each change of a circuit begins an epoch, and a ticket names the epoch of its call. So late answers are known, also to a circuit
- * that was forgotten in between.
+ * Every transition starts an epoch, and a ticket carries the epoch of its call. That identifies late results, even if the circuit
+ * was evicted in between.
  */
-import { type Circuit, count, fresh, letThrough, type Thresholds } from './circuit.ts';
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
+import { type Circuit, count, fresh, type Thresholds, tryAcquire } from './circuit.ts';
 
 export interface Limits extends Thresholds {
-  /** So many shards are remembered: those that were called last. */
+  /** The capacity of the table. The least recently called shard is evicted. */
   readonly shardsMax: number;
+}
+
+interface Entry extends Circuit {
+  readonly epoch: number;
+  /** The sequence number of the last call to the shard. */
+  readonly usedAt: number;
 }
 
 export interface Circuits {
   readonly limits: Limits;
-  /** How many calls were asked for. An epoch has the number of calls before it, so it differs from those that have tickets. */
-  readonly asked: number;
-  /** By shard, the least recently called first. The others are closed, and have no past. */
-  readonly known: ReadonlyMap<string, Circuit & { readonly epoch: number }>;
+  /** The sequence number of the next call. A new epoch takes this number, so no existing ticket has it. */
+  readonly sequence: number;
+  /** A shard without an entry has a closed circuit. */
+  readonly known: ReadonlyMap<string, Entry>;
+  /** The shards of `known` by `usedAt`, the least recently called first. */
+  readonly byUse: ReadonlyMap<number, string>;
 }
 
 export interface Ticket {
@@ -26,55 +34,72 @@ export interface Ticket {
   readonly epoch: number;
 }
 
-/** Throws RangeError where a circuit could never open, or never close. */
+interface Admission {
+  readonly circuits: Circuits;
+  /** Absent if the call is rejected. */
+  readonly ticket?: Ticket;
+  /** The shard that was evicted. Its cool-down timer must be cancelled. */
+  readonly forgotten?: string;
+}
+
+/** Throws RangeError for limits with which a circuit could never open, or never close. */
 export function noCircuits(limits: Limits): Circuits {
   const { window, threshold, probes, shardsMax } = limits;
   if (![window, threshold, probes, shardsMax].every((one) => Number.isInteger(one) && one > 0))
-    throw new RangeError('window, threshold, probes and shardsMax must be whole numbers from 1 on');
+    throw new RangeError('window, threshold, probes and shardsMax must be positive integers');
   if (threshold > window) throw new RangeError('threshold must not be larger than window');
-  return { limits, asked: 0, known: new Map() };
+  return { limits, sequence: 0, known: new Map(), byUse: new Map() };
 }
 
 export function modeOf({ known }: Circuits, shard: string): Circuit['mode'] {
   return known.get(shard)?.mode ?? 'closed';
 }
 
-/** Without a ticket the call is rejected. That is a use as well: else a sick shard that everybody calls would be forgotten. */
-export function admit(
-  circuits: Circuits,
-  shard: string,
-): { readonly circuits: Circuits; readonly ticket?: Ticket; readonly forgotten?: string } {
-  const { limits, asked } = circuits;
-  const known = new Map(circuits.known);
-  const circuit = known.get(shard) ?? { ...fresh('closed'), epoch: asked };
-  known.delete(shard);
-  const [forgotten] = known.size === limits.shardsMax ? known.keys() : [];
-  if (forgotten !== undefined) known.delete(forgotten);
-  const { epoch } = circuit;
-  const after = letThrough(circuit, limits);
-  known.set(shard, { ...(after ?? circuit), epoch });
+/** A rejected call counts as a use too. Otherwise the open circuit of a popular shard would be evicted first. */
+export function admit(before: Circuits, shard: string): Admission {
+  const { limits, sequence } = before;
+  const old = before.known.get(shard);
+  const isFull = old === undefined && before.known.size === limits.shardsMax;
+  const [forgotten] = isFull ? before.byUse.values() : [];
+  const { known, byUse } = remove(before, forgotten ?? shard);
+  const circuit = old ?? fresh('closed');
+  const epoch = old?.epoch ?? sequence;
+  const admitted = tryAcquire(circuit, limits);
   return {
-    circuits: { limits, asked: asked + 1, known },
-    ...(after && { ticket: { shard, epoch } }),
+    circuits: {
+      limits,
+      sequence: sequence + 1,
+      known: withEntry(known, shard, { ...(admitted ?? circuit), epoch, usedAt: sequence }),
+      byUse: withEntry(byUse, sequence, shard),
+    },
+    ...(admitted && { ticket: { shard, epoch } }),
     ...(forgotten !== undefined && { forgotten }),
   };
 }
 
-/** A late answer says how the shard was, and not how it is: it changes nothing. */
+function remove(circuits: Circuits, shard: string): Circuits {
+  const { known, byUse } = circuits;
+  const entry = known.get(shard);
+  if (entry === undefined) return circuits;
+  return { ...circuits, known: without(known, shard), byUse: without(byUse, entry.usedAt) };
+}
+
+/** Records a call's result. A result from an earlier epoch describes the past, and is ignored. */
 export function report(circuits: Circuits, { shard, epoch }: Ticket, ok: boolean): Circuits {
   const circuit = circuits.known.get(shard);
   if (circuit?.epoch !== epoch) return circuits;
-  return put(circuits, shard, count(circuit, ok, circuits.limits));
+  return update(circuits, shard, count(circuit, ok, circuits.limits));
 }
 
-/** The circuit has been open for long enough, and lets probes through. Undefined: it is not open. */
+/** Makes an open circuit half-open. Returns undefined if it is not open. */
 export function coolDown(circuits: Circuits, shard: string): Circuits | undefined {
   if (modeOf(circuits, shard) !== 'open') return undefined;
-  return put(circuits, shard, fresh('half-open'));
+  return update(circuits, shard, fresh('half-open'));
 }
 
-function put(circuits: Circuits, shard: string, circuit: Circuit): Circuits {
-  const before = circuits.known.get(shard);
-  const epoch = before?.mode === circuit.mode ? before.epoch : circuits.asked;
-  return { ...circuits, known: new Map(circuits.known).set(shard, { ...circuit, epoch }) };
+function update(circuits: Circuits, shard: string, circuit: Circuit): Circuits {
+  const before = circuits.known.get(shard) as Entry;
+  const epoch = before.mode === circuit.mode ? before.epoch : circuits.sequence;
+  const known = withEntry(circuits.known, shard, { ...circuit, epoch, usedAt: before.usedAt });
+  return { ...circuits, known };
 }

@@ -1,6 +1,6 @@
 /**
- * What callers, breaker and service say to each other. A call is known by its caller and a number that no other call of that
- * caller has, so an answer that comes late, or twice, fits nothing else.
+ * The messages and options of the circuit breaker. A call is identified by its caller and a request number that the caller never
+ * reuses, so a late or duplicated reply matches no other call.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -8,9 +8,9 @@ import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { Limits } from './circuits.ts';
 
 export interface Operation {
-  /** Whatever fails as one: a partition, a host, a tenant. Any text. */
+  /** The unit of failure, such as a partition, a host or a tenant. Any text. */
   readonly shard: string;
-  /** What is asked of it; the breaker does not read it. */
+  /** The payload. The breaker does not read it. */
   readonly body: string;
 }
 
@@ -19,14 +19,14 @@ export interface Caller {
   readonly number: number;
 }
 
-/** What the shard has said. After `failed` it may have done the work all the same. */
+/** A shard's reply. After `failed`, the call may still have had an effect. */
 export type Reply = { readonly type: 'ok'; readonly body: string } | { readonly type: 'failed' };
 
-/** `slow`: nothing was heard in time. `rejected`: the service has not heard of the call, and never will. */
+/** `slow`: the call timed out. `rejected`: the call was never sent to the service. */
 export type Ending = Reply | { readonly type: 'slow' | 'rejected' };
 
 export type Message =
-  /** From a caller to the breaker, on a connection: it arrives once, or not at all. */
+  /** From a caller to the breaker, on a connection, so it arrives at most once. */
   | (Envelope & Operation & { readonly type: 'Ask'; readonly number: number })
   | (Envelope & { readonly type: 'Answer'; readonly number: number; readonly ending: Ending })
   /** Between the breaker and the service. */
@@ -36,15 +36,15 @@ export type Message =
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 export type BreakerEffect = Effect<Message, BlockTaken, string>;
 
-/** Neither the callers nor the shards are named: the breaker learns of them from the calls. */
+/** Callers and shards are not configured. The breaker learns them from the calls. */
 export interface Setting {
   readonly breaker: NodeId;
   readonly service: NodeId;
   readonly limits: Limits;
-  /** A call without an answer after this time is slow, ... */
+  /** The breaker's timeout for a call. */
   readonly slowTicks: number;
-  /** ... and this long an open circuit lets nobody through. */
+  /** How long a circuit stays open. */
   readonly coolDownTicks: number;
-  /** How long callers wait for the breaker, which may have died; longer than for a slow call. Absent: for ever. */
+  /** The callers' timeout, in case the breaker crashes. It should exceed `slowTicks`. Default: none. */
   readonly patienceTicks?: number;
 }

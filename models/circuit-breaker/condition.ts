@@ -1,12 +1,12 @@
 /**
- * What callers rely on. A caller that gets `ok` has the answer to their own call. A call that was rejected has not been served, and there
- * was a reason: calls to the same shard had failed. The condition never looks into the breaker.
+ * The condition that callers rely on. `ok` carries the reply to the caller's own call. A rejected call never reached the service,
+ * and enough calls to the same shard had failed before. The condition does not read the breaker's state.
  */
 import type { Condition, ConditionVerdict, RecordedOperation, World } from 'lockstep/model';
 import type { Operation } from '../../impl/circuit-breaker/message.ts';
-import { sceneOf, sent } from './scene.ts';
+import { everSent, setupOf } from './scopes.ts';
 
-export const honestBreaker: Condition = {
+export const accurateResults: Condition = {
   name: 'accurate, with rejections only after failures',
   judge({ world }) {
     for (const entry of world.history) {
@@ -20,15 +20,15 @@ export const honestBreaker: Condition = {
 function judgeEntry(world: World, entry: RecordedOperation): ConditionVerdict | undefined {
   const { shard, body } = entry.operation as Operation;
   if (entry.outcome?.type === 'ok' && entry.outcome.output !== body)
-    return violation('everybody gets their own answer', `${body} was told ${entry.outcome.output}`);
+    return violation('each caller gets its own reply', `${body} returned ${entry.outcome.output}`);
   if (entry.outcome?.type !== 'fail') return undefined;
-  if (sent(world, 'Request').some((request) => request.body === body))
+  if (everSent(world, 'Request').some((request) => request.body === body))
     return violation('rejected means not served', `${body} was rejected, and sent to the service`);
-  const { threshold } = sceneOf(world).limits;
+  const { threshold } = setupOf(world).limits;
   const failed = world.history.filter((other) => mayHaveFailed(other, entry)).length;
   if (failed >= threshold) return undefined;
   const words = `${body} to ${shard} was rejected after ${failed} failures there, not ${threshold}`;
-  return violation('no shard is cut off for another', words);
+  return violation('a rejection follows failures of the same shard', words);
 }
 
 function violation(broken: string, words: string): ConditionVerdict {

@@ -1,12 +1,12 @@
 /**
- * Where the world of impl/circuit-breaker and specs/circuit-breaker/CircuitBreaker.tla meet: the memory of the breaker, and what was
- * sent. The specification knows the first call of Alice as `alice 1`.
+ * The mapping to specs/circuit-breaker/CircuitBreaker.tla, from the breaker's state and the messages that were sent. The
+ * specification calls Alice's first call `alice 1`.
  */
 import { defineSignature, type Effect, type MappedOf, stutter, type World } from 'lockstep/model';
 import type { Caller, Message } from '../../impl/circuit-breaker/message.ts';
-import type { Fate } from '../../impl/circuit-breaker/service.ts';
+import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
-import { breakerOf, sceneOf, sent, sickIn } from './scene.ts';
+import { breakerOf, everSent, failingIn, setupOf } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'CircuitBreaker',
@@ -27,79 +27,84 @@ type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const { shards } = sceneOf(world);
+    const { shards, specShards = shards } = setupOf(world);
+    const codeName = (shard: string) => shards[specShards.indexOf(shard)] as string;
     const known = breakerOf(world)?.circuits.known ?? new Map<string, undefined>();
     const calls = [...(breakerOf(world)?.calls.values() ?? [])].map((call) => ({
       name: nameOf(call),
       ticket: call.ticket,
     }));
-    const isUnderWay = (name: string) => calls.some((call) => call.name === name);
-    const rejected = sent(world, 'Answer')
+    const isInFlight = (name: string) => calls.some((call) => call.name === name);
+    const rejected = everSent(world, 'Answer')
       .filter(({ ending }) => ending.type === 'rejected')
       .map(({ dest: client, number }) => nameOf({ client, number }));
-    const begun = sent(world, 'Request').map(nameOf);
+    const begun = everSent(world, 'Request').map(nameOf);
     return {
-      healthy: new Set(shards.filter((shard) => !sickIn(world).has(shard))),
+      healthy: new Set(specShards.filter((shard) => !failingIn(world).has(codeName(shard)))),
       circuit: new Map(
-        shards.map((shard) => {
-          const circuit = known.get(shard);
+        specShards.map((shard) => {
+          const circuit = known.get(codeName(shard));
           const current = calls.filter(
-            ({ ticket }) => ticket.shard === shard && ticket.epoch === circuit?.epoch,
+            ({ ticket }) => ticket.shard === codeName(shard) && ticket.epoch === circuit?.epoch,
           );
           return [
             shard,
             {
               mode: circuit?.mode ?? 'closed',
               failures: new Set(circuit?.failures),
-              passed: circuit?.passed ?? 0,
+              passed: circuit?.probesPassed ?? 0,
               current: new Set(current.map(({ name }) => name)),
             },
           ];
         }),
       ),
-      used: [...known.keys()],
-      target: new Map(calls.map(({ name, ticket }) => [name, ticket.shard])),
-      over: new Set([...begun, ...rejected].filter((name) => !isUnderWay(name))),
+      used: [...(breakerOf(world)?.circuits.byUse.values() ?? [])].map((one) => inSpec(world, one)),
+      target: new Map(calls.map(({ name, ticket }) => [name, inSpec(world, ticket.shard)])),
+      over: new Set([...begun, ...rejected].filter((name) => !isInFlight(name))),
       answers: new Set(
-        sent(world, 'Result')
+        everSent(world, 'Result')
           .map((result) => ({ call: nameOf(result), ok: result.reply.type === 'ok' }))
-          .filter(({ call }) => isUnderWay(call)),
+          .filter(({ call }) => isInFlight(call)),
       ),
     };
   },
 
   actions: {
-    deliver: ({ event, effects }) => received(event.message as Message, effects),
+    deliver: ({ event, effects, before }) => received(before, event.message as Message, effects),
     timer({ event, node, before }) {
       if (node !== 'breaker') return stutter;
       const [what, subject] = timerParts(event.timer);
-      if (what === 'cool') return ['CoolDown', subject];
+      if (what === 'cool') return ['CoolDown', inSpec(before, subject)];
       const call = breakerOf(before)?.calls.get(subject);
       return call === undefined ? stutter : ['Timeout', nameOf(call)];
     },
     call: stutter,
-    input({ event }) {
-      const { type, shard } = event.input as Fate;
-      return [type === 'fail' ? 'Fail' : 'Recover', shard];
+    input({ event, before }) {
+      const { type, shard } = event.input as ShardFault;
+      return [type === 'fail' ? 'Fail' : 'Recover', inSpec(before, shard)];
     },
     crash: ({ node, before }) => crashed(node, before),
     restart: stutter,
-    // Answers stay where they are: a lost one is one that is not received, and so is one that cannot pass.
   },
 });
 
 const nameOf = ({ client, number }: Caller): string => `${client} ${number}`;
 
-function received(message: Message, effects: readonly Effect[]): Mapped {
-  const said = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message.type] : []));
+function inSpec(world: World, shard: string): string {
+  const { shards, specShards = shards } = setupOf(world);
+  return specShards[shards.indexOf(shard)] ?? shard;
+}
+
+function received(world: World, message: Message, effects: readonly Effect[]): Mapped {
+  const types = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message.type] : []));
   switch (message.type) {
     case 'Ask': {
       const name = nameOf({ client: message.source, number: message.number });
-      if (said.includes('Request')) return ['Begin', name, message.shard];
-      return said.includes('Answer') ? ['Reject', name, message.shard] : stutter;
+      if (types.includes('Request')) return ['Begin', name, inSpec(world, message.shard)];
+      return types.includes('Answer') ? ['Reject', name, inSpec(world, message.shard)] : stutter;
     }
     case 'Request':
-      return said.includes('Result') ? ['Serve', nameOf(message)] : stutter;
+      return types.includes('Result') ? ['Serve', nameOf(message)] : stutter;
     case 'Result':
       return ['Result', nameOf(message), message.reply.type === 'ok'];
     default:
@@ -107,8 +112,10 @@ function received(message: Message, effects: readonly Effect[]): Mapped {
   }
 }
 
-/** The service alone knows which shards are sick: it starts again with all of them well. */
+/** The service restarts with all shards healthy. */
 function crashed(node: string, before: World): Mapped {
   if (node === 'breaker') return ['Crash'];
-  return node === 'service' ? [...sickIn(before)].map((shard) => ['Recover', shard]) : stutter;
+  return node === 'service'
+    ? [...failingIn(before)].map((shard) => ['Recover', inSpec(before, shard)])
+    : stutter;
 }

@@ -1,17 +1,24 @@
-/** A circuit breaker: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, type Event, ok, usualFaults } from 'lockstep/model';
-import type { Fate } from '../../impl/circuit-breaker/service.ts';
-import { honestBreaker } from './condition.ts';
+/** The circuit breaker: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, type Event, type NodeId, ok, usualFaults } from 'lockstep/model';
+import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
+import { accurateResults } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties, timedOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { scene } from './scene.ts';
+import { clusterOf, link, replayed } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, fates, link, once, orders, settled } from './workload.ts';
+import { oneCallEach, operator, settled, shardFaults, workload } from './workload.ts';
 
-/** One failure opens a circuit, and one probe closes it. Callers wait for ever: the specification has no timeouts. */
-const smallest = { window: 1, threshold: 1, probes: 1, shardsMax: 1 };
+/** One failure opens a circuit, and one probe closes it. Callers have no timeout, as in the specification. */
+function smallest(clients: readonly NodeId[], shards: readonly string[]) {
+  const limits = { window: 1, threshold: 1, probes: 1, shardsMax: 1 };
+  return clusterOf({ clients, shards, limits, slowTicks: 20, coolDownTicks: 50 });
+}
+
 const refined = {
   options: { network: 'set', link },
   faults: [],
@@ -19,8 +26,9 @@ const refined = {
   worldsMax: 100_000,
 } as const;
 
-/** A shard that is sick stays so. */
-const isFailure = (event: Event) => event.type === 'input' && (event.input as Fate).type === 'fail';
+/** In the first scope of refine, a failed shard never recovers. */
+const isFailure = (event: Event) =>
+  event.type === 'input' && (event.input as ShardFault).type === 'fail';
 
 export const model = defineModel({
   name: 'circuit-breaker',
@@ -36,47 +44,51 @@ export const model = defineModel({
     { file: 'MCCircuitBreakerForget.cfg', expect: ok(494, 3573, 17) },
     { file: 'MCCircuitBreakerLiveness.cfg', expect: ok(638, 4715, 25) },
     {
-      file: 'MCCircuitBreakerDebugCutOffInVain.cfg',
-      expect: { violation: 'DebugCutOffInVain', states: 5 },
+      file: 'MCCircuitBreakerDebugRejected.cfg',
+      expect: { violation: 'DebugRejected', states: 5 },
     },
     { file: 'MCCircuitBreakerDebugLate.cfg', expect: { violation: 'DebugLate', states: 6 } },
   ],
   mapping,
+  invariants,
+  stepProperties,
+  timed: timedOf(replayed),
+  fairness: {
+    waived: { Begin: 'the workload ends, while the callers of the specification go on' },
+  },
   replay: {
     config: 'MCCircuitBreakerReplay.cfg',
-    protocol: scene(
-      { window: 4, threshold: 2, probes: 2, shardsMax: 2 },
-      ['alice', 'bob', 'carol'],
-      ['orders', 'users', 'carts'],
-      { patienceTicks: 60 },
-    ),
+    protocol: clusterOf(replayed),
     options: { network: 'copies', link },
-    workload: anything(40),
+    workload: workload(40),
     faults: usualFaults,
     crashesMax: 4,
-    histories: 80,
+    clock: { share: 0.3 },
+    settings,
+    survives: [['service'], ['breaker']],
+    histories: 40,
     eventsMax: 120,
     settled,
   },
-  run: { workload: anything(Number.POSITIVE_INFINITY), operator: orders },
+  run: { workload: workload(Number.POSITIVE_INFINITY), operator },
   refine: {
     ...refined,
     config: 'MCCircuitBreakerRefine.cfg',
-    protocol: scene(smallest, ['alice', 'bob'], ['s1']),
-    workload: (world) => [...once(world), ...fates(world).filter(isFailure)],
+    protocol: smallest(['alice', 'bob'], ['s1']),
+    workload: (world) => [...oneCallEach(world), ...shardFaults(world).filter(isFailure)],
   },
   refineAlso: [
     {
       ...refined,
       config: 'MCCircuitBreakerRefineForget.cfg',
-      protocol: scene(smallest, ['alice', 'bob'], ['s1', 's2']),
-      workload: once,
+      protocol: smallest(['alice', 'bob'], ['s1', 's2']),
+      workload: oneCallEach,
     },
     {
       ...refined,
       config: 'MCCircuitBreakerRefineCrashLarge.cfg',
-      protocol: scene(smallest, ['alice', 'bob'], ['s1']),
-      workload: once,
+      protocol: smallest(['alice', 'bob'], ['s1']),
+      workload: oneCallEach,
       faults: ['crash', 'crash in the middle of a step'],
       crashesMax: 1,
       crashable: ['breaker'],
@@ -84,11 +96,11 @@ export const model = defineModel({
     {
       ...refined,
       config: 'MCCircuitBreakerRefineThreeLarge.cfg',
-      protocol: scene(smallest, ['alice', 'bob', 'carol'], ['s1']),
-      workload: once,
+      protocol: smallest(['alice', 'bob', 'carol'], ['s1']),
+      workload: oneCallEach,
     },
   ],
-  condition: honestBreaker,
+  condition: accurateResults,
   soak,
   evidence: {
     operations: 80,
@@ -105,4 +117,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

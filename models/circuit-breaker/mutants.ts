@@ -1,111 +1,137 @@
-/** Bugs with a history: the ways in which circuit breakers are got wrong, in the code and in the specification. */
+/** Known and plausible bugs of circuit breakers, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const circuit = 'impl/circuit-breaker/circuit.ts';
 const circuits = 'impl/circuit-breaker/circuits.ts';
 const breaker = 'impl/circuit-breaker/breaker.ts';
+const client = 'impl/circuit-breaker/client.ts';
+
+const cycle = 'two failures open the circuit, and two probes close it';
+const isolation = 'one shard fails, and calls to the others succeed';
+const crowd = 'three callers reach a half-open circuit, which admits two';
+const late = 'a late result does not change an open circuit';
+const lostProbe = 'a lost probe times out, and the circuit opens again';
+const failedProbe = `if (!ok) return fresh('open');`;
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'a half-open circuit lets everybody through',
+    name: 'a half-open circuit admits every call',
     source: 'nodeshift/opossum issue 119',
-    code: [patch(circuit, 'letThrough', ' || begun === probes', '')],
-    shownBy: 'everybody is back at once, and two of them may try',
+    harm: 'A shard that has only begun to recover gets the full load at once.',
+    code: [patch(circuit, 'tryAcquire', ' || probesStarted === probes', '')],
+    shownBy: crowd,
     spec: brokenSpec('MCCircuitBreakerBrokenFlood.cfg', 'ProbeLimitInv'),
   },
   {
-    name: 'answers from before the circuit opened are counted',
+    name: 'results from an earlier epoch are counted',
     source: 'nodeshift/opossum issue 381',
+    harm: 'A success from before the outage counts as a probe, so the circuit can close while the shard is down.',
     code: [patch(circuits, 'report', 'circuit?.epoch !== epoch', 'circuit === undefined')],
-    shownBy: 'a good answer from before the trouble does not close the circuit',
+    shownBy: late,
     spec: brokenSpec('MCCircuitBreakerBrokenLate.cfg', 'LateResultIgnoredProp'),
   },
   {
     name: 'all shards share one circuit',
     source: 'Brooker, Will circuit breakers solve my problems?, 2022',
+    harm: 'Calls to healthy shards are rejected because another shard is failing.',
     code: [
-      patch(breaker, 'begin', 'admit(state.circuits, shard)', `admit(state.circuits, 'all')`),
-      patch(
-        breaker,
-        'reject',
-        'admit(state.circuits, message.shard)',
-        `admit(state.circuits, 'all')`,
-      ),
+      patch(breaker, 'begin', 'admit(state.circuits, shard)', `admit(state.circuits, 'orders')`),
+      patch(breaker, 'reject', 'message.shard', `'orders'`),
     ],
-    shownBy: 'orders is down, and users serves everybody as ever',
+    shownBy: isolation,
     spec: brokenSpec('MCCircuitBreakerBrokenOneForAll.cfg', 'ShardIsolationInv'),
   },
   {
-    name: 'a failure while the circuit is open cancels the timer that would end it',
+    name: 'a late result cancels the cool-down timer',
     source: 'nodeshift/opossum issue 385',
+    harm: 'The circuit stays open for ever, although the shard has recovered.',
     code: [
       patch(
         breaker,
         'end',
         '(opens ? [wait] : [])',
-        `(opens ? [wait] : modeOf(circuits, shard) === 'open' ? [{ ...wait, kind: 'cancelTimer' } as const] : [])`,
+        `(opens ? [wait] : modeOf(circuits, shard) === 'open' ? [cancelTimer(wait.timer)] : [])`,
       ),
     ],
-    shownBy: 'a failure that comes while the circuit is open does not keep it open',
+    shownBy: late,
     spec: brokenSpec('MCCircuitBreakerBrokenStuckOpen.cfg', 'LeavesOpenProp'),
   },
   {
-    name: 'the place of a probe that failed is never free again',
-    source: 'nodeshift/opossum issue 276, and before it pull request 7',
-    code: [
-      patch(circuit, 'countProbe', `if (!ok) return fresh('open');`, 'if (!ok) return circuit;'),
-    ],
-    shownBy: 'a probe is lost, and its place is free again',
+    name: 'a failed probe never frees its slot',
+    source: 'nodeshift/opossum issue 276 and pull request 7',
+    harm: 'The circuit stays half-open and rejects every call for ever.',
+    code: [patch(circuit, 'countProbe', failedProbe, 'if (!ok) return circuit;')],
+    shownBy: lostProbe,
     spec: brokenSpec('MCCircuitBreakerBrokenLostProbe.cfg', 'RecoversWhenServiceHealthyProp'),
   },
   {
-    name: 'a probe that failed makes room for the next one, and the circuit does not open again',
-    source: 'a sick shard gets one probe after another, for as long as it is sick',
+    name: 'a failed probe does not reopen the circuit',
+    source: 'a missing transition',
+    harm: 'A failing shard gets one probe after another, without a cool-down.',
     code: [
       patch(
         circuit,
         'countProbe',
-        `if (!ok) return fresh('open');`,
-        'if (!ok) return { ...circuit, begun: circuit.begun - 1 };',
+        failedProbe,
+        'if (!ok) return { ...circuit, probesStarted: circuit.probesStarted - 1 };',
       ),
     ],
-    shownBy: 'a probe is lost, and its place is free again',
+    shownBy: lostProbe,
     spec: brokenSpec('MCCircuitBreakerBrokenProbesGoOn.cfg', 'RefinesThreeStates'),
   },
   {
     name: 'a rejected call counts as a failure',
-    source: 'the more callers there are, the longer the circuit stays open',
-    code: [patch(circuits, 'admit', 'after ?? circuit', `after ?? fresh('open')`)],
-    shownBy: 'everybody is back at once, and two of them may try',
+    source: "the breaker's own errors are taken for the service's",
+    harm: 'The circuit of a popular shard never closes, because rejections keep reopening it.',
+    code: [patch(circuits, 'admit', 'admitted ?? circuit', `admitted ?? fresh('open')`)],
+    shownBy: crowd,
     spec: brokenSpec('MCCircuitBreakerBrokenRejectCounts.cfg', 'RecoversWhenServiceHealthyProp'),
   },
   {
-    name: 'a circuit that was open long enough closes without a probe',
-    source: 'Nygard, Release It!, 2007, chapter 5: why there is a third state',
+    name: 'the circuit closes after the cool-down without a probe',
+    source: 'Nygard, Release It!, 2007, chapter 5',
+    harm: 'After each cool-down, all callers wait for a shard that is still down.',
     code: [patch(circuits, 'coolDown', `fresh('half-open')`, `fresh('closed')`)],
-    shownBy: 'everybody is back at once, and two of them may try',
+    shownBy: crowd,
     spec: brokenSpec('MCCircuitBreakerBrokenNoProbes.cfg', 'ClosesOnlyAfterProbesProp'),
   },
   {
-    name: 'an open circuit lets calls through',
-    source: 'a breaker that reports its state, and asks nobody to heed it',
-    code: [patch(circuit, 'letThrough', `mode === 'closed'`, `mode !== 'half-open'`)],
-    shownBy: 'orders fails twice, is left alone, passes two probes and is back',
+    name: 'an open circuit admits calls',
+    source: 'a wrong guard',
+    harm: 'Callers wait for a failing shard instead of failing fast.',
+    code: [patch(circuit, 'tryAcquire', `mode === 'closed'`, `mode !== 'half-open'`)],
+    shownBy: cycle,
     spec: brokenSpec('MCCircuitBreakerBrokenCallWhileOpen.cfg', 'NoCallWhileOpenInv'),
   },
   {
-    name: 'a circuit opens one failure too late',
-    source: 'the threshold, off by one',
+    name: 'the circuit opens one failure too late',
+    source: 'an off-by-one error',
+    harm: 'If the threshold equals the window, the circuit never opens.',
     code: [
       patch(circuit, 'countClosed', 'failures.length === threshold', 'failures.length > threshold'),
     ],
-    shownBy: 'orders fails twice, is left alone, passes two probes and is back',
+    shownBy: cycle,
     spec: brokenSpec('MCCircuitBreakerBrokenTooLate.cfg', 'OpensWithinInv'),
   },
   {
-    name: 'a rejected call is no use, and a sick shard that everybody calls is forgotten',
-    source: 'a cache of breakers in which only calls that were let through count as a use',
+    name: 'a rejected call does not refresh the LRU order',
+    source: 'a cache that counts only some accesses',
+    harm: 'The open circuit of a popular shard is evicted, and the failing shard gets the full load again.',
     code: [patch(breaker, 'reject', 'state: { ...state, circuits }', 'state')],
-    shownBy: 'orders is sick and everybody calls it, so users is forgotten before it',
+    shownBy: isolation,
+  },
+  {
+    name: 'the cool-down uses the call timeout',
+    source: 'two durations are confused',
+    harm: 'A failing shard is probed earlier than the operator configured.',
+    code: [patch(breaker, 'end', 'setting.coolDownTicks', 'setting.slowTicks')],
+    shownBy: cycle,
+  },
+  {
+    name: 'a failed call is reported as having had no effect',
+    source: 'RFC 9110, section 9.2.2',
+    harm: 'A caller repeats a call that the shard has already executed.',
+    code: [patch(client, 'outcomeOf', `ending.type === 'rejected'`, `ending.type !== 'slow'`)],
+    shownBy: cycle,
   },
 ];

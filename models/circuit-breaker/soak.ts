@@ -1,27 +1,23 @@
-/** The soak of the circuit breaker: callers that go round the shards, while one shard or the whole service fails. */
-import {
-  defineSoak,
-  type NodeId,
-  nodeInvariant,
-  notBefore,
-  stepProperty,
-  within,
-} from 'lockstep/model';
-import type { Breaker } from '../../impl/circuit-breaker/breaker.ts';
-import { circuitBreaker } from '../../impl/circuit-breaker/circuit-breaker.ts';
-import type { Message, Operation } from '../../impl/circuit-breaker/message.ts';
-import { fate } from './workload.ts';
+/** The soak of the circuit breaker: callers call the shards in turn, while one shard or the whole service fails. */
+import { defineSoak } from 'lockstep/model';
+import type { Operation } from '../../impl/circuit-breaker/message.ts';
+import { timedOf } from './properties.ts';
+import { clusterOf, replayed } from './scopes.ts';
+import { shardFault } from './workload.ts';
 
-const clients = ['alice', 'bob', 'carol'];
+const { clients } = replayed;
 const shards = ['orders', 'orders 2', 'users'];
-const [slowTicks, coolDownTicks, patienceTicks, thinkTicksMax] = [10, 30, 20, 6];
+const timeouts = { slowTicks: 10, coolDownTicks: 30, patienceTicks: 20 };
+const { slowTicks, coolDownTicks, patienceTicks } = timeouts;
+const thinkTicksMax = 6;
 /** Two hops there and back, and the caller's pause. */
 const callTicks = 4 + thinkTicksMax;
-
-const isBreaker = (_state: unknown, node: NodeId): boolean => node === 'breaker';
-
-const openShards = ({ circuits }: Breaker): readonly string[] =>
-  [...circuits.known].filter(([, { mode }]) => mode === 'open').map(([shard]) => shard);
+/** A call has four messages. The rest allows for calls that are open at the end of a phase. */
+const messagesPerCall = 4.2;
+/** The envelope, the caller, the shard and a short body. */
+const messageBytes = 100;
+/** One shard of three, and the calls at the ends of the phase. */
+const errorRateWithFault = 1 / shards.length + 0.05;
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -31,11 +27,7 @@ export const soak = defineSoak({
       probes: fc.constantFrom(1, 3),
       shardsMax: fc.constantFrom(2, 3, 100),
     }),
-  cluster: (limits) =>
-    circuitBreaker(
-      { breaker: 'breaker', service: 'service', limits, slowTicks, coolDownTicks, patienceTicks },
-      clients,
-    ),
+  cluster: (limits) => clusterOf({ ...timeouts, limits, clients, shards }),
   load: ({ calls, sequence }): Operation => ({
     shard: shards[calls % shards.length] as string,
     body: `${sequence}`,
@@ -45,8 +37,8 @@ export const soak = defineSoak({
     {
       name: 'a shard fails',
       among: ['service'],
-      begin: () => [fate('fail', 'orders')],
-      end: () => [fate('recover', 'orders')],
+      begin: () => [shardFault('fail', 'orders')],
+      end: () => [shardFault('recover', 'orders')],
     },
   ],
   recoversFrom: [
@@ -57,58 +49,24 @@ export const soak = defineSoak({
   // A recovery lasts a quarter of a phase. In it a last probe may fail, and the next ones close the circuit.
   ticks: 4 * (slowTicks + coolDownTicks + shards.length * callTicks + patienceTicks),
   runs: 7,
-  invariants: [
-    nodeInvariant<Breaker>(
-      'the circuits, their failures and their probes stay within the limits',
-      isBreaker,
-      ({ circuits: { known, limits } }) =>
-        known.size <= limits.shardsMax &&
-        [...known.values()].every(
-          ({ failures, begun }) => failures.length < limits.threshold && begun <= limits.probes,
-        ),
-    ),
-  ],
-  stepProperties: [
-    stepProperty<Breaker>(
-      'an open circuit sends no request',
-      ({ node }) => node === 'breaker',
-      ({ before, effects }) =>
-        effects.every((effect) => {
-          const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
-          return message?.type !== 'Request' || !openShards(before).includes(message.shard);
-        }),
-    ),
-  ],
-  timed: [
-    within<Breaker>('a call ends when it becomes slow', {
-      appliesTo: isBreaker,
-      pending: ({ calls }) => calls.keys(),
-      ticks: slowTicks,
-    }),
-    within<Breaker>('an open circuit becomes half-open after the cool-down', {
-      appliesTo: isBreaker,
-      pending: openShards,
-      ticks: coolDownTicks,
-    }),
-    notBefore<Breaker>('an open circuit stays open during the cool-down, unless it is evicted', {
-      appliesTo: isBreaker,
-      pending: openShards,
-      cancels: ({ before, after }) =>
-        before && openShards(before).filter((shard) => !after?.circuits.known.has(shard)),
-      ticks: coolDownTicks,
-    }),
-  ],
+  timed: timedOf({ ...replayed, ...timeouts }),
+  condition: true,
+  finalReads: ({ client }) => shards.map((shard) => ({ shard, body: `${client} ${shard}` })),
   bounds: {
-    // A last call opens the circuit, and after the cool-down the caller comes round to a circuit that lets it through.
+    // A last call opens the circuit, and after the cool-down the caller reaches a circuit that admits it.
     recoveryTicks: slowTicks + coolDownTicks + (shards.length + 1) * callTicks,
     // The call after the one to the failed shard succeeds.
     failoverTicks: 2 * callTicks,
     starvationTicks: callTicks,
     errorRate: 0,
-    // One shard of three, and the calls at the ends of the phase.
-    errorRateWithFault: 1 / shards.length + 0.05,
-    // Four messages, and the calls that are open at the end of the phase.
-    messagesPerOperation: 4.2,
+    errorRateWithFault,
+    messagesPerOperation: messagesPerCall,
+    bytesPerOperation: messagesPerCall * messageBytes,
+    // Nothing is retried, so a failed call costs no more than a successful one.
+    messagesPerOperationWithFault: messagesPerCall / (1 - errorRateWithFault),
+    bytesPerOperationWithFault: (messagesPerCall * messageBytes) / (1 - errorRateWithFault),
+    // At worst every call is rejected: two messages, each taking half a tick, and the mean pause.
+    messagesPerTickInOutage: (2 * clients.length) / (1 + thinkTicksMax / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

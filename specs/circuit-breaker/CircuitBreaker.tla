@@ -1,66 +1,66 @@
 --------------------------- MODULE CircuitBreaker ---------------------------
 (***************************************************************************)
-(* A circuit breaker between callers and a service that has shards.  Each  *)
-(* shard has a circuit of its own.  Too many failures open it, and calls   *)
-(* are rejected at once.  After a while a few probes are let through.  If  *)
-(* all of them succeed, the circuit closes.  Nygard, "Release It!", 2007,  *)
-(* chapter 5; Brooker, "Will circuit breakers solve my problems?", 2022,   *)
-(* says why one circuit for all shards makes things worse.                 *)
+(* A circuit breaker between callers and a sharded service. Each shard has *)
+(* its own circuit. Too many failures open it, and calls then fail fast.   *)
+(* After a cool-down it is half-open and admits a few probes. If all of    *)
+(* them succeed, it closes. Nygard, "Release It!", 2007, chapter 5.        *)
+(* Brooker, "Will circuit breakers solve my problems?", 2022, explains why *)
+(* one circuit for all shards makes an outage worse.                       *)
 (*                                                                         *)
-(* There is no clock: a timer may fire at any time, so no promise depends  *)
-(* on how long one is.  A call that is too slow ends with `Timeout'.       *)
+(* There is no clock. A timer may fire at any time, so no property depends *)
+(* on its duration.                                                        *)
 (*                                                                         *)
-(* Requests have no variable: a lost one is never served.  Answers stay    *)
-(* once they are sent, so they can be lost, come late or twice.            *)
+(* Requests have no variable: a lost request is one that is never served.  *)
+(* A reply stays in `answers', so it may be lost, late or duplicated.      *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
-    Call,        \* the calls
-    Shard,       \* the parts of the service, each of which can fail alone
-    Steady,      \* the shards that never fail, and are never slow
-    Window,      \* of so many calls a circuit remembers how they ended
-    Threshold,   \* so many failures among them open it
-    Probes,      \* so many successes in a row close it again
-    Room,        \* so many circuits the breaker remembers
-    Once         \* the calls that are made once; others are made again
+    Call,       \* the identifiers of calls
+    Shard,      \* the parts of the service, which fail independently
+    Steady,     \* the shards that never fail or time out
+    Window,     \* the size of the sliding window, in calls
+    Threshold,  \* the failures in the window that open a circuit
+    Probes,     \* the successful probes that close it
+    MaxShards,  \* the capacity of the breaker's LRU table
+    Once        \* the identifiers that are never reused
 
 ASSUME Steady \subseteq Shard /\ Once \subseteq Call
-ASSUME Threshold \in 1..Window /\ Probes > 0 /\ Room > 0
+ASSUME Threshold \in 1..Window /\ Probes > 0 /\ MaxShards > 0
 
 VARIABLES
-    healthy,   \* the shards that do their work at present
-    circuit,   \* circuit[s]: what the breaker knows of shard s
-    used,      \* the shards it remembers, the least recently called first
-    target,    \* target[c]: the shard that call c is under way to
-    over,      \* the calls that have ended, and will not be made again
-    answers    \* what the service has answered to calls under way
+    healthy,    \* the shards that currently work
+    circuit,    \* circuit[s]: the circuit of shard s
+    used,       \* the tracked shards, least recently called first
+    target,     \* target[c]: the shard of call c, while it is in flight
+    over,       \* the calls of Once that have ended
+    answers     \* the service's replies to calls in flight
 
 vars == <<healthy, circuit, used, target, over, answers>>
 
 Circuit == [
     mode : {"closed", "open", "half-open"},
-    failures : SUBSET (0..(Window - 1)),   \* how many calls ago each was
+    failures : SUBSET (0..(Window - 1)),   \* the age of each, in calls
     passed : 0..(Probes - 1),              \* the probes that have succeeded
-    current : SUBSET Call]                 \* the calls that will count
+    current : SUBSET Call]                 \* the calls of this epoch
 
-\* A mode begins with nothing: calls that are still under way are late.
+\* Every transition resets the circuit, so calls in flight become late.
 Fresh(mode) ==
     [mode |-> mode, failures |-> {}, passed |-> 0, current |-> {}]
 
-UnderWay == DOMAIN target
-Remembered == {used[i] : i \in DOMAIN used}
+InFlight == DOMAIN target
+Tracked == {used[i] : i \in DOMAIN used}
 
 TypeOK ==
     /\ Steady \subseteq healthy /\ healthy \subseteq Shard
     /\ circuit \in [Shard -> Circuit]
-    /\ used \in Seq(Shard) /\ Len(used) <= Room
-    /\ Cardinality(Remembered) = Len(used)
-    /\ \A s \in Shard \ Remembered : circuit[s] = Fresh("closed")
-    /\ UnderWay \subseteq Call /\ target \in [UnderWay -> Shard]
+    /\ used \in Seq(Shard) /\ Len(used) <= MaxShards
+    /\ Cardinality(Tracked) = Len(used)
+    /\ \A s \in Shard \ Tracked : circuit[s] = Fresh("closed")
+    /\ InFlight \subseteq Call /\ target \in [InFlight -> Shard]
     /\ \A s \in Shard : \A c \in circuit[s].current : target[c] = s
-    /\ over \subseteq Once \ UnderWay
-    /\ answers \subseteq [call : UnderWay, ok : BOOLEAN]
+    /\ over \subseteq Once /\ over \cap InFlight = {}
+    /\ answers \subseteq [call : InFlight, ok : BOOLEAN]
 
 Init ==
     /\ healthy = Shard
@@ -74,7 +74,7 @@ Init ==
 (***************************************************************************)
 (* One circuit `k'.                                                        *)
 (***************************************************************************)
-\* Probes under way take up room, so that no more than `Probes' are let in.
+\* Probes in flight count against the limit.
 Admits(k) ==
     \/ k.mode = "closed"
     \/ k.mode = "half-open" /\ k.passed + Cardinality(k.current) < Probes
@@ -90,7 +90,7 @@ CountProbe(k, ok) ==
     ELSE IF k.passed + 1 = Probes THEN Fresh("closed")
     ELSE [k EXCEPT !.passed = @ + 1]
 
-\* A late answer says how the shard was, and not how it is.
+\* A late result describes the past, and is ignored.
 Count(k, c, ok) ==
     LET rest == [k EXCEPT !.current = @ \ {c}]
     IN  IF c \notin k.current THEN k
@@ -103,63 +103,66 @@ Count(k, c, ok) ==
 (***************************************************************************)
 Put(s, k) == circuit' = [circuit EXCEPT ![s] = k]
 
-\* A shard that is not remembered may take the place of another one.
-Forgotten(s) ==
-    IF s \in Remembered \/ Len(used) < Room THEN {} ELSE {Head(used)}
+\* A new shard evicts the least recently called one from a full table.
+Evicted(s) ==
+    IF s \in Tracked \/ Len(used) < MaxShards THEN {} ELSE {Head(used)}
 
 Use(s) ==
     used' = Append(
-        SelectSeq(used, LAMBDA t : t \notin {s} \cup Forgotten(s)), s)
+        SelectSeq(used, LAMBDA t : t \notin {s} \cup Evicted(s)), s)
 
+\* The circuit admits the call, and the breaker forwards it.
 Begin(c, s) ==
-    /\ c \notin UnderWay \cup over
+    /\ c \notin InFlight \cup over
     /\ Admits(circuit[s])
     /\ Use(s)
     /\ circuit' = [t \in Shard |->
-            IF t \in Forgotten(s) THEN Fresh("closed")
+            IF t \in Evicted(s) THEN Fresh("closed")
             ELSE IF t = s THEN [circuit[s] EXCEPT !.current = @ \cup {c}]
             ELSE circuit[t]]
-    /\ target' = [d \in UnderWay \cup {c} |-> IF d = c THEN s ELSE target[d]]
+    /\ target' = [d \in InFlight \cup {c} |-> IF d = c THEN s ELSE target[d]]
     /\ UNCHANGED <<healthy, over, answers>>
 
-\* The service hears nothing of it, and nothing is counted.  But it is a use:
-\* a sick shard that everybody calls must not be forgotten.
+\* The call fails fast, and is not counted as a failure. It does count as a
+\* use, so the open circuit of a popular shard is not evicted.
 Reject(c, s) ==
-    /\ c \notin UnderWay \cup over
+    /\ c \notin InFlight \cup over
     /\ ~Admits(circuit[s])
     /\ Use(s)
-    /\ over' = over \cup (Once \cap {c})
+    /\ over' = over \cup {d \in {c} : d \in Once}
     /\ UNCHANGED <<healthy, circuit, target, answers>>
 
-\* However a call ends, it ends once.
+\* A call ends exactly once.
 End(c, ok) ==
-    /\ c \in UnderWay
+    /\ c \in InFlight
     /\ Put(target[c], Count(circuit[target[c]], c, ok))
-    /\ target' = [d \in UnderWay \ {c} |-> target[d]]
-    /\ over' = over \cup (Once \cap {c})
+    /\ target' = [d \in InFlight \ {c} |-> target[d]]
+    /\ over' = over \cup {d \in {c} : d \in Once}
     /\ answers' = {answer \in answers : answer.call # c}
     /\ UNCHANGED <<healthy, used>>
 
+\* The breaker receives the shard's reply.
 Result(c, ok) ==
     /\ [call |-> c, ok |-> ok] \in answers
     /\ End(c, ok)
 
-\* The call is slow, or lost.
+\* A call that is slow or lost counts as a failure.
 Timeout(c) ==
-    /\ c \in UnderWay /\ target[c] \notin Steady
+    /\ c \in InFlight /\ target[c] \notin Steady
     /\ End(c, FALSE)
 
+\* The cool-down ends, and the circuit becomes half-open.
 CoolDown(s) ==
     /\ circuit[s].mode = "open"
     /\ Put(s, Fresh("half-open"))
     /\ UNCHANGED <<healthy, used, target, over, answers>>
 
-\* Nothing of a breaker is durable.
+\* The breaker has no durable state.
 Crash ==
     /\ circuit' = [s \in Shard |-> Fresh("closed")]
     /\ used' = <<>>
     /\ target' = [c \in {} |-> "nothing"]
-    /\ over' = over \cup (Once \cap UnderWay)
+    /\ over' = over \cup (Once \cap InFlight)
     /\ answers' = {}
     /\ UNCHANGED healthy
 
@@ -167,8 +170,9 @@ Crash ==
 (***************************************************************************)
 (* The service.                                                            *)
 (***************************************************************************)
+\* The shard replies, with an error if it is failing.
 Serve(c) ==
-    /\ c \in UnderWay
+    /\ c \in InFlight
     /\ answers' = answers \cup {[call |-> c, ok |-> target[c] \in healthy]}
     /\ UNCHANGED <<healthy, circuit, used, target, over>>
 

@@ -1,13 +1,12 @@
 ---------------------- MODULE CircuitBreakerProperties ----------------------
 (***************************************************************************)
-(* What the breaker of CircuitBreaker.tla promises.  Nothing here takes a  *)
-(* step.                                                                   *)
+(* The properties of CircuitBreaker.tla, and the fairness that they need.  *)
 (***************************************************************************)
 EXTENDS CircuitBreaker
 
 \* Each circuit goes through the three states in order.
 One(s) == INSTANCE ThreeStates WITH
-    mode   <- IF s \in Remembered THEN circuit[s].mode ELSE "none",
+    mode   <- IF s \in Tracked THEN circuit[s].mode ELSE "none",
     passed <- circuit[s].passed,
     begun  <- IF circuit[s].mode = "half-open"
               THEN circuit[s].passed + Cardinality(circuit[s].current) ELSE 0
@@ -28,28 +27,28 @@ ProbeLimitInv ==
 \* No circuit stays closed with `Threshold' failures in its window.
 OpensWithinInv == \A s \in Shard : Cardinality(circuit[s].failures) < Threshold
 
-\* A shard that never fails is never cut off, whatever others do.
+\* The circuit of a shard that never fails stays closed.
 ShardIsolationInv == \A s \in Steady : circuit[s].mode = "closed"
 
-\* A circuit that is remembered closes after its last probe, and only then.
+\* A tracked circuit closes only when its last probe succeeds.
 ClosesOnlyAfterProbesProp ==
     [][\A s \in Shard :
         /\ circuit[s].mode # "closed"
         /\ circuit'[s].mode = "closed"
-        /\ s \in Remembered'
+        /\ s \in Tracked'
         => circuit[s].mode = "half-open" /\ circuit[s].passed = Probes - 1]_vars
 
-\* An answer to a call from before the circuit changed moves nothing.  Only a
-\* crash leaves nothing to remember.
+\* The result of a call from an earlier epoch changes no circuit. (A crash,
+\* which empties `used', does.)
 LateResultIgnoredProp ==
-    [][\A c \in UnderWay \ UnderWay' :
+    [][\A c \in InFlight \ InFlight' :
         c \notin circuit[target[c]].current /\ used' # <<>>
             => UNCHANGED circuit]_vars
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Liveness: timers fire, a shard answers, and each shard has callers that *)
-(* do not give up.                                                         *)
+(* Liveness: timers fire, shards reply, and callers keep calling every     *)
+(* shard.                                                                  *)
 (***************************************************************************)
 Fairness ==
     /\ \A s \in Shard :
@@ -63,8 +62,8 @@ FairSpec == Spec /\ Fairness
 LeavesOpenProp ==
     \A s \in Shard : circuit[s].mode = "open" ~> circuit[s].mode # "open"
 
-\* If a shard is healthy for good, and its calls are not too slow, then its
-\* circuit closes for good.
+\* If a shard stays healthy and its calls do not time out, its circuit
+\* eventually stays closed.
 RecoversWhenServiceHealthyProp ==
     \A s \in Shard :
         (/\ <>[](s \in healthy)
@@ -72,10 +71,10 @@ RecoversWhenServiceHealthyProp ==
             => <>[](circuit[s].mode = "closed")
 
 ----------------------------------------------------------------------------
-\* Expected to fail: a healthy shard can be cut off, until it is probed ...
-DebugCutOffInVain == \A s \in healthy : circuit[s].mode # "open"
+\* Expected to fail: a shard that has recovered can still be rejected.
+DebugRejected == \A s \in healthy : circuit[s].mode # "open"
 
-\* ... and an answer can come so late that its circuit is half-open again.
+\* Expected to fail: a reply can be so late that its circuit is half-open.
 DebugLate ==
     \A answer \in answers :
         LET k == circuit[target[answer.call]]

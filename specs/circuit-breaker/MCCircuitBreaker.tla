@@ -1,57 +1,57 @@
 -------------------------- MODULE MCCircuitBreaker --------------------------
 (***************************************************************************)
-(* For the models in MCCircuitBreaker*.cfg: symmetry, and the bugs that    *)
-(* the MCCircuitBreakerBroken*.cfg put in the place of a definition.       *)
+(* Symmetry and bounds for MCCircuitBreaker*.cfg, and the faulty           *)
+(* definitions that the Broken configurations substitute.                  *)
 (***************************************************************************)
 EXTENDS CircuitBreakerProperties, TLC
 
 Symmetric == Permutations(Call)
 
-\* For random histories.  A caller that comes back after a crash goes on with
-\* the next million.
+\* The calls of random histories. After a crash, a caller's request numbers
+\* continue at the next million.
 ManyCalls ==
     {client \o " " \o ToString(1000000 * crashes + i) :
         client \in {"alice", "bob", "carol"}, crashes \in 0..4, i \in 1..40}
 
-\* For models in which calls are slow, and nothing else happens to them.
+\* Disables an action.
 Never == FALSE /\ UNCHANGED vars
 NeverOf(s) == Never
 
-\* When the circuit is half-open, everybody is let through.
+\* A half-open circuit admits every call.
 AdmitsFlood(k) == k.mode # "open"
 
-\* An open circuit is one that only says so.
+\* An open circuit admits calls.
 AdmitsWhileOpen(k) ==
     k.mode = "half-open" => k.passed + Cardinality(k.current) < Probes
 
-\* One failure more than was said.
+\* The circuit opens one failure too late.
 CountTooFar(k, ok) ==
     LET older == {age \in 1..(Window - 1) : age - 1 \in k.failures}
         failures == IF ok THEN older ELSE older \cup {0}
     IN  IF Cardinality(failures) > Threshold
         THEN Fresh("open") ELSE [k EXCEPT !.failures = failures]
 
-\* A probe that fails makes room for the next one, and that is all.
+\* A failed probe frees its slot, and the circuit stays half-open.
 CountNoFailedProbe(k, ok) ==
     IF ~ok THEN k
     ELSE IF k.passed + 1 = Probes THEN Fresh("closed")
     ELSE [k EXCEPT !.passed = @ + 1]
 
-\* The place of a probe that failed is never free again.
+\* A failed probe never frees its slot.
 CountLeaking(k, ok) ==
     IF ~ok THEN [k EXCEPT !.passed = Probes]
     ELSE IF k.passed + 1 = Probes THEN Fresh("closed")
     ELSE [k EXCEPT !.passed = @ + 1]
 
-\* Whatever is heard of a shard counts, also what comes from before.
+\* Results from earlier epochs are counted.
 CountLate(k, c, ok) ==
     LET rest == [k EXCEPT !.current = @ \ {c}]
     IN  IF k.mode = "closed" THEN CountClosed(rest, ok)
         ELSE IF k.mode = "half-open" THEN CountProbe(rest, ok)
         ELSE IF ok THEN Fresh("closed") ELSE k
 
-\* A late failure stops the timer of an open circuit.  An open circuit has no
-\* failures to remember, so here they say that the timer is gone.
+\* A late failure cancels the cool-down timer. An open circuit has no window,
+\* so `failures' records that the timer is gone.
 CountCancelling(k, c, ok) ==
     LET rest == [k EXCEPT !.current = @ \ {c}]
     IN  IF k.mode = "open" /\ ~ok THEN [k EXCEPT !.failures = {0}]
@@ -70,14 +70,14 @@ PutForAll(s, k) == circuit' = [t \in Shard |-> k]
 
 \* A rejected call counts as one more failure.
 RejectCounting(c, s) ==
-    /\ c \notin UnderWay \cup over
+    /\ c \notin InFlight \cup over
     /\ ~Admits(circuit[s])
     /\ Use(s)
     /\ Put(s, Fresh("open"))
     /\ over' = over \cup (Once \cap {c})
     /\ UNCHANGED <<healthy, target, answers>>
 
-\* Enough of waiting: the circuit closes without a probe.
+\* The circuit closes after the cool-down, without a probe.
 CoolDownToClosed(s) ==
     /\ circuit[s].mode = "open"
     /\ Put(s, Fresh("closed"))

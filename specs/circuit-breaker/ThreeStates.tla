@@ -1,17 +1,17 @@
 ---------------------------- MODULE ThreeStates ----------------------------
 (***************************************************************************)
-(* One circuit, whatever it counts.  It never goes from open to closed: in *)
-(* between at most `Probes' calls are let through, and it closes only if   *)
-(* all of them succeed.  Nygard, "Release It!", 2007, chapter 5.           *)
+(* The abstract circuit. It never goes directly from open to closed. In    *)
+(* between it admits at most `Probes' calls, and it closes only if all of  *)
+(* them succeed. Nygard, "Release It!", 2007, chapter 5.                   *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANT Probes
 
 VARIABLES
-    mode,    \* "closed", "open", "half-open", or "none": nothing is known
-    begun,   \* the probes that were let through since it is half-open
-    passed   \* those of them that have succeeded
+    mode,       \* "closed", "open", "half-open", or "none" if not tracked
+    begun,      \* the probes admitted in this half-open state
+    passed      \* the probes that have succeeded
 
 vars == <<mode, begun, passed>>
 
@@ -19,7 +19,7 @@ Init == mode = "none" /\ begun = 0 /\ passed = 0
 
 Become(new) == mode' = new /\ begun' = 0 /\ passed' = 0
 
-Meet == mode = "none" /\ Become("closed")
+Track == mode = "none" /\ Become("closed")
 
 Open == mode \in {"closed", "half-open"} /\ Become("open")
 
@@ -43,10 +43,10 @@ Close ==
     /\ passed + 1 = Probes
     /\ Become("closed")
 
-\* After a crash, or when there is no room.
+\* The breaker crashes, or evicts the circuit.
 Forget == Become("none")
 
-Next == Meet \/ Open \/ CoolDown \/ Probe \/ Pass \/ Close \/ Forget
+Next == Track \/ Open \/ CoolDown \/ Probe \/ Pass \/ Close \/ Forget
 
 Spec == Init /\ [][Next]_vars
 

@@ -1,4 +1,4 @@
-/** The breaker that a service can take as it is: many callers, shards of any name, and limits that make no sense. */
+/** The breaker as a library: many callers, odd shard names, a large table and invalid limits. */
 import { expect, test } from 'vitest';
 import {
   admit,
@@ -12,7 +12,7 @@ import {
 
 const limits = { window: 10, threshold: 3, probes: 2, shardsMax: 5 };
 
-/** So many callers at once, and the tickets of those that may call. */
+/** Concurrent callers, and the tickets of those that are admitted. */
 function crowd(circuits: Circuits, shard: string, callers: number) {
   const tickets: Ticket[] = [];
   let now = circuits;
@@ -41,7 +41,7 @@ test.each(['__proto__', 'constructor', '', 'Zürich 🚲', '\ud800'])(
   },
 );
 
-test('of a thousand callers that are back at once, two are let through, and then all', () => {
+test('a half-open circuit admits two of a thousand callers, and all once it has closed', () => {
   const halfOpen = coolDown(opened('orders'), 'orders') as Circuits;
   const { circuits, tickets } = crowd(halfOpen, 'orders', 1000);
   expect(tickets).toHaveLength(limits.probes);
@@ -49,10 +49,14 @@ test('of a thousand callers that are back at once, two are let through, and then
   expect(crowd(closed, 'orders', 1000).tickets).toHaveLength(1000);
 });
 
-test('whoever calls many shards takes no more memory than the limit', () => {
+test('a large table holds the most recently called shards', () => {
   const names = Array.from({ length: 500 }, (_, index) => `shard ${index}`);
-  const used = names.reduce((now, name) => admit(now, name).circuits, opened('orders'));
-  expect([...used.known.keys()]).toEqual(names.slice(-limits.shardsMax));
+  const calls = names.flatMap((name) => [name, 'hot']);
+  const empty = noCircuits({ ...limits, shardsMax: 100 });
+  const { known, byUse } = calls.reduce((now, name) => admit(now, name).circuits, empty);
+  const recent = [...names.slice(-99), 'hot'];
+  expect([...byUse.values()]).toEqual(recent);
+  expect([...known.keys()]).toEqual(recent.toSorted());
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** The breaker beside that of cockatiel, another author's: the same calls are rejected. Only late answers are not taken alike. */
+/** A differential test against the library cockatiel. Both reject the same calls, but they treat late results differently. */
 import { fc, test } from '@fast-check/vitest';
 import { BrokenCircuitError, ConsecutiveBreaker, circuitBreaker, handleAll } from 'cockatiel';
 import { afterEach, beforeEach, expect, vi } from 'vitest';
@@ -13,7 +13,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** So many failures in a row open either of them, and one probe closes it. */
+/** `threshold` consecutive failures open the circuit, and one probe closes it. */
 function theirs(threshold: number) {
   const policy = circuitBreaker(handleAll, {
     halfOpenAfter,
@@ -61,13 +61,13 @@ test.prop([fc.integer({ min: 1, max: 4 }), happens], { seed: 1, numRuns: 300 })(
       }
       const end = breaker.begin();
       end?.(event === 'ok');
-      const told = await call(() => (event === 'ok' ? Promise.resolve() : Promise.reject()));
-      expect(end === undefined ? 'rejected' : event).toBe(told);
+      const result = await call(() => (event === 'ok' ? Promise.resolve() : Promise.reject()));
+      expect(end === undefined ? 'rejected' : event).toBe(result);
     }
   },
 );
 
-/** A call under way. */
+/** A call in flight. */
 function pending() {
   let end = (_ok: boolean): void => {};
   const promise = new Promise<void>((resolve, reject) => {
@@ -79,18 +79,18 @@ function pending() {
 test('a late failure spoils a good probe in cockatiel, and not here', async () => {
   const [call, breaker] = [theirs(1), ours(1)];
   const [late, probe] = [pending(), pending()];
-  const [endLate, toldLate] = [breaker.begin(), call(() => late.promise)];
+  const [endLate, resultLate] = [breaker.begin(), call(() => late.promise)];
   breaker.begin()?.(false);
   await call(() => Promise.reject());
   vi.setSystemTime(Date.now() + halfOpenAfter);
   breaker.wait();
-  const [endProbe, toldProbe] = [breaker.begin(), call(() => probe.promise)];
+  const [endProbe, resultProbe] = [breaker.begin(), call(() => probe.promise)];
   endLate?.(false);
   late.end(false);
-  await toldLate;
+  await resultLate;
   endProbe?.(true);
   probe.end(true);
-  await toldProbe;
+  await resultProbe;
   expect(await call(() => Promise.resolve())).toBe('rejected');
   expect(breaker.begin()).toBeDefined();
 });

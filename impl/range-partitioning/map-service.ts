@@ -3,7 +3,7 @@
  * has missed it asks. In production this is a replicated log, with the decisions as its entries.
  */
 
-import { optionalTimer, persist, send } from '../lib/effects.ts';
+import { cancelTimer, optionalTimer, persist, send } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import { type Message, type Setting, type ShardEffect, ticks } from './message.ts';
@@ -15,17 +15,18 @@ export interface MapService {
   readonly map: ShardMap;
 }
 
-/** What operators, or a balancer, ask for. */
+/** The commands of an operator or a balancer. */
 export type Command =
   | { readonly type: 'move'; readonly key: string; readonly to: NodeId }
-  /** The range is cut in front of this key. */
+  /** This key becomes the first of a new range. */
   | { readonly type: 'split'; readonly at: string }
   /** The range that begins here and the one before it become one. */
   | { readonly type: 'merge'; readonly at: string };
 
 type ServiceStep = Step<MapService, ShardEffect>;
 
-/** @spec RangeMove!StartMove */
+/** @spec RangeMove!StartMove
+ *  @spec SplitMerge!StartMove */
 export function startMove(state: MapService, key: string, to: NodeId): ServiceStep | undefined {
   const range = rangeAt(state.map, key);
   if (range.to !== null) return undefined;
@@ -34,16 +35,18 @@ export function startMove(state: MapService, key: string, to: NodeId): ServiceSt
   return decide(state, withMove(state.map, range, to));
 }
 
-/** The owner has closed the range, and the other server has all of it.
- *  @spec RangeMove!Commit */
+/** The owner has fenced the range, and the destination has all of its entries.
+ *  @spec RangeMove!Commit
+ *  @spec SplitMerge!Commit */
 export function commit(state: MapService, epoch: number): ServiceStep | undefined {
   const range = rangeOf(state.map, epoch);
   if (!range?.to) return undefined;
   return decide(state, successor(state.map, range, range.to));
 }
 
-/** The owner may have closed the range already. It opens the one with the new epoch.
- *  @spec RangeMove!GiveUp */
+/** Aborts a move. The owner may have fenced the range already, so the range gets a new epoch.
+ *  @spec RangeMove!GiveUp
+ *  @spec SplitMerge!GiveUp */
 export function giveUp(state: MapService, epoch: number): ServiceStep | undefined {
   const range = rangeOf(state.map, epoch);
   if (!range?.to) return undefined;
@@ -54,7 +57,8 @@ function successor(map: ShardMap, range: Range, owner: NodeId): ShardMap {
   return withRanges(map, map.ranges.indexOf(range), 1, [{ from: range.from, owner }]);
 }
 
-/** @spec RangeMove!Split */
+/** @spec RangeMove!Split
+ *  @spec SplitMerge!Split */
 export function split(state: MapService, at: string): ServiceStep | undefined {
   const range = rangeAt(state.map, at);
   const { from, owner, to } = range;
@@ -67,8 +71,9 @@ export function split(state: MapService, at: string): ServiceStep | undefined {
   return decide(state, withRanges(state.map, state.map.ranges.indexOf(range), 1, halves));
 }
 
-/** Neighbours on one server, so that no data has to move.
- *  @spec RangeMove!Merge */
+/** Only adjacent ranges on one server merge, so no data has to move.
+ *  @spec RangeMove!Merge
+ *  @spec SplitMerge!Merge */
 export function merge(state: MapService, at: string): ServiceStep | undefined {
   const { ranges } = state.map;
   const index = ranges.findIndex(({ from }) => from === at);
@@ -80,7 +85,7 @@ export function merge(state: MapService, at: string): ServiceStep | undefined {
   return decide(state, withRanges(state.map, index - 1, 2, [whole]));
 }
 
-/** On disk before any server is told. */
+/** The new map is durable before it is sent. */
 function decide(state: MapService, map: ShardMap): ServiceStep {
   const [before, after] = [new Set(state.map.ranges), new Set(map.ranges)];
   const old = state.map.ranges.filter((range) => !after.has(range));
@@ -90,15 +95,15 @@ function decide(state: MapService, map: ShardMap): ServiceStep {
     state: next,
     effects: [
       persist(map),
-      ...old.flatMap(forget),
-      ...watch(next, changed),
-      ...tell(next, [...old, ...changed]),
+      ...old.flatMap(cancelTimers),
+      ...startTimers(next, changed),
+      ...announce(next, [...old, ...changed]),
     ],
   };
 }
 
-/** Only a move has to come to an end. */
-function watch({ setting }: MapService, ranges: readonly Range[]): readonly ShardEffect[] {
+/** A move is announced until it ends, and has a deadline. */
+function startTimers({ setting }: MapService, ranges: readonly Range[]): readonly ShardEffect[] {
   return ranges
     .filter(({ to }) => to !== null)
     .flatMap(({ epoch }) => [
@@ -107,26 +112,23 @@ function watch({ setting }: MapService, ranges: readonly Range[]): readonly Shar
     ]);
 }
 
-function forget({ epoch, to }: Range): readonly ShardEffect[] {
+function cancelTimers({ epoch, to }: Range): readonly ShardEffect[] {
   if (to === null) return [];
-  return [
-    { kind: 'cancelTimer', timer: `tell ${epoch}` },
-    { kind: 'cancelTimer', timer: `give-up ${epoch}` },
-  ];
+  return [cancelTimer(`tell ${epoch}`), cancelTimer(`give-up ${epoch}`)];
 }
 
-/** The servers that own or get these ranges. Clients find out when they ask the wrong server. */
-function tell({ self: source, map }: MapService, ranges: readonly Range[]): ShardEffect[] {
+/** Sends the map to the owners and destinations of these ranges. Clients refresh theirs when a server refuses them. */
+function announce({ self: source, map }: MapService, ranges: readonly Range[]): ShardEffect[] {
   const concerned = new Set(ranges.flatMap(({ owner, to }) => (to === null ? owner : [owner, to])));
   return [...concerned].map((dest) => send({ type: 'Map', source, dest, map }));
 }
 
-function tellAgain(state: MapService, epoch: number): ServiceStep | undefined {
+function announceAgain(state: MapService, epoch: number): ServiceStep | undefined {
   const range = rangeOf(state.map, epoch);
   if (!range?.to) return undefined;
   return {
     state,
-    effects: [...optionalTimer(`tell ${epoch}`, ticks.tell), ...tell(state, [range])],
+    effects: [...optionalTimer(`tell ${epoch}`, ticks.tell), ...announce(state, [range])],
   };
 }
 
@@ -134,10 +136,10 @@ export type MapServiceProgram = Program<MapService, Message, ShardMap, never, Co
 
 export function mapServiceProgram(setting: Setting): MapServiceProgram {
   return {
-    /** A move goes on where it was. */
+    /** Moves continue after a restart, with new deadlines. */
     start(self, records) {
       const state = { setting, self, map: records.at(-1) ?? setting.first };
-      return { state, effects: watch(state, state.map.ranges) };
+      return { state, effects: startTimers(state, state.map.ranges) };
     },
     receive(state, message) {
       if (message.type === 'Ready') return commit(state, message.epoch);
@@ -148,7 +150,7 @@ export function mapServiceProgram(setting: Setting): MapServiceProgram {
     compacted: (_self, records) => records.slice(-1),
     timeout(state, timer) {
       const [what, epoch] = timerParts(timer);
-      return what === 'tell' ? tellAgain(state, Number(epoch)) : giveUp(state, Number(epoch));
+      return what === 'tell' ? announceAgain(state, Number(epoch)) : giveUp(state, Number(epoch));
     },
     input(state, command) {
       switch (command.type) {

@@ -1,12 +1,24 @@
-/** What clients, servers and the map service say to each other, and what they write down. */
+/** The operations, messages, durable records and settings of clients, servers and the map service. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
-import type { Answer, Operation } from '../lib/key-value.ts';
+import type { Answer, Operation as KeyOperation } from '../lib/key-value.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { ShardMap } from './shard-map.ts';
 
+/** Reads the first `limit` keys from `from` up to, but without, `to`. `null` is the end of the key space. */
+export interface Scan {
+  readonly type: 'scan';
+  readonly from: string;
+  readonly to: string | null;
+  readonly limit: number;
+}
+
+export type Operation = KeyOperation | Scan;
+
+export type Row = readonly [key: string, value: Answer];
+
 /**
- * What a server keeps under a name. `key x` is the value of x, and its version counts the writes. `client c` is the last
+ * A server's entry under a name. `key x` is the value of x, and its version counts the writes. `client c` is the last
  * write of c, which a retry is answered with, and its version is the number of the request. A larger version is newer.
  */
 export interface Entry {
@@ -21,7 +33,7 @@ export type NamedVersion = readonly [name: string, version: number];
 export const keyName = (key: string) => `key ${key}`;
 export const clientName = (client: NodeId) => `client ${client}`;
 
-/** `undefined`: it is the name of a client's last write. */
+/** Undefined for the name of an entry in the client table. */
 export function keyOf(name: string): string | undefined {
   return name.startsWith(keyName('')) ? name.slice(keyName('').length) : undefined;
 }
@@ -32,8 +44,12 @@ type Of<Type extends string, Content = unknown> = Envelope & {
 
 export type Message =
   /** From a client to the owner of the range, with the epoch that the client knows. */
-  | Of<'Request', { epoch: number; number: number; operation: Operation }>
+  | Of<'Request', { epoch: number; number: number; operation: KeyOperation }>
   | Of<'Answer', { number: number; answer: Answer }>
+  /** From a client to the owner of the range that contains `from`, the cursor of its scan. */
+  | Of<'Scan', { epoch: number; number: number } & Omit<Scan, 'type'>>
+  /** All rows from `from` up to `next`, the new cursor. `next` is null if the scan has reached its end. */
+  | Of<'Page', { number: number; from: string; rows: readonly Row[]; next: string | null }>
   /** The server does not answer for a range of this epoch: its map or the client's is old. */
   | Of<'Refused', { number: number }>
   /** To the map service: is there a newer map? */
@@ -41,7 +57,7 @@ export type Message =
   | Of<'Map', { map: ShardMap }>
   /** From the owner of a range to the server that it moves to. */
   | Of<'Copy', { epoch: number; entries: readonly NamedEntry[] }>
-  /** The answer: it has at least these versions. */
+  /** The acknowledgement: the destination has at least these versions. */
   | Of<'Copied', { epoch: number; versions: readonly NamedVersion[] }>
   /** From the old owner to the map service: it has fenced the range, and the new owner has all of it. */
   | Of<'Ready', { epoch: number }>;
@@ -53,21 +69,25 @@ export type ServerRecord =
   | { readonly type: 'fenced'; readonly epoch: number }
   | { readonly type: 'stored'; readonly entries: readonly NamedEntry[] };
 
-export type ShardEffect = Effect<Message, ShardMap | ServerRecord | BlockTaken, Answer>;
+export type ShardEffect = Effect<
+  Message,
+  ShardMap | ServerRecord | BlockTaken,
+  Answer | readonly Row[]
+>;
 
 export interface Setting {
   /** The map service. */
   readonly service: NodeId;
   readonly servers: readonly NodeId[];
-  /** The map that everybody is installed with. */
+  /** The initial map of all nodes. */
   readonly first: ShardMap;
-  /** How many entries travel in one message. */
+  /** The limit of the entries in a Copy, and of the rows in a Page. */
   readonly batch: number;
-  /** After so many ticks a move that has not ended is given up. */
+  /** The deadline of a move, in ticks. */
   readonly giveUpAfter: number;
-  /** After so many ticks without an answer a client looks for another server. */
+  /** The interval in ticks at which a client without an answer refreshes its map. */
   readonly lookAfter: number;
 }
 
-/** Every `fence` ticks a server looks whether a range that moves may be closed: see fenceInTime. */
+/** The intervals of the timers. `tell` repeats the announcement of a move; for `fence`, see fenceIfDue. */
 export const ticks = { retry: 5, copy: 5, tell: 10, fence: 50 } as const;

@@ -16,29 +16,31 @@ import {
   type ShardEffect,
   ticks,
 } from './message.ts';
-import { concerns, type Range, rangeAt, rangeOf, type ShardMap } from './shard-map.ts';
+import { isHolder, type Range, rangeAt, rangeOf, type ShardMap } from './shard-map.ts';
 import { type Server, type ServerStep, serves, versionOf, withRecord } from './shards.ts';
 
 /** Maps can be late or lost, so a server takes only newer ones.
- *  @spec RangeMove!Hear */
+ *  @spec RangeMove!Hear
+ *  @spec SplitMerge!Hear */
 export function hear(state: Server, map: ShardMap): ServerStep | undefined {
   if (map.version <= state.map.version) return undefined;
   const record: ServerRecord = { type: 'map', map };
-  const next = withLists(withRecord(state, record));
+  const next = withBacklogs(withRecord(state, record));
   return { state: next, effects: [persist(record), ...timerEffects(state, next)] };
 }
 
 /** Each range that moves away has a backlog. It begins with all entries. */
-export function withLists(state: Server): Server {
+export function withBacklogs(state: Server): Server {
   const leaving = state.map.ranges.filter(({ owner, to }) => owner === state.self && to !== null);
-  const lists = leaving.map(
-    (range) => [range.epoch, state.unsent.get(range.epoch) ?? versionsFor(state, range)] as const,
+  const backlogs = leaving.map(
+    (range) =>
+      [range.epoch, state.backlogs.get(range.epoch) ?? firstBacklog(state, range)] as const,
   );
-  return { ...state, unsent: new Map(lists) };
+  return { ...state, backlogs: new Map(backlogs) };
 }
 
 /** The keys of the range and the whole client table, since a retry may come to the next owner. */
-function versionsFor({ entries, map }: Server, range: Range): Backlog {
+function firstBacklog({ entries, map }: Server, range: Range): Backlog {
   const isNeeded = (name: string) => {
     const key = keyOf(name);
     return key === undefined || rangeAt(map, key) === range;
@@ -51,16 +53,17 @@ function versionsFor({ entries, map }: Server, range: Range): Backlog {
  *  @spec RangeMove!SendCopy */
 export function sendCopy(state: Server, epoch: number): ServerStep | undefined {
   const dest = rangeOf(state.map, epoch)?.to;
-  const list = state.unsent.get(epoch);
-  if (!dest || list === undefined) return undefined;
-  const entries = nextBatch(list, state.setting.batch).map(
+  const backlog = state.backlogs.get(epoch);
+  if (!dest || backlog === undefined) return undefined;
+  const entries = nextBatch(backlog, state.setting.batch).map(
     (name): NamedEntry => [name, valueAt(state.entries, name) as Entry],
   );
   return { state, effects: [send({ type: 'Copy', source: state.self, dest, epoch, entries })] };
 }
 
 /** Copies may overtake each other: a larger version is newer. They are durable before they are acknowledged.
- *  @spec RangeMove!TakeCopy */
+ *  @spec RangeMove!TakeCopy
+ *  @spec SplitMerge!TakeCopy */
 export function takeCopy(state: Server, message: MessageOf<'Copy'>): ServerStep | undefined {
   const { source: dest, dest: source, epoch } = message;
   if (rangeOf(state.map, epoch)?.to !== state.self) return undefined;
@@ -72,26 +75,30 @@ export function takeCopy(state: Server, message: MessageOf<'Copy'>): ServerStep 
   return { state: withRecord(state, record), effects: [persist(record), copied] };
 }
 
-/** What was written since the copy was sent stays in the backlog. Progress restarts the retransmission timer. */
-export function crossOff(state: Server, message: MessageOf<'Copied'>): ServerStep | undefined {
+/** An entry that was written since the copy was sent stays in the backlog. Progress restarts the retransmission timer. */
+export function acknowledgeCopy(
+  state: Server,
+  message: MessageOf<'Copied'>,
+): ServerStep | undefined {
   const { epoch, versions } = message;
-  const list = state.unsent.get(epoch);
-  if (list === undefined) return undefined;
-  const left = acknowledged(list, versions, state.setting.batch);
+  const backlog = state.backlogs.get(epoch);
+  if (backlog === undefined) return undefined;
+  const left = acknowledged(backlog, versions, state.setting.batch);
   if (left === undefined) return undefined;
-  const next = { ...state, unsent: new Map(state.unsent).set(epoch, left) };
+  const next = { ...state, backlogs: new Map(state.backlogs).set(epoch, left) };
   if (!isEmpty(left)) {
     const copy = sendCopy(next, epoch)?.effects ?? [];
     return { state: next, effects: [...copy, setTimer(`copy ${epoch}`, ticks.copy)] };
   }
   const { self: source, setting } = state;
   const ready = send({ type: 'Ready', source, dest: setting.service, epoch });
-  const closed = fence(next, epoch) ?? { state: next, effects: [] };
-  return { state: closed.state, effects: [...closed.effects, ready] };
+  const fenced = fence(next, epoch) ?? { state: next, effects: [] };
+  return { state: fenced.state, effects: [...fenced.effects, ready] };
 }
 
-/** Durable, or a restart would open the range again when it has another owner.
- *  @spec RangeMove!Fence */
+/** The fence is durable. Otherwise a restart would reopen a range that has another owner.
+ *  @spec RangeMove!Fence
+ *  @spec SplitMerge!Fence */
 export function fence(state: Server, epoch: number): ServerStep | undefined {
   const range = rangeOf(state.map, epoch);
   if (!range?.to) return undefined;
@@ -102,11 +109,11 @@ export function fence(state: Server, epoch: number): ServerStep | undefined {
 }
 
 /**
- * A range that is written all the time never has an empty backlog. So it is closed when the rest fits into one message, or when
+ * A range that is written all the time never has an empty backlog. So it is fenced when the rest fits into one message, or when
  * the copy does not catch up, and not before: a large range stays open during its first pass.
  */
-export function fenceInTime(state: Server, timer: string, epoch: number): ServerStep | undefined {
-  const left = state.unsent.get(epoch);
+export function fenceIfDue(state: Server, timer: string, epoch: number): ServerStep | undefined {
+  const left = state.backlogs.get(epoch);
   if (left === undefined) return undefined;
   if (left.isStalled || fitsBatch(left, state.setting.batch)) return fence(state, epoch);
   return { state, effects: [setTimer(timer, ticks.fence)] };
@@ -114,7 +121,7 @@ export function fenceInTime(state: Server, timer: string, epoch: number): Server
 
 /** Both servers have a timer while a range moves. */
 function timersOf(state: Server): ReadonlyMap<string, number> {
-  const moving = state.map.ranges.filter((range) => range.to && concerns(range, state.self));
+  const moving = state.map.ranges.filter((range) => range.to && isHolder(range, state.self));
   return new Map(
     moving.flatMap((range) => [
       [`copy ${range.epoch}`, ticks.copy] as const,

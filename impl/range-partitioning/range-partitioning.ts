@@ -1,6 +1,7 @@
-/** A key-value store whose ranges of keys move, split and merge while clients use it, configured. */
+/** A sorted key-value store whose ranges move, split and merge while clients use it. */
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -19,24 +20,23 @@ export interface RangePartitioningOptions {
   readonly clients: readonly NodeId[];
   /** Where the first ranges begin, in order, and which server has each; default: the first server has everything. */
   readonly ranges?: readonly (readonly [from: string, owner: NodeId])[];
-  /** How many entries a copy has at most; default 100. */
+  /** The limit of the entries in a copy, and of the rows in a page of a scan; default 100. */
   readonly batch?: number;
   /**
-   * After so many ticks a move is given up; Infinity: never. Longer than the copy of the largest range takes; default 1000.
+   * The ticks after which a move is aborted, or Infinity. It must allow for copying the largest range; default 1000.
    */
   readonly giveUpAfter?: number;
-  /** After so many ticks without an answer a client asks for a new map; Infinity: only if it is refused; default 20. */
+  /** The ticks without an answer after which a client refreshes its map, or Infinity; default 20. */
   readonly lookAfter?: number;
 }
 
-/** Throws RangeError where the options make no sense. */
+/** Throws RangeError for invalid options. */
 export function rangePartitioning(options: RangePartitioningOptions): Protocol<ShardProgram> {
   const { service, servers, clients, batch = 100 } = options;
   const { giveUpAfter = 1000, lookAfter = 20 } = options;
   const nodes = [service, ...servers, ...clients];
   if (new Set(nodes).size < nodes.length) throw new RangeError('two nodes have one name');
-  if (!Number.isSafeInteger(batch) || batch < 1)
-    throw new RangeError('batch must be a whole number, and at least 1');
+  checkPositive({ batch, giveUpAfter, lookAfter });
   const ranges = options.ranges ?? [['', servers[0] ?? '']];
   if (ranges[0]?.[0] !== '') throw new RangeError('the first range must begin with the empty text');
   if (ranges.some(([from], index) => index > 0 && from <= (ranges[index - 1]?.[0] ?? '')))

@@ -1,10 +1,11 @@
 /** The operations and inputs that range-partitioning accepts. */
 
-import { operationShape } from '../lib/key-value.ts';
-import { name, oneOf, variants } from '../lib/validation/shape.ts';
+import { operationShapes } from '../lib/key-value.ts';
+import { integer, itemsMax, name, nullable, oneOf, variants } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Command } from './map-service.ts';
+import type { Operation } from './message.ts';
 
 export function rangePartitioningShapes({
   service,
@@ -16,7 +17,10 @@ export function rangePartitioningShapes({
   readonly clients: readonly NodeId[];
 }): Shapes {
   return {
-    operations: operationShape,
+    operations: variants<Operation>({
+      ...operationShapes,
+      scan: { from: name, to: nullable(name), limit: integer(1, itemsMax) },
+    }),
     inputs: [
       [clients, giveUp],
       [

@@ -1,15 +1,15 @@
 /**
- * The map of shards: the keys in their order, cut into ranges, each with one owner. A range ends where the next one begins,
- * so there can be no gap and no overlap. An epoch is the name of a range: whatever becomes of it, its successor has another.
+ * The shard map: the sorted key space, cut into ranges with one owner each. A range ends where the next one begins, so there is
+ * no gap and no overlap. An epoch identifies a range: a split, a merge or the end of a move replaces it by ranges with new epochs.
  */
 import type { NodeId } from '../protocol.ts';
 
 export interface Range {
-  /** Its first key. */
+  /** The first key. */
   readonly from: string;
   readonly epoch: number;
   readonly owner: NodeId;
-  /** The server that it moves to. */
+  /** The destination of a move in progress. */
   readonly to: NodeId | null;
 }
 
@@ -26,8 +26,24 @@ export function firstMap(ranges: readonly NewRange[]): ShardMap {
   return withRanges({ version: 0, ranges: [] }, 0, 0, ranges);
 }
 
-export function rangeAt({ ranges }: ShardMap, key: string): Range {
-  return ranges.findLast(({ from }) => from <= key) as Range;
+/** A binary search. */
+function indexAt({ ranges }: ShardMap, key: string): number {
+  let [low, high] = [0, ranges.length];
+  while (high - low > 1) {
+    const middle = (low + high) >> 1;
+    if ((ranges[middle] as Range).from <= key) low = middle;
+    else high = middle;
+  }
+  return low;
+}
+
+export function rangeAt(map: ShardMap, key: string): Range {
+  return map.ranges[indexAt(map, key)] as Range;
+}
+
+/** The first key of the next range, or null for the last range. */
+export function endOf(map: ShardMap, { from }: Range): string | null {
+  return map.ranges[indexAt(map, from) + 1]?.from ?? null;
 }
 
 export function rangeOf({ ranges }: ShardMap, epoch: number): Range | undefined {
@@ -45,7 +61,7 @@ export function withRanges(
   return { version: version + next.length, ranges: ranges.toSpliced(at, count, ...named) };
 }
 
-/** Its clients see no difference, so the range keeps its epoch. */
+/** Clients see no difference, so the range keeps its epoch. */
 export function withMove({ version, ranges }: ShardMap, moved: Range, to: NodeId): ShardMap {
   return {
     version: version + 1,
@@ -53,7 +69,7 @@ export function withMove({ version, ranges }: ShardMap, moved: Range, to: NodeId
   };
 }
 
-/** Whether this server has to do with the range. */
-export function concerns({ owner, to }: Range, server: NodeId): boolean {
+/** Whether the server stores data of the range, as its owner or as the destination of its move. */
+export function isHolder({ owner, to }: Range, server: NodeId): boolean {
   return owner === server || to === server;
 }

@@ -1,4 +1,4 @@
-/** Where the world of impl/range-partitioning and specs/range-partitioning/RangeMove.tla meet: through the eyes of one key. */
+/** The mapping to specs/range-partitioning/RangeMove.tla, for one key. */
 import {
   type ActionOf,
   defineSignature,
@@ -9,9 +9,11 @@ import {
 import type { Command } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type ServerRecord } from '../../impl/range-partitioning/message.ts';
 import { versionOf } from '../../impl/range-partitioning/shards.ts';
+import { reusing } from '../lib/reusing.ts';
 import {
   copyIn,
   epochAt,
+  isServer,
   numberAt,
   recordsOf,
   sent,
@@ -44,10 +46,10 @@ type Action = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
-  abstraction: (world) => {
+  abstraction: reusing((world) => {
     const versions = versionsOf(world);
     const servers = serversOf(world).map((name) => [name, serverOf(world, name)] as const);
-    const closed = serversOf(world).flatMap((name) =>
+    const fenced = serversOf(world).flatMap((name) =>
       recordsOf<ServerRecord>(world, name).flatMap((record) =>
         record.type === 'fenced' ? epochAt(versions, record.epoch) : [],
       ),
@@ -56,26 +58,25 @@ export const mapping = spec.mapping({
     return {
       map: versions.map(({ range: { owner, to } }) => ({ owner, to: to ?? 'Nobody' })),
       known: new Map(servers.map(([name, { map }]) => [name, numberAt(versions, map)])),
-      fenced: new Set(closed),
+      fenced: new Set(fenced),
       data: new Map(servers.map(([name, server]) => [name, versionOf(server, keyName(x))])),
       copies: new Set(sent(world, 'Copy').flatMap((message) => copyIn(versions, message))),
       asked: new Set([1, ...asked.flatMap(({ epoch }) => epochAt(versions, epoch))]),
     };
-  },
+  }),
 
   actions: {
-    deliver: shown,
-    timer: shown,
-    call: shown,
-    input: shown,
-    crash: ({ node }) => ['Restart', node],
+    deliver: actionsOf,
+    timer: actionsOf,
+    call: actionsOf,
+    input: actionsOf,
+    crash: ({ node }) => (isServer(node) ? ['Restart', node] : stutter),
     restart: stutter,
-    // Messages stay where they are: a lost one is one that is not received, and so is one that cannot pass.
   },
 });
 
-/** A step is named by what it writes down and by what it sends. */
-function shown(context: MappingContext): Mapped {
+/** A step is named by the records that it writes and the messages that it sends. */
+function actionsOf(context: MappingContext): Mapped {
   const { after, node, effects } = context;
   const versions = versionsOf(after);
   return effects.flatMap((effect): readonly Action[] => {

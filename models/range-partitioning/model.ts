@@ -1,24 +1,21 @@
-/** Shards that move, split and merge: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
+/** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
+import { condition } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { service } from './projection.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { invariants, stepProperties } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
+import { scanMapping } from './scan-mapping.ts';
 import { scenarios } from './scenarios.ts';
-import { settings } from './settings.ts';
+import { clients, keysOf, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, oneMove, settled } from './workload.ts';
-
-const never = Number.POSITIVE_INFINITY;
-const pair = { service, servers: ['s1', 's2'], clients: ['alice'] };
-const small = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 60_000,
-} as const;
+import { splitMergeMapping } from './split-merge-mapping.ts';
+import { timed } from './timed.ts';
+import { anything, settled } from './workload.ts';
 
 export const model = defineModel({
   name: 'range-partitioning',
@@ -34,10 +31,8 @@ export const model = defineModel({
     { file: 'MCRangeMoveWrites.cfg', expect: ok(704, 4_687, 16) },
     { file: 'MCRangeMoveLarge.cfg', expect: ok(18_502, 175_358, 22) },
     { file: 'MCRangeMoveLiveness.cfg', expect: ok(130, 812, 12) },
-    { file: 'MCRangeMoveRefine.cfg', expect: ok(38, 196, 12) },
-    { file: 'MCRangeMoveRefineGiveUp.cfg', expect: ok(26, 102, 8) },
-    { file: 'MCRangeMoveRefineLarge.cfg', expect: ok(130, 812, 12) },
-    { file: 'MCSplitMerge.cfg', expect: ok(1_463, 4_626, 9) },
+    { file: 'MCSplitMerge.cfg', expect: ok(836, 2854, 11) },
+    { file: 'MCRangeScan.cfg', expect: ok(3322, 44_841, 15) },
     {
       file: 'MCRangeMoveDebugClosed.cfg',
       expect: { violation: 'DebugAlwaysServed', states: 4 },
@@ -46,15 +41,19 @@ export const model = defineModel({
     { file: 'MCSplitMergeDebugOld.cfg', expect: { violation: 'DebugNewestRanges', states: 2 } },
   ],
   mapping,
+  mappings: [
+    { mapping: splitMergeMapping(keysOf), config: 'MCSplitMergeReplay.cfg' },
+    { mapping: scanMapping, config: 'MCRangeScanReplay.cfg' },
+  ],
   invariants,
   stepProperties,
-  timed,
+  timed: timed(20),
   soak,
   fairness: {
     retransmits: true,
     waived: {
       Ask: 'the workload ends, while the clients of the specification ask for ever',
-      Hear: 'a server gets a map only if it concerns the server, or when a request shows that its own is old',
+      Hear: 'a server gets a map only if it isHolder the server, or when a request shows that its own is old',
     },
   },
   replay: {
@@ -62,7 +61,7 @@ export const model = defineModel({
     protocol: rangePartitioning({
       service,
       servers: ['s1', 's2', 's3'],
-      clients: ['alice', 'bob', 'carol'],
+      clients,
       batch: 2,
     }),
     options: { network: 'copies' },
@@ -71,31 +70,13 @@ export const model = defineModel({
     clock: { share: 0.25 },
     settings,
     crashesMax: 6,
-    histories: 35,
+    histories: 40,
     eventsMax: 120,
     settled,
   },
-  refine: {
-    ...small,
-    config: 'MCRangeMoveRefine.cfg',
-    protocol: rangePartitioning({ ...pair, giveUpAfter: never, lookAfter: never }),
-    workload: oneMove(['alice']),
-  },
-  refineAlso: [
-    {
-      ...small,
-      config: 'MCRangeMoveRefineGiveUp.cfg',
-      protocol: rangePartitioning(pair),
-      workload: oneMove([]),
-    },
-    {
-      ...small,
-      config: 'MCRangeMoveRefineLarge.cfg',
-      protocol: rangePartitioning(pair),
-      workload: oneMove(['alice']),
-    },
-  ],
-  object: kv,
+  refine,
+  refineAlso,
+  condition,
   evidence: {
     operations: 150,
     untaken: {},
@@ -111,4 +92,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,4 +1,4 @@
-/** What happens again and again in the scenarios, and what came of a run in one line. */
+/** Moves that scenarios share, and the summary of a run. */
 
 import {
   arrive,
@@ -18,7 +18,7 @@ export const write = (node: string, value: Value, key?: string): Moves => [
   ...arrive('Request', 'Answer'),
 ];
 
-/** Refused by a server, the client gets a new map and goes where it points. */
+/** A server refuses the client, which refreshes its map and asks the new owner. */
 export const lookUp = (client: string): Moves =>
   arrive(
     ...['Request', 'Refused', 'Look', 'Map', 'Request', 'Answer'].map(
@@ -26,13 +26,13 @@ export const lookUp = (client: string): Moves =>
     ),
   );
 
-/** Both servers hear of it. */
+/** A move starts, and both servers receive the map. */
 export const begin = (from: string, to: string, key?: string): Moves => [
   move(to, key),
   work(service, from, to),
 ];
 
-/** The range with this epoch goes the whole way. */
+/** The range with this epoch moves, from start to commit. */
 export const handOver = (from: string, to: string, epoch: number, key?: string): Moves => [
   ...begin(from, to, key),
   timer(from, `copy ${epoch}`),

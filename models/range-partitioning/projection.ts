@@ -1,36 +1,49 @@
-/**
- * What is to be seen of a world if one looks at a single key: of the map there is the range that has the key, with a new version
- * whenever that range changes.
- */
-import type { World } from 'lockstep/model';
+/** Views of a world for the mappings. RangeMove follows one key: its map has a new version whenever the range of that key changes. */
+import type { NodeWorld, Protocol, World } from 'lockstep/model';
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type MessageOf } from '../../impl/range-partitioning/message.ts';
 import { type Range, rangeAt, type ShardMap } from '../../impl/range-partitioning/shard-map.ts';
 import type { Server } from '../../impl/range-partitioning/shards.ts';
+import { cached } from '../lib/cached.ts';
 
 /** The key of the specification. */
 export const x = 'x';
 /** The map service. */
 export const service = 'map';
 
-/** A version of the map in which the range of the key is another one than before. */
+/** A version of the map that changes the range of the key. */
 interface Version {
   /** The number of the whole map. */
   readonly version: number;
   readonly range: Range;
 }
 
-export function versionsOf(world: World): readonly Version[] {
-  const { map: first } = stateOf(world, service, []) as MapService;
+export const isServer = (node: string): boolean => /^s\d+$/.test(node);
+export const isClient = (node: string): boolean => node !== service && !isServer(node);
+
+const mapsByRecords = cached((protocol: Protocol) => {
+  const { map: first } = protocol.program(service).start(service, [], new Map())
+    .state as MapService;
+  return cached((records: readonly ShardMap[]): readonly ShardMap[] => [first, ...records]);
+});
+
+/** Every version of the shard map, oldest first. */
+export function mapsOf(world: World): readonly ShardMap[] {
+  return mapsByRecords(world.protocol)(recordsOf<ShardMap>(world, service));
+}
+
+const versionsIn = cached((maps: readonly ShardMap[]): readonly Version[] => {
   const versions: Version[] = [];
-  for (const map of [first, ...recordsOf<ShardMap>(world, service)]) {
+  for (const map of maps) {
     const range = rangeAt(map, x);
     const last = versions.at(-1)?.range;
     if (last?.epoch !== range.epoch || last.to !== range.to)
       versions.push({ version: map.version, range });
   }
   return versions;
-}
+});
+
+export const versionsOf = (world: World): readonly Version[] => versionsIn(mapsOf(world));
 
 export function recordsOf<T>({ nodes }: World, name: string): readonly T[] {
   return (nodes.get(name)?.records ?? []) as readonly T[];
@@ -41,23 +54,31 @@ export function numberAt(versions: readonly Version[], map: ShardMap): number {
   return versions.filter(({ version }) => version <= map.version).length;
 }
 
-/** The number that the epoch has in the specification; of ranges without the key, none. */
+/** The number that the epoch has in the specification; none for a range without the key. */
 export function epochAt(versions: readonly Version[], epoch: number): readonly number[] {
   const index = versions.findIndex(({ range }) => range.epoch === epoch);
   return index < 0 ? [] : [index + 1];
 }
 
-export function serversOf({ protocol: { nodes, clients } }: World): readonly string[] {
-  return nodes.filter((name) => name !== service && !clients.includes(name));
+export function serversOf({ protocol }: World): readonly string[] {
+  return protocol.nodes.filter(isServer);
 }
 
-/** If the server is down: as it will be when it comes back. */
-export function serverOf(world: World, name: string): Server {
-  return (world.nodes.get(name)?.state ?? stateOf(world, name, recordsOf(world, name))) as Server;
-}
+const recovered = cached((protocol: Protocol) =>
+  cached((node: NodeWorld) => {
+    const states = new Map<string, unknown>();
+    return (name: string): unknown => {
+      if (!states.has(name))
+        states.set(name, protocol.program(name).start(name, node.records, new Map()).state);
+      return states.get(name);
+    };
+  }),
+);
 
-function stateOf({ protocol }: World, name: string, records: readonly unknown[]): unknown {
-  return protocol.program(name).start(name, records, new Map()).state;
+/** The state of a server or, if it is down, the state that it will recover. */
+export function serverOf({ nodes, protocol }: World, name: string): Server {
+  const node = nodes.get(name) as NodeWorld;
+  return (node.state ?? recovered(protocol)(node)(name)) as Server;
 }
 
 export function sent<Type extends Message['type']>({ network }: World, type: Type) {
@@ -66,7 +87,7 @@ export function sent<Type extends Message['type']>({ network }: World, type: Typ
   );
 }
 
-/** What the message says of the key. */
+/** The copy of the key in the message, if any. */
 export function copyIn(versions: readonly Version[], message: MessageOf<'Copy'>) {
   const [, entry] = message.entries.find(([name]) => name === keyName(x)) ?? [];
   if (entry === undefined) return [];

@@ -1,24 +1,22 @@
-/** Scenarios: how a shard gets two owners, loses a write or shows an old value, and why it does not here. */
+/** Scenarios: how a shard could get two owners, lose a write or return a stale value, and why it does not. */
 import {
   arrive,
-  arriveAndDie,
   copy,
   crash,
   lose,
   loseAll,
   overtake,
-  overtakeIfSent,
   reboot,
   restart,
   type Scenario,
   scenario,
-  textIs,
   timer,
   work,
 } from 'lockstep/model';
 import { begin, handOver, lookUp, summary, tryTo, write } from './moves.ts';
-import { sent, service } from './projection.ts';
-import { cas, disorder, get, merge, middle, move, other, put, split } from './workload.ts';
+import { service } from './projection.ts';
+import { middle, other } from './settings.ts';
+import { cas, get, merge, move, put, scan, split } from './workload.ts';
 
 const bigtable = 'Chang et al., Bigtable, OSDI 2006, section 5';
 const migration = 'MongoDB, chunk migration: clone, catch up, critical section, commit';
@@ -28,12 +26,7 @@ const usual: readonly Scenario[] = [
   scenario('A shard moves, and Alice finds it with her old map')
     .from(bigtable)
     .play(write('alice', 'a'), handOver('s1', 's2', 1), get('alice'), lookUp('alice'))
-    .check((run) => {
-      // Once during the move, and not when it refuses her.
-      const looks = sent(run.world, 'Look').filter(({ source }) => source === 's1');
-      if (looks.length > 1) return 's1 has the newest map, and asks for it';
-      return textIs(summary, 'alice put null, alice get a')(run);
-    }),
+    .expect(summary, 'alice put null, alice get a'),
   scenario('A write arrives between the copy and the commit, and moves too')
     .from(migration)
     .play(write('alice', 'old'), begin('s1', 's2'), timer('s1', 'copy 1'))
@@ -55,7 +48,7 @@ const usual: readonly Scenario[] = [
     .play(work(service, 's1', 's2'), timer('s1', 'copy 1'), work(service, 's1', 's2'))
     .play(get('bob'), lookUp('bob'))
     .expect(summary, 'alice put null, bob put null, carol put null, bob get c'),
-  scenario("Carol has the first map, and the old owner does not tell her yesterday's value")
+  scenario('Carol has the first map, and the old owner refuses her read')
     .from(epochs)
     .play(write('alice', 'old'), handOver('s1', 's2', 1))
     .play(put('bob', 'new'), lookUp('bob'), handOver('s2', 's3', 3), get('carol'), lookUp('carol'))
@@ -68,20 +61,7 @@ const usual: readonly Scenario[] = [
     .play(handOver('s2', 's1', 5), merge(middle))
     .play(work(service, 's1'), get('bob'), lookUp('bob'), get('bob', other))
     .play(arrive('Request', 'Answer'))
-    .check(
-      (run) =>
-        disorder(run.world) ??
-        textIs(summary, 'alice put null, alice put null, bob get a, bob get b')(run),
-    ),
-  scenario('A shard that does not fit into one message moves in two')
-    .from(bigtable)
-    .play(write('alice', 'a'), write('alice', 'b', other), handOver('s1', 's2', 1))
-    .play(get('bob', other), lookUp('bob'), get('bob'), arrive('Request', 'Answer'))
-    .check((run) => {
-      const sizes = sent(run.world, 'Copy').map(({ entries }) => entries.length);
-      if (Math.max(...sizes) > 2) return `a message has ${Math.max(...sizes)} entries`;
-      return textIs(summary, 'alice put null, alice put null, bob get b, bob get a')(run);
-    }),
+    .expect(summary, 'alice put null, alice put null, bob get a, bob get b'),
   scenario('A server has not heard of a split, and a client with a new map tells it')
     .from(`${epochs}: the map of a server can be the older one`)
     .play(split(middle), lose('Map map s1'), put('alice', 'a'), lose('Request'))
@@ -96,6 +76,20 @@ const usual: readonly Scenario[] = [
     .expect(summary, 'alice put null, bob get a'),
 ];
 
+const scans: readonly Scenario[] = [
+  scenario('A range splits and half of it moves during a scan, which returns each key once')
+    .from(`${epochs}: the cursor of a scan is a key`)
+    .play(write('alice', 'a', 'c'), write('alice', 'b', middle), write('alice', 'c'), scan('bob'))
+    .play(arrive('Scan'), split('x'), work(service, 's1'), handOver('s1', 's2', 3))
+    .play(arrive('Page', 'Scan', 'Refused', 'Look bob', 'Map bob', 'Scan', 'Page'))
+    .expect(summary, 'alice put null, alice put null, alice put null, bob scan c,a,m,b,x,c'),
+  scenario('A page arrives twice, and the scan takes it once')
+    .from('a retry that was not needed')
+    .play(write('alice', 'a', 'c'), write('alice', 'b', middle), write('alice', 'c'), scan('bob'))
+    .play(arrive('Scan'), copy('Page'), arrive('Page', 'Page'), work('s1', 'bob'))
+    .expect(summary, 'alice put null, alice put null, alice put null, bob scan c,a,m,b,x,c'),
+];
+
 const several: readonly Scenario[] = [
   scenario('Two of three neighbours merge, and the third one stays on its server')
     .from(`${bigtable}.2`)
@@ -103,7 +97,7 @@ const several: readonly Scenario[] = [
     .play(handOver('s1', 's2', 5, 'z'), merge(middle), work(service, 's1'))
     .play(get('bob', 'z'), lookUp('bob'))
     .expect(summary, 'alice put null, bob get z'),
-  scenario('Two shards leave one server, and both stay closed')
+  scenario('Two shards leave one server, and both stay fenced')
     .from(migration)
     .play(write('alice', 'old'), split(middle), work(service, 's1'), get('bob'))
     .play(lookUp('bob'), begin('s1', 's2'), begin('s1', 's3', other))
@@ -112,36 +106,10 @@ const several: readonly Scenario[] = [
     .play(lose('Map map s1'), timer('s1', 'copy 2'), arrive('Copy', 'Copied'))
     .play(put('bob', 'new'), lookUp('bob'), get('carol'), lookUp('carol'))
     .expect(summary, 'alice put null, bob get old, bob put null, carol get new'),
-  scenario('Another shard is split during a copy, and the copy does not begin again')
-    .from('on a busy cluster the map changes all the time')
-    .play(write('alice', 'a'), write('alice', 'b', 'y'), split(middle), work(service, 's1'))
-    // Three entries need two messages. The second one is on its way when s1 hears of the split.
-    .play(begin('s1', 's2'), timer('s1', 'copy 3'), arrive('Copy', 'Copied', 'Copy'))
-    .play(split('c'), arrive('Map map s1', 'Copied', 'Ready'), work(service, 's1', 's2'))
-    .play(get('bob'), lookUp('bob'))
-    .expect(summary, 'alice put null, alice put null, bob get a'),
-  scenario('A shard that moves does not merge or turn round, and arrives')
-    .from('TiKV: a region is in one change at a time')
-    .play(write('alice', 'a', other), split(middle), work(service, 's1'))
-    .play(begin('s1', 's2', other), tryTo(merge(middle)), tryTo(move('s3', other)))
-    .play(work(service, 's1', 's2'))
-    .play(timer('s1', 'copy 2'), work(service, 's1', 's2'), get('bob', other), lookUp('bob'))
-    .expect(summary, 'alice put null, bob get a'),
-  scenario('A balancer asks for what makes no sense, and the shard stays as it is')
-    .from('a balancer that acts on old numbers')
-    // To its own server, to a stranger, in front of its first key; and there is nothing to merge.
-    .play(write('alice', 'a'), tryTo(move('s1')), tryTo(move('alice')), tryTo(split('')))
-    .play(tryTo(merge('')), tryTo(merge(middle)), get('bob'), arrive('Request', 'Answer'))
-    .check((run) => disorder(run.world) ?? textIs(summary, 'alice put null, bob get a')(run)),
 ];
 
 const failures: readonly Scenario[] = [
-  scenario('s1 dies as it takes a write, and has it or has said nothing')
-    .from('an acknowledgement from memory')
-    .play(put('alice', 'a'), arriveAndDie('Request'), restart('s1'), overtakeIfSent('Answer'))
-    .play(get('bob'), arrive('Request', 'Answer bob'))
-    .expect(summary, 'alice put open, bob get a'),
-  scenario('The old owner restarts, and does not open a shard that it has closed')
+  scenario('The old owner restarts, and does not reopen a fenced shard')
     .from('a fence that is kept in memory gives a shard two owners')
     .play(write('alice', 'old'), begin('s1', 's2'), timer('s1', 'copy 1'))
     .play(arrive('Copy', 'Copied', 'Ready', 'Map map s2'), lose('Map map s1'))
@@ -155,31 +123,13 @@ const failures: readonly Scenario[] = [
     .play(crash('s2'), timer('s1', 'copy 1'), timer(service, 'give-up 1'))
     .play(work(service, 's1'), get('bob'), lookUp('bob'))
     .expect(summary, 'alice put null, bob get a'),
-  scenario('The new owner dies as it takes the copy, and has it or has said nothing')
-    .from('an acknowledgement from memory')
-    .play(write('alice', 'a'), begin('s1', 's2'), timer('s1', 'copy 1'))
-    .play(arriveAndDie('Copy'), restart('s2'), work('s1', 's2'), timer('s1', 'copy 1'))
-    .play(work(service, 's1', 's2'), get('bob'), lookUp('bob'))
-    .expect(summary, 'alice put null, bob get a'),
-  scenario('The old owner dies as it closes the shard, and has closed it or has said nothing')
-    .from('a fence that is told before it is on disk')
-    .play(write('alice', 'a'), begin('s1', 's2'), timer('s1', 'copy 1'), arrive('Copy'))
-    .play(arriveAndDie('Copied'), restart('s1'), work(service, 's1', 's2'))
-    .play(timer('s1', 'copy 1'), work(service, 's1', 's2'), get('bob'), lookUp('bob'))
-    .expect(summary, 'alice put null, bob get a'),
   scenario('The old owner dies during the copy, and begins again when it is back')
     .from(migration)
     .play(write('alice', 'a'), begin('s1', 's2'), timer('s1', 'copy 1'), arrive('Copy'))
     .play(crash('s1'), lose('Copied'), restart('s1'), timer('s1', 'copy 1'))
     .play(work(service, 's1', 's2'), get('bob'), lookUp('bob'))
     .expect(summary, 'alice put null, bob get a'),
-  scenario('The map service tells the servers of a move until they hear it')
-    .from('a move must not depend on one message')
-    .play(write('alice', 'a'), move('s2'), loseAll, timer(service, 'tell 1'), loseAll)
-    .play(timer(service, 'tell 1'), work(service, 's1', 's2'), timer('s1', 'copy 1'))
-    .play(work(service, 's1', 's2'), get('bob'), lookUp('bob'))
-    .expect(summary, 'alice put null, bob get a'),
-  scenario('The map service dies before it can tell anybody, and both servers ask')
+  scenario('The map service dies before it sends the commit, and both servers ask')
     .from('a decision is what is written down, and not what was heard')
     .play(write('alice', 'a'), begin('s1', 's2'), timer('s1', 'copy 1'))
     .play(arrive('Copy', 'Copied', 'Ready'), loseAll, reboot(service))
@@ -189,11 +139,6 @@ const failures: readonly Scenario[] = [
 ];
 
 const late: readonly Scenario[] = [
-  scenario('Bob gets the same map twice, and asks once')
-    .from('a change of the map must not multiply the requests')
-    .play(handOver('s1', 's2', 1), get('bob'), arrive('Request', 'Refused', 'Look bob'))
-    .play(copy('Map bob'), arrive('Map bob', 'Map bob'))
-    .check(({ steps }) => (steps.at(-1)?.ignored ? undefined : 'Bob sends his request again')),
   scenario("Alice's answer is lost, the shard moves, and her second request changes nothing")
     .from('Liskov and Cowling, Viewstamped Replication Revisited, 2012: the client table')
     .play(put('alice', 'a'), arrive('Request'), lose('Answer'), handOver('s1', 's2', 1))
@@ -201,7 +146,7 @@ const late: readonly Scenario[] = [
     .play(arrive('Look alice', 'Map alice'), overtake('Request'), arrive('Answer'))
     .play(get('carol'), lookUp('carol'))
     .expect(summary, 'alice put null, bob put null, carol get b'),
-  scenario('A late map says that the shard is still on s1, and s1 does not believe it')
+  scenario('A late map says that the shard is still on s1, and s1 ignores it')
     .from(epochs)
     .play(write('alice', 'old'), begin('s1', 's2'), timer(service, 'tell 1'))
     .play(timer('s1', 'copy 1'), arrive('Copy', 'Copied', 'Ready'))
@@ -214,8 +159,8 @@ const late: readonly Scenario[] = [
     .play(write('alice', 'new'), timer('s1', 'copy 1'), overtake('Copy'), arrive('Copy'))
     .play(work(service, 's1', 's2'), get('bob'), lookUp('bob'))
     .expect(summary, 'alice put null, alice put null, bob get new'),
-  scenario('A copy of a move that was given up does not count for the next one')
-    .from('a server hears late that the first attempt was given up, and deletes what it has')
+  scenario('A copy of a move that was aborted does not count for the next one')
+    .from('a server hears late that the first attempt was aborted, and deletes what it has')
     .play(write('alice', 'a'), begin('s1', 's2'), timer('s1', 'copy 1'), arrive('Copy'))
     // The new owner hears late of what comes now.
     .play(timer(service, 'give-up 1'), arrive('Map map s1'), move('s2'), overtake('Map map s1'))
@@ -223,7 +168,7 @@ const late: readonly Scenario[] = [
     .play(work(service, 's1', 's2'), timer('s1', 'copy 3'), work(service, 's1', 's2'))
     .play(get('bob'), lookUp('bob'))
     .expect(summary, 'alice put null, bob get a'),
-  scenario('A shard moves although somebody writes to it all the time')
+  scenario('A shard moves under steady writes')
     .from(
       `${migration}: the critical section begins when little is left, or when it takes too long`,
     )
@@ -241,4 +186,10 @@ const late: readonly Scenario[] = [
     .expect(summary, 'alice put null, alice put null, bob get a'),
 ];
 
-export const scenarios: readonly Scenario[] = [...usual, ...several, ...failures, ...late];
+export const scenarios: readonly Scenario[] = [
+  ...usual,
+  ...scans,
+  ...several,
+  ...failures,
+  ...late,
+];

@@ -1,32 +1,72 @@
-/** The clusters of random histories: the batch size, the timeouts and the first ranges vary. */
-import { defineSettings } from 'lockstep/model';
+/** The clusters of random histories: servers, first ranges, batch size, timeouts and keys vary. */
+import {
+  defineSettings,
+  nodeInvariant,
+  nodeNames,
+  sameData,
+  similarNames,
+  type World,
+} from 'lockstep/model';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
-import { service } from './projection.ts';
+import type { Server } from '../../impl/range-partitioning/shards.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { service, x } from './projection.ts';
+import { invariants } from './properties.ts';
+import { timed } from './timed.ts';
 
-export const servers = ['s1', 's2', 's3'];
+export const clients = ['alice', 'bob', 'carol'];
 
-export const isServer = (node: string): boolean => servers.includes(node);
-export const isClient = (node: string): boolean => node !== service && !isServer(node);
+/** A key that looks like the name of an entry in the client table. */
+export const other = 'client alice';
+/** A key between `other` and `x`. */
+export const middle = 'm';
+
+/** `cut` is the number of the first key on s1. Each layout compiles the specifications again, so there are few. */
+const layouts = [
+  { servers: 2, cut: 1 },
+  { servers: 3, cut: 3 },
+  { servers: 4, cut: 2 },
+];
+
+const keysWith = (more: readonly string[]): readonly string[] =>
+  ['', other, middle, x, ...more].toSorted();
 
 export const settings = defineSettings({
+  histories: 70,
   draw: (fc) =>
     fc.record({
-      batch: fc.constantFrom(1, 3, 100),
-      giveUpAfter: fc.constantFrom(30, 70),
-      lookAfter: fc.constantFrom(3, 20),
-      // The range of x begins at x itself, or just behind another key of the workload.
-      cut: fc.constantFrom('x', 'client alice!'),
+      layout: fc.constantFrom(...layouts),
+      batch: fc.constantFrom(1, 2, 100),
+      giveUpAfter: fc.constantFrom(30, 70, 1000),
+      lookAfter: fc.constantFrom(3, 7, 20),
+      keys: similarNames(fc, 3, { stem: 'xx' }),
     }),
-  scope: ({ cut, ...options }) => ({
-    protocol: rangePartitioning({
-      service,
-      servers,
-      clients: ['alice', 'bob', 'carol'],
-      ranges: [
-        ['', 's2'],
-        [cut, 's1'],
+  scope({ layout, keys, ...options }) {
+    const servers = nodeNames('s', layout.servers);
+    const upper = [keysWith(keys)[layout.cut - 1] as string, 's1'] as const;
+    return {
+      protocol: rangePartitioning({
+        service,
+        servers,
+        clients,
+        ranges: layout.cut === 1 ? [upper] : [['', 's2'], upper],
+        ...withoutDefaults(options, { batch: 100, giveUpAfter: 1000, lookAfter: 20 }),
+      }),
+      constants: { Server: new Set(servers), Cut: layout.cut },
+      timed: timed(options.lookAfter),
+      invariants: [
+        ...invariants,
+        nodeInvariant<Server>(
+          'each option has the given value, or its documented default',
+          (_, node) => node === 's1',
+          ({ setting }) => sameData({ ...setting, ...options }, setting),
+        ),
       ],
-      ...options,
-    }),
-  }),
+    };
+  },
 });
+
+/** The seven keys that a history uses, in order. Ranges and scans begin and end only at these. */
+export function keysOf(world: World): readonly string[] {
+  return keysWith(settings.of(world)?.keys ?? ['c', 'y', 'z']);
+}

@@ -1,8 +1,9 @@
-/** The soak: mostly writes, some of them to hot keys, while an operator keeps moving, splitting and merging ranges. */
+/** The soak: mostly writes, many to a hotspot, and some short scans, while an operator keeps moving, splitting and merging ranges. */
 import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
 import { service } from './projection.ts';
+import { propertiesInSoak } from './properties.ts';
 import {
   copyTicks,
   fenceTicks,
@@ -10,8 +11,7 @@ import {
   retryTicks,
   tellTicks,
   timedInSoak,
-} from './properties.ts';
-import { servers } from './settings.ts';
+} from './timed.ts';
 import { merge, move, split } from './workload.ts';
 
 interface Setting {
@@ -20,8 +20,10 @@ interface Setting {
   readonly hotKeys: number;
 }
 
+const servers = nodeNames('s', 3);
 const clients = nodeNames('c', 5);
 const keys = nodeNames('k', 24);
+const [scanRows, rangesMax] = [3, 3];
 const [roundTripMin, roundTrip, operatorTicks, lookAfter] = [1, 2, 20, 20];
 
 /** One pass over the largest range and the client table: one round trip for each batch. */
@@ -29,18 +31,18 @@ const passTicks = ({ batch }: Setting): number =>
   Math.ceil((keys.length + clients.length) / batch) * roundTrip;
 
 /** After the fence, the rest of one pass and one more are copied. Then the service commits. */
-const closedTicks = (setting: Setting): number => 2 * passTicks(setting) + roundTrip;
+const fencedTicks = (setting: Setting): number => 2 * passTicks(setting) + roundTrip;
 
 /** Passes that halve add up to two, and to a last batch of each. The first that does not halve leads to the fence. */
 function moveTicks(setting: Setting): number {
   const lastBatches = Math.ceil(Math.log2(keys.length + clients.length)) * roundTrip;
   const openTicks = tellTicks + copyTicks + 2 * passTicks(setting) + lastBatches + fenceTicks;
-  return openTicks + closedTicks(setting);
+  return openTicks + fencedTicks(setting);
 }
 
-/** A client pauses and waits for a closed range. It is then refused, gets the map and asks again, twice if the map changes. */
+/** A client pauses and waits for a fenced range. It is then refused, gets the map and asks again, twice if the map changes. A scan may need a page for each row and each range. */
 const waitTicks = (setting: Setting): number =>
-  2 + closedTicks(setting) + 2 * (retryTicks + 3 * roundTrip);
+  2 + fencedTicks(setting) + 2 * (retryTicks + 3 * roundTrip) + (scanRows + rangesMax) * roundTrip;
 
 /** One move at a time. */
 function operator({ isLoaded, state, random }: SoakView): readonly Event[] {
@@ -50,7 +52,7 @@ function operator({ isLoaded, state, random }: SoakView): readonly Event[] {
   const cuts = ranges.slice(1).filter(({ owner }, at) => owner === ranges[at]?.owner);
   if (cuts.length > 0 && random.chance(0.5)) return [merge(random.pick(cuts).from)];
   const at = random.pick(keys);
-  if (ranges.length < 3 && ranges.every(({ from }) => from !== at) && random.chance(0.3))
+  if (ranges.length < rangesMax && ranges.every(({ from }) => from !== at) && random.chance(0.3))
     return [split(at)];
   const { from, owner } = random.pick(ranges);
   return [move(random.pick(servers.filter((server) => server !== owner)), from)];
@@ -90,16 +92,20 @@ export const soak = defineSoak({
     if (sequence < keys.length) return { type: 'put', key, value };
     if (previous?.type === 'get' && last?.outcome?.type === 'ok')
       return { type: 'cas', key: previous.key, from: last.outcome.output, to: value };
-    if (random.chance(0.2)) return { type: 'get', key };
+    if (random.chance(0.08)) return { type: 'scan', from: key, to: null, limit: scanRows };
+    if (random.chance(0.15)) return { type: 'get', key };
     return { type: 'put', key, value: random.chance(0.1) ? null : value };
   },
   operator,
   operatorTicks,
-  finalReads: ({ client }) => (client === 'c1' ? keys.map((key) => ({ type: 'get', key })) : []),
+  finalReads: ({ client }) =>
+    client === 'c1' ? [{ type: 'scan', from: '', to: null, limit: 100 }] : [],
+  condition: true,
+  stepProperties: propertiesInSoak,
   recoversFrom: [
     'node down',
     'slow node',
-    // Long enough for a move to be given up.
+    // Long enough for a move to be aborted.
     { kind: 'network outage', ticks: moveTicks({ batch: 1, hotKeys: 0 }) + 2 * operatorTicks },
     'packet loss',
   ],
@@ -107,7 +113,7 @@ export const soak = defineSoak({
   ticks: 100,
   settleTicks: moveTicks,
   timed: (setting) => [
-    ...timedInSoak,
+    ...timedInSoak(lookAfter),
     within<MapService>('a move ends in time, however busy its range is', {
       appliesTo: (_, node) => node === service,
       pending: movingEpochs,

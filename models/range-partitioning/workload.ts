@@ -1,115 +1,96 @@
-/** What clients ask for, and what operators do to the ranges meanwhile. */
-
+/** The operations of clients, the commands of operators, and what must hold when a history has settled. */
 import {
   call as callAny,
-  callsOf,
   type Event,
   type FinishedRun,
   freeClients,
   giveUpAfter,
   idleTimer,
-  isFree,
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Operation, Value } from '../../impl/lib/key-value.ts';
+import type { Value } from '../../impl/lib/key-value.ts';
 import type { Command, MapService } from '../../impl/range-partitioning/map-service.ts';
-import { keyOf, type ServerRecord } from '../../impl/range-partitioning/message.ts';
-import { concerns, rangeAt, rangeOf } from '../../impl/range-partitioning/shard-map.ts';
-import { recordsOf, serverOf, serversOf, service, versionsOf, x } from './projection.ts';
+import type { Operation } from '../../impl/range-partitioning/message.ts';
+import { isHolder, rangeAt, type ShardMap } from '../../impl/range-partitioning/shard-map.ts';
+import { readBack } from '../lib/read-back.ts';
+import { violationIn } from './condition.ts';
+import { mapsOf, serverOf, serversOf, service, x } from './projection.ts';
+import { keysOf } from './settings.ts';
 
 const call = (node: string, operation: Operation): Event => callAny(node, operation);
 export const get = (node: string, key = x) => call(node, { type: 'get', key });
 export const put = (node: string, value: Value, key = x) => call(node, { type: 'put', key, value });
 export const cas = (node: string, from: Value, to: Value, key = x) =>
   call(node, { type: 'cas', key, from, to });
+export const scan = (node: string, from = '', to: string | null = null, limit = 100) =>
+  call(node, { type: 'scan', from, to, limit });
 
 const command = (given: Command) => ({ type: 'input', node: service, input: given }) as const;
 export const move = (to: string, key = x) => command({ type: 'move', key, to });
 export const split = (at: string) => command({ type: 'split', at });
 export const merge = (at: string) => command({ type: 'merge', at });
 
-/** Any text may be a key, also one that looks like the name of something else. */
-export const other = 'client alice';
-/** Between the two keys. */
-export const middle = 'm';
+/** One of the items, by a number that changes from event to event. */
+const pick = <T>(items: readonly T[], turn: number): T => items[turn % items.length] as T;
+
+/** The value that the last call meant to give the key, so that a compare-and-set often succeeds. */
+function lastValue({ history }: World, key: string): Value {
+  const values = history.flatMap(({ operation }) => {
+    const write = operation as Operation;
+    if (write.type === 'scan' || write.type === 'get' || write.key !== key) return [];
+    return [write.type === 'put' ? write.value : write.to];
+  });
+  return values.at(-1) ?? null;
+}
+
+/** Some writes delete their key, and some write a value that JavaScript takes for false. */
+function nextValue(calls: number): Value {
+  if (calls % 5 === 4) return null;
+  return calls === 1 ? 0 : calls === 2 ? '' : `v${calls + 1}`;
+}
 
 export function anything(world: World): readonly Event[] {
-  const enough = giveUpAfter(world, 40);
-  const all = world.history.length;
-  if (all >= 40) return enough;
-  const value = `v${all + 1}`;
-  const calls = freeClients(world).flatMap((client) =>
-    [x, other].flatMap((key) => [
-      get(client, key),
-      put(client, value, key),
-      cas(client, all === 0 ? null : `v${all}`, value, key),
-    ]),
-  );
-  return [...calls, ...commands(world), ...enough];
+  const { history, time } = world;
+  const givingUp = giveUpAfter(world, 40);
+  if (history.length >= 40) return givingUp;
+  const keys = keysOf(world);
+  const [key, value] = [pick(keys, time), nextValue(history.length)];
+  const either = pick([x, key], time >> 1);
+  const end = pick([null, pick(keys, time >> 2), null], time);
+  const calls = freeClients(world).flatMap((client) => [
+    get(client, either),
+    put(client, value),
+    put(client, value, key),
+    cas(client, time % 3 === 0 ? null : lastValue(world, either), value, either),
+    scan(client, pick(['', key], time >> 3), end, pick([100, 1, 2, 100, 3], time)),
+  ]);
+  return [...calls, ...commands(world, key), ...givingUp];
 }
 
-const mapServiceOf = ({ nodes }: World) => nodes.get(service)?.state as MapService;
-
-function commands(world: World): readonly Event[] {
+/** Some of them are invalid, and must be refused. */
+function commands(world: World, key: string): readonly Event[] {
   const state = world.nodes.get(service)?.state as MapService | undefined;
-  if (state === undefined || state.map.version > 40) return [];
-  const servers = serversOf(world);
-  // Each time to the next server.
-  const moves = [x, other].flatMap((key) => {
-    const { owner, to } = rangeAt(state.map, key);
-    const next = servers[(servers.indexOf(owner) + 1) % servers.length] as string;
-    return to === null ? [move(next, key)] : [];
-  });
-  const isCut = state.map.ranges.some(({ from }) => from === middle);
-  return [...moves, isCut ? merge(middle) : split(middle)];
+  if (state === undefined || state.map.version > Math.min(40, 4 + 3 * world.history.length))
+    return [];
+  const to = pick(serversOf(world), world.time >> 1);
+  return [move(to), move(to, key), split(key), merge(pick(state.map.ranges, world.time).from)];
 }
 
-/** Each client puts its name, if it is there to do so, and the range moves once. */
-export function oneMove(clients: readonly string[]) {
-  return (world: World): readonly Event[] => {
-    const calls = clients.filter((client) => isFree(world, client) && callsOf(world, client) === 0);
-    const begun = versionsOf(world).length > 1;
-    return [...calls.map((client) => put(client, client)), ...(begun ? [] : [move('s2')])];
-  };
-}
-
-/** When the faults have stopped: everybody has an answer, no range moves, and what has left a server is deleted there. */
+/** Every call is answered, no range moves, no timer runs, no server has orphans, and a last scan agrees with the history. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
-  const { map } = mapServiceOf(world);
+  const map = mapsOf(world).at(-1) as ShardMap;
   const moving = map.ranges.find(({ to }) => to !== null);
   if (moving !== undefined) return `a range moves to ${moving.to} for ever: MoveCompletesProp`;
-  // Otherwise an idle store would send messages for ever.
   const busy = [...world.nodes].find(([, { timers }]) => timers.size > 0);
   if (busy !== undefined) return `${busy[0]} does not come to rest`;
-  return disorder(world) ?? orphan(world) ?? idleTimer(run);
-}
-
-/** A range ends where the next one begins: if they are in order, there is no gap and no overlap. */
-export function disorder(world: World): string | undefined {
-  const { ranges } = mapServiceOf(world).map;
-  const isRight = ranges.every(({ from }, index) =>
-    index === 0 ? from === '' : from > (ranges[index - 1]?.from ?? ''),
-  );
-  return isRight ? undefined : 'ranges overlap: RangesPartitionKeyspaceInv';
-}
-
-function orphan(world: World): string | undefined {
-  const { map } = mapServiceOf(world);
   for (const name of serversOf(world)) {
-    const { entries, fenced, unsent } = serverOf(world, name);
-    if (unsent.size > 0) return `${name} still has a list of entries to send`;
-    const closed = recordsOf<ServerRecord>(world, name).filter(({ type }) => type === 'fenced');
-    if (new Set(closed.map((record) => JSON.stringify(record))).size < closed.length)
-      return `${name} has closed a range twice`;
-    const gone = [...fenced].find((epoch) => rangeOf(map, epoch) === undefined);
-    if (gone !== undefined) return `${name} still remembers the fence of epoch ${gone}`;
-    const stored = [...entries.values()].flatMap((piece) => [...piece.keys()]);
-    const keys = stored.flatMap((one) => keyOf(one) ?? []);
-    const left = keys.find((key) => !concerns(rangeAt(map, key), name));
-    if (left !== undefined) return `${name} still has "${left}", which has moved`;
+    const keys = [...serverOf(world, name).index.keys()];
+    const orphan = keys.find((key) => !isHolder(rangeAt(map, key), name));
+    if (orphan !== undefined) return `${name} still has "${orphan}", which has moved`;
   }
-  return undefined;
+  const everything: Operation = { type: 'scan', from: '', to: null, limit: 100 };
+  return idleTimer(run) ?? readBack(world, [everything], violationIn);
 }

@@ -61,7 +61,8 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'http-cache':
       'A cache serves nothing staler than the origin allows, and no private response to another user.',
     cdn: 'After a purge has succeeded, no edge serves an older page, and overlay routes never loop.',
-    'range-partitioning': 'The key-value store is linearizable while ranges split, merge and move.',
+    'range-partitioning':
+      'Every key is linearizable, and scans return each key once, while ranges split, merge and move.',
     'blob-store':
       'Blobs are linearizable. An acknowledged blob survives seals, bit rot and a garbage collector that races with its commit.',
     'consistent-hashing':

@@ -1,13 +1,22 @@
 ---------------------------- MODULE MCRangeMove ----------------------------
 (***************************************************************************)
-(* For the models in MCRangeMove*.cfg: the bugs that the                   *)
-(* MCRangeMoveBroken*.cfg put in the place of a definition.                *)
+(* The overrides of the configurations MCRangeMove*.cfg: smaller scopes,   *)
+(* and bugs.                                                               *)
 (***************************************************************************)
 EXTENDS RangeMove
 
 \* For models in which something does not happen.
 Never == FALSE
 NeverOf(s) == FALSE
+
+\* The key has been written once.
+InitWritten ==
+    /\ map = <<[owner |-> First, to |-> Nobody]>>
+    /\ known = [s \in Server |-> 1]
+    /\ fenced = {}
+    /\ data = [s \in Server |-> IF s = First THEN 1 ELSE 0]
+    /\ copies = {}
+    /\ asked = {1}
 
 \* The old owner goes on answering while the map changes.
 CommitOpen ==

@@ -1,25 +1,22 @@
----------------------------- MODULE MCSplitMerge ----------------------------
+--------------------------- MODULE MCSplitMerge ----------------------------
 (***************************************************************************)
-(* For the models in MCSplitMerge*.cfg: the bugs that the                  *)
-(* MCSplitMergeBroken*.cfg put in the place of a definition.               *)
+(* The overrides of the configurations MCSplitMerge*.cfg.                  *)
 (***************************************************************************)
 EXTENDS SplitMerge
 
-\* Neighbours become one although they are on different servers.
-MergeAny(range, next) ==
-    /\ Last < MaxVersion
-    /\ next.from = range.until + 1
-    /\ Replace({range, next},
-               {[range EXCEPT !.until = next.until, !.epoch = Fresh]})
-    /\ UNCHANGED <<known, fenced, has>>
+NeverGiveUp(key) == FALSE
+NeverWrite(s, key) == FALSE
 
-\* A half moves away, and its owner still answers for the whole.
-MoveUnheard(range, s) ==
-    /\ Last < MaxVersion
-    /\ s # range.owner
-    /\ Replace({range}, {[range EXCEPT !.owner = s, !.epoch = Fresh]})
-    /\ known' = [known EXCEPT ![s] = Last + 1]
-    /\ fenced' = fenced \cup {range.epoch}
-    /\ has' = [has EXCEPT ![s] = @ \cup KeysOf(range)]
+\* Adjacent ranges merge although they are on different servers.
+MergeableAlways(left, right) == TRUE
+
+\* The map service fences the new epoch itself, without asking the owner.
+CommitUnheard(key) ==
+    LET range == At(Last, key) IN
+    /\ range.from = key
+    /\ range.to # Nobody
+    /\ IsCopied(range)
+    /\ Replace({range}, {NewRange(key, range.until, range.to, Last + 1)})
+    /\ fenced' = fenced \cup {Id(range)}
 
 ============================================================================

@@ -1,8 +1,8 @@
 ------------------------------ MODULE OneCopy ------------------------------
 (***************************************************************************)
-(* What clients are promised for each key, wherever its range is: it       *)
-(* behaves as one copy.  A read returns the newest value.  While a range   *)
-(* is handed over, reads and writes wait.                                  *)
+(* The guarantee for each key, wherever its range is: it behaves as one    *)
+(* copy. A read returns the newest value. While a range is fenced, reads   *)
+(* and writes wait.                                                        *)
 (*                                                                         *)
 (* Values are counted: the first write makes the value 1, the next one 2.  *)
 (***************************************************************************)

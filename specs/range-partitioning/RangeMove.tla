@@ -31,8 +31,8 @@ ASSUME First \in Server /\ Nobody \notin Server
 VARIABLES
     map,     \* map[n]: version n of the map's entry for the range
     known,   \* known[s]: the newest version that s has heard of
-    fenced,  \* the epochs that their owners have closed for ever
-    data,    \* data[s]: s has so many writes of the key
+    fenced,  \* the epochs that their owners have fenced
+    data,    \* data[s]: the number of writes of the key that s has
     copies,  \* all copies of the key that were ever sent
     asked    \* the epochs in requests that clients have sent
 
@@ -94,18 +94,15 @@ GiveUp ==
     /\ map' = Decide(Owner, Nobody)
     /\ UNCHANGED <<known, fenced, data, copies, asked>>
 
-\* The key is in a smaller range then, or in a larger one.
-Split ==
-    /\ map[Last].to = Nobody
+\* One key sees only a new epoch when its range splits or merges.
+\* SplitMerge.tla tells the two apart.
+NewEpoch ==
     /\ Last < MaxVersion
     /\ map' = Decide(Owner, Nobody)
     /\ UNCHANGED <<known, fenced, data, copies, asked>>
 
-Merge ==
-    /\ map[Last].to = Nobody
-    /\ Last < MaxVersion
-    /\ map' = Decide(Owner, Nobody)
-    /\ UNCHANGED <<known, fenced, data, copies, asked>>
+Split == map[Last].to = Nobody /\ NewEpoch
+Merge == map[Last].to = Nobody /\ NewEpoch
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -116,7 +113,7 @@ Owns(s) == map[known[s]].owner = s
 Moves(s) == map[known[s]].to # Nobody
 EpochAt(s) == Epoch(known[s])
 
-\* By what s knows: it does not ask the map service before it answers.
+\* A server goes by its own map, and does not ask the map service.
 Serves(s) == Owns(s) /\ EpochAt(s) \notin fenced
 
 \* A server deletes the data of ranges that it does not own and does not get.

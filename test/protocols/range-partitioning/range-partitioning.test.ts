@@ -1,4 +1,4 @@
-/** Whoever configures shards, names keys and gives commands is a stranger. */
+/** Invalid options and commands are refused, and any text may be a key. */
 import { describe, expect, test } from 'vitest';
 import { work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -15,12 +15,13 @@ describe('the options', () => {
   test.each([
     ['two nodes with one name', { servers: ['s1', 'alice'] }],
     ['no server', { servers: [] }],
-    ['a batch of nothing', { batch: 0 }],
-    ['half an entry', { batch: 1.5 }],
+    ['an empty batch', { batch: 0 }],
+    ['a fractional batch', { batch: 1.5 }],
     ['keys before the first range', { ranges: [['b', 's1']] }],
+    ['a deadline of zero', { giveUpAfter: 0 }],
     ['no range', { ranges: [] }],
     [
-      'ranges in disorder',
+      'unsorted ranges',
       {
         ranges: [
           ['', 's1'],
@@ -38,7 +39,7 @@ describe('the options', () => {
         ],
       },
     ],
-    ['a range of nobody', { ranges: [['', 's3']] }],
+    ['a range on an unknown server', { ranges: [['', 's3']] }],
   ] as const)('do not allow %s', (_, wrong) => {
     const options = { ...nodes, ...wrong } as Parameters<typeof rangePartitioning>[0];
     expect(() => rangePartitioning(options)).toThrow(RangeError);
@@ -93,7 +94,7 @@ describe('the map service refuses', () => {
 
   test.each([
     ['to move a range to its owner', [move('s1')]],
-    ['to move a range to a stranger', [move('constructor')]],
+    ['to move a range to an unknown server', [move('constructor')]],
     ['to merge the first range with nothing', [merge('')]],
     ['to merge at a key where no range begins', [merge('m')]],
     ['to cut off nothing', [split('')]],

@@ -9,7 +9,7 @@ import {
   work,
 } from 'lockstep/model';
 import { isChanging } from '../../impl/consistent-hashing/view.ts';
-import { summary } from '../range-partitioning/moves.ts';
+import { summary } from '../lib/kv-summary.ts';
 import { service, serviceOf } from './projection.ts';
 import { join } from './workload.ts';
 

@@ -17,7 +17,7 @@ import {
 } from 'lockstep/model';
 import type { Message } from '../../impl/consistent-hashing/message.ts';
 import { ownersOf } from '../../impl/consistent-hashing/view.ts';
-import { summary } from '../range-partitioning/moves.ts';
+import { summary } from '../lib/kv-summary.ts';
 import { failures } from './failure-scenarios.ts';
 import { begin, cassandra, dynamo, settledAnd, talk, tryTo } from './moves.ts';
 import { service, serviceOf } from './projection.ts';

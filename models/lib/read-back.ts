@@ -20,16 +20,17 @@ export type KvHistory = History<KvInput, KvOutput>;
 
 const eventsMax = 200;
 
-/** The world after the client has completed the operation, without faults. Its timers fire when no message is in flight. */
+/** The world after the client has completed the operation, without faults. Its timers fire in turn when no message is in flight. */
 function completed(first: World, client: NodeId, operation: unknown): World | undefined {
   let world = apply(first, call(client, operation));
+  let timeouts = 0;
   for (let count = 0; world !== undefined && count < eventsMax; count++) {
     if (isFree(world, client)) return world;
     const [message] = world.network.inFlight;
-    const timers = [...(world.nodes.get(client)?.timers.keys() ?? [])];
+    const timers = [...(world.nodes.get(client)?.timers.keys() ?? [])].sort();
     const event: Event =
       message === undefined
-        ? timer(client, timers[count % timers.length] ?? '')
+        ? timer(client, timers[timeouts++ % timers.length] ?? '')
         : { type: 'deliver', message };
     world = apply(world, event);
   }

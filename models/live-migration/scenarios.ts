@@ -24,7 +24,7 @@ import {
 import type { Value } from '../../impl/lib/key-value.ts';
 import type { Message } from '../../impl/live-migration/message.ts';
 import type { PhaseName } from '../../impl/live-migration/phase.ts';
-import { summary } from '../range-partitioning/moves.ts';
+import { summary } from '../lib/kv-summary.ts';
 import { migratorOf } from './scopes.ts';
 import { get, goTo, meddle, put } from './workload.ts';
 

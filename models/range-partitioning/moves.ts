@@ -1,15 +1,7 @@
 /** Moves that scenarios share, and the summary of a run. */
 
-import {
-  arrive,
-  type Event,
-  type FinishedRun,
-  type Moves,
-  timer,
-  tryInput,
-  work,
-} from 'lockstep/model';
-import type { Operation, Value } from '../../impl/lib/key-value.ts';
+import { arrive, type Event, type Moves, timer, tryInput, work } from 'lockstep/model';
+import type { Value } from '../../impl/lib/key-value.ts';
 import { service } from './projection.ts';
 import { move, put } from './workload.ts';
 
@@ -41,13 +33,3 @@ export const handOver = (from: string, to: string, epoch: number, key?: string):
 
 /** A command that the map service may refuse: then nothing happens. */
 export const tryTo = ({ node, input }: Extract<Event, { type: 'input' }>) => tryInput(node, input);
-
-/** What each client was answered, in the order of the calls: `alice put null, bob get unknown, carol get open`. */
-export function summary({ world }: FinishedRun): string {
-  const results = world.history.map(({ process, operation, outcome }) => {
-    const answer = outcome?.type === 'ok' ? outcome.output : 'unknown';
-    const end = outcome === undefined ? 'open' : answer;
-    return `${process} ${(operation as Operation).type} ${end}`;
-  });
-  return results.join(', ');
-}

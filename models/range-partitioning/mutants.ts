@@ -143,8 +143,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a move has no deadline',
     source: `${migration}: the new owner has died`,
     harm: 'A fenced range stays unavailable for as long as its destination is down.',
-    code: [patch(service, 'watch', 'setting.giveUpAfter', 'Number.POSITIVE_INFINITY')],
-    shownBy: 'The new owner dies during the copy, and the shard stays where it was',
+    code: [patch(service, 'startTimers', 'setting.giveUpAfter', 'Number.POSITIVE_INFINITY')],
+    shownBy: 'soak',
     spec: brokenSpec('MCRangeMoveBrokenForever.cfg', 'MoveCompletesProp'),
   },
   {
@@ -159,7 +159,7 @@ export const mutants: readonly Mutant[] = [
         'if (left === undefined) return sendCopy(state, epoch);',
       ),
     ],
-    shownBy: 12,
+    shownBy: 6,
   },
   {
     name: 'a range that is written faster than it is copied is never fenced',
@@ -195,6 +195,6 @@ export const mutants: readonly Mutant[] = [
         'let end: string | null = null;',
       ),
     ],
-    shownBy: 0,
+    shownBy: 1,
   },
 ];

@@ -164,6 +164,21 @@ const ofMove: readonly StepProperty[] = [
     },
   ),
   stepProperty<Server>(
+    'an acknowledgement of the batch at the cursor removes the versions that it covers, whatever was written elsewhere',
+    (step) => isServer(step.node) && step.before.backlogs.has(received(step, 'Copied')?.epoch ?? 0),
+    (step) => {
+      const { epoch = 0, versions } = received(step, 'Copied') ?? {};
+      const stored = new Map(versions);
+      const isCovered = ([name, version]: NamedVersion): boolean =>
+        (stored.get(name) ?? 0) >= version;
+      const { pass, cursor } = step.before.backlogs.get(epoch) as Backlog;
+      const batch = pass.slice(cursor, cursor + step.before.setting.batch);
+      const left = step.after.backlogs.get(epoch) as Backlog;
+      const isDone = (entry: NamedVersion): boolean => pendingIn(left).get(entry[0]) !== entry[1];
+      return !batch.every(isCovered) || (batch.every(isDone) && ![...left.written].some(isCovered));
+    },
+  ),
+  stepProperty<Server>(
     'a Copy has a full batch, or the whole backlog',
     (step) => sent(step, 'Copy').length > 0,
     (step) =>

@@ -94,7 +94,7 @@ export const refine: RefineScopeDefinition = {
 export const refineAlso: readonly RefineScopeDefinition[] = [
   {
     ...crashing,
-    config: 'MCRangeMoveRefineCrash.cfg',
+    config: 'MCRangeMoveRefineGiveUp.cfg',
     protocol: loaded({}),
     workload: oneMove([]),
   },

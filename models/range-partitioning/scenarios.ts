@@ -13,7 +13,8 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { begin, handOver, lookUp, summary, tryTo, write } from './moves.ts';
+import { summary } from '../lib/kv-summary.ts';
+import { begin, handOver, lookUp, tryTo, write } from './moves.ts';
 import { service } from './projection.ts';
 import { middle, other } from './settings.ts';
 import { cas, get, merge, move, put, scan, split } from './workload.ts';

@@ -1,4 +1,4 @@
-/** Known bugs of API gateways, planted in the code and in the specifications. Each says what a client loses. */
+/** Known bugs of API gateways, planted in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/api-gateway/${name}.ts`;
@@ -10,7 +10,8 @@ const composition = (why: string, killedBy: string) =>
 export const mutants: readonly Mutant[] = [
   {
     name: 'the header of a token chooses the algorithm',
-    source: 'CVE-2015-9235: anyone who has the public key can sign tokens for any user',
+    source: 'CVE-2015-9235',
+    harm: 'Anyone who has the public key can sign tokens for any user.',
     code: [
       patch(
         file('jwt'),
@@ -23,13 +24,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the reuse of a refresh token is not detected',
-    source: 'RFC 9700, section 4.14.2: a thief keeps the session for as long as its owner does',
+    source: 'RFC 9700, section 4.14.2',
+    harm: 'A thief keeps the session for as long as its owner does.',
     code: [patch(file('auth-server'), 'refresh', 'handle.serial !== session.serial', 'false')],
     spec: sessions('Reuse', 'RefreshReuseKillsFamilyProp'),
   },
   {
     name: 'a restarted gateway starts with an empty revocation list',
-    source: 'a cache that fails open: a revoked token works again after every restart',
+    source: 'a cache that fails open',
+    harm: 'A revoked token works again after every restart.',
     code: [
       patch(
         file('gateway'),
@@ -42,7 +45,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a gateway uses a view of any age',
-    source: 'RFC 7662, section 4: a revoked token works until it expires',
+    source: 'RFC 7662, section 4',
+    harm: 'A revoked token works until it expires.',
     code: [
       patch(file('authenticate'), 'verifyToken', ' || wall >= view.at + settings.lagTicks', ''),
     ],
@@ -50,43 +54,49 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the old signing key is removed before its last token expires',
-    source: 'OpenID Connect Core 1.0, section 10.1.1: a rotation logs users out',
+    source: 'OpenID Connect Core 1.0, section 10.1.1',
+    harm: 'A rotation logs users out.',
     code: [patch(file('auth-server'), 'publishView', '...state.retired.keys(), ', '')],
     spec: sessions('EarlyKey', 'KeyOverlapInv'),
   },
   {
     name: 'a refresh sets the session counter back',
-    source:
-      'a reused identifier: the next login takes over a session, and its tokens act as another user',
+    source: 'a reused identifier',
+    harm: 'The next login takes over a session, and its tokens act as another user.',
     code: [patch(file('sessions'), 'withRecord', 'Math.max(state.opened, record.id)', 'record.id')],
   },
   {
     name: 'parts of two versions are joined silently',
-    source: 'Vitillo, section 21.2: a client takes an inconsistent response for a consistent one',
+    source: 'Vitillo, section 21.2',
+    harm: 'A client takes an inconsistent response for a consistent one.',
     code: [patch(file('composition'), 'compose', '.size > 1', '.size > 2')],
     spec: composition('Mixed', 'OneVersionOrMarkedInv'),
   },
   {
     name: 'the gateway retries a POST',
-    source: 'RFC 9110, section 9.2.2: an order is placed twice',
+    source: 'RFC 9110, section 9.2.2',
+    harm: 'An order is placed twice.',
     code: [patch(file('composition'), 'retry', "call.route.method === 'POST'", 'false')],
     spec: composition('Retry', 'PostAtMostOnceInv'),
   },
   {
     name: 'a response lacks a required part',
-    source: 'a partial failure that is reported as success: an order seems placed, and is not',
+    source: 'a partial failure that is reported as success',
+    harm: 'An order seems placed, and is not.',
     code: [patch(file('composition'), 'compose', 'lacking === undefined', 'parts.length > 0')],
     spec: composition('Partial', 'PartialIsMarkedInv'),
   },
   {
     name: 'the audience of a token is not checked',
-    source: 'RFC 8725, section 3.9: another API can use the tokens that it receives here',
+    source: 'RFC 8725, section 3.9',
+    harm: 'Another API can use the tokens that it receives here.',
     code: [patch(file('jwt'), 'verifyJwt', ' || aud !== audience', '')],
     shownBy: 'soak',
   },
   {
     name: 'the signature of a request does not cover its body',
-    source: 'RFC 9421, section 7.2.8: a captured request can be sent with other content',
+    source: 'RFC 9421, section 7.2.8',
+    harm: 'A captured request can be sent with other content.',
     code: [
       patch(
         file('authenticate'),

@@ -3,19 +3,20 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { names } from './scenarios.ts';
 
 const file = (name: string): string => `impl/blob-store/${name}.ts`;
-const paper = 'Calder et al. 2011, section';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'one replica acknowledges an append',
-    source: `${paper} 4.3.1. A seal at another replica cuts off a committed blob.`,
+    source: 'Calder et al. 2011, section 4.3.1',
+    harm: 'A seal at another replica cuts off a committed blob.',
     code: [patch(file('upload'), 'receiveAppended', 'awaited.length > 0', 'false')],
     shownBy: names.failure,
     spec: brokenSpec('MCExtentStreamBrokenOneAck.cfg', 'AckedSurviveSealInv'),
   },
   {
     name: 'a majority acknowledges an append, while one replica decides the seal',
-    source: `${paper} 4.3.2. The two quorums do not intersect, and a committed blob is cut off.`,
+    source: 'Calder et al. 2011, section 4.3.2',
+    harm: 'The two quorums do not intersect, and a committed blob is cut off.',
     code: [
       patch(
         file('upload'),
@@ -29,14 +30,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the seal takes the largest length',
-    source: `${paper} 4.3.2. If the one long replica dies, the extent can never be replicated again.`,
+    source: 'Calder et al. 2011, section 4.3.2',
+    harm: 'If the one long replica dies, the extent can never be replicated again.',
     code: [patch(file('custodian'), 'seal', 'Math.min', 'Math.max')],
     shownBy: names.shortest,
     spec: brokenSpec('MCExtentStreamBrokenLongest.cfg', 'SealedReplicasInv'),
   },
   {
     name: 'a replica that missed the seal keeps its tail',
-    source: `${paper} 4.3.2. The replicas of a sealed extent differ, and one serves a block that failed.`,
+    source: 'Calder et al. 2011, section 4.3.2',
+    harm: 'The replicas of a sealed extent differ, and one serves a block that failed.',
     code: [
       patch(
         file('extent-node'),
@@ -50,7 +53,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a stale writer appends to a sealed extent',
-    source: `${paper} 4.3.3. A committed block lies beyond the sealed length, and is never copied.`,
+    source: 'Calder et al. 2011, section 4.3.3',
+    harm: 'A committed block lies beyond the sealed length, and is never copied.',
     code: [
       patch(file('extent-node'), 'receiveAppend', 'isFenced || ', ''),
       patch(file('extent-node'), 'store', 'replicaAt(node.replicas, extent).isFenced', 'false'),
@@ -60,7 +64,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the fence is checked before the sync, but not after it',
-    source: `${paper} 4.3.2. A block is acknowledged beyond the length that the replica reported.`,
+    source: 'Calder et al. 2011, section 4.3.2',
+    harm: 'A block is acknowledged beyond the length that the replica reported.',
     code: [
       patch(file('extent-node'), 'store', 'replicaAt(node.replicas, extent).isFenced', 'false'),
     ],
@@ -68,8 +73,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a commit does not check that its extents still exist',
-    source:
-      'The race of garbage collection with a slow upload. An acknowledged blob cannot be read.',
+    source: 'The race of garbage collection with a slow upload',
+    harm: 'An acknowledged blob cannot be read.',
     code: [
       patch(file('blob-index'), 'commit', 'extentAt(store, extent) === undefined', 'false'),
       patch(
@@ -84,15 +89,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the collector trusts its scan',
-    source:
-      'The race of garbage collection with a commit. A blob that was just committed is deleted.',
+    source: 'The race of garbage collection with a commit',
+    harm: 'A blob that was just committed is deleted.',
     code: [patch(file('stream-manager'), 'collect', 'isGarbage(extent)', 'true')],
     shownBy: names.commitWins,
     spec: brokenSpec('MCBlobIndexBrokenStaleScan.cfg', 'NoDanglingReferenceInv'),
   },
   {
     name: 'checksums are verified on writes only',
-    source: `${paper} 4.1. A get returns rotten bytes.`,
+    source: 'Calder et al. 2011, section 4.1',
+    harm: 'A get returns corrupted bytes as if they were the blob.',
     code: [
       patch(file('replica'), 'restore', 'checksumOf(bytes) === block.checksum', 'true'),
       patch(file('download'), 'receiveBlock', ' && checksumOf(reply.bytes) === checksum', ''),
@@ -101,7 +107,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the directory is not synced for a new extent',
-    source: 'Pillai et al., OSDI 2014. A power failure takes the file of an acknowledged block.',
+    source: 'Pillai et al., OSDI 2014',
+    harm: 'A power failure takes the file of an acknowledged block.',
     code: [patch(file('extent-node'), 'write', 'blocks.length === 0', 'false')],
     shownBy: names.rot,
   },

@@ -7,8 +7,6 @@ const member = 'impl/broadcast/member.ts';
 const peers = 'impl/broadcast/peers.ts';
 const buffer = 'impl/broadcast/reorder-buffer.ts';
 const spread = 'impl/broadcast/spread.ts';
-const book = 'Cachin, Guerraoui and Rodrigues 2011, chapter 3';
-const paper = 'Birman, Schiper and Stephenson 1991';
 
 const halfWay = 'the sender crashes between two copies, and Bob relays its message to Carol';
 const onlyTheDead =
@@ -27,7 +25,8 @@ const sum = (clock: string) => `${clock}.reduce((all, count) => all + count, 0)`
 export const mutants: readonly Mutant[] = [
   {
     name: 'only the sender passes its message on',
-    source: `${book}: best effort, taken for reliable. Only some nodes get the message of a crashed sender`,
+    source: 'Cachin, Guerraoui and Rodrigues 2011, chapter 3: best effort, taken for reliable',
+    harm: 'Only some nodes get the message of a crashed sender.',
     code: [
       patch(
         spread,
@@ -41,7 +40,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message is delivered as soon as it is here, and the broadcast called uniform',
-    source: `${book}: reliable broadcast, taken for uniform. A node acts on a message that the survivors never get`,
+    source:
+      'Cachin, Guerraoui and Rodrigues 2011, chapter 3: reliable broadcast, taken for uniform',
+    harm: 'A node acts on a message that the survivors never get.',
     code: [
       patch(
         delivery,
@@ -55,14 +56,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the sender delivers its own message before it is sent',
-    source: 'an application that updates itself first. A broadcast returns ok and is then lost',
+    source: 'an application that updates itself first',
+    harm: 'A broadcast returns ok and is then lost.',
     code: [patch(delivery, 'deliver', 'if (!isSafe(', 'if (origin !== state.self && !isSafe(')],
     shownBy: onlyTheDead,
     spec: brokenSpec('MCCausalBroadcastBrokenOwnFirst.cfg', 'SurvivesInv'),
   },
   {
     name: 'delivery ignores the vector clock',
-    source: `${paper}: FIFO order, taken for causal order. An answer is delivered before its question`,
+    source: 'Birman, Schiper and Stephenson 1991: FIFO order, taken for causal order',
+    harm: 'An answer is delivered before its question.',
     code: [
       patch(
         delivery,
@@ -76,7 +79,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message may leave a gap behind the last one of its sender',
-    source: `${paper}: the sender's own entry is compared too. A message is skipped for ever`,
+    source: "Birman, Schiper and Stephenson 1991: the sender's own entry is compared too",
+    harm: 'A message is skipped for ever.',
     code: [
       patch(
         spread,
@@ -91,7 +95,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message that was forgotten is new when it comes again',
-    source: 'a truncated deduplication table. A message is delivered twice',
+    source: 'a truncated deduplication table',
+    harm: 'A message is delivered twice.',
     code: [
       patch(
         spread,
@@ -106,15 +111,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message is forgotten as soon as it is delivered',
-    source:
-      'Birman, Schiper and Stephenson 1991: message stability. A node that was down never gets the message',
+    source: 'Birman, Schiper and Stephenson 1991: message stability',
+    harm: 'A node that was down never gets the message.',
     code: [patch(spread, 'forget', 'countAt(stableOf(state), index) < number', 'false')],
     spec: brokenSpec('MCCausalBroadcastBrokenForgetsTooSoon.cfg', 'RefinesGossip'),
   },
   {
     name: 'two nodes compare how many messages they have, and not which',
-    source:
-      'a digest that is one number for all origins. Two nodes never get the message of the other',
+    source: 'a digest that is one number for all origins',
+    harm: 'Each of two nodes never gets the message that the other has.',
     code: [
       patch(
         spread,
@@ -134,14 +139,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'anti-entropy runs once, and is not repeated',
-    source: 'a repair that is not retried. A node misses a message for ever',
+    source: 'a repair that is not retried',
+    harm: 'A node misses a message for ever.',
     code: [patch(spread, 'compare', ', startTimer(state)]', ']')],
     shownBy: lostTwice,
     spec: brokenSpec('MCGossipBrokenSentOnce.cfg', 'GossipReachesAllProp'),
   },
   {
     name: 'a node acknowledges a message before it is durable',
-    source: 'an acknowledgement from memory. A delivered message is on fewer disks than a majority',
+    source: 'an acknowledgement from memory',
+    harm: 'A delivered message is on fewer disks than a majority, so crashes can lose it.',
     code: [
       patch(
         program,
@@ -154,14 +161,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a message is announced as stable when only a minority has it',
-    source: 'removed nodes count towards the quorum: both sides of a split group deliver',
+    source: 'removed nodes count towards the quorum',
+    harm: 'Both sides of a split group deliver.',
     code: [patch(spread, 'announce', "state.setting.kind !== 'uniform'", 'true')],
     shownBy: 41,
     spec: brokenSpec('MCMemberRemovalBrokenStable.cfg', 'QuorumDeliveryInv'),
   },
   {
     name: 'the window is cut before the messages that the other node has are skipped',
-    source: 'a limit before a filter: while a node is down, a lost message is never sent again',
+    source: 'a limit before a filter',
+    harm: 'While a node is down, a lost message is never sent again.',
     code: [
       patch(
         spread,
@@ -174,21 +183,23 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a copy that overtakes another is dropped',
-    source: 'go-back-N on links that reorder. A node that was away takes many rounds to catch up',
+    source: 'go-back-N on links that reorder',
+    harm: 'A node that was away takes many rounds to catch up.',
     code: [patch(buffer, 'withCopy', 'state.setting.reorderMax', '0')],
     shownBy: 45,
   },
   {
     name: 'a full inbox drops its oldest message, even for a subscriber',
-    source: 'a bounded queue without backpressure. A slow application misses messages',
+    source: 'a bounded queue without backpressure',
+    harm: 'A slow application misses messages.',
     code: [patch(member, 'withDelivery', 'state.isSubscribed ? inbox : ', '')],
     shownBy: 45,
     spec: brokenSpec('MCInboxBrokenOverflow.cfg', 'AtLeastOnceProp'),
   },
   {
     name: 'the inbox does not survive a restart',
-    source:
-      'a snapshot that omits a field. An application misses what it had not polled before a crash',
+    source: 'a snapshot that omits a field',
+    harm: 'An application misses what it had not polled before a crash.',
     code: [
       patch(member, 'compacted', 'removed, inbox, isSubscribed }]', 'removed, isSubscribed }]'),
     ],
@@ -197,8 +208,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'anti-entropy always contacts the same peers',
-    source:
-      'Demers et al. 1987: partners are random. While those peers are down, the others get no repair',
+    source: 'Demers et al. 1987: partners are random',
+    harm: 'While those peers are down, the others get no repair.',
     code: [
       patch(
         peers,

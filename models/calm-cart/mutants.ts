@@ -7,14 +7,16 @@ const file = (name: string): string => `impl/calm-cart/${name}.ts`;
 export const mutants: readonly Mutant[] = [
   {
     name: 'the checkout reads the local facts without waiting',
-    source: 'DeCandia et al. 2007, section 4.4. The client pays for an item that it removed.',
+    source: 'DeCandia et al. 2007, section 4.4',
+    harm: 'The client pays for an item that it removed.',
     code: [patch(file('replica'), 'checkout', '!isComplete(cartAt(replica, cart))', 'false')],
     shownBy: names.sealed,
     spec: brokenSpec('MCCalmCartBrokenNoSeal.cfg', 'SealedCorrectInv'),
   },
   {
     name: 'the manifest is whatever the replica has when the seal arrives',
-    source: 'Conway et al. 2012. The order lacks an update that another replica acknowledged.',
+    source: 'Conway et al. 2012',
+    harm: 'The order lacks an update that another replica acknowledged.',
     code: [
       patch(
         file('cart'),
@@ -28,8 +30,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a removal is a set difference',
-    source:
-      'Alvaro et al. 2011, the destructive cart. A late addition brings the item back at one replica.',
+    source: 'Alvaro et al. 2011, the destructive cart',
+    harm: 'A late addition brings the item back at one replica.',
     code: [
       patch(
         file('replica'),
@@ -43,26 +45,30 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a sealed cart takes updates, and a second seal',
-    source: 'Conway et al. 2012. One cart gives two different orders.',
+    source: 'Conway et al. 2012',
+    harm: 'One cart gives two different orders.',
     code: [patch(file('client'), 'update', 'isComplete(facts)', 'false')],
     shownBy: names.repeated,
     spec: brokenSpec('MCCalmCartBrokenSecondSeal.cfg', 'SealedCorrectInv'),
   },
   {
     name: 'the monotonic query contains a negation',
-    source: 'Hellerstein and Alvaro 2020. An answer that the client has acted on is retracted.',
+    source: 'Hellerstein and Alvaro 2020',
+    harm: 'An answer that the client has acted on is retracted.',
     code: [patch(file('replica'), 'added', 'additionsOf(', 'contentsOf(')],
     shownBy: names.partition,
     spec: brokenSpec('MCCalmCartBrokenNegation.cfg', 'AddedIsLowerBoundInv'),
   },
   {
     name: 'a retried checkout does not carry the cart',
-    source: 'A manifest may list a fact that no replica has. The checkout never ends.',
+    source: 'A manifest may list a fact that no replica has',
+    harm: 'The checkout never ends.',
     code: [patch(file('client'), 'atNextReplica', "open?.query !== 'checkout'", 'true')],
   },
   {
     name: 'an abandoned checkout is reported as failed',
-    source: 'A timeout is not a failure. A call that supposedly had no effect has sealed the cart.',
+    source: 'A timeout is not a failure',
+    harm: 'A call that supposedly had no effect has sealed the cart.',
     code: [
       patch(
         file('client'),

@@ -4,14 +4,13 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const craq = 'impl/chain-replication/craq.ts';
 const service = 'impl/chain-replication/service.ts';
 
-const paper = 'Terrace and Freedman 2009, section 2.3';
-
 const fewEnough = 'if (dirty(server, operation.key).length > operation.bound) return undefined;';
 
 export const craqMutants: readonly Mutant[] = [
   {
     name: 'CRAQ returns a dirty version',
-    source: `${paper}: the latest version is returned if it is clean`,
+    source: 'Terrace and Freedman 2009, section 2.3: the latest version is returned if it is clean',
+    harm: 'A client reads a value that is not committed, and a later read returns the older one.',
     code: [
       patch(craq, 'readClean', fewEnough, ''),
       patch(
@@ -26,14 +25,18 @@ export const craqMutants: readonly Mutant[] = [
   },
   {
     name: 'CRAQ returns the newest clean version without asking for what is dirty',
-    source: `${paper}: the tail is asked for the last committed version number`,
+    source:
+      'Terrace and Freedman 2009, section 2.3: the tail is asked for the last committed version number',
+    harm: 'A read misses an update that has been acknowledged.',
     code: [patch(craq, 'readClean', fewEnough, '')],
     shownBy: 'the tail names a version that is gone by now',
     spec: brokenSpec('MCCraqBrokenWithoutAsking.cfg', 'StrongReadsAtomicProp'),
   },
   {
     name: 'a new tail answers reads before the state is transferred',
-    source: `${paper} and van Renesse and Schneider 2004, section 3, extending a chain`,
+    source:
+      'Terrace and Freedman 2009, section 2.3 and van Renesse and Schneider 2004, section 3, extending a chain',
+    harm: 'A read returns an old or empty value although updates were acknowledged.',
     code: [
       patch(
         craq,
@@ -48,6 +51,7 @@ export const craqMutants: readonly Mutant[] = [
   {
     name: 'a new tail tells of versions before it has worked off its backlog',
     source: 'van Renesse and Schneider 2004, section 3, failure of the tail, as CRAQ inherits it',
+    harm: 'A read returns a version older than one that the old tail has acknowledged.',
     code: [
       patch(
         craq,
@@ -61,7 +65,9 @@ export const craqMutants: readonly Mutant[] = [
   },
   {
     name: 'an acknowledgement makes all versions clean',
-    source: `${paper}: it is of one version, and others may be on their way to the tail`,
+    source:
+      'Terrace and Freedman 2009, section 2.3: it is of one version, and others may be on their way to the tail',
+    harm: 'A client reads a version that the tail does not have, and that a failure can still lose.',
     code: [
       patch(
         service,

@@ -8,12 +8,12 @@ const master = 'impl/chain-replication/master.ts';
 const server = 'impl/chain-replication/server.ts';
 const program = 'impl/chain-replication/server-program.ts';
 
-const paper = 'van Renesse and Schneider 2004';
-
 export const mutants: readonly Mutant[] = [
   {
     name: 'the head answers an update before the tail has it',
-    source: `${paper}, section 2: the reply comes from the tail; asynchronous replication does this`,
+    source:
+      'van Renesse and Schneider 2004, section 2: the reply comes from the tail; asynchronous replication does this',
+    harm: 'An acknowledged update is lost when the head fails.',
     code: [
       patch(
         service,
@@ -34,7 +34,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server that is not the tail answers queries',
-    source: `${paper}, section 2: the query is processed by the tail; Terrace and Freedman 2009 say what more it takes`,
+    source:
+      'van Renesse and Schneider 2004, section 2: the query is processed by the tail; Terrace and Freedman 2009 say what more it takes',
+    harm: 'One client reads a new value, and a later read returns the old one.',
     code: [
       patch(
         service,
@@ -49,7 +51,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a new tail answers queries before it has worked off its backlog',
-    source: `${paper}, section 3, failure of the tail: what it had processed must stay processed`,
+    source:
+      'van Renesse and Schneider 2004, section 3, failure of the tail: what it had processed must stay processed',
+    harm: 'A read misses an update that the old tail has acknowledged.',
     code: [
       patch(
         service,
@@ -63,7 +67,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'after the failure of a middle server nothing is sent again',
-    source: `${paper}, section 3, figure 3, without its last message`,
+    source: 'van Renesse and Schneider 2004, section 3, figure 3, without its last message',
+    harm: 'Updates that the failed server held never reach the tail, so the copies differ.',
     code: [
       patch(
         membership,
@@ -77,7 +82,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server forgets an update as soon as it has sent it',
-    source: `${paper}, section 3: Sent_i holds what the tail may not have processed`,
+    source:
+      'van Renesse and Schneider 2004, section 3: Sent_i holds what the tail may not have processed',
+    harm: 'After a failure in the middle of the chain, no server can resend the missing updates.',
     code: [
       patch(
         service,
@@ -91,7 +98,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a new tail takes over before it has all of the history',
-    source: `${paper}, section 3, extending a chain: the history is forwarded first`,
+    source:
+      'van Renesse and Schneider 2004, section 3, extending a chain: the history is forwarded first',
+    harm: 'Acknowledged updates are missing from the new tail, and reads return old values.',
     code: [
       patch(membership, 'handOver', 'if (forwarded !== hist.size) return undefined;', ''),
       patch(
@@ -107,14 +116,17 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the old tail goes on answering after the new one has taken over',
-    source: `${paper}, section 3, extending a chain: the old tail is notified that it is no longer the tail`,
+    source:
+      'van Renesse and Schneider 2004, section 3, extending a chain: the old tail is notified that it is no longer the tail',
+    harm: 'A client reads an old value from the old tail after the new tail has acknowledged an update.',
     code: [patch(membership, 'handOver', `{ ...server, role: 'Member' }`, 'server')],
     shownBy: 'a server is retired, though messages get lost',
     spec: brokenSpec('MCChainReplicationBrokenHandOverAndStay.cfg', 'EpochFencedInv'),
   },
   {
     name: 'a removed tail goes on answering',
-    source: 'every lease and fencing-token incident: Kleppmann 2016, How to do distributed locking',
+    source: 'Kleppmann, How to do distributed locking, 2016',
+    harm: 'A client that still knows the old chain reads a value that has been overwritten.',
     code: [
       patch(
         membership,
@@ -128,7 +140,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server believes messages of an older chain',
-    source: `${paper} assumes it away; Oki and Liskov, Viewstamped Replication, 1988, do not`,
+    source:
+      'van Renesse and Schneider 2004 assume reliable failure detection; Oki and Liskov 1988 check view numbers',
+    harm: 'A delayed message makes the copies differ, so a failover can lose or change updates.',
     code: [
       patch(
         server,
@@ -142,7 +156,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an update that is sent again is processed again',
-    source: `${paper}, section 2: clients cannot tell a lost request from a lost reply`,
+    source:
+      'van Renesse and Schneider 2004, section 2: clients cannot tell a lost request from a lost reply',
+    harm: 'One update takes effect twice, and can undo a later one.',
     code: [
       patch(
         service,
@@ -158,6 +174,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a server comes back and believes that it is still in the chain',
     source:
       'amnesia; Michael, Ports and others 2017, Recovering Shared Objects Without Stable Storage',
+    harm: 'A server that has lost its data serves clients, and acknowledged updates vanish.',
     code: [
       patch(
         membership,
@@ -171,7 +188,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the master announces the shorter chain before the server that leaves has stopped',
-    source: 'the same, on the side of the control plane',
+    source: 'Kleppmann, How to do distributed locking, 2016, applied to the control plane',
+    harm: 'Two tails answer at once, and the old one returns stale values.',
     code: [
       patch(
         master,
@@ -187,6 +205,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a client that has crashed counts its requests from 1 again',
     source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    harm: 'A new update is taken for a duplicate and is never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a client crashes, and starts afresh',
     spec: brokenSpec('MCChainReplicationBrokenForgetsNumbers.cfg', 'NumbersGrowProp'),
@@ -195,6 +214,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the last server that has caught up is retired, and the store is lost',
     source: 'a rolling restart that does not wait for the replacement',
+    harm: 'All data of the store is lost, although no server has crashed.',
     code: [
       patch(
         master,
@@ -208,13 +228,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the tail ignores a query while it has an uncommitted update',
-    source: `${paper}, section 2: the tail processes every query; steady writes would starve reads`,
+    source: 'van Renesse and Schneider 2004, section 2: the tail processes every query',
+    harm: 'Under steady writes, reads get no answer.',
     code: [patch(program, 'query', ' ?? afterBacklog(server, answer)', '')],
     shownBy: 'soak',
   },
   {
     name: 'a joining server drops the queries that clients send to it',
-    source: `${paper}, section 3, extending a chain: gets would stall for the whole state transfer`,
+    source: 'van Renesse and Schneider 2004, section 3, extending a chain',
+    harm: 'Reads stall for the whole state transfer.',
     code: [
       patch(
         service,
@@ -226,7 +248,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'clients are told of a new configuration only once',
-    source: `${paper}, section 3: a client that misses it pays a timeout for every later request`,
+    source: 'van Renesse and Schneider 2004, section 3',
+    harm: 'A client that misses the announcement waits for a timeout in every later request.',
     code: [patch(master, 'timeout', 'master.config.epoch > 1 ? tellClients(master) : []', '[]')],
   },
 ];

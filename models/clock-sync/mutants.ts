@@ -1,4 +1,4 @@
-/** Known bugs of clock synchronization, planted in the code and in the specification. Each says what a client loses. */
+/** Known bugs of clock synchronization, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/clock-sync/${name}.ts`;
@@ -7,27 +7,30 @@ const containsReal = 'IntervalContainsRealInv';
 export const mutants: readonly Mutant[] = [
   {
     name: 'ages are measured on the wall clock',
-    source:
-      'Cloudflare RRDNS at the leap second of 2017: time goes back, and a duration is negative',
+    source: 'Cloudflare RRDNS at the leap second of 2017',
+    harm: 'Time goes back, and a program measures a negative duration.',
     code: [patch(file('client'), 'call', 'now.monotonic', 'now.wall')],
     shownBy: 'a leap second sets the wall clock back, and changes no reading',
     spec: brokenSpec('MCClockSyncBrokenWallClock.cfg', 'MonotonicNeverBackProp'),
   },
   {
     name: 'the error does not grow without a sync',
-    source: 'Corbett et al. 2012, section 3: in holdover the true time leaves the interval',
+    source: 'Corbett et al. 2012, section 3',
+    harm: 'While no server is reachable, the true time leaves the interval that the client relies on.',
     code: [patch(file('sample'), 'distance', '+ 1 + drift', '+ 2')],
     spec: brokenSpec('MCClockSyncBrokenNoGrowth.cfg', containsReal),
   },
   {
     name: 'the offset is trusted as if the delay were symmetric',
-    source: 'Cristian 1989: one slow direction puts the true time outside the interval',
+    source: 'Cristian 1989',
+    harm: 'One slow direction puts the true time outside the interval.',
     code: [patch(file('sample'), 'distance', 'Math.ceil(sample.delay / 2)', '0')],
     spec: brokenSpec('MCClockSyncBrokenSymmetric.cfg', containsReal),
   },
   {
     name: 'the servers are averaged instead of intersected',
-    source: 'Marzullo and Owicki 1983: one falseticker moves every client by any amount',
+    source: 'Marzullo and Owicki 1983',
+    harm: "One server with a wrong time moves every client's clock by any amount.",
     code: [
       patch(
         file('marzullo'),
@@ -41,13 +44,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the clock is stepped instead of slewed',
-    source: 'ntpdate in a cron job: a later reading is smaller than an earlier one',
+    source: 'ntpdate in a cron job',
+    harm: 'A later reading is smaller than an earlier one.',
     code: [patch(file('slew'), 'steered', 'slew === null', 'true')],
     spec: brokenSpec('MCClockSyncBrokenStep.cfg', 'MonotonicNeverBackProp'),
   },
   {
     name: 'a reply from before a restart is accepted',
-    source: 'RFC 5905, section 8: the round trip seems short, and the clock is set to an old time',
+    source: 'RFC 5905, section 8',
+    harm: 'The round trip seems short, and the clock is set to an old time.',
     code: [
       patch(
         file('clock'),
@@ -60,8 +65,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server that has not replied is assumed to be the falseticker',
-    source:
-      'a majority of all servers agrees, but includes a falseticker that cuts off the true time',
+    source: 'a majority of all servers that includes a falseticker',
+    harm: "The client's interval does not contain the true time.",
     code: [
       patch(
         file('marzullo'),
@@ -73,12 +78,14 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client polls once',
-    source: 'a timer that is not set again: the interval widens for ever',
+    source: 'a timer that is not set again',
+    harm: 'The interval widens for ever.',
     code: [patch(file('clock'), 'poll', ', setTimer(pollTimer, ticks)', '')],
   },
   {
     name: 'a clock that was once synchronized always polls at the long period',
-    source: 'after its servers have disagreed, calls fail until the next regular poll',
+    source: 'a polling period that ignores the state of the clock',
+    harm: 'After the servers have disagreed, calls fail until the next regular poll.',
     code: [
       patch(
         file('clock'),

@@ -1,4 +1,4 @@
-/** Known bugs of configuration distribution, planted in the code and in the specification. Each says what a client loses. */
+/** Known bugs of configuration distribution, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/config-distribution/${name}.ts`;
@@ -8,21 +8,22 @@ const broken = (why: string, killedBy: string) =>
 export const mutants: readonly Mutant[] = [
   {
     name: 'a restarted proxy has no last known good configuration',
-    source:
-      'Weiss and Furr, Static stability: a proxy that restarts during an outage of the control plane serves nothing',
+    source: 'Weiss and Furr, Static stability',
+    harm: 'A proxy that restarts during an outage of the control plane serves nothing.',
     code: [patch(file('proxy'), 'restart', 'records.at(-1) ?? noConfig', 'noConfig')],
     spec: broken('NoLastKnownGood', 'StaticStabilityInv'),
   },
   {
     name: 'a configuration is loaded before its limits are checked',
-    source:
-      'Cloudflare, 18 November 2025: an oversized feature file reaches every proxy, and requests fail',
+    source: 'Cloudflare, 18 November 2025',
+    harm: 'An oversized feature file reaches every proxy, and requests fail.',
     code: [patch(file('proxy'), 'adopt', '!isUsable(seen, entriesMax)', 'false')],
     spec: broken('Unchecked', 'BadConfigNeverAppliedInv'),
   },
   {
     name: 'a lost delta is never repaired',
-    source: 'a watch without a resync: the proxy serves an old version for ever',
+    source: 'a watch without a resync',
+    harm: 'The proxy serves an old version for ever.',
     code: [
       patch(
         file('proxy'),
@@ -35,7 +36,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a delta is applied after a gap',
-    source: 'reordered or lost deltas: the proxy serves a mixture that nobody published',
+    source: 'reordered or lost deltas',
+    harm: 'The proxy serves a mixture that nobody published.',
     code: [
       patch(file('proxy'), 'receiveDelta', '!== state.seen.version + 1', '<= state.seen.version'),
       patch(
@@ -49,13 +51,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an older snapshot is accepted after a failover',
-    source: 'a lagging replica of the store: a change that took effect is undone',
+    source: 'a lagging replica of the store',
+    harm: 'A change that took effect is undone.',
     code: [patch(file('proxy'), 'receiveSnapshot', '<= state', '=== state')],
     spec: broken('Older', 'VersionMonotoneProp'),
   },
   {
     name: 'the checksum is not verified',
-    source: 'a torn or corrupt file: the proxy serves a configuration without its entries',
+    source: 'a torn or corrupt file',
+    harm: 'The proxy serves a configuration without its entries.',
     code: [
       patch(
         file('snapshot'),
@@ -68,28 +72,29 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'polls have no jitter after a restart',
-    source:
-      'Google Cloud, 12 June 2025: tasks that restart together overload their store, and recovery takes hours',
+    source: 'Google Cloud, 12 June 2025',
+    harm: 'Tasks that restart together overload their store, and recovery takes hours.',
     code: [patch(file('proxy'), 'restart', 'offset + 1', 'records.length > 0 ? 1 : offset + 1')],
     spec: brokenSpec('MCScheduleBrokenNoJitter.cfg', 'LoadLeCapInv'),
   },
   {
     name: 'every change is pushed at once',
-    source:
-      'MacCárthaigh, constant work: load follows the rate of change, so a burst of changes delays all of them',
+    source: 'MacCárthaigh, constant work',
+    harm: 'Load follows the rate of change, so a burst of changes delays all of them.',
     code: [patch(file('control-plane'), 'publish', "mode === 'deltas'", 'true')],
     spec: broken('PushedWork', 'ConstantWorkProp'),
   },
   {
     name: 'snapshots are not padded',
-    source:
-      'MacCárthaigh, constant work: the full load is first tried on the day when the table is full',
+    source: 'MacCárthaigh, constant work',
+    harm: 'The full load is first tried on the day when the table is full, and may then cause an outage.',
     code: [patch(file('snapshot'), 'encodeSnapshot', "json + ' '.repeat(padding)", 'json')],
     spec: broken('Unpadded', 'ConstantWorkProp'),
   },
   {
     name: 'a proxy always polls the same store',
-    source: 'no failover: while that store is down, the proxy gets no new version',
+    source: 'no failover',
+    harm: 'While that one store is down, the proxy gets no new version.',
     code: [patch(file('proxy'), 'poll', 'state.nextStore + 1', 'state.nextStore')],
   },
 ];

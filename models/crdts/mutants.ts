@@ -9,7 +9,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a replica confuses removed with never seen',
     source:
-      'sets without tombstones or contexts, as in the shopping cart of Dynamo (DeCandia et al., SOSP 2007, section 4.4). A removed element comes back',
+      'sets without tombstones or contexts, as in the shopping cart of Dynamo (DeCandia et al., SOSP 2007, section 4.4)',
+    harm: 'A removed element comes back.',
     code: [
       patch(store, 'joinStores', 'seenIn(b, object));', 'seenIn({ ...b, context: {} }, object));'),
     ],
@@ -19,7 +20,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a replica goes on under its old name after an old backup',
     source:
-      'a node that was restored from a backup with its old identity: tags are given twice (the reason of per-key actor epochs in Riak 2.1). A new update is taken for an old one, and lost',
+      'a node that was restored from a backup with its old identity: tags are given twice (the reason of per-key actor epochs in Riak 2.1)',
+    harm: 'A new update is taken for an old one, and lost.',
     code: [
       patch(
         replica,
@@ -33,8 +35,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'merging keeps a removal only if both sides know it',
-    source:
-      'intersection in the place of union, as students write the merge of a 2P-Set. A removal is undone',
+    source: 'intersection in the place of union, as students write the merge of a 2P-Set',
+    harm: 'A removal is undone.',
     code: [
       patch(
         store,
@@ -50,8 +52,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'of two writes with the same time each replica keeps its own',
-    source:
-      'ties that are not broken: Roshi, Cassandra with equal timestamps (CASSANDRA-6123). Replicas disagree for ever',
+    source: 'ties that are not broken: Roshi, Cassandra with equal timestamps (CASSANDRA-6123)',
+    harm: 'Replicas disagree for ever.',
     code: [
       patch(
         register,
@@ -65,7 +67,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a write trusts a slow clock, and loses against what it replaces',
-    source: 'Kingsbury, Call me maybe: Cassandra, 2013. An acknowledged write has no effect',
+    source: 'Kingsbury, Call me maybe: Cassandra, 2013',
+    harm: 'An acknowledged write has no effect.',
     code: [
       patch(
         register,
@@ -79,8 +82,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a deleted letter is discarded before its deletion is stable',
-    source:
-      'collection before causal stability: Baquero, Almeida and Shoker, DAIS 2014. A concurrent insertion has no place in the list',
+    source: 'collection before causal stability: Baquero, Almeida and Shoker, DAIS 2014',
+    harm: 'A concurrent insertion has no place in the list.',
     code: [
       patch(
         replica,
@@ -94,8 +97,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a delta is merged before what it builds on',
-    source:
-      'the causal delta-merging condition left out: Almeida et al., JPDC 2018, section 6.2. A client sees an update without its causes',
+    source: 'the causal delta-merging condition left out: Almeida et al., JPDC 2018, section 6.2',
+    harm: 'A client sees an update without its causes.',
     // The code's deltas lack their past only where an old backup makes what is known of a peer untrue.
     code: [
       patch(
@@ -110,7 +113,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a restored host counts on in its old entry',
-    source: 'counters after the restore of a node (CASSANDRA-4071). Increments are lost',
+    source: 'counters after the restore of a node (CASSANDRA-4071)',
+    harm: 'Increments are lost.',
     code: [
       patch('impl/crdts/g-counter.ts', 'mutate', '{ actor })', '{ actor: life })'),
       patch(
@@ -124,8 +128,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a removal takes away only one of several additions',
-    source:
-      'Shapiro et al., INRIA RR-7506, 2011, specification 15: a removal sends all pairs. A removed element stays',
+    source: 'Shapiro et al., INRIA RR-7506, 2011, specification 15: a removal sends all pairs',
+    harm: 'A removed element stays.',
     code: [
       patch(
         'impl/crdts/or-set.ts',
@@ -138,8 +142,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an update is confirmed before it is on the disk',
-    source:
-      'every store that answers first and syncs in the background. A crash loses an acknowledged update',
+    source: 'every store that answers first and syncs in the background',
+    harm: 'A crash loses an acknowledged update.',
     code: [
       patch(
         'impl/crdts/replica-program.ts',
@@ -152,8 +156,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a replica keeps all of its records',
-    source:
-      'a log without compaction: each merged state adds a copy of the whole store, until the disk is full',
+    source: 'a log without compaction',
+    harm: 'Each merged state adds a copy of the whole store, until the disk is full.',
     code: [
       patch(
         'impl/crdts/replica-program.ts',
@@ -166,8 +170,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'deltas are sent although an earlier one was evicted',
-    source:
-      'Almeida et al., JPDC 2018, algorithm 2: the whole state replaces missing deltas. A replica skips an update for ever',
+    source: 'Almeida et al., JPDC 2018, algorithm 2: the whole state replaces missing deltas',
+    harm: 'A replica skips an update for ever.',
     code: [
       patch(replica, 'canDelta', 'group.length < missing', 'group.length === 0 && missing > 0'),
     ],
@@ -175,21 +179,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'deltas are kept for as long as a peer is away',
-    source: 'an unbounded outbox. One failed replica exhausts the memory of the others',
+    source: 'an unbounded outbox',
+    harm: 'One failed replica exhausts the memory of the others.',
     code: [patch(replica, 'evict', 'excess <= 0', 'true')],
     shownBy: 'soak',
   },
   {
     name: 'a peer that is down is sent all of its deltas in every period',
-    source:
-      'retransmission without backoff. Traffic grows with the length of an outage, and slows every client',
+    source: 'retransmission without backoff',
+    harm: 'Traffic grows with the length of an outage, and slows every client.',
     code: [patch('impl/crdts/sync.ts', 'synchronize', 'count >= options.unansweredMax', 'false')],
     shownBy: 'soak',
   },
   {
     name: 'writes are stamped with the monotonic clock',
-    source:
-      'a clock that restarts with its process. The writes of a restarted replica lose against older concurrent ones',
+    source: 'a clock that restarts with its process',
+    harm: 'The writes of a restarted replica lose against older concurrent ones.',
     code: [
       patch(
         'impl/crdts/replica-program.ts',

@@ -1,4 +1,4 @@
-/** Known bugs of transports on datagrams, planted in the code and in the specifications. Each says what a client loses. */
+/** Known bugs of transports on datagrams, planted in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/datagram-transport/${name}.ts`;
@@ -6,7 +6,8 @@ const file = (name: string): string => `impl/datagram-transport/${name}.ts`;
 export const mutants: readonly Mutant[] = [
   {
     name: 'a retransmission has the number of the lost packet',
-    source: 'RFC 9000, section 12.3: a nonce is reused, and an acknowledgement is ambiguous',
+    source: 'RFC 9000, section 12.3',
+    harm: 'A nonce is reused, and an acknowledgement is ambiguous.',
     code: [
       patch(
         file('sender'),
@@ -19,7 +20,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'all streams share one reorder buffer',
-    source: 'HTTP/2 over TCP: one lost packet delays every stream',
+    source: 'HTTP/2 over TCP',
+    harm: 'One lost packet delays every stream.',
     code: [
       patch(
         file('receiver'),
@@ -32,8 +34,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'snapshots are applied in the order of their arrival',
-    source:
-      'RFC 9221, section 5: datagrams are not ordered, so the reader sees an older state again',
+    source: 'RFC 9221, section 5',
+    harm: 'Datagrams are not ordered, so the reader sees an older state again.',
     code: [
       patch(file('receiver'), 'afterSnapshot', 'sequence > endpoint', 'sequence !== endpoint'),
     ],
@@ -41,19 +43,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acknowledgement of a packet that was never sent is believed',
-    source: 'RFC 9000, section 21.4: the peer controls loss detection, and data is lost or resent',
+    source: 'RFC 9000, section 21.4',
+    harm: 'The peer controls loss detection, and data is lost or resent.',
     code: [patch(file('sender'), 'afterAck', 'largest >= next || ', '')],
     spec: brokenSpec('MCDatagramTransportBrokenOptimisticAck.cfg', 'PerStreamOrderInv'),
   },
   {
     name: "the connection's credit is ignored",
-    source: 'RFC 9000, section 4.1: many streams together overrun the memory of the receiver',
+    source: 'RFC 9000, section 4.1',
+    harm: 'Many streams together overrun the memory of the receiver.',
     code: [patch(file('sender'), 'sendNew', 'totalRoom, ', '')],
     spec: brokenSpec('MCDatagramTransportBrokenTotalCredit.cfg', 'CreditRespectedInv'),
   },
   {
     name: 'the server migrates without validating the path',
-    source: 'RFC 9000, section 9.3.1: one forged packet redirects the traffic to a victim',
+    source: 'RFC 9000, section 9.3.1',
+    harm: 'One forged packet redirects the traffic to a victim.',
     code: [
       patch(
         file('migration'),
@@ -66,20 +71,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the amplification limit is counted for the connection',
-    source: 'RFC 9000, section 8: a victim receives what the bytes of another path have earned',
+    source: 'RFC 9000, section 8',
+    harm: 'A victim whose address was forged receives far more bytes than were sent in its name.',
     code: [patch(file('migration'), 'observe', 'budget: earned', 'budget: earned * packet.number')],
     spec: brokenSpec('MCMigrationBrokenSharedBudget.cfg', 'AntiAmplificationInv'),
   },
   {
     name: 'the echo of an earlier challenge validates a new address',
-    source: 'RFC 9000, section 8.2.3: a delayed response redirects the traffic to a victim',
+    source: 'RFC 9000, section 8.2.3',
+    harm: 'A delayed response redirects the traffic to a victim.',
     code: [patch(file('migration'), 'observe', ' && frame.token >= candidate.firstToken', '')],
     spec: brokenSpec('MCMigrationBrokenOldToken.cfg', 'MigrationOnlyValidatedInv'),
   },
   {
     name: 'a restart keeps the connection ID',
-    source:
-      'RFC 9000, section 12.3: packet numbers repeat, and the peer discards new data as duplicates',
+    source: 'RFC 9000, section 12.3',
+    harm: 'Packet numbers repeat, and the peer discards new data as duplicates.',
     code: [patch(file('endpoint'), 'endpointProgram', 'connection + 1', 'Math.max(connection, 1)')],
   },
 ];

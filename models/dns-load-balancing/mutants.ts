@@ -1,4 +1,4 @@
-/** Known bugs of DNS load balancing, planted in the code and in the specification. Each says what a client loses. */
+/** Known bugs of DNS load balancing, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { outage } from './scenarios.ts';
 
@@ -17,26 +17,30 @@ const byAge = patch(file('zone'), 'deletePlans', ' && !inUse.has(old)', '');
 export const mutants: readonly Mutant[] = [
   {
     name: 'a delayed enactor applies an old plan, and clean-up deletes it',
-    source: 'the AWS outage of October 2025: the name of DynamoDB resolves to nothing',
+    source: 'the AWS outage of October 2025',
+    harm: 'The name of the service resolves to nothing, so no client can connect.',
     code: [noCas, byAge],
     shownBy: outage,
     spec: broken('Outage', 'NeverDeleteActiveInv'),
   },
   {
     name: 'a change is applied without compare-and-set',
-    source: 'AWS, October 2025: clients are sent back to endpoints that were removed',
+    source: 'AWS, October 2025',
+    harm: 'Clients are sent back to endpoints that were removed.',
     code: [noCas],
     spec: broken('NoCas', 'NeverApplyOlderProp'),
   },
   {
     name: 'plans are deleted by age, although a name points to them',
-    source: 'AWS, October 2025: a name that lags behind the others resolves to nothing',
+    source: 'AWS, October 2025',
+    harm: 'A name that lags behind the others resolves to nothing.',
     code: [byAge],
     spec: broken('Age', 'NeverDeleteActiveInv'),
   },
   {
     name: 'an enactor applies any plan that differs from the active one',
-    source: 'a missing freshness check: an enactor that lags behind reverts the zone',
+    source: 'a missing freshness check',
+    harm: 'An enactor that lags behind reverts the zone.',
     code: [
       patch(
         file('enactor'),
@@ -49,7 +53,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an empty record set is planned and accepted',
-    source: 'Yanacek, Implementing Health Checks: a fault of the checks takes every server away',
+    source: 'Yanacek, Implementing Health Checks',
+    harm: 'A fault of the checks takes every server away.',
     code: [
       patch(file('planner'), 'makePlan', 'healthy.length > 0', 'true'),
       patch(file('zone'), 'apply', 'plan.addresses.length === 0', 'false'),
@@ -58,23 +63,27 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'after the race, no plan can replace the deleted one',
-    source: 'AWS, October 2025: the name stays empty until operators repair it by hand',
+    source: 'AWS, October 2025',
+    harm: 'The name stays empty until operators repair it by hand.',
     spec: broken('NoRepair', 'NewestEventuallyAppliedProp'),
   },
   {
     name: 'a client caches beyond the TTL',
-    source: 'networkaddress.cache.ttl = -1 in Java: the client never learns of a failover',
+    source: 'networkaddress.cache.ttl = -1 in Java',
+    harm: 'The client never learns of a failover.',
     code: [patch(file('client'), 'expire', 'without(client.cache, name)', 'client.cache')],
     spec: broken('NoExpiry', 'UnhealthyLeavesProp'),
   },
   {
     name: 'the planner forgets its generation in a crash',
-    source: 'a missing write: enactors ignore new plans, and failed endpoints stay in the zone',
+    source: 'a missing write',
+    harm: 'Enactors ignore new plans, and failed endpoints stay in the zone.',
     code: [patch(file('planner'), 'makePlan', '[persist(plan)]', '[]')],
   },
   {
     name: 'every answer has the same order',
-    source: 'RFC 1794: all clients connect to one endpoint',
+    source: 'RFC 1794',
+    harm: 'All clients connect to one endpoint.',
     code: [patch(file('zone'), 'answer', 'turn + 1', 'turn')],
   },
 ];

@@ -11,7 +11,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a strong read returns at once, and repairs later',
     source:
-      'Attiya, Bar-Noy and Dolev 1995; Cassandra: read_repair = NONE gives up monotonic reads. A later read returns an older value',
+      'Attiya, Bar-Noy and Dolev 1995; Cassandra: read_repair = NONE gives up monotonic reads',
+    harm: 'A later read returns an older value.',
     code: [
       patch(
         coordinator,
@@ -26,21 +27,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a hint counts for a strong write',
-    source:
-      'DeCandia et al. 2007, section 4.6: a sloppy quorum need not overlap a read quorum. A strong read misses an acknowledged write',
+    source: 'DeCandia et al. 2007, section 4.6: a sloppy quorum need not overlap a read quorum',
+    harm: 'A strong read misses an acknowledged write.',
     code: [patch(coordinator, 'hints', ' || operation.strong', '')],
     shownBy: 'a strong write waits for the replicas themselves, and no hint counts',
     spec: brokenSpec('MCDynamoQuorumBrokenSloppy.cfg', 'RegularReadInv'),
   },
   {
     name: 'quorums need not overlap',
-    source: 'R + W <= N, called strong. A read misses an acknowledged write',
+    source: 'R + W <= N, called strong',
+    harm: 'A read misses an acknowledged write.',
     spec: brokenSpec('MCDynamoQuorumBrokenQuorums.cfg', 'RegularReadInv'),
   },
   {
     name: 'a strong write does not read first',
-    source:
-      'Lynch and Shvartsman 1997: with several writers a write has two phases. A later write does not replace an earlier one',
+    source: 'Lynch and Shvartsman 1997: with several writers a write has two phases',
+    harm: 'A later write does not replace an earlier one.',
     code: [
       patch(
         coordinator,
@@ -54,7 +56,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a replica answers before its record is durable',
-    source: 'an acknowledgement from memory. A crash loses an acknowledged write',
+    source: 'an acknowledgement from memory',
+    harm: 'A crash loses an acknowledged write.',
     code: [
       patch(
         'impl/dynamo-store/replica-program.ts',
@@ -68,7 +71,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'tombstones go before all replicas have seen the deletion',
-    source: 'Cassandra: a repair later than gc_grace_seconds. A deleted value comes back',
+    source: 'Cassandra: a repair later than gc_grace_seconds',
+    harm: 'A deleted value comes back.',
     code: [
       patch(antiEntropy, 'collect', ' && isWithin(entry.context, floor)', ''),
       patch(
@@ -83,8 +87,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'of two siblings the last one by the clock is kept',
-    source:
-      'Kingsbury, Jepsen: Cassandra, 2013: last write wins. An acknowledged concurrent write is lost',
+    source: 'Kingsbury, Jepsen: Cassandra, 2013: last write wins',
+    harm: 'An acknowledged concurrent write is lost.',
     code: [
       patch(
         entry,
@@ -99,7 +103,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the newest version is the one with the highest count of its own replica',
-    source: 'counters in the place of Lamport clocks. An older sibling is returned as the newest',
+    source: 'counters in the place of Lamport clocks',
+    harm: 'An older sibling is returned as the newest.',
     code: [
       patch(
         replica,
@@ -112,8 +117,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a version vector has no dots',
-    source:
-      'Preguica et al. 2010: a replica that writes twice seems to have seen its first write. A concurrent write is lost',
+    source: 'Preguica et al. 2010: a replica that writes twice seems to have seen its first write',
+    harm: 'A concurrent write is lost.',
     code: [
       patch(
         entry,
@@ -126,7 +131,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a hint is forgotten as soon as it is sent',
-    source: 'a handoff without acknowledgement. A write is left on fewer than W nodes',
+    source: 'a handoff without acknowledgement',
+    harm: 'A write is left on fewer than W nodes.',
     code: [
       patch(
         'impl/dynamo-store/spare.ts',
@@ -140,7 +146,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a retried write makes a second version',
-    source: 'a retry without a number: the old value comes back after a later write',
+    source: 'a retry without a number',
+    harm: 'The old value comes back after a later write.',
     code: [
       patch(
         replica,
@@ -153,16 +160,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the floor is kept in memory only',
-    source:
-      'cleanup that relies on volatile state: after a restart, a late hint brings a deleted value back',
+    source: 'cleanup that relies on volatile state',
+    harm: 'After a restart, a late hint brings a deleted value back.',
     code: [patch(antiEntropy, 'raiseFloor', "persist({ type: 'floor', floor }), ", '')],
     shownBy: 3,
     spec: brokenSpec('MCTombstonesBrokenVolatileFloor.cfg', 'NoResurrectionProp'),
   },
   {
     name: 'contexts that differ only below the floor are not merged',
-    source:
-      'the hash and the merge disagree on equality: anti-entropy never ends, and tombstones stay',
+    source: 'the hash and the merge disagree on equality',
+    harm: 'Anti-entropy never ends, and tombstones stay.',
     code: [
       patch(
         replica,
@@ -176,7 +183,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a replica keeps all of its records',
-    source: 'a log without compaction: the disk grows with every write, until the store stops',
+    source: 'a log without compaction',
+    harm: 'The disk grows with every write, until the store stops.',
     code: [
       patch(
         'impl/dynamo-store/replica-program.ts',
@@ -189,8 +197,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'each hint restarts the handoff timer',
-    source:
-      'a timer that load postpones: no hint is handed off while others arrive, so reads stay stale',
+    source: 'a timer that load postpones',
+    harm: 'No hint is handed off while others arrive, so reads stay stale.',
     code: [
       patch('impl/dynamo-store/spare.ts', 'keepHint', 'keepsAny(state) ? [] : [later]', '[later]'),
     ],
@@ -198,8 +206,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a query goes on past the end of a truncated page',
-    source:
-      'Cassandra: short read protection (CASSANDRA-2643). A query misses items, or lists deleted ones',
+    source: 'Cassandra: short read protection (CASSANDRA-2643)',
+    harm: 'A query misses items, or lists deleted ones.',
     code: [
       patch(
         'impl/dynamo-store/query.ts',
@@ -214,8 +222,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a strong query does not wait for its read repairs',
-    source:
-      'Attiya, Bar-Noy and Dolev 1995: reads must write. A later query returns an older value',
+    source: 'Attiya, Bar-Noy and Dolev 1995: reads must write',
+    harm: 'A later query returns an older value.',
     code: [
       patch('impl/dynamo-store/query-coordinator.ts', 'endQuery', 'open.repairs.size > 0', 'false'),
     ],
@@ -223,8 +231,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an item is placed by its whole primary key',
-    source:
-      'Elhemali et al. 2022, section 3: only the partition key is hashed. A query misses items on other nodes',
+    source: 'Elhemali et al. 2022, section 3: only the partition key is hashed',
+    harm: 'A query misses items on other nodes.',
     code: [
       patch(
         'impl/dynamo-store/storage-node.ts',
@@ -237,8 +245,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the ranges of a node share one anti-entropy timer',
-    source:
-      'DeCandia et al. 2007, section 4.7: a Merkle tree for each range. Some ranges are never repaired',
+    source: 'DeCandia et al. 2007, section 4.7: a Merkle tree for each range',
+    harm: 'Some ranges are never repaired.',
     code: [
       patch(
         'impl/dynamo-store/storage-node.ts',
@@ -251,8 +259,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the hash of a large leaf keeps the entry that a write replaces',
-    source:
-      'an incremental hash that depends on history. Equal replicas never have equal roots, so tombstones stay and fill the disk',
+    source: 'an incremental hash that depends on history',
+    harm: 'Equal replicas never have equal roots, so tombstones stay and fill the disk.',
     code: [
       patch(merkle, 'withLeafEntry', ' ^ hashOfEntry(key, tree.entries.get(index)?.get(key))', ''),
     ],
@@ -260,23 +268,23 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a leaf that becomes small keeps its incremental hash',
-    source:
-      'a cache that is not invalidated. Anti-entropy skips the leaf, so a replica stays stale',
+    source: 'a cache that is not invalidated',
+    harm: 'Anti-entropy skips the leaf, so a replica stays stale.',
     code: [patch(merkle, 'withLeafEntry', 'without(tree.largeLeaves, index)', 'tree.largeLeaves')],
     shownBy: 37,
   },
   {
     name: 'a replica believes the confirmation of a root that it no longer has',
-    source:
-      'a stale reply. The floor covers a write that other replicas lack, and they then ignore it',
+    source: 'a stale reply',
+    harm: 'Replicas that lack a write take it for deleted, and never store it.',
     code: [patch(antiEntropy, 'learn', 'if (hash !== rootOf(state)) return undefined;', '')],
     shownBy: 'n2 and n3 confirm that they have the same as n1, but n1 has changed since',
     spec: brokenSpec('MCAntiEntropyBrokenStaleRoot.cfg', 'MerkleSoundInv'),
   },
   {
     name: 'a comparison descends into equal subtrees too',
-    source:
-      'a Merkle tree that prunes nothing. Repair traffic competes with the requests of clients',
+    source: 'a Merkle tree that prunes nothing',
+    harm: 'Repair traffic competes with the requests of clients.',
     code: [patch(antiEntropy, 'compare', 'differing.flatMap(', 'nodes.flatMap(')],
   },
 ];

@@ -4,54 +4,58 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const membership = 'impl/failure-detector/membership.ts';
 const probe = 'impl/failure-detector/probe.ts';
 const heartbeat = 'impl/failure-detector/heartbeat-detector.ts';
-const swim = 'Das, Gupta and Motivala, SWIM, DSN 2002';
-const lifeguard = 'Dadgar, Phillips and Currey, Lifeguard, 2017';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'the heartbeat detector does not learn from false positives',
-    source:
-      'Chandra and Toueg 1996: the timeout must grow. A slow but live node is suspected again and again',
+    source: 'Chandra and Toueg 1996: the timeout must grow',
+    harm: 'A slow but live node is suspected again and again.',
     code: [patch(heartbeat, 'hear', '!hasRestarted ? 1 : 0', '!hasRestarted ? 0 : 0')],
     shownBy: 59,
     spec: brokenSpec('MCHeartbeatDetectorBrokenFixed.cfg', 'EventualStrongAccuracyProp'),
   },
   {
     name: 'heartbeats are timed by the wall clock',
-    source: 'a step of the system time distorts the intervals. Live nodes are suspected',
+    source: 'a step of the system time distorts the intervals',
+    harm: 'Live nodes are suspected.',
     code: [patch(heartbeat, 'hear', 'heardAt: now.monotonic', 'heardAt: now.wall')],
     shownBy: 62,
   },
   {
     name: 'phi has no least deviation',
-    source:
-      "Akka's min-std-deviation. After regular heartbeats, the smallest delay makes a live node a suspect",
+    source: "Akka's min-std-deviation",
+    harm: 'After regular heartbeats, the smallest delay makes a live node a suspect.',
     code: [patch(heartbeat, 'estimate', 'setting.deviationMinTicks', '0.01')],
     shownBy: 58,
   },
   {
     name: 'a duplicate heartbeat is sampled',
-    source: 'intervals of zero distort the timeout. Live nodes are suspected',
+    source: 'intervals of zero distort the timeout',
+    harm: 'Live nodes are suspected.',
     code: [patch(heartbeat, 'hear', 'sequence <= old.sequence', 'sequence < old.sequence')],
     shownBy: 62,
   },
   {
     name: 'there is no suspicion: a node that does not answer is dead',
-    source: `${swim}, section 4.2: the basic protocol, before it had suspicions. A few lost messages remove a live node`,
+    source:
+      'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: the basic protocol, before it had suspicions',
+    harm: 'A few lost messages remove a live node.',
     code: [patch(membership, 'suspect', "status: 'suspect'", "status: 'dead'")],
     shownBy: 'the observer is paused, wakes up, and declares nobody dead',
     spec: brokenSpec('MCRefutationWindowBrokenAtOnce.cfg', 'NoFalseDeadInv'),
   },
   {
     name: 'a suspicion is over before a refutation can arrive',
-    source: `${swim}, section 4.2: the suspicion timeout. A live node is declared dead although it answers in time`,
+    source: 'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: the suspicion timeout',
+    harm: 'A live node is declared dead although it answers in time.',
     code: [patch(membership, 'windowOf', 'state.setting.windowBeats + roundsOf(state) - 1', '2')],
     shownBy: 'a node crashes, and all others say so soon',
     spec: brokenSpec('MCRefutationWindowBrokenShort.cfg', 'NoFalseDeadInv'),
   },
   {
     name: 'the time that an observer was paused counts',
-    source: `${lifeguard}: slow message processing. After a pause, an observer reports live nodes as dead`,
+    source: 'Dadgar, Phillips and Currey, Lifeguard, 2017: slow message processing',
+    harm: 'After a pause, an observer reports live nodes as dead.',
     code: [
       patch(
         probe,
@@ -76,20 +80,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an observer never doubts itself',
-    source: `${lifeguard}: local health. A node with a bad network reports healthy nodes as dead`,
+    source: 'Dadgar, Phillips and Currey, Lifeguard, 2017: local health',
+    harm: 'A node with a bad network reports healthy nodes as dead.',
     code: [patch(probe, 'miss', 'state.doubt + 1', '0')],
     shownBy: 'the observer is deaf for a while, doubts itself, and declares nobody dead',
   },
   {
     name: 'one dead node makes all others doubt themselves, and they find it late',
-    source: `${lifeguard}: the helper's nack. Clients are sent to a crashed node for longer`,
+    source: "Dadgar, Phillips and Currey, Lifeguard, 2017: the helper's nack",
+    harm: 'Clients are sent to a crashed node for longer.',
     code: [patch(probe, 'miss', 'probe.helped ? state.doubt : ', '')],
     shownBy: 'a node crashes, and all others say so soon',
   },
   {
     name: "an old 'alive' brings back the dead",
-    source:
-      'Cassandra: gossip about a removed node brought it back. Clients are sent to a node that has crashed',
+    source: 'Cassandra: gossip about a removed node brought it back',
+    harm: 'Clients are sent to a node that has crashed.',
     code: [
       patch(
         membership,
@@ -103,14 +109,18 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a refutation does not raise the incarnation',
-    source: `${swim}, section 4.2: only a higher incarnation overrides a suspicion. A live node stays dead for ever`,
+    source:
+      'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: only a higher incarnation overrides a suspicion',
+    harm: 'A live node stays dead for ever.',
     code: [patch(membership, 'refute', 'claim.incarnation + 1', 'claim.incarnation')],
     shownBy: 'a node hears of its own death, and refutes it',
     spec: brokenSpec('MCSwimBrokenRefuteAsBefore.cfg', 'ConvergesProp'),
   },
   {
     name: 'an observer raises the incarnation of another node',
-    source: `${swim}, section 4.2: only the node itself may do that. A stale message makes a crashed node look alive`,
+    source:
+      'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: only the node itself may do that',
+    harm: 'A stale message makes a crashed node look alive.',
     code: [
       patch(
         membership,
@@ -124,22 +134,23 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a node that starts again does not know its last incarnation',
-    source:
-      'an incarnation that is kept in memory alone. Old news of its death removes a restarted node',
+    source: 'an incarnation that is kept in memory alone',
+    harm: 'Old news of its death removes a restarted node.',
     code: [patch(membership, 'join', 'last + 1', '1')],
     shownBy: 'a node comes back, and its new incarnation beats the news of its death',
     spec: brokenSpec('MCSwimBrokenForgets.cfg', 'RefinesMembership'),
   },
   {
     name: 'no node calls the dead, and a group that was cut in two stays so',
-    source:
-      'hashicorp/serf: reconnect_interval. After a partition has healed, each side still reports the other as dead',
+    source: 'hashicorp/serf: reconnect_interval',
+    harm: 'After a partition has healed, each side still reports the other as dead.',
     code: [patch(probe, 'callLost', "({ status }) => status === 'dead'", '() => false')],
     shownBy: 'a partition cuts the group in two, and it comes together again',
   },
   {
     name: 'a suspect is not told that it is one',
-    source: `${lifeguard}: the buddy system. A live node cannot refute in time, and is declared dead`,
+    source: 'Dadgar, Phillips and Currey, Lifeguard, 2017: the buddy system',
+    harm: 'A live node cannot refute in time, and is declared dead.',
     code: [
       patch(
         'impl/failure-detector/gossip.ts',
@@ -152,8 +163,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a node keeps all of its incarnations on disk',
-    source:
-      'a log without compaction. The disk grows with every restart and refutation, until the node cannot start',
+    source: 'a log without compaction',
+    harm: 'The disk grows with every restart and refutation, until the node cannot start.',
     code: [
       patch(
         'impl/failure-detector/detector-program.ts',
@@ -166,8 +177,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the heartbeat detector keeps all of its incarnations on disk',
-    source:
-      'a log without compaction. The disk grows with every restart, until the node cannot start',
+    source: 'a log without compaction',
+    harm: 'The disk grows with every restart, until the node cannot start.',
     code: [patch(heartbeat, 'compacted', 'records.slice(-1)', 'records')],
     shownBy: 'soak',
   },

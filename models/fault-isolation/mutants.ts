@@ -3,13 +3,12 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { names } from './scenarios.ts';
 
 const file = (name: string): string => `impl/fault-isolation/${name}.ts`;
-const shuffle = "MacCárthaigh, Amazon Builders' Library.";
-const cells = 'AWS, Reducing the Scope of Impact with Cell-Based Architecture.';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'a retry goes to any worker',
-    source: `${shuffle} The poison pill travels through the fleet, and every tenant loses its workers.`,
+    source: "MacCárthaigh, Amazon Builders' Library",
+    harm: 'The poison pill travels through the fleet, and every tenant loses its workers.',
     code: [
       patch(
         file('router'),
@@ -23,20 +22,23 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a retry goes to the same worker',
-    source: `${shuffle} A tenant that shares one worker with the poison tenant loses requests, although its other worker is up.`,
+    source: "MacCárthaigh, Amazon Builders' Library",
+    harm: 'A tenant that shares one worker with the poison tenant loses requests, although its other worker is up.',
     code: [patch(file('router'), 'forward', 'request.number + attempt', 'request.number')],
     shownBy: names.poison,
   },
   {
     name: 'workers are drawn with replacement',
-    source: `${shuffle} A shard has one worker twice, so one failure takes its tenant down.`,
+    source: "MacCárthaigh, Amazon Builders' Library",
+    harm: 'A shard has one worker twice, so one failure takes its tenant down.',
     code: [patch(file('shuffle-shard'), 'drawShard', 'index + 1', 'index')],
     shownBy: names.poison,
     spec: brokenSpec('MCShuffleShardingBrokenDuplicates.cfg', 'ShardSizeInv'),
   },
   {
     name: 'ordinary sharding is called shuffle sharding',
-    source: `${shuffle} Tenants share whole shards, and go down together.`,
+    source: "MacCárthaigh, Amazon Builders' Library",
+    harm: 'Tenants share whole shards, and go down together.',
     code: [
       patch(file('shuffle-shard'), 'drawShard', 'byRendezvous(workers, key)', 'workers'),
       patch(file('shuffle-shard'), 'drawShard', '> overlapMax', '> shardSize'),
@@ -46,7 +48,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a replacement draws all shards again',
-    source: `${shuffle} The poison tenant gets fresh workers to kill, and overlaps lose their bound.`,
+    source: "MacCárthaigh, Amazon Builders' Library",
+    harm: 'The poison tenant gets fresh workers to kill, and overlaps lose their bound.',
     code: [
       patch(file('placement'), 'replace', 'shard.includes(worker)', 'true'),
       patch(
@@ -60,13 +63,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "a router depends on the controller's database after a restart",
-    source: `${cells} While the control plane is down, a restarted router serves no cell.`,
+    source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
+    harm: 'While the control plane is down, a restarted router serves no cell.',
     code: [patch(file('router'), 'learn', '...news.map(persist), ', '')],
     shownBy: names.stability,
   },
   {
     name: 'two cells serve a migrating tenant',
-    source: `${cells} A client behind a stale router reads old data, and its writes are lost.`,
+    source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
+    harm: 'A client behind a stale router reads old data, and its writes are lost.',
     code: [
       patch(
         file('store'),
@@ -80,22 +85,23 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the new cell serves as soon as the old one is fenced',
-    source: `${cells} Writes that were acknowledged during the copy are lost.`,
+    source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
+    harm: 'Writes that were acknowledged during the copy are lost.',
     code: [patch(file('migration'), 'sendBatch', '=== rows.version', '<= rows.version')],
     shownBy: names.migration,
     spec: brokenSpec('MCCellsBrokenEarlyActivation.cfg', 'TenantDataFollowsInv'),
   },
   {
     name: 'a delete during the copy leaves no tombstone',
-    source:
-      'The resurrection of deleted data in any incremental copy. A deleted key returns in the new cell.',
+    source: 'The resurrection of deleted data in any incremental copy',
+    harm: 'A deleted key returns in the new cell.',
     code: [patch(file('replica'), 'updated', "replica.status === 'exporting'", 'false')],
     shownBy: names.migration,
   },
   {
     name: 'the table of executed requests stays behind',
-    source:
-      'Lee et al., Implementing Linearizability at Large Scale and Low Latency, SOSP 2015. A retried write overwrites a later one.',
+    source: 'Lee et al., Implementing Linearizability at Large Scale and Low Latency, SOSP 2015',
+    harm: 'A retried write overwrites a later one.',
     code: [
       patch(
         file('migration'),
@@ -108,7 +114,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'arriving and leaving tenants do not count towards the capacity',
-    source: `${cells} A cell grows beyond its tested size, and so does its blast radius.`,
+    source: 'AWS, Reducing the Scope of Impact with Cell-Based Architecture',
+    harm: 'A cell grows beyond its tested size, and so does its blast radius.',
     code: [
       patch(
         file('placement'),

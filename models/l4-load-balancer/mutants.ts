@@ -1,4 +1,4 @@
-/** Known bugs of layer 4 balancers, planted in the code and in the specification. Each says what a client loses. */
+/** Known bugs of layer 4 balancers, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const file = (name: string): string => `impl/l4-load-balancer/${name}.ts`;
@@ -8,13 +8,15 @@ const broken = (why: string, killedBy: string) =>
 export const mutants: readonly Mutant[] = [
   {
     name: 'there is no connection table',
-    source: 'Eisenbud et al. 2016, section 3.3: adding a backend resets open connections',
+    source: 'Eisenbud et al. 2016, section 3.3',
+    harm: 'Adding a backend resets open connections.',
     code: [patch(file('balancer'), 'forward', 'known(balancer, flow) ?? ', '')],
     spec: broken('NoTable', 'PerConnectionConsistencyInv'),
   },
   {
     name: 'after an ECMP move, the entry is made from the old pool',
-    source: 'Olteanu et al. 2018: a connection that was opened after the pool change is reset',
+    source: 'Olteanu et al. 2018',
+    harm: 'A connection that was opened after the pool change is reset.',
     code: [
       patch(
         file('balancer'),
@@ -27,7 +29,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the hash is taken modulo the number of backends',
-    source: 'RFC 2992, section 3: a pool change resets most untracked connections, not a few',
+    source: 'RFC 2992, section 3',
+    harm: 'A pool change resets most untracked connections, not a few.',
     code: [
       patch(
         file('maglev'),
@@ -40,8 +43,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a SYN evicts an established connection',
-    source:
-      'Eisenbud et al. 2016, section 3.3: during a SYN flood, a pool change resets connections',
+    source: 'Eisenbud et al. 2016, section 3.3',
+    harm: 'During a SYN flood, a pool change resets connections.',
     code: [
       patch(
         file('balancer'),
@@ -54,30 +57,33 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an entry is valid again when its backend returns',
-    source: 'an entry without a generation: a flow goes to a backend that has lost its connections',
+    source: 'an entry without a generation',
+    harm: 'A flow goes to a backend that has lost its connections.',
     code: [patch(file('balancer'), 'isMemberSince', ' && member.joined <= generation', '')],
     spec: broken('Resurrection', 'NoResurrectionProp'),
   },
   {
     name: 'an ICMP error is hashed by its own source',
-    source:
-      'Cloudflare, Path MTU discovery in practice, 2015: the wrong backend gets it, and large answers never arrive',
+    source: 'Cloudflare, Path MTU discovery in practice, 2015',
+    harm: 'The wrong backend gets the error, and large answers never reach the client.',
     code: [patch(file('message'), 'flowOf', "packet.kind === 'TooBig' ? packet.quoted : ", '')],
   },
   {
     name: 'a balancer accepts an older pool',
-    source: 'a delayed update: new connections go to a backend that was removed',
+    source: 'a delayed update',
+    harm: 'New connections go to a backend that was removed.',
     code: [patch(file('balancer'), 'learnPool', '<= balancer', '=== balancer')],
   },
   {
     name: 'a balancer forgets the pool when it restarts',
-    source: 'static stability: with the controller down, connections go to the first pool',
+    source: 'static stability',
+    harm: 'While the controller is down, new connections go to the backends of the first pool.',
     code: [patch(file('balancer'), 'learnPool', '[persist(pool)]', '[]')],
   },
   {
     name: 'the port of a half-open connection is not reserved',
-    source:
-      'a missing persist: after a restart, a client reuses ports and takes an old reply for a new one',
+    source: 'a missing persist',
+    harm: 'After a restart, a client reuses ports and takes an old reply for a new one.',
     code: [patch(file('client'), 'halfOpen', '...takeBlock(number), ', '')],
   },
 ];

@@ -3,7 +3,6 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const folder = 'impl/logical-clocks';
 const program = `${folder}/lock-program.ts`;
-const lamport = 'Lamport 1978';
 
 /** What a restart finds on disk, changed. */
 function recalled(change: string) {
@@ -14,8 +13,8 @@ function recalled(change: string) {
 export const mutants: readonly Mutant[] = [
   {
     name: 'a message in the reorder buffer is acknowledged',
-    source:
-      'RFC 2018, section 8: the receiver may lose its buffer. A client then waits for the lock for ever',
+    source: 'RFC 2018, section 8: the receiver may lose its buffer',
+    harm: 'After a crash a message is missing, and a client waits for the lock for ever.',
     code: [
       patch(
         'impl/logical-clocks/lock-program.ts',
@@ -28,14 +27,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'equal times are not told apart by name, and two are inside',
-    source: `${lamport}: a total order needs an order of the processes. Two clients hold the lock`,
+    source: 'Lamport 1978: a total order needs an order of the processes',
+    harm: 'Two clients hold the lock at the same time.',
     code: [patch(`${folder}/lamport-clock.ts`, 'isBefore', ' && one.process < other.process', '')],
     shownBy: 'Alice and Bob ask at the same time, and her name comes first',
     spec: brokenSpec('MCLamportMutexBrokenTie.cfg', 'MutualExclusionInv'),
   },
   {
     name: 'a process that takes a message does not put its clock forward',
-    source: `${lamport}: implementation rule IR2(b). A later request gets an earlier ticket, so tickets no longer fence`,
+    source: 'Lamport 1978: implementation rule IR2(b)',
+    harm: 'A later request gets an earlier ticket, so tickets no longer fence.',
     code: [
       patch(
         `${folder}/lamport-clock.ts`,
@@ -49,7 +50,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a reply overtakes a request, and two are inside',
-    source: `${lamport}: messages are received in the order in which they are sent. Two clients hold the lock`,
+    source: 'Lamport 1978: messages are received in the order in which they are sent',
+    harm: 'Two clients hold the lock at the same time.',
     code: [
       patch(`${folder}/link.ts`, 'isNext', 'letter.number === taken + 1', 'letter.number > taken'),
     ],
@@ -58,23 +60,24 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a process that is first in its own queue does not wait for the others',
-    source: `${lamport}: rule 5 (ii). Two clients hold the lock`,
+    source: 'Lamport 1978: rule 5 (ii)',
+    harm: 'Two clients hold the lock at the same time.',
     code: [patch(`${folder}/process.ts`, 'isInside', ', ...state.heard]', ']')],
     shownBy: "Bob's reply overtakes his request, and Carol does not enter on it",
     spec: brokenSpec('MCLamportMutexBrokenAlone.cfg', 'MutualExclusionInv'),
   },
   {
     name: 'a process comes back from a crash without its queue',
-    source:
-      'the paper has no crashes, so it needs no durable queue. After a restart two clients hold the lock',
+    source: 'the paper has no crashes, so it needs no durable queue',
+    harm: 'After a restart two clients hold the lock.',
     code: [recalled('{ ...known, queue: new Map() }')],
     shownBy: 'Bob comes back from a crash, and still knows that Alice is inside',
     spec: brokenSpec('MCLamportMutexBrokenForgets.cfg', 'MutualExclusionInv'),
   },
   {
     name: 'others hear of an event before it is on disk',
-    source:
-      'a send before the write. A request that its process has forgotten is never released, so all other clients wait for ever',
+    source: 'a send before the write',
+    harm: 'A request that its process has forgotten is never released, so all other clients wait for ever.',
     code: [
       patch(
         program,
@@ -87,15 +90,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a process that died inside still has the lock when it is back',
-    source: `${lamport}: every process must take part. All other clients wait for ever`,
+    source: 'Lamport 1978: every process must take part',
+    harm: 'All other clients wait for ever.',
     code: [patch(program, 'start', '[...known.queue.keys()]', '[].map(String)')],
     shownBy: 'Alice dies inside, and Bob gets the lock when she is back',
     spec: brokenSpec('MCLamportMutexBrokenDead.cfg', 'RequestGrantedProp'),
   },
   {
     name: 'taking a message is not counted as an event, and concurrent events look ordered',
-    source:
-      'Mattern 1989: the receiver counts its own event as well. A race detector that reads the vectors misses a race',
+    source: 'Mattern 1989: the receiver counts its own event as well',
+    harm: 'A race detector that reads the vectors misses a race.',
     code: [
       patch(
         `${folder}/vector-clock.ts`,
@@ -109,8 +113,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a process that was restored counts the same events again',
-    source:
-      'a replica with an old name and an old disk. Its new events look older than ones that they do not precede',
+    source: 'a replica with an old name and an old disk',
+    harm: 'The new events of the restored process look older than events that they do not precede.',
     code: [
       recalled('{ ...known, stamp: { ...known.stamp, vector: known.stamp.vector.map(() => 0) } }'),
     ],
@@ -119,8 +123,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'one bad clock puts all others forward',
-    source:
-      'CockroachDB: a node whose clock is too far from the others stops. All timestamps are a year ahead of the time of day',
+    source: 'CockroachDB: a node whose clock is too far from the others stops',
+    harm: 'All timestamps are a year ahead of the time of day.',
     code: [
       patch(
         `${folder}/hybrid-clock.ts`,
@@ -134,15 +138,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the hybrid clock does not survive a restart',
-    source:
-      'a physical clock may be set back while its process is down. A later event gets an earlier timestamp',
+    source: 'a physical clock may be set back while its process is down',
+    harm: 'A later event gets an earlier timestamp.',
     code: [recalled('{ ...known, stamp: { ...known.stamp, hybrid: { time: 0, count: 0 } } }')],
     shownBy: 'Bob restarts with a physical clock that was set back, and his hybrid clock goes on',
     spec: brokenSpec('MCHybridClockBrokenForgets.cfg', 'MonotoneProp'),
   },
   {
     name: 'a message that overtakes another is dropped',
-    source: 'go-back-N on a network that reorders. A backlog forms, and a client starves',
+    source: 'go-back-N on a network that reorders',
+    harm: 'A backlog forms, and a client starves.',
     code: [
       patch(
         'impl/logical-clocks/lock-program.ts',

@@ -4,19 +4,19 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const election = 'impl/multi-paxos/election.ts';
 const follower = 'impl/multi-paxos/follower.ts';
 const leader = 'impl/multi-paxos/leader.ts';
-const simple = 'Lamport, Paxos Made Simple, 2001';
-const live = 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'a new leader ignores the reported votes',
-    source: `${simple}, section 3: an acknowledged write is overwritten`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 3',
+    harm: 'An acknowledged write is overwritten.',
     code: [patch(election, 'lead', ', ...promises.flatMap((one) => one.votes)', '')],
     spec: brokenSpec('MCMultiPaxosBrokenNoRecovery.cfg', 'AgreementInv'),
   },
   {
     name: 'a new leader takes any reported vote, not that of the highest ballot',
-    source: `${simple}, section 2.2: a command that has lost replaces an acknowledged one`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'A command that was never chosen replaces an acknowledged one.',
     code: [
       patch(
         election,
@@ -29,7 +29,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor accepts below its promise',
-    source: `${simple}, section 2.2: a deposed leader acknowledges a write that is then lost`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'A deposed leader acknowledges a write that is then lost.',
     code: [
       patch(follower, 'accept', 'if (ballot < server.promised) return refuse(server, dest);', ''),
     ],
@@ -37,48 +38,55 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a follower applies its own vote of an older ballot',
-    source: `${simple}, section 2.3: replicas diverge, and a later leader serves a write that never happened`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.3',
+    harm: 'Replicas diverge, and a later leader serves a write that never happened.',
     code: [patch(follower, 'follow', ' && vote.ballot === ballot', '')],
     spec: brokenSpec('MCMultiPaxosBrokenOwnVote.cfg', 'LearnedInv'),
   },
   {
     name: 'the leader counts one vote too many',
-    source: `${simple}, section 2.2: a write is acknowledged before a majority has it`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'A write is acknowledged before a majority has it.',
     code: [patch(leader, 'commit', '?? 0) + 1', '?? 0) + 2')],
     spec: brokenSpec('MCMultiPaxosBrokenAlone.cfg', 'LearnedInv'),
   },
   {
     name: 'the leader counts acceptances of an earlier ballot',
-    source: `${simple}, section 2.2: a write is acknowledged that only the leader has`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'A write is acknowledged that only the leader has.',
     code: [patch(leader, 'receiveAccepted', ' || ballot !== server.promised', '')],
   },
   {
     name: 'a new leader does not learn the chosen prefix',
-    source: `${live}, section 5.5: slots that were compacted look empty, and acknowledged writes are overwritten`,
+    source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.5',
+    harm: 'Slots that were compacted look empty, and acknowledged writes are overwritten.',
     code: [patch(election, 'lead', 'learn(state, prefix)', 'undefined')],
   },
   {
     name: 'a promise is sent before it is durable',
-    source: `${simple}, section 2.5: after a crash two leaders commit different commands in one slot`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.5',
+    harm: 'After a crash two leaders commit different commands in one slot.',
     code: [patch(election, 'promise', '[...effects, reply,', '[reply, ...effects,')],
   },
   {
     name: 'a server with a live leader answers Prepare',
-    source: `${live}, section 5.2: one bad link keeps deposing the leader, and clients stall`,
+    source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.2',
+    harm: 'One bad link keeps deposing the leader, and clients stall.',
     code: [
       patch(election, 'promise', " || (role.type === 'follower' && role.leader !== null)", ''),
     ],
   },
   {
     name: 'a leader that receives nothing keeps sending heartbeats',
-    source:
-      'Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.2: no client is served',
+    source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.2',
+    harm: 'The other servers elect no new leader, so no client is served.',
     code: [patch(election, 'electionTimeout', 'heard: new Set()', 'heard: role.heard')],
     shownBy: 'soak',
   },
   {
     name: 'a lost proposal is not sent again',
-    source: `${simple}, section 3: the gap blocks all later commands`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 3',
+    harm: 'The gap in the log blocks all later commands.',
     code: [patch(leader, 'heartbeatTimeout', '...repeated, ', '')],
   },
 ];

@@ -3,26 +3,28 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 import { names } from './scenarios.ts';
 
 const file = (name: string): string => `impl/newsql/${name}.ts`;
-const paper = 'Corbett et al. 2012, section';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'no commit wait',
-    source: `${paper} 4.1.2: a stale read, which misses a commit that has finished`,
+    source: 'Corbett et al. 2012, section 4.1.2',
+    harm: 'A read misses a commit that had finished before the read began.',
     code: [patch(file('coordinator'), 'commit', 'ticks > 0', 'false')],
     shownBy: names.commitWait,
     spec: brokenSpec('MCNewSqlBrokenNoCommitWait.cfg', 'RefinesStrictSerializability'),
   },
   {
     name: 'the commit timestamp ignores now().latest',
-    source: `${paper} 4.1.2: a causal reverse, in which a reader sees only the later of two commits`,
+    source: 'Corbett et al. 2012, section 4.1.2',
+    harm: 'A reader sees only the later of two commits (a causal reverse).',
     code: [patch(file('coordinator'), 'chooseTimestamp', 'time.latest, ', '')],
     shownBy: names.startRule,
     spec: brokenSpec('MCNewSqlBrokenLocalClock.cfg', 'ExternalConsistencyInv'),
   },
   {
     name: 'the read timestamp is now().earliest',
-    source: `${paper} 4.1.4: a stale read`,
+    source: 'Corbett et al. 2012, section 4.1.4',
+    harm: 'A read misses a commit that had finished before the read began.',
     code: [
       patch(
         file('snapshot-reads'),
@@ -36,35 +38,40 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the commit timestamp is below a prepare timestamp',
-    source: `${paper} 4.2.1: a fractured read, which sees half of a transaction`,
+    source: 'Corbett et al. 2012, section 4.2.1',
+    harm: 'A reader sees half of a transaction (a fractured read).',
     code: [patch(file('coordinator'), 'chooseTimestamp', ', ...votes.values()', '')],
     shownBy: names.closed,
     spec: brokenSpec('MCNewSqlBrokenBelowPrepare.cfg', 'SnapshotAtomicInv'),
   },
   {
     name: 'a read does not close its timestamp',
-    source: 'Jepsen, CockroachDB beta-20160829: without the timestamp cache, a fractured read',
+    source: 'Jepsen, CockroachDB beta-20160829: the timestamp cache',
+    harm: "A later commit slips below the read's timestamp, and the reader sees half of it.",
     code: [patch(file('snapshot-reads'), 'safeTime', 'let safe = closed;', 'let safe = 1e9;')],
     shownBy: names.closed,
     spec: brokenSpec('MCNewSqlBrokenNotClosed.cfg', 'SnapshotAtomicInv'),
   },
   {
     name: 'a snapshot read ignores prepared transactions',
-    source: `${paper} 4.1.3: a fractured read`,
+    source: 'Corbett et al. 2012, section 4.1.3',
+    harm: "A reader sees a transaction's writes on one shard and misses them on another.",
     code: [patch(file('snapshot-reads'), 'safeTime', 'if (conflicts)', 'if (false)')],
     shownBy: names.inDoubt,
     spec: brokenSpec('MCNewSqlBrokenIgnoresPrepared.cfg', 'SnapshotAtomicInv'),
   },
   {
     name: 'reads take no locks',
-    source: 'Berenson et al. 1995: write skew',
+    source: 'Berenson et al. 1995',
+    harm: 'Two transactions each act on a value that the other changes, and both commit (write skew).',
     code: [patch(file('participant'), 'receiveRead', 'readLocks(work)', '[]')],
     shownBy: names.writeSkew,
     spec: brokenSpec('MCNewSqlBrokenNoReadLocks.cfg', 'SerializableInv'),
   },
   {
     name: "a new leader accepts reads under its predecessor's locks",
-    source: `${paper} 4.1.1, where disjoint leases prevent it: a lost update`,
+    source: 'Corbett et al. 2012, section 4.1.1, where disjoint leases prevent it',
+    harm: 'A transaction commits on a value that has changed since it was read, so an update is lost.',
     code: [
       patch(
         file('participant'),
@@ -78,7 +85,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a new leader does not take the locks of prepared transactions',
-    source: `${paper} 4.2.1: a lost update`,
+    source: 'Corbett et al. 2012, section 4.2.1',
+    harm: 'Another transaction overwrites the keys of a prepared one, so an update is lost.',
     code: [
       patch(
         file('participant'),
@@ -92,7 +100,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client executes a transaction again when its commit is not answered',
-    source: 'Jepsen, CockroachDB beta-20160829: one insert happens twice',
+    source: 'Jepsen, CockroachDB beta-20160829',
+    harm: 'One insert happens twice.',
     code: [
       patch(
         file('client'),
@@ -105,16 +114,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a coordinator forgets a commit at once',
-    source:
-      'Mohan, Lindsay and Obermarck 1986: a participant presumes an abort, and half of a commit is lost',
+    source: 'Mohan, Lindsay and Obermarck 1986',
+    harm: 'A participant presumes an abort, and half of a commit is lost.',
     code: [patch(file('shard-state'), 'resolve', 'shards.length > 1', 'false')],
     shownBy: names.remembered,
     spec: brokenSpec('MCNewSqlBrokenPresumedAbort.cfg', 'AtomicInv'),
   },
   {
     name: 'a deposed leader acknowledges a commit because it has no prepare record',
-    source:
-      'Ongaro 2014, section 6.4: the coordinator forgets too early, and half of a commit is lost',
+    source: 'Ongaro 2014, section 6.4',
+    harm: 'The coordinator forgets too early, and half of a commit is lost.',
     code: [
       patch(
         file('participant'),
@@ -127,7 +136,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a coordinator waits for votes for ever',
-    source: `${paper} 4.2.1: the keys of a client that dies stay locked`,
+    source: 'Corbett et al. 2012, section 4.2.1',
+    harm: 'The keys of a client that dies stay locked.',
     code: [
       patch(
         file('coordinator'),
@@ -141,24 +151,28 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a leader waits for a close that Raft has refused',
-    source: 'Code review: a read-only transaction on an idle shard is never answered',
+    source: 'a pending request that is not cleared when it is refused',
+    harm: 'A read-only transaction on an idle shard is never answered.',
     code: [patch(file('shard-server'), 'withdrawn', ', closing: 0', '')],
     shownBy: names.closed,
   },
   {
     name: 'a grant does not contain the term',
-    source: 'Code review: a lost update, when a re-elected leader admits a late copy of a Read',
+    source: 'a grant without an epoch',
+    harm: 'A re-elected leader admits a late copy of a Read, and an update is lost.',
     code: [patch(file('participant'), 'admit', 'leader.clock.epoch', 'leader.self')],
     shownBy: names.lostLocks,
   },
   {
     name: 'the safe time includes a prepare timestamp',
-    source: `${paper} 4.1.3: a fractured read, if the transaction commits at exactly that timestamp`,
+    source: 'Corbett et al. 2012, section 4.1.3',
+    harm: 'A reader sees half of a transaction that commits at exactly that timestamp.',
     code: [patch(file('snapshot-reads'), 'safeTime', 'timestamp - 1', 'timestamp')],
   },
   {
     name: 'a client that gives up while it aborts reports a failure',
-    source: 'Code review: a transaction that was reported as failed commits',
+    source: 'a timeout taken for a failure',
+    harm: 'A transaction that was reported as failed commits.',
     code: [
       patch(
         file('client'),
@@ -170,7 +184,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a reply may have rows of any size',
-    source: 'Code review: a scan whose reply is too large to send is never answered',
+    source: 'a missing size limit',
+    harm: 'A scan whose reply is too large to send is never answered.',
     code: [patch(file('versions'), 'rowsAt', 'bytes > bytesMax', 'false')],
   },
 ];

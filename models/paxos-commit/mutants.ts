@@ -9,8 +9,8 @@ const quorum = 'impl/lib/quorum.ts';
 export const mutants: readonly Mutant[] = [
   {
     name: 'a leader proposes without looking at what has been accepted',
-    source:
-      'Gray and Lamport 2006, section 4: "aborted" only where no vote can have been chosen. A committed transaction is also aborted',
+    source: 'Gray and Lamport 2006, section 4: "aborted" only where no vote can have been chosen',
+    harm: 'A committed transaction is also aborted.',
     code: [
       patch(
         leader,
@@ -24,8 +24,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a leader takes over the vote of the lowest ballot',
-    source:
-      'Lamport, Paxos Made Simple, 2001, section 2.2: the highest-numbered proposal. Two votes are chosen, and participants decide differently',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2: the highest-numbered proposal',
+    harm: 'Two votes are chosen, and participants decide differently.',
     code: [
       patch(
         leader,
@@ -39,32 +39,32 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'one acceptor is taken for a majority',
-    source:
-      'a decision read from one replica of the coordinator. The client sees a commit that a later ballot aborts',
+    source: 'a decision read from one replica of the coordinator',
+    harm: 'The client sees a commit that a later ballot aborts.',
     code: [patch(quorum, 'isMajority', 'count >= majority(total)', 'count > total * 0')],
     shownBy: 'two leaders outbid each other, one comes back, and in the end one is left alone',
     spec: brokenSpec('MCPaxosCommitBrokenTooSmall.cfg', 'OneVoteInv'),
   },
   {
     name: 'an acceptor accepts in a ballot below its promise',
-    source:
-      'a promise that phase 2 does not check. A late vote commits a transaction that a leader aborts',
+    source: 'a promise that phase 2 does not check',
+    harm: 'A late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'accept', 'if (promised > ballot) return undefined;', '')],
     shownBy: 'two leaders outbid each other, one comes back, and in the end one is left alone',
     spec: brokenSpec('MCPaxosCommitBrokenBelow.cfg', 'OneVoteInv'),
   },
   {
     name: 'an acceptor promises from memory, and crashes',
-    source:
-      'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: lost disk state. After the crash, a late vote commits a transaction that a leader aborts',
+    source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: lost disk state',
+    harm: 'After the crash, a late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'promise', 'effects: [persist(record), said]', 'effects: [said]')],
     shownBy: 'an acceptor comes back with what it has promised and accepted',
     spec: brokenSpec('MCPaxosCommitBrokenVolatile.cfg', 'OneVoteInv'),
   },
   {
     name: 'a restarted leader proposes twice in one ballot',
-    source:
-      'ballots counted in memory. One ballot gets two votes, and participants can decide differently',
+    source: 'ballots counted in memory',
+    harm: 'One ballot gets two votes, and participants can decide differently.',
     code: [
       patch(leader, 'recover', '{ ...untouched, ballot }', '{ ...untouched, ballot: ballot * 0 }'),
     ],
@@ -73,32 +73,32 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a leader that finds no vote proposes "prepared"',
-    source:
-      'Gray and Lamport 2006, section 4: only the participant itself may propose "prepared". The transaction commits without that participant',
+    source: 'Gray and Lamport 2006, section 4: only the participant itself may propose "prepared"',
+    harm: 'The transaction commits without that participant.',
     code: [patch(leader, 'safe', `? 'aborted'`, `? 'prepared'`)],
     shownBy: 'a participant dies before its vote, and the others need not wait for it',
     spec: brokenSpec('MCPaxosCommitBrokenHopeful.cfg', 'VoteTruthInv'),
   },
   {
     name: 'the transaction commits although a vote is missing',
-    source:
-      'a majority of the participants in place of all. The client sees a commit, and one participant aborts',
+    source: 'a majority of the participants in place of all',
+    harm: 'The client sees a commit, and one participant aborts.',
     code: [patch(leader, 'decideCommit', 'participants.every(', 'participants.some(')],
     shownBy: 'late and repeated promises lead to no second proposal',
     spec: brokenSpec('MCPaxosCommitBrokenEarly.cfg', 'ClientTruthInv'),
   },
   {
     name: 'the transaction aborts although all are prepared',
-    source:
-      'Gray and Lamport 2006, section 2: always aborting is safe. No transaction of the client ever commits',
+    source: 'Gray and Lamport 2006, section 2: always aborting is safe',
+    harm: 'No transaction of the client ever commits.',
     code: [patch(leader, 'decideCommit', `'committed'`, `'aborted'`)],
     shownBy: 'a commit without faults needs no ballot',
     spec: brokenSpec('MCPaxosCommitBrokenNever.cfg', 'NontrivialInv'),
   },
   {
     name: 'the transaction aborts because a vote is missing',
-    source:
-      'the timeout of two-phase commit, where a leader must begin a ballot. One leader aborts what another commits',
+    source: 'the timeout of two-phase commit, where a leader must begin a ballot',
+    harm: 'One leader aborts what another commits.',
     code: [
       patch(
         leader,
@@ -113,8 +113,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant that is prepared aborts by itself',
-    source:
-      'a timeout that also ends prepared branches, which XA calls a heuristic rollback. One part of a committed transaction is lost',
+    source: 'a timeout that also ends prepared branches, which XA calls a heuristic rollback',
+    harm: 'One part of a committed transaction is lost.',
     code: [
       patch(
         participant,
@@ -129,8 +129,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant votes before its vote is durable',
-    source:
-      'Gray 1978; Gray and Lamport 2006, section 4: a vote must be on stable storage. A crash loses one part of a committed transaction',
+    source: 'Gray 1978; Gray and Lamport 2006, section 4: a vote must be on stable storage',
+    harm: 'A crash loses one part of a committed transaction.',
     code: [
       patch(
         participant,
@@ -146,8 +146,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a leader that comes back reads only the last record of its log',
-    source:
-      'Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number. A ballot is used twice, and participants can decide differently',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number',
+    harm: 'A ballot is used twice, and participants can decide differently.',
     code: [patch(leader, 'recover', 'records.reduce(', 'records.slice(-1).reduce(')],
     shownBy: 'a leader that comes back knows every ballot that it has begun, not only the last one',
   },

@@ -7,13 +7,13 @@ const removal = 'impl/paxos/removal.ts';
 const register = 'impl/paxos/register.ts';
 const proposer = 'impl/paxos/single-decree/proposer.ts';
 const decreeAcceptor = 'impl/paxos/single-decree/acceptor.ts';
-const rystsov = 'Rystsov, CASPaxos, 2018, section 3.1';
-const simple = 'Lamport, Paxos Made Simple, 2001, section 2.2';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'a proposer ignores the value that is reported to it',
-    source: `${simple}: phase 2 is free only if nothing was reported. An acknowledged write is lost`,
+    source:
+      'Lamport, Paxos Made Simple, 2001, section 2.2: phase 2 is free only if nothing was reported',
+    harm: 'An acknowledged write is lost.',
     code: [
       patch(
         client,
@@ -28,7 +28,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a proposer goes on from the lowest ballot that is reported to it',
-    source: `${simple}: the value of the highest-numbered proposal. An old value replaces an acknowledged write`,
+    source:
+      'Lamport, Paxos Made Simple, 2001, section 2.2: the value of the highest-numbered proposal',
+    harm: 'An old value replaces an acknowledged write.',
     code: [
       patch(
         client,
@@ -42,8 +44,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor accepts below its promise',
-    source:
-      'a promise that phase 2 does not check. Two conflicting writes both succeed, and one is lost',
+    source: 'a promise that phase 2 does not check',
+    harm: 'Two conflicting writes both succeed, and one is lost.',
     code: [patch(acceptor, 'accept', 'if (isBelow(ballot, promised)) return undefined;', '')],
     shownBy: "Alice's proposal comes late, and an acceptor that has joined Bob's ballot refuses it",
     spec: brokenSpec('MCCasPaxosBrokenBelow.cfg', 'ChainInv'),
@@ -51,7 +53,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an acceptor with an empty disk takes part',
     source:
-      'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: a replica with a lost disk must wait. A quorum misses an acknowledged write',
+      'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: a replica with a lost disk must wait',
+    harm: 'A quorum misses an acknowledged write.',
     code: [patch(acceptor, 'receive', 'if (!state.formatted) return undefined;', '')],
     shownBy:
       'an acceptor loses its disk and comes back with amnesia: it keeps silent, and nothing is lost',
@@ -59,16 +62,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor says what is not yet durable',
-    source:
-      'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response. A crash loses an acknowledged write',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response',
+    harm: 'A crash loses an acknowledged write.',
     code: [patch(acceptor, 'write', `[persist(record), ...said]`, `[...said, persist(record)]`)],
     shownBy:
       'an acceptor crashes as it joins the ballot of Bob, and keeps a promise that it has not said',
   },
   {
     name: 'one acceptor is taken for a quorum',
-    source:
-      'Howard, Malkhi and Spiegelman 2016: the quorums of the two phases must intersect. A read misses an acknowledged write',
+    source: 'Howard, Malkhi and Spiegelman 2016: the quorums of the two phases must intersect',
+    harm: 'A read misses an acknowledged write.',
     code: [
       patch(
         client,
@@ -82,7 +85,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client adds up what was accepted in different ballots',
-    source: `${simple}: a value is chosen when a majority has accepted one proposal. A write is acknowledged, and later lost`,
+    source:
+      'Lamport, Paxos Made Simple, 2001, section 2.2: a value is chosen when a majority has accepted one proposal',
+    harm: 'A write is acknowledged, and later lost.',
     code: [
       patch(
         client,
@@ -97,8 +102,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a read does not write, where a quorum reports one and the same ballot',
-    source:
-      'reads in one round trip. They are linearizable, but an abandoned write can appear after a read that did not show it',
+    source: 'reads in one round trip, which are linearizable but not strictly so',
+    harm: 'An abandoned write can appear after a read that did not show it.',
     code: [
       patch(
         client,
@@ -115,8 +120,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a compare-and-set that is tried again is carried out again',
-    source:
-      'a retry after a lost reply finds its own value. A compare-and-set that took effect is reported as failed',
+    source: 'a retry after a lost reply finds its own value',
+    harm: 'A compare-and-set that took effect is reported as failed.',
     code: [
       patch(register, 'carryOut', 'its.number === number', 'its.number === number && number < 0'),
     ],
@@ -125,23 +130,24 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed uses its ballots once more',
-    source:
-      'ballots counted in memory. One ballot gets two values, and an acknowledged write can be lost',
+    source: 'ballots counted in memory',
+    harm: 'One ballot gets two values, and an acknowledged write can be lost.',
     code: [patch(client, 'call', '[...takeBlock(number), ...step.effects]', 'step.effects')],
     shownBy: 'Alice crashes, and her next request is not taken for the last one',
     spec: brokenSpec('MCCasPaxosBrokenSameBallot.cfg', 'RefinesAtomicRegister'),
   },
   {
     name: 'a request that was proposed and not confirmed is called a failure',
-    source: 'Jepsen: a timeout that is reported as an error, and the write shows up later',
+    source: 'Jepsen: a timeout that is reported as an error',
+    harm: 'A write that was reported as failed takes effect later.',
     code: [patch(client, 'tryAgain', `: 'info'`, `: 'fail'`)],
     shownBy:
       'no quorum is there: a request that was never proposed has failed, and another one may yet succeed',
   },
   {
     name: 'a client takes a request that the register has forgotten for one that was never done',
-    source:
-      'a bounded table of requests whose bound the client ignores. A write is applied twice, and undoes a later one',
+    source: 'a bounded table of requests whose bound the client ignores',
+    harm: 'A write is applied twice, and undoes a later one.',
     code: [
       patch(register, 'carryOut', 'if (!isBelow(register.forgotten, first)) return undefined;', ''),
     ],
@@ -149,7 +155,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a deleted register is removed before all acceptors know',
-    source: `${rystsov}: a majority is enough to delete, and not to remove. A deleted value comes back`,
+    source:
+      'Rystsov, CASPaxos, 2018, section 3.1: a majority is enough to delete, and not to remove',
+    harm: 'A deleted value comes back.',
     code: [patch(removal, 'announce', 'waiting.length > 0', 'waiting.length > 1')],
     shownBy:
       'one acceptor has not heard that Bob deletes the value of Alice, and the others must not forget it',
@@ -157,42 +165,45 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an acceptor forgets with a register which ballot it has joined',
-    source: `${rystsov}: removal must keep the promise. A delayed message brings a deleted value back`,
+    source: 'Rystsov, CASPaxos, 2018, section 3.1: removal must keep the promise',
+    harm: 'A delayed message brings a deleted value back.',
     code: [patch(acceptor, 'cellOf', 'promised: removed', 'promised: noBallot')],
     shownBy:
       'Bob deletes a register, which takes no memory then, and a late proposal of Alice does not bring it back',
   },
   {
     name: 'a register that was removed is taken for one that was never used',
-    source:
-      'a retry finds no record of its request. A write is applied again after the key was deleted',
+    source: 'a retry finds no record of its request',
+    harm: 'A write is applied again after the key was deleted.',
     code: [patch(acceptor, 'cellOf', 'emptyRegister(removed)', 'emptyRegister(noBallot)')],
     shownBy:
       'Alice tries again after her value was read and deleted, and does not write it once more',
   },
   {
     name: 'phase 2 waits for the quorum of phase 1',
-    source:
-      'Howard, Malkhi and Spiegelman 2016: with unequal quorums, an acknowledged write is lost',
+    source: 'Howard, Malkhi and Spiegelman 2016',
+    harm: 'With unequal quorums, an acknowledged write is lost.',
     code: [patch(client, 'countAcceptance', 'setting.acceptQuorum', 'setting.prepareQuorum')],
     shownBy: 28,
   },
   {
     name: 'a client waits after a refusal, and retries with a round that is stale by then',
-    source:
-      'Lamport, Paxos Made Simple, 2001, section 2.4: backoff alone starves the loser of a duel',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.4',
+    harm: 'The proposer that loses a duel starves, and its client gets no answer.',
     code: [patch(client, 'catchUp', `cause === 'timeout' ||`, '')],
     shownBy: 'soak',
   },
   {
     name: 'a client tracks only its last empty register',
-    source: `${rystsov}: with one slow acceptor, every read of an absent key leaks a register`,
+    source: 'Rystsov, CASPaxos, 2018, section 3.1',
+    harm: 'With one slow acceptor, every read of an absent key leaks a register.',
     code: [patch(removal, 'track', '-removalsMax', '-1')],
     shownBy: 16,
   },
   {
     name: 'an acceptor does not report that it holds nothing for a register',
-    source: `${rystsov}: a removal overtakes the proposal for another key, whose register leaks`,
+    source: 'Rystsov, CASPaxos, 2018, section 3.1',
+    harm: 'A removal overtakes the proposal for another key, whose register leaks.',
     code: [
       patch(acceptor, 'refuse', ', ...report(state, message)', ''),
       patch(acceptor, 'confirm', "[send({ type: 'Absent', ...about })]", '[]'),
@@ -201,19 +212,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a removal is not retried after a lost message',
-    source: `${rystsov}: every lost message leaks a register, until the acceptors run out of memory`,
+    source: 'Rystsov, CASPaxos, 2018, section 3.1',
+    harm: 'Every lost message leaks a register, until the acceptors run out of memory.',
     code: [patch('impl/paxos/paxos.ts', 'paxos', 'removalTicks = 20', 'removalTicks = Infinity')],
     shownBy: 'soak',
   },
   {
     name: 'single decree: a proposer proposes its own value although a vote was reported',
-    source: `${simple}: two clients learn different values`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'Two clients learn different values.',
     code: [patch(proposer, 'propose', 'value: last.value', 'value: open.value')],
     shownBy: 51,
   },
   {
     name: 'single decree: an acceptor accepts below its promise',
-    source: `${simple}: a delayed proposal replaces the chosen value`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'A delayed proposal replaces the chosen value.',
     code: [
       patch(decreeAcceptor, 'accept', 'if (proposal.ballot < promised) return undefined;', ''),
     ],
@@ -221,7 +235,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'single decree: a proposer counts replies to an earlier ballot',
-    source: `${simple}: a client learns a value that is not chosen`,
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.2',
+    harm: 'A client learns a value that is not chosen.',
     code: [
       patch(proposer, 'countReply', 'state.open?.ballot !== ballot', 'state.open === undefined'),
     ],
@@ -229,7 +244,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'single decree: an acceptor forgets its vote in a restart',
-    source: 'Lamport, Paxos Made Simple, 2001, section 2.5: a second value is chosen',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.5',
+    harm: 'A second value is chosen, so two clients learn different values.',
     code: [
       patch(decreeAcceptor, 'restart', '...records.at(-1)', '...records.at(-1), accepted: null'),
     ],

@@ -18,16 +18,16 @@ export const changesTooEarly = [
 export const mutants: readonly Mutant[] = [
   {
     name: 'a new leader changes the membership before it has committed an entry',
-    source:
-      'Ongaro, raft-dev, 10 July 2015. Two quorums need not intersect, so an acknowledged write is lost',
+    source: 'Ongaro, raft-dev, 10 July 2015',
+    harm: 'Two quorums need not intersect, so an acknowledged write is lost.',
     code: changesTooEarly,
     shownBy: 'a new leader commits an entry of its term before it changes the membership',
     spec: brokenSpec('MCRaftReconfigBroken2015.cfg', 'LeaderCompletenessInv'),
   },
   {
     name: 'a second change begins while the first is uncommitted',
-    source:
-      'Ongaro 2014, section 4.1. The old voters elect a leader that lacks acknowledged writes',
+    source: 'Ongaro 2014, section 4.1',
+    harm: 'The old voters elect a leader that lacks acknowledged writes.',
     code: [
       patch(configure, 'isSettled', 'if (configurationIndex > commitIndex) return false;', ''),
     ],
@@ -36,8 +36,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a follower uses a configuration only once it is applied',
-    source:
-      'etcd-io/raft, issue 456. A server campaigns with an old quorum, and overwrites acknowledged writes',
+    source: 'etcd-io/raft, issue 456',
+    harm: 'A server campaigns with an old quorum, and overwrites acknowledged writes.',
     code: [
       patch(
         replication,
@@ -51,8 +51,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a configuration stays in effect when its entry is overwritten',
-    source:
-      'Ongaro 2014, section 4.1. The server counts quorums that no other uses, so writes can be lost',
+    source: 'Ongaro 2014, section 4.1',
+    harm: 'The server counts quorums that no other uses, so writes can be lost.',
     code: [
       patch(
         replication,
@@ -66,23 +66,24 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a learner is promoted before it has caught up',
-    source: 'Ongaro 2014, figure 4.4. No write commits until the new voter has the log',
+    source: 'Ongaro 2014, figure 4.4',
+    harm: 'No write commits until the new voter has the log.',
     code: [patch(pending, 'obstacleTo', '!isCaughtUp(server, peer, goal)', 'false')],
     shownBy: 'a learner that is down is not promoted, and writes go on',
     spec: brokenSpec('MCRaftReconfigBrokenNoCatchUp.cfg', 'ReconfigCompletesProp'),
   },
   {
     name: 'a joint configuration asks only the new voters',
-    source:
-      'Ongaro 2014, figure 4.2. Old and new voters elect a leader each, and one loses its writes',
+    source: 'Ongaro 2014, figure 4.2',
+    harm: 'Old and new voters elect a leader each, and one loses its writes.',
     code: [patch(configuration, 'isQuorumOf', '!isJoint(configuration) ||', 'true ||')],
     shownBy: joint,
     spec: brokenSpec('MCRaftReconfigBrokenNewMajority.cfg', 'ElectionSafetyInv'),
   },
   {
     name: 'only the leader that began joint consensus ends it',
-    source:
-      'openraft FAQ, a cluster that stays in a joint configuration. No later change completes',
+    source: 'openraft FAQ, a cluster that stays in a joint configuration',
+    harm: 'No later change completes.',
     code: [
       patch(
         configure,
@@ -96,8 +97,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a leader that has removed itself counts its own copy',
-    source:
-      'Ongaro 2014, section 4.2.2. A write is acknowledged that only a minority of the voters has',
+    source: 'Ongaro 2014, section 4.2.2',
+    harm: 'A write is acknowledged that only a minority of the voters has.',
     code: [
       patch(
         replication,
@@ -111,34 +112,36 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a removed server returns with an empty disk under its old name',
-    source: 'Ongaro 2014, section 3.8. It helps to elect a server that lacks acknowledged writes',
+    source: 'Ongaro 2014, section 3.8',
+    harm: 'The server helps to elect a leader that lacks acknowledged writes.',
     spec: brokenSpec('MCRaftReconfigBrokenWiped.cfg', 'LeaderCompletenessInv'),
   },
   {
     name: 'a server stops campaigning as soon as its log has its removal',
-    source: 'Ongaro 2014, figure 4.6. No server can be elected, so no request is answered again',
+    source: 'Ongaro 2014, figure 4.6',
+    harm: 'No server can be elected, so no request is answered again.',
     code: [patch(configuration, 'mayCampaign', 'configurationIndex > commitIndex &&', 'false &&')],
     shownBy: 'a server whose removal is uncommitted is elected, because no other can be',
   },
   {
     name: 'a snapshot loses the membership',
-    source:
-      'Ongaro 2014, section 5.1. After a restart the server counts the first voters, so writes can be lost',
+    source: 'Ongaro 2014, section 5.1',
+    harm: 'After a restart the server counts the first voters, so writes can be lost.',
     code: [patch('impl/raft/codec.ts', 'machineOfData', '...rest };', 'ended: rest.ended };')],
     shownBy: 'a snapshot carries the membership, also over a restart',
   },
   {
     name: 'a removed server is never told',
-    source:
-      'Ongaro 2014, section 4.2.3. It campaigns for ever, and keeps its clients from the cluster',
+    source: 'Ongaro 2014, section 4.2.3',
+    harm: 'The removed server campaigns for ever, and keeps its clients from the cluster.',
     code: [patch(removal, 'notifyRemoved', '[...leaving, candidate]', 'leaving')],
     shownBy:
       'a server that has missed its removal does not disrupt the leader, and stops campaigning',
   },
   {
     name: 'a late copy of a refused change takes effect',
-    source:
-      'Ongaro 2014, section 6.3. The client is told that the change failed, and it happens anyway',
+    source: 'Ongaro 2014, section 6.3',
+    harm: 'The client is told that the change failed, and it happens anyway.',
     code: [
       patch(
         pending,

@@ -28,6 +28,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an entry of an earlier term is committed by counting',
     source: 'Ongaro and Ousterhout 2014, figure 8: what the first descriptions of Raft did',
+    harm: 'An entry that was committed and applied is overwritten by a later leader, so an acknowledged write is lost.',
     code: countsReplicasAlone,
     shownBy: 'figure 8: an entry of an old term is not committed by counting',
     spec: brokenSpec('MCRaftCoreBrokenFigure8.cfg', 'LeaderCompletenessInv'),
@@ -35,6 +36,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server forgets its vote in a crash',
     source: 'ongardie/raft.tla, issue of unpersisted votes; Vanlightly, raft-tlaplus, RaftFsync',
+    harm: 'Two leaders are elected in one term, and each acknowledges writes that the other overwrites.',
     code: [patch(codec, 'dataOfChange', '[currentTerm, votedFor,', '[currentTerm, null,')],
     shownBy: 'figure 8: an entry of an old term is not committed by counting',
     spec: brokenSpec('MCRaftCoreBrokenForgetsVote.cfg', 'ElectionSafetyInv'),
@@ -42,6 +44,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server forgets its term in a crash',
     source: 'ongardie/raft.tla, Raft_Term_Not_Persisted.tla',
+    harm: 'A restarted server votes again in an old term or follows a deposed leader, so acknowledged writes can be lost.',
     code: [patch(codec, 'dataOfChange', '[currentTerm, votedFor,', '[0, votedFor,')],
     shownBy: 'a server stops when its disk fails, and comes back with what it wrote',
     spec: brokenSpec('MCRaftCoreBrokenForgetsTerm.cfg', 'VoteOncePerTermProp'),
@@ -49,6 +52,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server forgets its log in a crash',
     source: 'Ongaro and Ousterhout 2014, figure 2: persistent state on all servers',
+    harm: 'An acknowledged write is lost when the servers that stored it restart.',
     code: [
       patch(
         codec,
@@ -63,6 +67,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server votes without comparing logs',
     source: 'Ongaro and Ousterhout 2014, section 5.4.1: the election restriction',
+    harm: 'A server that lacks an acknowledged write becomes leader and erases it from the others.',
     code: [patch(server, 'isUpToDate', 'lastLogTerm > term ||', 'lastLogTerm >= 0 ||')],
     shownBy: 'slow disks: the leader steps down, and a follower stands for election',
     spec: brokenSpec('MCRaftCoreBrokenAnyLog.cfg', 'LeaderCompletenessInv'),
@@ -70,6 +75,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server votes for the longer log, not the later one',
     source: 'Ongaro and Ousterhout 2014, section 5.4.1: the term comes before the length',
+    harm: 'A server with many uncommitted entries becomes leader and overwrites an acknowledged write.',
     code: [
       patch(
         server,
@@ -85,6 +91,7 @@ export const mutants: readonly Mutant[] = [
     name: 'an old AppendEntries cuts off newer entries',
     source:
       'Ongaro and Ousterhout 2014, figure 2, AppendEntries 3: only if an existing entry conflicts',
+    harm: 'A delayed message deletes a copy that the leader has counted, so an acknowledged write can be lost.',
     code: [
       patch(
         replication,
@@ -99,6 +106,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server answers before its disk is synced',
     source: 'Vanlightly, raft-tlaplus, raft-and-fsync/RaftFsync.tla',
+    harm: 'A power failure loses a write that the client saw acknowledged.',
     code: [
       patch(node, 'release', 'lsn <= node.log.synced).length', 'lsn <= lastLsn(node.log)).length'),
     ],
@@ -107,12 +115,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server ignores a failed sync',
     source: 'PostgreSQL fsyncgate, 2018; Rebello et al., ATC 2020',
+    harm: 'A write is acknowledged although it never reached the disk, and a restart loses it.',
     code: [patch(node, 'synced', `outcome !== 'ok'`, `outcome === 'no space'`)],
     shownBy: 'a sync fails, and the entries are on the disk all the same',
   },
   {
     name: 'the control file is renamed, but its folder is not synced',
     source: 'Pillai et al., OSDI 2014: persistence of a renaming taken for granted',
+    harm: 'After a power failure the server starts from an old control file, and has lost entries that it acknowledged.',
     code: [
       patch(
         controlFile,
@@ -126,6 +136,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a start removes the log before its control file is durable',
     source: 'Rebello et al., ATC 2020: after a failed sync, what is read need not be on the disk',
+    harm: 'A crash during startup loses entries that the server has acknowledged.',
     code: [
       patch(
         startup,
@@ -141,6 +152,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a deposed leader answers reads',
     source: 'Jepsen: etcd and Consul, 2014; Ongaro 2014, section 6.4',
+    harm: "A client reads an old value after another client's write has been acknowledged.",
     code: [patch(service, 'answerRead', 'if (!isQuorum(server, read.acks)) return undefined;', '')],
     shownBy: 'several reads are confirmed by one round',
     spec: brokenSpec('MCRaftHistoryBrokenLocalRead.cfg', 'ReadsAreFreshProp'),
@@ -148,6 +160,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a new leader answers reads too early',
     source: 'Ongaro 2014, section 6.4, step 1; etcd-io/raft, ReadIndex of a new leader',
+    harm: 'A read misses a write that the previous leader has acknowledged.',
     code: [
       patch(
         service,
@@ -162,6 +175,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a retried command is carried out twice',
     source: 'Ongaro 2014, section 6.3: exactly once',
+    harm: 'A client that appends once finds its text in the value twice.',
     code: [
       patch(
         machine,
@@ -175,13 +189,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a late command opens a new session after its own was evicted',
-    source: 'Ongaro 2014, section 6.3: the command is executed a second time',
+    source: 'Ongaro 2014, section 6.3',
+    harm: 'A command that has already taken effect is executed a second time.',
     code: [patch(machine, 'hasSession', 'opened >= machine.ended', 'opened >= 0')],
     spec: brokenSpec('MCSessionsBrokenReopens.cfg', 'AtMostOnceInv'),
   },
   {
     name: 'a client that has crashed counts its requests from 1 again',
     source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    harm: 'A new write is taken for a duplicate and is never executed.',
     code: [patch(numbers, 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a restarted client is not given an answer from before its crash',
     spec: brokenSpec('MCRaftHistoryBrokenForgetsNumbers.cfg', 'RefinesLinearizableStore'),
@@ -189,6 +205,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a server helps to depose a healthy leader',
     source: 'Cloudflare, A Byzantine failure in the real world, 2020-11-02: etcd without PreVote',
+    harm: 'One bad link causes election after election, and clients get no answers.',
     code: [
       patch(election, 'handlePreVoteRequest', 'if (server.leader !== null) return undefined;', ''),
       patch(
@@ -204,6 +221,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a leader hands over to a server that lacks entries',
     source: 'Ongaro 2014, section 3.10, step 2',
+    harm: 'The transfer fails, and clients wait until another election has ended.',
     code: [
       patch(
         transfer,
@@ -217,7 +235,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server starts a new term without asking first',
-    source: 'the same; Ongaro 2014, section 9.6',
+    source:
+      'Cloudflare, A Byzantine failure in the real world, 2020-11-02; Ongaro 2014, section 9.6',
+    harm: 'A server that was cut off deposes a healthy leader when it returns, and clients wait for a new election.',
     code: [
       patch(
         election,
@@ -232,13 +252,15 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a follower mixes the chunks of two snapshots',
     source: 'Ongaro and Ousterhout 2014, figure 13: a new snapshot begins a new file',
+    harm: 'The follower installs a state that never existed, and can serve it once it leads.',
     code: [patch(snapshots, 'heldOf', 'receiving?.index === index', 'receiving')],
     shownBy: 'soak',
     spec: brokenSpec('MCSnapshotTransferBrokenMixed.cfg', 'OneSnapshotInv'),
   },
   {
     name: 'a follower ignores the chunks of a term that it has not seen',
-    source: 'found by the soak: a server that misses an election and a snapshot never rejoins',
+    source: 'a term check that is missing for one type of message',
+    harm: 'A server that misses an election and a snapshot never rejoins, so the cluster tolerates one failure fewer.',
     code: [
       patch(
         snapshots,
@@ -253,6 +275,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a follower commits up to the end of its own log',
     source:
       'Ongaro and Ousterhout 2014, figure 2, AppendEntries 5: the index of the last new entry',
+    harm: 'A follower applies an entry that was never committed, and its state differs from that of the others.',
     code: [
       patch(
         replication,
@@ -265,7 +288,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server forgets its vote when it installs a snapshot',
-    source: 'Ongaro and Ousterhout 2014, figure 2: after a restart it could vote twice in a term',
+    source: 'Ongaro and Ousterhout 2014, figure 2',
+    harm: 'After a restart the server can vote twice in one term, so two leaders accept conflicting writes.',
     code: [
       patch(node, 'install', 'currentTerm, votedFor, log,', 'currentTerm, votedFor: null, log,'),
     ],
@@ -273,8 +297,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the refusal of an earlier term echoes its round',
-    source:
-      'Ongaro 2014, section 6.4: a leader that was elected again takes it for a confirmation, and serves a stale read',
+    source: 'Ongaro 2014, section 6.4',
+    harm: 'A leader that was elected again takes an old refusal for a confirmation, and serves a stale read.',
     code: [patch(replication, 'handleAppendEntriesRequest', '{ ...message, round: 0 }', 'message')],
     shownBy: 'several reads are confirmed by one round',
   },

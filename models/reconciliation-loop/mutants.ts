@@ -11,8 +11,8 @@ const nameCheck = 'if (pods.some((pod) => pod.ordinal === ordinal)) return undef
 export const mutants: readonly Mutant[] = [
   {
     name: 'a create trusts the stale cache that the pod is missing',
-    source:
-      'Kubernetes issue 59848: a second pod of one identity starts while the first one still runs',
+    source: 'Kubernetes issue 59848',
+    harm: 'A second pod of one identity starts while the first one still runs.',
     code: [
       patch(
         writes,
@@ -25,15 +25,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'pods get generated names',
-    source:
-      'Sun et al. 2022, intermediate states: a create that is repeated after a crash leaves two pods',
+    source: 'Sun et al. 2022, intermediate states',
+    harm: 'A create that is repeated after a crash leaves two pods.',
     code: [patch(writes, 'createIfAbsent', nameCheck, '')],
     spec: broken('GeneratedName', 'AtMostOnePodPerIdentityInv'),
   },
   {
     name: 'the controller is edge-triggered',
-    source:
-      'Sun et al. 2022, unobserved states: after a missed event, a failed pod is never replaced',
+    source: 'Sun et al. 2022, unobserved states',
+    harm: 'After a missed event, a failed pod is never replaced.',
     code: [
       patch(
         file('informer'),
@@ -46,13 +46,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a delete has no precondition on the uid',
-    source: "Sun et al. 2022, stale states: a late delete removes the pod's healthy replacement",
+    source: 'Sun et al. 2022, stale states',
+    harm: "A late delete removes the pod's healthy replacement.",
     code: [patch(writes, 'referenced', ' && pod.uid === uid', '')],
     spec: broken('NoUid', 'NeverDeleteLiveProp'),
   },
   {
     name: 'a delete has no precondition on the resource version',
-    source: 'Sun et al. 2022, stale states: a pod is deleted although the user has scaled up again',
+    source: 'Sun et al. 2022, stale states',
+    harm: 'A pod is deleted although the user has scaled up again.',
     code: [
       patch(
         writes,
@@ -65,7 +67,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the status is written before the work is done',
-    source: 'a wrong observedGeneration: a deployment script goes on while the old pods still run',
+    source: 'a wrong observedGeneration',
+    harm: 'A deployment script goes on while the old pods still run.',
     code: [
       patch(
         file('decisions'),
@@ -79,15 +82,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the disruption budget is checked only in the cache',
-    source:
-      'a quorum guard on a stale cache: two pods are down at once, and their cluster loses its quorum',
+    source: 'a quorum guard on a stale cache',
+    harm: 'Two pods are down at once, and their cluster loses its quorum.',
     code: [patch(writes, 'evict', 'isAvailable(group)', 'true')],
     spec: broken('CachedBudget', 'OneDisruptionProp'),
   },
   {
     name: 'the autoscaler counts pods that are not ready yet',
-    source:
-      'Hellerstein et al. 2004, delay in a feedback loop: the set overshoots, and then shrinks again',
+    source: 'Hellerstein et al. 2004, delay in a feedback loop',
+    harm: 'The set overshoots, and then shrinks again.',
     code: [
       patch(
         file('autoscaler'),
@@ -100,19 +103,21 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the autoscaler has no stabilization window',
-    source: 'flapping: every short drop of the load removes pods that the next peak needs',
+    source: 'flapping',
+    harm: 'Every short drop of the load removes pods that the next peak needs.',
     code: [patch(file('autoscaler'), 'scaleDecision', 'Math.min(set.replicas, highest)', '0')],
     spec: brokenSpec('MCAutoscalerBrokenNoWindow.cfg', 'ScalerNoOscillationProp'),
   },
   {
     name: 'events are applied across a gap',
-    source: 'a watch that resumes too late: the cache holds a state that never existed',
+    source: 'a watch that resumes too late',
+    harm: 'The cache holds a state that never existed.',
     code: [patch(file('informer'), 'observe', 'message.after > known', 'false')],
   },
   {
     name: 'a new write inherits the backoff of the one before',
-    source:
-      'a counter that is not reset: after one outage, every lost write of a rollout waits for the longest backoff',
+    source: 'a counter that is not reset',
+    harm: 'After one outage, every lost write of a rollout waits for the longest backoff.',
     code: [
       patch(
         file('controller'),
@@ -124,8 +129,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a set that is created again inherits the stabilization window',
-    source:
-      'Sun et al. 2022, unobserved states: the new set is scaled down on the samples of the old one',
+    source: 'Sun et al. 2022, unobserved states',
+    harm: 'The new set is scaled down on the samples of the old one.',
     code: [
       patch(
         file('autoscaler'),

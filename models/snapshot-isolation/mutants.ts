@@ -10,7 +10,8 @@ const recovery = 'impl/snapshot-isolation/recovery.ts';
 export const mutants: readonly Mutant[] = [
   {
     name: 'the last committer wins',
-    source: 'Berenson et al. 1995: without first committer wins, updates are lost',
+    source: 'Berenson et al. 1995: first committer wins',
+    harm: 'Two transactions update one key from the same snapshot, and one of the updates is lost.',
     code: [
       patch(
         validation,
@@ -24,8 +25,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a commit that is not installed yet is overlooked',
-    source:
-      'a commit timestamp that is given before its versions are visible, and not looked at. An update is lost.',
+    source: 'a commit timestamp that is given before its versions are visible, and not looked at',
+    harm: 'An update is lost.',
     code: [
       patch(
         store,
@@ -39,8 +40,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'only the committing transaction is looked at as a pivot',
-    source:
-      'Cahill et al. 2008, section 3.2: both neighbours may have committed before. Three transactions commit in a cycle.',
+    source: 'Cahill et al. 2008, section 3.2: both neighbours may have committed before',
+    harm: 'Three transactions commit in a cycle.',
     code: [
       patch(
         conflicts,
@@ -54,8 +55,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'reads see what is there now, not the snapshot',
-    source:
-      'read committed under the name of snapshot isolation. A client sees half of another transaction.',
+    source: 'read committed under the name of snapshot isolation',
+    harm: 'A client sees half of another transaction.',
     code: [
       patch(
         transactions,
@@ -69,8 +70,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an insert ignores readers who found nothing',
-    source:
-      'PostgreSQL 12.3: G2-item through INSERT ... ON CONFLICT, Jepsen 2020-06-12. Two inserts commit although each checked for the other.',
+    source: 'PostgreSQL 12.3: G2-item through INSERT ... ON CONFLICT, Jepsen 2020-06-12',
+    harm: 'Two inserts commit although each checked for the other.',
     code: [
       patch(
         transactions,
@@ -85,8 +86,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a range read locks only the rows that it found',
-    source:
-      'phantoms: Eswaran et al. 1976; Ports and Grittner 2012, section 5.2 on index ranges. A scan misses a concurrent insert.',
+    source: 'phantoms: Eswaran et al. 1976; Ports and Grittner 2012, section 5.2 on index ranges',
+    harm: 'A scan misses a concurrent insert.',
     code: [
       patch(
         conflicts,
@@ -106,16 +107,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'transactions that only read are left out of the search for anomalies',
-    source:
-      "Fekete, O'Neil and O'Neil, SIGMOD Record 2004: the read-only anomaly. A reader sees a state that no serial order has.",
+    source: "Fekete, O'Neil and O'Neil, SIGMOD Record 2004: the read-only anomaly",
+    harm: 'A reader sees a state that no serial order has.',
     code: [patch(conflicts, 'boundOfReader', 'return snapshot;', 'return Math.min(0, snapshot);')],
     shownBy: 'the read-only anomaly: its reader is never safe',
     spec: brokenSpec('MCSnapshotIsolationBrokenReadOnlyAnomaly.cfg', 'SerializableInv'),
   },
   {
     name: 'SIREAD locks are released at the commit of their holder',
-    source:
-      'what every other lock does; Cahill et al. 2008, section 3.3, keep them. Write skew commits under SSI.',
+    source: 'what every other lock does; Cahill et al. 2008, section 3.3, keep them',
+    harm: 'Two transactions each act on a value that the other changes, and both commit (write skew).',
     code: [
       patch(
         conflicts,
@@ -129,8 +130,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a snapshot is called safe while older writers run',
-    source:
-      'Ports and Grittner 2012, section 4.2, with the wait left out. A reader sees a state that no serial order has.',
+    source: 'Ports and Grittner 2012, section 4.2, with the wait left out',
+    harm: 'A reader sees a state that no serial order has.',
     code: [
       patch(
         conflicts,
@@ -144,8 +145,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'vacuum removes versions that a reader still needs',
-    source:
-      'a horizon of transaction numbers, which readers do not have (snapshot too old). A reader finds a key missing.',
+    source: 'a horizon of transaction numbers, which readers do not have (snapshot too old)',
+    harm: 'A reader finds a key missing.',
     code: [
       patch(
         store,
@@ -160,7 +161,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'OCC validates and installs in two steps, and looks at what is installed',
-    source: 'Kung and Robinson 1981, section 5: the active set, left out. An update is lost.',
+    source: 'Kung and Robinson 1981, section 5: the active set, left out',
+    harm: 'An update is lost.',
     code: [
       patch(
         validation,
@@ -174,8 +176,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'recovery skips the last commit',
-    source:
-      'the last record of a log taken for one that is not to be trusted. A crash loses an acknowledged commit.',
+    source: 'the last record of a log taken for one that is not to be trusted',
+    harm: 'A crash loses an acknowledged commit.',
     code: [
       patch(
         recovery,
@@ -189,14 +191,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed counts its transactions from 1 again',
-    source:
-      'Liskov and Cowling 2012: a client that recovers goes on with larger numbers. A write is acknowledged and never executed.',
+    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    harm: 'A write is acknowledged and never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a restarted client is not told of a commit from before its crash',
   },
   {
     name: 'the log is never compacted',
-    source: 'a log without checkpoints fills the disk, and each restart takes longer',
+    source: 'a log without checkpoints',
+    harm: 'The disk fills up, and each restart takes longer.',
     code: [
       patch(
         'impl/snapshot-isolation/store-program.ts',
@@ -209,7 +212,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a late copy of Begin reopens a transaction after a restart',
-    source: 'a delayed duplicate: the client commits without its writes',
+    source: 'a delayed duplicate',
+    harm: 'The client is told that its transaction has committed, but its earlier writes are missing.',
     code: [
       patch(
         'impl/lib/transactions/incarnations.ts',
@@ -222,8 +226,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the store has no idle timeout',
-    source:
-      'PostgreSQL without idle_in_transaction_session_timeout. One failed client stops vacuum, until memory runs out.',
+    source: 'PostgreSQL without idle_in_transaction_session_timeout',
+    harm: 'One failed client stops vacuum, until memory runs out.',
     code: [
       patch(
         'impl/snapshot-isolation/store-program.ts',

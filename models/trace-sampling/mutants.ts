@@ -8,7 +8,8 @@ const allOrNothing = 'AllOrNothingInv';
 export const mutants: readonly Mutant[] = [
   {
     name: 'the policy is evaluated again for a late span',
-    source: 'opentelemetry-collector-contrib, issue 14760. A kept trace lacks its late spans.',
+    source: 'opentelemetry-collector-contrib, issue 14760',
+    harm: 'A kept trace lacks its late spans.',
     code: [
       patch(file('collector'), 'receiveLate', 'keeps ?', 'isKept(config, span.traceId, [span]) ?'),
     ],
@@ -17,8 +18,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'spans go to collectors without regard to their trace',
-    source:
-      'Tail sampling behind an ordinary load balancer. An error is kept without the calls that led to it.',
+    source: 'Tail sampling behind an ordinary load balancer',
+    harm: 'An error is kept without the calls that led to it.',
     code: [
       patch(
         file('spans'),
@@ -32,8 +33,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a service picks the collector from its own, stale ring',
-    source:
-      'The load-balancing exporter of OpenTelemetry during a change of the ring. Two collectors each decide on half a trace.',
+    source: 'The load-balancing exporter of OpenTelemetry during a change of the ring',
+    harm: 'Two collectors each decide on half a trace.',
     code: [
       patch(
         file('spans'),
@@ -46,7 +47,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an evicted trace is dropped without a decision',
-    source: 'A ring buffer of traces that overflows. The later spans are kept as a broken trace.',
+    source: 'A ring buffer of traces that overflows',
+    harm: 'The later spans are kept as a broken trace.',
     code: [
       patch(
         file('collector'),
@@ -62,7 +64,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the context is lost in the queue',
-    source: 'A broker that stores only the payload. The work of consumers belongs to no trace.',
+    source: 'A broker that stores only the payload',
+    harm: 'The work of consumers belongs to no trace.',
     code: [
       patch(
         file('broker'),
@@ -76,8 +79,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a service ignores the sampled flag',
-    source:
-      'An always-on sampler instead of a parent-based one. The store fills with subtrees without a root.',
+    source: 'An always-on sampler instead of a parent-based one',
+    harm: 'The store fills with subtrees without a root.',
     code: [
       patch(file('spans'), 'startSpan', 'context.isSampled', "context.isSampled || via !== 'root'"),
     ],
@@ -86,8 +89,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the tree is built from the start times',
-    source:
-      'Sigelman et al. 2010, section 2.1: clocks are skewed. A call is shown above its caller.',
+    source: 'Sigelman et al. 2010, section 2.1: clocks are skewed',
+    harm: 'A call is shown above its caller.',
     code: [
       patch(
         file('assemble'),
@@ -101,19 +104,21 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a trace ID of zeros is accepted',
-    source:
-      'W3C Trace Context, trace-id. The requests of all uninitialized callers form one trace.',
+    source: 'W3C Trace Context, trace-id',
+    harm: 'The requests of all uninitialized callers form one trace.',
     code: [patch(file('trace-context'), 'parseTraceparent', '/^0+$/.test(traceId) ||', '')],
     shownBy: names.unsampled,
   },
   {
     name: 'any acknowledgement releases the batch in flight',
-    source: 'A duplicated reply. Spans are lost although they had attempts left.',
+    source: 'A duplicated reply',
+    harm: 'Spans are lost although they had attempts left.',
     code: [patch(file('outbox'), 'acknowledged', 'ids.includes(id)', 'true')],
   },
   {
     name: 'an outbox has no limit',
-    source: 'A collector that is down. The traced service runs out of memory.',
+    source: 'A collector that is down',
+    harm: 'The traced service runs out of memory.',
     code: [patch(file('outbox'), 'offer', 'rules.outboxMax', 'Infinity')],
     shownBy: 'refine',
   },

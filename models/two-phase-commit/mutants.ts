@@ -12,7 +12,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator announces a commit before it has logged it',
     source:
-      'Gray 1978; Mohan et al. 1986, section 2: the commit record is forced before the messages. After a crash, a transaction that the client saw committed is aborted',
+      'Gray 1978; Mohan et al. 1986, section 2: the commit record is forced before the messages',
+    harm: 'After a crash, a transaction that the client saw committed is aborted.',
     code: [
       patch(coordinator, 'decideCommit', `...stopCollecting(state),`, ''),
       patch(
@@ -30,8 +31,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator commits although a vote is missing',
-    source:
-      'a quorum rule from consensus, which Gray and Lamport 2006, section 3, rule out. The client sees a commit, and one participant aborts',
+    source: 'a quorum rule from consensus, which Gray and Lamport 2006, section 3, rule out',
+    harm: 'The client sees a commit, and one participant aborts.',
     code: [
       patch(
         coordinator,
@@ -52,7 +53,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator aborts although all have agreed',
     source:
-      'Gray and Lamport 2006, section 2, and AC4 of Bernstein et al. 1987: always aborting is safe. No transaction of the client ever commits',
+      'Gray and Lamport 2006, section 2, and AC4 of Bernstein et al. 1987: always aborting is safe',
+    harm: 'No transaction of the client ever commits.',
     code: [
       patch(
         coordinator,
@@ -67,8 +69,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator forgets a commit before it is acknowledged',
-    source:
-      'presumed abort without acknowledgements; Mohan et al. 1986, section 3. A participant in doubt aborts its part of a committed transaction',
+    source: 'presumed abort without acknowledgements; Mohan et al. 1986, section 3',
+    harm: 'A participant in doubt aborts its part of a committed transaction.',
     code: [
       patch(
         coordinator,
@@ -88,8 +90,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator forgets a commit before the client knows',
-    source:
-      'a status table that is cleaned too early. After a lost reply, the client hears that its committed transaction has aborted',
+    source: 'a status table that is cleaned too early',
+    harm: 'After a lost reply, the client hears that its committed transaction has aborted.',
     code: [
       patch(
         coordinator,
@@ -109,8 +111,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator presumes an abort before it has decided',
-    source:
-      'an undecided transaction taken for an unknown one. A party that inquires early aborts, and the others commit',
+    source: 'an undecided transaction taken for an unknown one',
+    harm: 'A party that inquires early aborts, and the others commit.',
     code: [
       patch(
         coordinator,
@@ -124,8 +126,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the coordinator recovers without reading its log',
-    source:
-      'a restart with an empty transaction table. A committed transaction is reported as aborted',
+    source: 'a restart with an empty transaction table',
+    harm: 'A committed transaction is reported as aborted.',
     code: [
       patch(
         coordinator,
@@ -139,8 +141,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant votes yes before its vote is durable',
-    source:
-      'Gray 1978: the vote is sent before the log is flushed. A crash loses one part of a committed transaction',
+    source: 'Gray 1978: the vote is sent before the log is flushed',
+    harm: 'A crash loses one part of a committed transaction.',
     code: [
       patch(
         participant,
@@ -156,7 +158,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a participant in doubt times out and aborts',
     source:
-      'a transaction timeout that also ends prepared branches, which XA calls a heuristic rollback. One part of a committed transaction is lost',
+      'a transaction timeout that also ends prepared branches, which XA calls a heuristic rollback',
+    harm: 'One part of a committed transaction is lost.',
     code: [
       patch(
         programs.participant,
@@ -170,8 +173,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant in doubt aborts when it recovers',
-    source:
-      'recovery that rolls back everything without a commit record. One part of a committed transaction is lost',
+    source: 'recovery that rolls back everything without a commit record',
+    harm: 'One part of a committed transaction is lost.',
     code: [
       patch(
         participant,
@@ -185,8 +188,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant that lost its work in a crash prepares all the same',
-    source:
-      'a branch that a late request opens again under the same identifier. The transaction commits without some of its writes',
+    source: 'a branch that a late request opens again under the same identifier',
+    harm: 'The transaction commits without some of its writes.',
     code: [
       patch(
         participant,
@@ -200,8 +203,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant obeys an abort after it has committed',
-    source:
-      'a late or duplicated decision that is applied in any state. A committed write is rolled back',
+    source: 'a late or duplicated decision that is applied in any state',
+    harm: 'A committed write is rolled back.',
     code: [
       patch(
         participant,
@@ -215,8 +218,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a participant in doubt advises a peer to abort',
-    source:
-      'cooperative termination that guesses; Bernstein et al. 1987, section 7.4. The peer loses its part of a committed transaction',
+    source: 'cooperative termination that guesses; Bernstein et al. 1987, section 7.4',
+    harm: 'The peer loses its part of a committed transaction.',
     code: [
       patch(
         participant,
@@ -232,7 +235,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a participant that has written votes read-only, and leaves',
     source:
-      'a resource manager that only looks at the last statement; Mohan et al. 1986, section 3. The transaction commits without its writes',
+      'a resource manager that only looks at the last statement; Mohan et al. 1986, section 3',
+    harm: 'The transaction commits without its writes.',
     code: [
       patch(
         participant,
@@ -252,16 +256,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a reader that lost its locks in a crash votes read-only all the same',
-    source:
-      'read locks that a crash has released. The transaction commits on the basis of data that may have changed',
+    source: 'read locks that a crash has released',
+    harm: 'The transaction commits on the basis of data that may have changed.',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'reading'`)],
     shownBy: 1,
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReading.cfg', 'RefinesTCommit'),
   },
   {
     name: 'a reader that has left takes itself for aborted when it recovers',
-    source:
-      'read-only votes combined with cooperative termination. The reader advises a peer to abort a committed transaction',
+    source: 'read-only votes combined with cooperative termination',
+    harm: 'The reader advises a peer to abort a committed transaction.',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'aborted'`)],
     shownBy: 1,
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReader.cfg', 'ClientTruthInv'),
@@ -269,23 +273,24 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the commit record does not name the readers',
     source:
-      'Mohan et al. 1986, section 3: the record names the participants that need the decision. After a restart the coordinator sends the commit to readers, and waits for their acknowledgements',
+      'Mohan et al. 1986, section 3: the record names the participants that need the decision',
+    harm: 'After a restart the coordinator sends the commit to readers, and waits for their acknowledgements.',
     code: [patch(coordinator, 'decideCommit', '[...decided.votes.keys()].sort()', '[]')],
     shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenNameless.cfg', 'ReadersLeaveInv'),
   },
   {
     name: 'the client confirms what it has not logged',
-    source:
-      'an acknowledgement sent from memory. After a crash the client asks again, and hears that its committed transaction has aborted',
+    source: 'an acknowledgement sent from memory',
+    harm: 'After a crash the client asks again, and hears that its committed transaction has aborted.',
     code: [patch(client, 'learnOutcome', `persist(decision),`, '')],
     shownBy: 'a participant that is asked twice votes twice',
     spec: brokenSpec('MCTwoPhaseCommitBrokenConfirm.cfg', 'ClientTruthInv'),
   },
   {
     name: 'a participant in doubt never asks its peers',
-    source:
-      'Bernstein, Hadzilacos and Goodman 1987, section 7.4: the data stay locked although a peer knows the outcome',
+    source: 'Bernstein, Hadzilacos and Goodman 1987, section 7.4',
+    harm: 'The data stay locked although a peer knows the outcome.',
     code: [
       patch(
         'impl/two-phase-commit/participant.ts',

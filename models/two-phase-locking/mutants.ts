@@ -11,8 +11,8 @@ const program = 'impl/two-phase-locking/store-program.ts';
 export const mutants: readonly Mutant[] = [
   {
     name: 'read locks are released after the read',
-    source:
-      'Gray et al. 1976: degree 2; the default of many databases, as read committed. Updates are lost.',
+    source: 'Gray et al. 1976: degree 2; the default of many databases, as read committed',
+    harm: 'Two transactions read and then write one key, and one of the updates is lost.',
     code: [
       patch(
         locks,
@@ -26,7 +26,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'reads take no lock',
-    source: 'Berenson et al. 1995: degree 1, and NOLOCK hints. Clients see write skew.',
+    source: 'Berenson et al. 1995: degree 1, and NOLOCK hints',
+    harm: 'Two transactions each act on a value that the other changes, and both commit (write skew).',
     code: [
       patch(
         accesses,
@@ -40,7 +41,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'write locks are released before the commit',
-    source: 'Eswaran et al. 1976: not two-phase. One commit overwrites another.',
+    source: 'Eswaran et al. 1976: not two-phase',
+    harm: 'One commit overwrites another.',
     code: [
       patch(
         locks,
@@ -54,7 +56,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a scan locks only the rows that it found',
-    source: 'Eswaran et al. 1976. A scan misses a concurrent insert, a phantom.',
+    source: 'Eswaran et al. 1976',
+    harm: 'A scan misses a concurrent insert, a phantom.',
     code: [
       patch(
         accesses,
@@ -74,7 +77,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'locks are handed over before the write is visible',
-    source: 'a release that comes before the page is changed. The next holder reads a stale value.',
+    source: 'a release that comes before the page is changed',
+    harm: 'The next holder reads a stale value.',
     code: [
       patch(
         ends,
@@ -89,8 +93,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'nobody looks for deadlocks',
-    source:
-      'a store that leaves them to a timeout, and has none for waiting transactions. Both clients wait for ever.',
+    source: 'a store that leaves them to a timeout, and has none for waiting transactions',
+    harm: 'Two deadlocked clients wait for ever.',
     code: [
       patch(
         locks,
@@ -104,7 +108,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the deadlock of two upgrades is overlooked',
-    source: 'a wait-for graph without the holders of shared locks. Both clients wait for ever.',
+    source: 'a wait-for graph without the holders of shared locks',
+    harm: 'Two deadlocked clients wait for ever.',
     code: [
       patch(
         locks,
@@ -119,8 +124,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'readers overtake a waiting writer',
-    source:
-      'Courtois, Heymans and Parnas 1971: the first readers-writers problem. A writer starves.',
+    source: 'Courtois, Heymans and Parnas 1971: the first readers-writers problem',
+    harm: 'While readers keep arriving, a writer never gets its lock.',
     code: [
       patch(
         locks,
@@ -134,14 +139,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'only one waiter is woken',
-    source: 'signal instead of broadcast. A reader waits for a lock that is free.',
+    source: 'signal instead of broadcast',
+    harm: 'A reader waits for a lock that is free.',
     code: [patch(ends, 'handOver', 'return access ?', 'return access && state === store ?')],
     shownBy: 'readers queue behind a waiting writer',
     spec: brokenSpec('MCTwoPhaseLockingBrokenForgotten.cfg', 'NoForgottenWaiterInv'),
   },
   {
     name: 'a vanished client keeps its locks',
-    source: 'PostgreSQL without idle_in_transaction_session_timeout. Other clients wait for ever.',
+    source: 'PostgreSQL without idle_in_transaction_session_timeout',
+    harm: 'Other clients wait for ever.',
     code: [
       patch(
         program,
@@ -155,8 +162,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a commit is confirmed before it is durable',
-    source:
-      'Gray and Reuter 1992: force the log at the commit. A crash loses an acknowledged commit.',
+    source: 'Gray and Reuter 1992: force the log at the commit',
+    harm: 'A crash loses an acknowledged commit.',
     code: [
       patch(
         ends,
@@ -169,8 +176,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a late copy of Begin reopens a transaction after a restart',
-    source:
-      'a delayed duplicate, which the three-way handshake of TCP is for: the client commits without its writes',
+    source: 'a delayed duplicate, which the three-way handshake of TCP is for',
+    harm: 'The client is told that its transaction has committed, but its earlier writes are missing.',
     code: [
       patch(
         'impl/lib/transactions/incarnations.ts',
@@ -183,8 +190,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'requests without progress restart the idle timeout',
-    source:
-      'a keepalive taken for progress. A client that cannot receive blocks all others for ever.',
+    source: 'a keepalive taken for progress',
+    harm: 'A client that cannot receive blocks all others for ever.',
     code: [
       patch(
         'impl/lib/idle-timeout.ts',
@@ -196,20 +203,22 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a late Abort ends a later transaction',
-    source: 'a delayed duplicate. The client loses a transaction that had no conflict.',
+    source: 'a delayed duplicate',
+    harm: 'The client loses a transaction that had no conflict.',
     code: [patch(session, 'meantBy', 'Math.min(session.number, number)', 'session.number')],
   },
   {
     name: 'a wounded transaction retries with a new timestamp',
-    source:
-      'Rosenkrantz et al. 1978: a restart keeps its timestamp. Otherwise the client can starve.',
+    source: 'Rosenkrantz et al. 1978: a restart keeps its timestamp',
+    harm: 'The transaction is wounded again and again, and its client can starve.',
     code: [patch(wounds, 'withPriority', 'store.wounded.get(sessionOf(tx)) ?? ', '')],
     shownBy: 'soak',
     spec: brokenSpec('MCWoundWaitBrokenNewTimestamp.cfg', 'NoStarvationProp'),
   },
   {
     name: 'only the holders of exclusive locks are wounded',
-    source: 'wound-wait without shared locks. Two clients that upgrade a lock wait for ever.',
+    source: 'wound-wait without shared locks',
+    harm: 'Two clients that upgrade a lock wait for ever.',
     code: [
       patch(
         'impl/two-phase-locking/wound-wait.ts',

@@ -10,8 +10,8 @@ const program = 'impl/write-ahead-log/store-program.ts';
 export const mutants: readonly Mutant[] = [
   {
     name: 'a page is flushed before its log record is durable',
-    source:
-      'the write-ahead rule itself: Gray 1978; Mohan et al. 1992, section 1.1. Half a transaction survives a crash.',
+    source: 'the write-ahead rule itself: Gray 1978; Mohan et al. 1992, section 1.1',
+    harm: 'Half a transaction survives a crash.',
     code: [patch(durability, 'flush', 'if (image.lsn > store.log.synced) return undefined;', '')],
     shownBy: 'a page of an open transaction waits for its record',
     spec: brokenSpec('MCWriteAheadLogBrokenFlushTooSoon.cfg', 'AtomicInv'),
@@ -19,7 +19,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a commit is acknowledged before it is synced',
     source:
-      'asynchronous commit, switched on for speed; Mohan et al. 1992, section 1.1: the commit record is forced first. A crash loses an acknowledged commit.',
+      'asynchronous commit, switched on for speed; Mohan et al. 1992, section 1.1: the commit record is forced first',
+    harm: 'A crash loses an acknowledged commit.',
     code: [
       patch(
         transactions,
@@ -33,16 +34,16 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'recovery does not undo losers',
-    source:
-      'redo-only recovery on top of pages that may be stolen; Mohan et al. 1992, section 1.2. Clients read uncommitted writes.',
+    source: 'redo-only recovery on top of pages that may be stolen; Mohan et al. 1992, section 1.2',
+    harm: 'Clients read uncommitted writes.',
     code: [patch(recovery, 'losers', `type === 'update' || type === 'undo'`, 'type.length === 0')],
     shownBy: 'a client moves on, and its open transaction is rolled back',
     spec: brokenSpec('MCWriteAheadLogBrokenNoUndo.cfg', 'AtomicInv'),
   },
   {
     name: 'recovery does not redo winners',
-    source:
-      'undo-only recovery without forcing pages at commit; Mohan et al. 1992, section 1.2. A crash loses an acknowledged commit.',
+    source: 'undo-only recovery without forcing pages at commit; Mohan et al. 1992, section 1.2',
+    harm: 'A crash loses an acknowledged commit.',
     code: [
       patch(
         recovery,
@@ -56,8 +57,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'new frames in a reused file are taken for durable',
-    source:
-      'a segment of a ring that is used again while its end is not synced yet. A crash loses an acknowledged commit.',
+    source: 'a segment of a ring that is used again while its end is not synced yet',
+    harm: 'A crash loses an acknowledged commit.',
     code: [
       patch(
         log,
@@ -71,8 +72,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a failed sync is tried again, and the second answer is believed',
-    source:
-      'PostgreSQL fsyncgate, 2018; Rebello et al. 2020. An acknowledged commit was never written.',
+    source: 'PostgreSQL fsyncgate, 2018; Rebello et al. 2020',
+    harm: 'An acknowledged commit was never written.',
     code: [
       patch(
         program,
@@ -86,8 +87,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the control file is renamed, but its folder is not synced',
-    source:
-      'Pillai et al. 2014: persistence of a renaming taken for granted. Recovery reads a log that was overwritten.',
+    source: 'Pillai et al. 2014: persistence of a renaming taken for granted',
+    harm: 'Recovery reads a log that was overwritten.',
     code: [
       patch(
         'impl/lib/control-file.ts',
@@ -102,7 +103,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the log is cut before the pages of its records are durable',
     source:
-      'the WAL-reset class: a new start or salt that is durable before old frames are checkpointed (SQLite). Committed values revert after a crash.',
+      'the WAL-reset class: a new start or salt that is durable before old frames are checkpointed (SQLite)',
+    harm: 'Committed values revert after a crash.',
     code: [
       patch(
         durability,
@@ -116,8 +118,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the log is cut before a rollback is durable',
-    source:
-      'the end record taken for durable when it is written. An aborted write survives a crash.',
+    source: 'the end record taken for durable when it is written',
+    harm: 'An aborted write survives a crash.',
     code: [
       patch(
         durability,
@@ -131,8 +133,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a checkpoint forgets which transactions have committed',
-    source:
-      'exactly-once tables that are kept in the log alone, and cut with it. A repeated transaction commits twice.',
+    source: 'exactly-once tables that are kept in the log alone, and cut with it',
+    harm: 'A repeated transaction commits twice.',
     code: [
       patch(durability, 'checkpoint', 'ended: committedNumbers(store, start)', 'ended: new Map()'),
     ],
@@ -141,8 +143,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'frames that survived behind a hole are left there',
-    source:
-      'a torn tail that is skipped and not erased: the next crash finds it in the log. A lost write comes back.',
+    source: 'a torn tail that is skipped and not erased: the next crash finds it in the log',
+    harm: 'A lost write comes back.',
     code: [
       patch(
         log,
@@ -158,15 +160,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed counts its operations from 1 again',
-    source:
-      'Liskov and Cowling 2012: a client that recovers goes on with larger numbers. A write is acknowledged and never executed.',
+    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    harm: 'A write is acknowledged and never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a restarted client is not told of a commit from before its crash',
   },
   {
     name: 'recovery believes that what it reads is durable',
-    source:
-      'Rebello et al. 2020: what is read after a failed fsync is in the page cache alone. A value that was read is lost.',
+    source: 'Rebello et al. 2020: what is read after a failed fsync is in the page cache alone',
+    harm: 'A value that was read is lost.',
     code: [
       patch(
         log,
@@ -180,8 +182,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the store has no idle timeout',
-    source:
-      'PostgreSQL without idle_in_transaction_session_timeout. After a lost Abort, other clients wait for its locks for ever.',
+    source: 'PostgreSQL without idle_in_transaction_session_timeout',
+    harm: 'After a lost Abort, other clients wait for its locks for ever.',
     code: [patch(program, 'progressOf', "phase === 'active' &&", 'false &&')],
     shownBy: 'an abort is lost, and the idle timeout releases the locks',
     spec: brokenSpec('MCIdleTimeoutBrokenNoTimeout.cfg', 'LocksReleasedProp'),

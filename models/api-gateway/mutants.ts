@@ -27,6 +27,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 9700, section 4.14.2',
     harm: 'A thief keeps the session for as long as its owner does.',
     code: [patch(file('auth-server'), 'refresh', 'handle.serial !== session.serial', 'false')],
+    shownBy: 'a stolen refresh token works until its owner uses it too',
     spec: sessions('Reuse', 'RefreshReuseKillsFamilyProp'),
   },
   {

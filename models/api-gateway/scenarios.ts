@@ -129,4 +129,8 @@ export const scenarios: readonly Scenario[] = [
       'users v1, no orders',
       '504 orders did not reply',
     ),
+  scenario('a user logs in, and one call is composed from two services')
+    .from('Vitillo, Understanding Distributed Systems, section 21.2')
+    .play(start, logsIn('signed'), calls('alice', 1))
+    .expect(results, 'tokens', whole),
 ];

@@ -4,6 +4,7 @@ import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import { blobMap } from './blob-map.ts';
 import { clients, fixed, protocolFor } from './cluster.ts';
 import { indexMapping } from './index-mapping.ts';
+import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
 import { invariants } from './node-properties.ts';
 import { stepProperties } from './properties.ts';
@@ -77,5 +78,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

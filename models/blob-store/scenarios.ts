@@ -197,4 +197,8 @@ export const scenarios: readonly Scenario[] = [
       all,
     )
     .expect(results, 'put ok, get dog, delete ok, put ok'),
+  scenario('a blob is appended to three replicas, committed, and read')
+    .from(`${paper} 4.3.1`)
+    .play(put('alice', 'cat'), all, get('bob'), all)
+    .expect(results, 'put ok, get cat'),
 ];

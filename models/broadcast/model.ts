@@ -3,6 +3,7 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { causalBroadcast, settled } from './deliveries.ts';
 import { equivalents } from './equivalents.ts';
 import { inbox } from './inbox-mapping.ts';
+import { lesson } from './lesson.ts';
 import { mapping, removal } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -102,5 +103,6 @@ export const model = defineModel({
   soak,
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -2,6 +2,7 @@
 import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { links } from './links.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -218,5 +219,6 @@ export const model = defineModel({
   scenarios,
   soak,
   mutants,
+  lesson,
   equivalents,
 });

@@ -29,7 +29,7 @@ export const mutants: readonly Mutant[] = [
            committed < hist.size;`,
       ),
     ],
-    shownBy: 'an answer is lost while two others write',
+    shownBy: 'the head crashes with an update that it has not passed on, and has not acknowledged',
     spec: brokenSpec('MCChainReplicationBrokenCommitAtHead.cfg', 'AckedDurableInv'),
   },
   {

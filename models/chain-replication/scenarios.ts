@@ -14,6 +14,7 @@ import {
   type Scenario,
   scenario,
   timer,
+  work,
 } from 'lockstep/model';
 import type { Master } from '../../impl/chain-replication/master.ts';
 import type { Configuration, Message } from '../../impl/chain-replication/message.ts';
@@ -340,4 +341,14 @@ export const scenarios: readonly Scenario[] = [
     .play(deliver(retired), reboot('b'), timer('b', 'register'), deliver(register('b', 2)))
     .play(tell('Retire', 'b'), deliver(retired))
     .check(chained('a,c,b')),
+  scenario('the head crashes with an update that it has not passed on, and has not acknowledged')
+    .from('van Renesse and Schneider 2004, section 3, failure of the head')
+    .play(call('c1', put('v1')), arrive('Request c1 a'))
+    // Only a faulty head has this timer.
+    .play(({ nodes }) => (nodes.get('a')?.timers.has('commit') ? [timer('a', 'commit')] : []))
+    .play(work('a', 'c1'), crash('a'), call('c2', get), work('c2', 'c'))
+    .expect(
+      ({ world }) => world.history.map(({ outcome }) => outcome?.type ?? 'waits').join(),
+      'waits,ok',
+    ),
 ];

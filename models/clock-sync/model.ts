@@ -4,6 +4,7 @@ import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
 import { type ClockSettings, clockSettings } from '../../impl/clock-sync/options.ts';
 import { withManualTimers } from '../lib/manual-timers.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { orderedReadings, stepProperties } from './properties.ts';
@@ -108,5 +109,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

@@ -40,6 +40,7 @@ export const mutants: readonly Mutant[] = [
          return { earliest: mean('earliest'), latest: mean('latest') };`,
       ),
     ],
+    shownBy: 'a falseticker is outvoted',
     spec: brokenSpec('MCClockSyncBrokenAverage.cfg', containsReal),
   },
   {

@@ -6,6 +6,7 @@ import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
 import { effectiveConfigs } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepPropertiesOf } from './properties.ts';
@@ -110,5 +111,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -18,6 +18,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Cloudflare, 18 November 2025',
     harm: 'An oversized feature file reaches every proxy, and requests fail.',
     code: [patch(file('proxy'), 'adopt', '!isUsable(seen, entriesMax)', 'false')],
+    shownBy: 'a configuration with too many entries is rejected, and the next good one is applied',
     spec: broken('Unchecked', 'BadConfigNeverAppliedInv'),
   },
   {

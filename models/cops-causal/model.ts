@@ -2,6 +2,7 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
 import { causal } from './condition.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timedFor } from './properties.ts';
@@ -89,5 +90,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

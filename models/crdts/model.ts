@@ -3,6 +3,7 @@ import { defineModel, ok, type RefineScopeDefinition, usualFaults } from 'lockst
 import { crdts } from '../../impl/crdts/crdts.ts';
 import { strongEventualConsistency } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -138,5 +139,6 @@ export const model = defineModel({
   soak,
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -5,6 +5,7 @@ import type { Packet } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint } from '../../impl/datagram-transport/state.ts';
 import { withManualTimers } from '../lib/manual-timers.ts';
 import { inOrder } from './condition.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { migrationMapping } from './migration-mapping.ts';
 import { mutants } from './mutants.ts';
@@ -151,5 +152,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

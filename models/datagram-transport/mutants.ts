@@ -39,6 +39,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(file('receiver'), 'afterSnapshot', 'sequence > endpoint', 'sequence !== endpoint'),
     ],
+    shownBy: 'a late snapshot does not replace a newer one',
     spec: brokenSpec('MCDatagramTransportBrokenArrivalOrder.cfg', 'SnapshotMonotoneProp'),
   },
   {

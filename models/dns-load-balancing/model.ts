@@ -5,6 +5,7 @@ import type { Endpoint } from '../../impl/dns-load-balancing/endpoint.ts';
 import { settingsOf } from '../../impl/dns-load-balancing/options.ts';
 import type { Zone } from '../../impl/dns-load-balancing/zone.ts';
 import { clusterOf, registered, replayed } from './cluster.ts';
+import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -87,5 +88,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

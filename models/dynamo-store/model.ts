@@ -3,6 +3,7 @@ import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -154,5 +155,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

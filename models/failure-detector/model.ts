@@ -4,6 +4,7 @@ import { failureDetector } from '../../impl/failure-detector/failure-detector.ts
 import { honestDetectors } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -140,5 +141,6 @@ export const model = defineModel({
   fairness: {},
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

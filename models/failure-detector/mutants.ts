@@ -41,7 +41,7 @@ export const mutants: readonly Mutant[] = [
       'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: the basic protocol, before it had suspicions',
     harm: 'A few lost messages remove a live node.',
     code: [patch(membership, 'suspect', "status: 'suspect'", "status: 'dead'")],
-    shownBy: 'the observer is paused, wakes up, and declares nobody dead',
+    shownBy: 'a node hears that it is suspect, and refutes it',
     spec: brokenSpec('MCRefutationWindowBrokenAtOnce.cfg', 'NoFalseDeadInv'),
   },
   {

@@ -12,6 +12,7 @@ import {
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
 import { withManualTimers, withoutEffects } from '../lib/manual-timers.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { oneBackendEach, stepProperties } from './properties.ts';
@@ -158,5 +159,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

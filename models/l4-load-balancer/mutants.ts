@@ -11,6 +11,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Eisenbud et al. 2016, section 3.3',
     harm: 'Adding a backend resets open connections.',
     code: [patch(file('balancer'), 'forward', 'known(balancer, flow) ?? ', '')],
+    shownBy: 'a tracked connection survives more pool changes than daisy chaining covers',
     spec: broken('NoTable', 'PerConnectionConsistencyInv'),
   },
   {

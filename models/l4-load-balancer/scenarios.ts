@@ -78,4 +78,9 @@ export const scenarios: readonly Scenario[] = [
     )
     .play(flow, reboot('l1'), ask('two'))
     .expect(served, 'b1, connection reset', '0 chained'),
+  scenario('a tracked connection survives more pool changes than daisy chaining covers')
+    .from('Eisenbud et al. 2016, section 3.3')
+    .play(opened, set('b3', 'active'), set('b2', 'draining'), set('b1', 'draining'))
+    .play(set('b2', 'active'), flow, ask('two'))
+    .expect(served, 'b1, b1', '0 chained'),
 ];

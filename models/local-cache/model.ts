@@ -4,6 +4,7 @@ import { defaultTuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
 import { freshReads } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepPropertiesOf } from './properties.ts';
@@ -74,5 +75,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

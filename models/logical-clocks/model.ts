@@ -2,6 +2,7 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { lockByTickets } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { linkMapping } from './link-mapping.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -102,5 +103,6 @@ export const model = defineModel({
   soak,
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

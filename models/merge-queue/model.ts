@@ -3,6 +3,7 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import type { Queue } from '../../impl/merge-queue/builds.ts';
 import { greenMain } from './condition.ts';
 import { refine, refineAlso } from './exhaustive.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { stepProperties } from './properties.ts';
@@ -67,6 +68,7 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {
     'commit.ts commitOn: parent.id, content => content, parent.id':
       'the hash covers the same data in another order',

@@ -145,4 +145,8 @@ export const scenarios: readonly Scenario[] = [
     .play(command('alice', { type: 'cancel', pull: 'a' }))
     .settle()
     .expect(result, 'main: docs; it is being merged'),
+  scenario('a pull request is approved, built on top of main, and lands')
+    .from('Hoare 2014')
+    .play(enqueued('docs'), build, arrive('Push', 'Commits'))
+    .expect(result, 'main: docs'),
 ];

@@ -11,6 +11,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Lamport, Paxos Made Simple, 2001, section 3',
     harm: 'An acknowledged write is overwritten.',
     code: [patch(election, 'lead', ', ...promises.flatMap((one) => one.votes)', '')],
+    shownBy: 'a new leader keeps a write that its predecessor has acknowledged',
     spec: brokenSpec('MCMultiPaxosBrokenNoRecovery.cfg', 'AgreementInv'),
   },
   {

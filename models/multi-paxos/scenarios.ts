@@ -95,4 +95,10 @@ export const scenarios: readonly Scenario[] = [
       'alice null, alice null, alice null, bob c',
       'alice put, alice put, alice put, bob get',
     ),
+  scenario('a new leader keeps a write that its predecessor has acknowledged')
+    .from('Lamport, Paxos Made Simple, 2001, section 2.2')
+    .play(first, put('alice', 'a'), work('alice', 's1', 's2'), loseAll, crash('s1'))
+    .play(elect('s3', 's2'), work('s2', 's3'), get('bob'))
+    .play(timer('bob', 'retry'), work('s2', 's3', 'bob'))
+    .expect(summary('s3'), 'alice null, bob a', 'alice put, bob get'),
 ];

@@ -4,6 +4,7 @@ import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
 import { decision } from '../two-phase-commit/workload.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
@@ -131,5 +132,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -19,7 +19,7 @@ export const mutants: readonly Mutant[] = [
         `return 'aborted';`,
       ),
     ],
-    shownBy: 'an acceptor comes back with what it has promised and accepted',
+    shownBy: 'a leader times out after another has committed, and finds the chosen vote',
     spec: brokenSpec('MCPaxosCommitBrokenForgotten.cfg', 'OneVoteInv'),
   },
   {

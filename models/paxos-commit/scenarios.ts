@@ -12,6 +12,7 @@ import {
   type Scenario,
   scenario,
   timer,
+  work,
 } from 'lockstep/model';
 import {
   accepted,
@@ -327,6 +328,15 @@ export const scenarios: readonly Scenario[] = [
     .play(
       ['acc1', 'acc2'].map((acceptor) => propose('leader1', acceptor, of('rm1', 1), 'prepared')),
     )
+    .settle()
+    .expect(ended, 'committed,committed answer committed'),
+  scenario('a leader times out after another has committed, and finds the chosen vote')
+    .from('Gray and Lamport 2006, section 4: a new ballot must keep a vote that may be chosen')
+    .play(requested, rms.map(prepare))
+    .play(rms.flatMap((rm) => [vote(rm, 'acc1'), vote(rm, 'acc2')]))
+    .play(work('acc1', 'acc2', 'leader2'), lose('Phase2a', 'Phase2b'))
+    .play(arrive('Commit', 'leader2', 'client'), arrive('Commit', 'leader2', 'rm1'))
+    .play(lose('Commit'), timer('leader1', 'doubt rm1'), work('leader1', 'acc1', 'acc2', 'rm2'))
     .settle()
     .expect(ended, 'committed,committed answer committed'),
 ];

@@ -2,6 +2,7 @@
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -113,5 +114,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -1,6 +1,7 @@
 /** Raft: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { propertiesOf } from './properties.ts';
@@ -175,5 +176,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

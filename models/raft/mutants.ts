@@ -30,7 +30,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro and Ousterhout 2014, figure 8: what the first descriptions of Raft did',
     harm: 'An entry that was committed and applied is overwritten by a later leader, so an acknowledged write is lost.',
     code: countsReplicasAlone,
-    shownBy: 'figure 8: an entry of an old term is not committed by counting',
+    shownBy: 'figure 8 to its end: an entry on a majority is overwritten',
     spec: brokenSpec('MCRaftCoreBrokenFigure8.cfg', 'LeaderCompletenessInv'),
   },
   {
@@ -154,7 +154,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Jepsen: etcd and Consul, 2014; Ongaro 2014, section 6.4',
     harm: "A client reads an old value after another client's write has been acknowledged.",
     code: [patch(service, 'answerRead', 'if (!isQuorum(server, read.acks)) return undefined;', '')],
-    shownBy: 'several reads are confirmed by one round',
+    shownBy: 'a deposed leader does not answer a read from its own store',
     spec: brokenSpec('MCRaftHistoryBrokenLocalRead.cfg', 'ReadsAreFreshProp'),
   },
   {

@@ -6,6 +6,7 @@ import type { Scenario } from 'lockstep/model';
 import { diskScenarios } from './disk-scenarios.ts';
 import { electionScenarios } from './election-scenarios.ts';
 import { flowScenarios } from './flow-scenarios.ts';
+import { lessonScenarios } from './lesson-scenarios.ts';
 import { logScenarios } from './log-scenarios.ts';
 import { serviceScenarios } from './service-scenarios.ts';
 import { snapshotScenarios } from './snapshot-scenarios.ts';
@@ -19,4 +20,5 @@ export const scenarios: readonly Scenario[] = [
   ...snapshotScenarios,
   ...flowScenarios,
   ...diskScenarios,
+  ...lessonScenarios,
 ];

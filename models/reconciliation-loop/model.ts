@@ -4,6 +4,7 @@ import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
 import { autoscalerMapping } from './autoscaler-mapping.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { desiredState } from './object.ts';
@@ -141,5 +142,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -49,6 +49,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Sun et al. 2022, stale states',
     harm: "A late delete removes the pod's healthy replacement.",
     code: [patch(writes, 'referenced', ' && pod.uid === uid', '')],
+    shownBy: "a second controller's late eviction does not hit the replacement",
     spec: broken('NoUid', 'NeverDeleteLiveProp'),
   },
   {

@@ -4,6 +4,7 @@ import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
 import { sessionProperties } from '../lib/transactions/properties.ts';
 import { equivalents } from './equivalents.ts';
 import { isolation } from './isolation.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, timed } from './properties.ts';
@@ -123,5 +124,6 @@ export const model = defineModel({
   scenarios,
   soak,
   mutants,
+  lesson,
   equivalents,
 });

@@ -20,7 +20,7 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'every operation arrives twice',
+    shownBy: 'of two transactions that update one key, the first to commit wins',
     spec: brokenSpec('MCSnapshotIsolationBrokenNoFirstCommitter.cfg', 'NoLostUpdateInv'),
   },
   {

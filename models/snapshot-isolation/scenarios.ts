@@ -236,4 +236,41 @@ export const scenarios: readonly Scenario[] = [
     .play(configure('SSI'))
     .play(call('c', read('z'), write('x', 'c1')), turns('c', 2), giveUp('c'), turns('c', 2))
     .check(coming('c fail given up; record 1 Begin 1 Reply 3 Access 2 Abort 1', '0: ')),
+  scenario('a reader keeps its snapshot while a writer commits')
+    .from('Berenson et al. 1995, section 4.2')
+    .play(configure('SI'), committed('a', write('x', 'a1'), write('y', 'a1')))
+    .play(call('r', read('x'), read('y')), turns('r', 2))
+    .play(committed('b', write('x', 'b1'), write('y', 'b1')), turns('r', 2))
+    .check(
+      coming(
+        'a [null,null], r ["a1","a1"], b [null,null]; record 3 Begin 3 Reply 12 Access 6 Commit 3 install 2 vacuum 2',
+        '2: x2 y2 vacuum x vacuum y',
+      ),
+    ),
+  scenario('of two transactions that update one key, the first to commit wins')
+    .from('Berenson et al. 1995, P4: the lost update')
+    .play(configure('SI'), call('a', read('x'), write('x', 'a1')), turns('a', 3))
+    .play(call('b', read('x'), write('x', 'b1')), turns('b', 3))
+    .play(turns('a', 1), install, turns('a', 1), turns('b', 1))
+    .settle()
+    .check(
+      coming(
+        'a [null,null], b ["a1",null]; record 3 Begin 3 Reply 12 Access 6 Commit 3 install 2 vacuum 1',
+        '2: x1',
+      ),
+    ),
+  scenario(
+    'write skew: of two transactions that each overwrite what the other read, SSI rejects one',
+  )
+    .from('Cahill et al. 2008, example 1')
+    .play(configure('SSI'), call('a', read('x'), write('y', 'a1')), turns('a', 3))
+    .play(call('b', read('y'), write('x', 'b1')), turns('b', 3))
+    .play(turns('a', 1), install, turns('a', 1), turns('b', 1))
+    .settle()
+    .check(
+      coming(
+        'a [null,null], b ["a1",null]; record 3 Begin 3 Reply 12 Access 6 Commit 3 install 2 readers 1',
+        '2: x1 y1',
+      ),
+    ),
 ];

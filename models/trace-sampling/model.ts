@@ -5,6 +5,7 @@ import type { Store } from '../../impl/trace-sampling/store.ts';
 import { truthfulTraces } from './condition.ts';
 import { contextMapping } from './context-mapping.ts';
 import { refine, refineAlso, renumbered } from './exhaustive.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
@@ -87,5 +88,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

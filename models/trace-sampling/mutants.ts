@@ -9,11 +9,11 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the policy is evaluated again for a late span',
     source: 'opentelemetry-collector-contrib, issue 14760',
-    harm: 'A kept trace lacks its late spans.',
+    harm: 'The store gets fragments: a kept trace lacks its late spans, and a dropped one leaves a stray span.',
     code: [
       patch(file('collector'), 'receiveLate', 'keeps ?', 'isKept(config, span.traceId, [span]) ?'),
     ],
-    shownBy: names.late,
+    shownBy: 'an error that comes after the decision is dropped with its trace',
     spec: brokenSpec('MCSamplingHistoryBrokenReevaluate.cfg', allOrNothing),
   },
   {

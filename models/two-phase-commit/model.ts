@@ -9,6 +9,7 @@ import {
 import type { Transaction } from '../../impl/two-phase-commit/transaction.ts';
 import { twoPhaseCommit } from '../../impl/two-phase-commit/two-phase-commit.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
@@ -158,5 +159,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });

@@ -168,7 +168,7 @@ export const mutants: readonly Mutant[] = [
         'return abort(state);',
       ),
     ],
-    shownBy: 'a forgotten commit is taken for an abort, and a participant has committed',
+    shownBy: 'a participant in doubt waits for the decision, however late it is',
     spec: brokenSpec('MCTwoPhaseCommitBrokenPatience.cfg', 'ClientTruthInv'),
   },
   {

@@ -217,4 +217,11 @@ export const scenarios: readonly Scenario[] = [
     .play(timer('client', 'ack'), deliver('Ack', 'client', 'tm'), timer('tm', 'forget'))
     .play(deliver('Inquiry', 'rm1', 'tm'), deliver('Abort', 'tm', 'rm1'))
     .check((run) => ending('committed,committed,committed', run)),
+  scenario('a participant in doubt waits for the decision, however late it is')
+    .from('Gray 1978: a participant that has voted yes may no longer decide alone')
+    .play(commit, rms.flatMap(prepare), rms.flatMap(vote), left)
+    .play(timer('tm', 'decision client'), deliver('Commit', 'tm', 'client'), informed('rm2'))
+    .play(ask('rm1', 'tm'), timer('tm', 'decision rm1'), deliver('Commit', 'tm', 'rm1'))
+    .play(readAt('rm2'), readAt('rm1'))
+    .check((run) => ending('committed,committed,prepared', run)),
 ];

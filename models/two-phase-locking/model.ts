@@ -3,6 +3,7 @@ import { defineModel, ok } from 'lockstep/model';
 import { defaultIdleTicks } from '../lib/idle-timeout.ts';
 import { equivalents } from './equivalents.ts';
 import { isolation } from './isolation.ts';
+import { lesson } from './lesson.ts';
 import { lockTableScope } from './lock-table.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -130,5 +131,6 @@ export const model = defineModel({
   scenarios,
   soak,
   mutants,
+  lesson,
   equivalents,
 });

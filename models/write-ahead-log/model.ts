@@ -2,6 +2,7 @@
 import { defineModel, ok } from 'lockstep/model';
 import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
@@ -122,5 +123,6 @@ export const model = defineModel({
   scenarios,
   soak,
   mutants,
+  lesson,
   equivalents,
 });

@@ -13,7 +13,7 @@ export const mutants: readonly Mutant[] = [
     source: 'the write-ahead rule itself: Gray 1978; Mohan et al. 1992, section 1.1',
     harm: 'Half a transaction survives a crash.',
     code: [patch(durability, 'flush', 'if (image.lsn > store.log.synced) return undefined;', '')],
-    shownBy: 'a page of an open transaction waits for its record',
+    shownBy: 'a crash in the middle of a transaction leaves none of its pages',
     spec: brokenSpec('MCWriteAheadLogBrokenFlushTooSoon.cfg', 'AtomicInv'),
   },
   {

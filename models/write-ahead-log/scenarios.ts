@@ -10,10 +10,12 @@ import {
   type FileName,
   filesOf,
   flipBit,
+  loseAll,
   type Move,
   type RunCheck,
   type Scenario,
   scenario,
+  synced,
   type World,
 } from 'lockstep/model';
 import { controlFile } from '../../impl/lib/control-file.ts';
@@ -258,4 +260,16 @@ export const scenarios: readonly Scenario[] = [
       ),
     ),
   ...sessionScenarios,
+  scenario('a transaction is logged, acknowledged, flushed and checkpointed')
+    .from('Mohan et al. 1992, section 1.1')
+    .play(ready, committing('a', 'p', 'q'), sync, hear('a'), flushed('p'), flushed('q'), cut)
+    .check(saying(outcomes, 'a null')),
+  scenario('a crash in the middle of a transaction leaves none of its pages')
+    .from('Gray 1978: the write-ahead rule')
+    .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), flushIfDue('p'), synced(storeName))
+    .play(crash(), giveUp('a'), loseAll, restart)
+    .settle()
+    .play(read('b', 'p', 'q'))
+    .settle()
+    .check(saying(outcomes, 'a fail given up, b {"p":null,"q":null}')),
 ];

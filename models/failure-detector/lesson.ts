@@ -1,0 +1,38 @@
+/** The picture of the group: what each node believes of every other. */
+import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import type { Observer } from '../../impl/failure-detector/heartbeat-detector.ts';
+import type { Detector } from '../../impl/failure-detector/membership.ts';
+import type { Status } from '../../impl/failure-detector/message.ts';
+import { nodesWith, rowOf } from '../lib/picture.ts';
+
+const tones = { alive: 'solid', suspect: 'pending', dead: 'bad', left: 'faint' } as const;
+
+const statusCell = (status: Status, incarnation: number): Cell => ({
+  text: `${status} ${incarnation}`,
+  tone: tones[status],
+});
+
+function beliefOf(state: Detector | Observer, node: string): Cell {
+  if ('members' in state) {
+    const member = state.members.get(node);
+    return member === undefined ? { text: '–' } : statusCell(member.status, member.incarnation);
+  }
+  const peer = state.peers.get(node);
+  if (peer === undefined) return { text: '–' };
+  return statusCell(peer.isSuspected ? 'suspect' : 'alive', peer.incarnation);
+}
+
+function picture(world: World): readonly Widget[] {
+  const nodes = nodesWith<Detector | Observer>(world, 'setting');
+  const columns = nodes.map(({ name }) => name);
+  const rows = nodes.map((node) =>
+    rowOf(
+      node,
+      'believes',
+      columns.map((name) => beliefOf(node.state, name)),
+    ),
+  );
+  return [{ kind: 'table', title: 'Status and incarnation of each node', columns, rows }];
+}
+
+export const lesson: Lesson = { picture };

@@ -1,0 +1,71 @@
+/** What the pictures of the study site share: finding the nodes of a kind, and short texts for cells. */
+import {
+  type Cell,
+  crashDisk,
+  filesOf,
+  type NodeId,
+  type NodeWorld,
+  timeOf,
+  type World,
+} from 'lockstep/model';
+
+/** A node in a picture. For one that is down, `state` is what it would restart with. */
+export interface Drawn<State> {
+  readonly name: NodeId;
+  readonly up: boolean;
+  readonly state: State;
+}
+
+function stateOf(world: World, name: NodeId, { up, state, records, disk }: NodeWorld): unknown {
+  if (up) return state;
+  const files = filesOf(crashDisk(disk));
+  return world.protocol.program(name).start(name, records, files, timeOf(world, name)).state;
+}
+
+/** The nodes whose state has this field. */
+export function nodesWith<State>(
+  world: World,
+  field: keyof State & string,
+): readonly Drawn<State>[] {
+  return [...world.nodes].flatMap(([name, node]) => {
+    const state = stateOf(world, name, node);
+    const isOfKind = typeof state === 'object' && state !== null && field in state;
+    return isOfKind ? [{ name, up: node.up, state: state as State }] : [];
+  });
+}
+
+/** The row of a node. One that is down has the note `down`, and faint cells. */
+export function rowOf({ name, up }: Drawn<unknown>, note: string, cells: readonly Cell[]) {
+  if (up) return { label: name, note, cells };
+  const faint = cells.map((cell): Cell => ({ ...cell, tone: 'faint' }));
+  return { label: name, note: 'down', cells: faint };
+}
+
+/** The tone of something that is final or not yet. */
+export const toneOf = (isFinal: boolean): 'solid' | 'pending' => (isFinal ? 'solid' : 'pending');
+
+const textMax = 12;
+
+/** A value as the text of a cell. */
+export function valueText(value: unknown): string {
+  if (value === null || value === undefined) return '–';
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return text.length > textMax ? `${text.slice(0, textMax - 1)}…` : text;
+}
+
+/** The cell of a list of names or values. */
+export const listCell = (items: readonly string[]): Cell => ({ text: items.join(' ') || '–' });
+
+interface KeyOperation {
+  readonly type: string;
+  readonly key?: string;
+  readonly value?: unknown;
+  readonly to?: unknown;
+}
+
+/** An operation of a key-value store, such as `x=1` or `get x`. */
+export function operationText({ type, key = '', value, to }: KeyOperation): string {
+  if (type === 'put') return `${key}=${valueText(value)}`;
+  if (type === 'append') return `${key}+=${valueText(value)}`;
+  return type === 'cas' ? `cas ${key}=${valueText(to)}` : `${type} ${key}`.trim();
+}

@@ -1,6 +1,6 @@
 /**
- * A client with one connection, which it keeps for the next request. When the connection breaks, the client decides what may be
- * sent again; where nobody can know what became of a request, only the caller may decide.
+ * A client with one persistent (keep-alive) connection. When the connection fails, the client retries the open request only if a
+ * second copy is harmless; otherwise the caller learns that the outcome is unknown.
  * It does not use the shared retrying client, because that rule is what the protocol teaches: HTTP has no request numbers by which
  * a server could deduplicate a retry.
  */
@@ -9,128 +9,137 @@ import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-nu
 import { cancelTimer, complete, send, setTimer } from '../lib/effects.ts';
 import { strongTagsOf } from '../lib/http-fields/entity-tags.ts';
 import type { GiveUp, NodeId, Outcome, Program, Step } from '../protocol.ts';
-import { type HttpEffect, type Message, type Request, type Response, ticks } from './message.ts';
+import type { HttpEffect, Message, Request, Response } from './message.ts';
+import type { HttpSettings } from './options.ts';
+import { isRead } from './origin.ts';
 
 export interface Client {
+  readonly settings: HttpSettings;
   readonly self: NodeId;
-  readonly server: NodeId;
-  /** No two connections have the same number, so nothing that is late is taken for something else. */
+  /** The number of the current connection. It is never reused, so messages of an earlier connection are recognized. */
   readonly connection: number;
-  /** `leaving`: answers still come, and the next request needs another connection. */
-  readonly line: 'open' | 'leaving' | 'closed';
-  /** How many requests went on the connection, and how many answers came. */
+  /** `leaving`: after a GOAWAY. Responses still arrive, but the next request needs a new connection. */
+  readonly phase: 'open' | 'leaving' | 'closed';
+  /** The numbers of requests and responses on this connection. */
   readonly sent: number;
   readonly received: number;
-  readonly open: Open | undefined;
+  /** The last request that was sent, while its caller waits. */
+  readonly open: Attempt | undefined;
 }
 
-/** The last request that was sent, while its caller waits. */
-interface Open {
+interface Attempt {
   readonly request: Request;
-  readonly isRepeated: boolean;
+  readonly isRetry: boolean;
 }
 
 type ClientStep = Step<Client, HttpEffect> | undefined;
-type Told = Outcome<Response>;
 
-const closed = { line: 'closed', sent: 0, received: 0 } as const;
-const unknown = (reason: string): Told => ({ type: 'info', reason });
+/** The timer of the request timeout. Stored event lists contain this name. */
+export const timeoutTimer = 'patience';
+
+const closed = { phase: 'closed', sent: 0, received: 0 } as const;
+const unknown = (reason: string): Outcome<Response> => ({ type: 'info', reason });
 
 /** @spec HttpConnection!Ask */
 export function ask(state: Client, request: Request): ClientStep {
-  return sendRequest(state.line === 'open' ? state : another(state), {
-    request,
-    isRepeated: false,
-  });
+  const connected = state.phase === 'open' ? state : reconnect(state);
+  return sendRequest(connected, { request, isRetry: false });
 }
 
-function another(state: Client): Client {
+function reconnect(state: Client): Client {
   return { ...state, ...closed, connection: state.connection + 1 };
 }
 
-function sendRequest(state: Client, open: Open): ClientStep {
-  const { self: source, server: dest, connection } = state;
+function sendRequest(state: Client, open: Attempt): ClientStep {
+  const { self: source, connection } = state;
+  const { server: dest, timeoutTicks, numbersAtOnce } = state.settings;
   const place = state.sent + 1;
-  const { request } = open;
   return {
-    state: { ...state, line: 'open', sent: place, open },
+    state: { ...state, phase: 'open', sent: place, open },
     effects: [
-      ...(place === 1 ? takeBlock(connection) : []),
-      send({ type: 'Request', source, dest, connection, place, request }),
-      setTimer('patience', ticks.patience),
+      ...(place === 1 ? takeBlock(connection, numbersAtOnce) : []),
+      send({ type: 'Request', source, dest, connection, place, request: open.request }),
+      setTimer(timeoutTimer, timeoutTicks),
     ],
   };
 }
 
 /**
- * The connection is of no use any more. A request is sent again if that is harmless, or if the server has not taken it. A retry
- * is not retried (RFC 9110, 9.2.2).
+ * The client abandons its connection. It retries the open request if that is idempotent, or if the server certainly has not
+ * accepted it. A retry is not retried (RFC 9110, section 9.2.2).
  * @spec HttpConnection!Leave
  */
-export function leave(state: Client, wasTaken: boolean): ClientStep {
+export function leave(state: Client, mayBeAccepted: boolean): ClientStep {
   const { open } = state;
   if (open === undefined) return { state: { ...state, ...closed }, effects: [] };
-  const mayRepeat = !open.isRepeated && (isRepeatable(open.request) || !wasTaken);
-  if (mayRepeat) return sendRequest(another(state), { ...open, isRepeated: true });
+  const mayRetry = !open.isRetry && (appliesAtMostOnce(open.request) || !mayBeAccepted);
+  if (mayRetry) return sendRequest(reconnect(state), { ...open, isRetry: true });
   return finish({ ...state, ...closed }, unknown('the connection broke'));
 }
 
-/** Whether two copies change a resource at most once. With `*` or several tags, both copies of a PUT may match. */
-function isRepeatable(request: Request): boolean {
-  if (request.method !== 'PUT') return request.method !== 'POST';
-  const tags = strongTagsOf(request.ifMatch ?? '');
+/**
+ * Whether two copies change a resource at most once. A PUT or DELETE that names one ETag does, and one without a precondition is
+ * refused. With `*`, several ETags or a date, a late copy could match again and overwrite another client's change.
+ */
+function appliesAtMostOnce({ method, ifMatch, ifNoneMatch, ifUnmodifiedSince }: Request): boolean {
+  if (method !== 'PUT' && method !== 'DELETE') return isRead(method);
+  if (ifMatch === undefined) return ifNoneMatch === undefined && ifUnmodifiedSince === undefined;
+  const tags = strongTagsOf(ifMatch);
   return tags.length <= 1 && !tags.includes('*');
 }
 
 /** @spec HttpConnection!LearnGoAway */
 export function learnGoAway(state: Client, last: number): ClientStep {
   if (state.sent > last) return leave(state, false);
-  return { state: { ...state, line: 'leaving' }, effects: [] };
+  return { state: { ...state, phase: 'leaving' }, effects: [] };
 }
 
 /** @spec HttpConnection!Receive */
 export function receive(before: Client, response: Response): ClientStep {
   const state = { ...before, received: before.received + 1 };
   const { open, received, sent } = state;
-  // Answers that nobody waits for any more come first.
+  // The responses to abandoned requests arrive first, and are discarded.
   if (open === undefined || received < sent) return { state, effects: [] };
-  return finish(state, outcomeOf(response, open.isRepeated));
+  return finish(state, outcomeOf(response, open));
 }
 
-/** A refusal of the second copy says nothing: perhaps the first one has changed the tag. */
-function outcomeOf(response: Response, isRepeated: boolean): Told {
+/** A 5xx response does not say whether the request took effect. Nor does the refusal of a retried write: its first copy may have. */
+function outcomeOf(response: Response, { request, isRetry }: Attempt): Outcome<Response> {
   const { status } = response;
-  if (status >= 500 || (status !== 200 && isRepeated)) return unknown(`the status is ${status}`);
+  const isRetriedWrite = isRetry && !isRead(request.method);
+  if (status >= 500 || (status >= 400 && isRetriedWrite)) return unknown(`the status is ${status}`);
   return { type: 'ok', output: response };
 }
 
-/** The connection stays as it is, also for the answer that nobody waits for any more.
- *  @spec HttpConnection!GiveUp */
+/**
+ * The caller stops waiting. The connection stays open, so the response will still arrive.
+ * @spec HttpConnection!GiveUp
+ */
 export function giveUp(state: Client): ClientStep {
   return finish(state, unknown('no answer'));
 }
 
-function finish(state: Client, outcome: Told): ClientStep {
+function finish(state: Client, outcome: Outcome<Response>): ClientStep {
   if (state.open === undefined) return undefined;
   return {
     state: { ...state, open: undefined },
-    effects: [complete(outcome), cancelTimer('patience')],
+    effects: [complete(outcome), cancelTimer(timeoutTimer)],
   };
 }
 
 export type ClientProgram = Program<Client, Message, BlockTaken, Request, GiveUp, HttpEffect>;
 
-export function clientProgram(server: NodeId): ClientProgram {
+export function clientProgram(settings: HttpSettings): ClientProgram {
   return {
-    start: (self, records) => ({
-      state: { self, server, connection: lastNumber(records), ...closed, open: undefined },
-      effects: [],
-    }),
+    start(self, records) {
+      const connection = lastNumber(records, settings.numbersAtOnce);
+      return { state: { settings, self, connection, ...closed, open: undefined }, effects: [] };
+    },
     call: ask,
     input: giveUp,
     timeout: (state) => leave(state, true),
     receive(state, message) {
-      if (state.line === 'closed' || message.connection !== state.connection) return undefined;
+      if (state.phase === 'closed' || message.connection !== state.connection) return undefined;
       switch (message.type) {
         case 'Response':
           return receive(state, message.response);

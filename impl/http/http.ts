@@ -1,20 +1,25 @@
-/** Clients that keep their connections, and one server with resources: configured. */
+/** HTTP: clients with persistent connections, and an origin server with conditional requests. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
-import type { Setting } from './message.ts';
+import { type HttpOptions, settingsOf } from './options.ts';
 import { type ServerProgram, serverProgram } from './server.ts';
 import { httpShapes } from './shapes.ts';
 
 export type HttpProgram = ClientProgram | ServerProgram;
 
-export function http({ clients, server, workMax }: Setting): Protocol<HttpProgram> {
+/** Throws RangeError, naming the option, if the options cannot work. */
+export function http(options: HttpOptions): Protocol<HttpProgram> {
+  const settings = settingsOf(options);
+  const { clients, server, secondTicks } = settings;
   const programs = new Map<NodeId, HttpProgram>([
-    ...clients.map((client) => [client, clientProgram(server)] as const),
-    [server, serverProgram(workMax)],
+    ...clients.map((client) => [client, clientProgram(settings)] as const),
+    [server, serverProgram(settings)],
   ]);
-  return inPieces(validated(protocolOf('http', programs, clients), httpShapes(server, clients)));
+  const protocol = protocolOf('http', programs, clients);
+  const timed = secondTicks === undefined ? protocol : { ...protocol, readsClock: true };
+  return inPieces(validated(timed, httpShapes(server, clients)));
 }

@@ -1,58 +1,47 @@
-/**
- * What clients and servers say to each other. Requests and responses are data: how they are written as text or frames is the
- * driver's business, and so is finding where one ends.
- */
+/** The messages and records of HTTP. Requests and responses are data: their syntax and framing on a wire are not here. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
-import type { Effect, Envelope, NodeId } from '../protocol.ts';
+import type { Effect, Envelope } from '../protocol.ts';
+import type { ConditionalRequest } from './origin.ts';
 
-export type Request =
-  | { readonly method: 'GET'; readonly path: string }
-  /** A GET without the body. */
-  | { readonly method: 'HEAD'; readonly path: string }
-  /** One more text for the resource. */
-  | { readonly method: 'POST'; readonly path: string; readonly body: string }
-  /** This text in the place of all others, if the resource still has the tag that its caller has seen. */
-  | {
-      readonly method: 'PUT';
-      readonly path: string;
-      /** An ETag, a list of them, or `*` for any. */
-      readonly ifMatch?: string;
-      readonly body: string;
-    };
+/** A resource is a list of texts. GET reads it, HEAD reads its validators, POST appends `body`, and PUT replaces all with `body`. */
+export interface Request extends ConditionalRequest {
+  readonly path: string;
+  readonly body?: string;
+}
 
 export interface Response {
   readonly status: number;
-  /** Strong: two states of a resource never have the same. */
+  /** A strong validator: no two states of a resource have the same ETag. */
   readonly etag?: string;
-  /** What was read. */
+  /** An HTTP date, in responses to GET and HEAD. */
+  readonly lastModified?: string;
   readonly body?: readonly string[];
 }
 
-/** Responses do not say which request they are for: they come in the order of requests. */
+/** `place` is the position of a request on its connection, from 1. Responses have none: they arrive in the order of the requests. */
 export type Message = Envelope & { readonly connection: number } & (
     | { readonly type: 'Request'; readonly place: number; readonly request: Request }
     | { readonly type: 'Response'; readonly response: Response }
-    /** No request behind the one at this place was taken, or will be. */
+    /** No request after the place `last` has been accepted, or will be. */
     | { readonly type: 'GoAway'; readonly last: number }
-    /** The connection is gone, and nothing is said about requests. */
+    /** The connection is closed. This says nothing about its requests. */
     | { readonly type: 'Reset' }
   );
 
-/** What a resource is after a change. */
-export interface Change {
+export interface Resource {
   readonly path: string;
+  /** The number of changes, which is the ETag. A deleted resource keeps it, so that an old ETag never matches again. */
   readonly version: number;
   readonly texts: readonly string[];
+  /** The time of the last change, in seconds since 1970. Absent if the server had no clock. */
+  readonly modified?: number;
+  readonly isDeleted?: true;
+}
+
+/** The record of a change: the new state. With `isAppend`, `texts` has only the added text. */
+export interface Change extends Resource {
+  readonly isAppend?: true;
 }
 
 export type HttpEffect = Effect<Message, Change | BlockTaken, Response>;
-
-export interface Setting {
-  readonly clients: readonly NodeId[];
-  readonly server: NodeId;
-  /** So many requests are at work at once, and so many on one connection. */
-  readonly workMax: number;
-}
-
-export const ticks = { patience: 40, work: 2, limit: 10, idle: 100 } as const;

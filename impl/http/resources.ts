@@ -1,42 +1,68 @@
-/** What the server has on its disk: texts by path, each with the number of its changes, which is its tag. */
+/** The server's resources: a list of texts for each path, and what each method does to it. */
 import { withEntry } from '../lib/collections/sorted-map.ts';
-import { matchesStrongly } from '../lib/http-fields/entity-tags.ts';
-import type { Change, Request, Response } from './message.ts';
+import { formatDate } from '../lib/http-fields/http-date.ts';
+import type { Change, Request, Resource, Response } from './message.ts';
+import { serveRequest } from './origin.ts';
 
-export type Resources = ReadonlyMap<string, Change>;
+export type Resources = ReadonlyMap<string, Resource>;
 
-export function afterChange(resources: Resources, change: Change): Resources {
-  return withEntry(resources, change.path, change);
+/** Applies a record, in normal operation and in recovery. */
+export function afterChange(resources: Resources, { isAppend, ...change }: Change): Resources {
+  const earlier = isAppend ? (resources.get(change.path)?.texts ?? []) : [];
+  return withEntry(resources, change.path, { ...change, texts: [...earlier, ...change.texts] });
 }
 
-/** A path that nobody has written to is an empty resource. So the first PUT has a tag to name as well. */
-export function resourceAt(resources: Resources, path: string): Change {
-  return resources.get(path) ?? { path, version: 0, texts: [] };
+interface Context {
+  readonly hasLifecycle: boolean;
+  /** The current time, if the server has a clock. */
+  readonly seconds: number | undefined;
 }
 
-export function respond(
-  resource: Change,
-  request: Request,
-): { readonly response: Response; readonly change?: Change } {
-  const { version, texts } = resource;
-  const etag = `"${version}"`;
-  switch (request.method) {
-    case 'GET':
-      return { response: { status: 200, etag, body: texts } };
-    case 'HEAD':
-      return { response: { status: 200, etag } };
-    case 'POST':
-      return changed(resource, [...texts, request.body]);
-    case 'PUT':
-      if (request.ifMatch === undefined) return { response: { status: 428 } };
-      if (!matchesStrongly(request.ifMatch, etag)) return { response: { status: 412 } };
-      return changed(resource, [request.body]);
-    default:
-      return { response: { status: 405 } };
-  }
+interface Handled {
+  readonly response: Response;
+  readonly change?: Change;
 }
 
-function changed({ path, version }: Change, texts: readonly string[]) {
-  const change = { path, version: version + 1, texts };
-  return { change, response: { status: 200, etag: `"${change.version}"` } };
+const methods = ['GET', 'HEAD', 'POST', 'PUT'];
+
+export function respond(resources: Resources, request: Request, context: Context): Handled {
+  const { hasLifecycle, seconds } = context;
+  const stored = resources.get(request.path);
+  const { version = 0, texts = [], modified } = stored ?? {};
+  const exists = stored === undefined ? !hasLifecycle : !stored.isDeleted;
+  const current = {
+    etag: `"${version}"`,
+    // Last-Modified must not be in the future, even if the clock was set back (RFC 9110, section 8.8.2.1).
+    ...(modified !== undefined && {
+      lastModified: formatDate(Math.min(modified, seconds ?? modified)),
+    }),
+  };
+  return serveRequest<Handled>(request, {
+    methods: hasLifecycle ? [...methods, 'DELETE'] : methods,
+    current: exists ? current : undefined,
+    requiresPrecondition: true,
+    read: (status, hasContent) => ({
+      response: { status, ...current, ...(hasContent && { body: texts }) },
+    }),
+    write: () => changeOf(request, { version: version + 1, exists, seconds }),
+    refuse: (status) => ({ response: { status } }),
+  });
+}
+
+interface Write extends Pick<Context, 'seconds'> {
+  readonly version: number;
+  readonly exists: boolean;
+}
+
+function changeOf({ method, path, body }: Request, { version, exists, seconds }: Write): Handled {
+  if (method === 'DELETE')
+    return { change: { path, version, texts: [], isDeleted: true }, response: { status: 204 } };
+  const change: Change = {
+    path,
+    version,
+    texts: [body as string],
+    ...(seconds !== undefined && { modified: seconds }),
+    ...(method === 'POST' && { isAppend: true }),
+  };
+  return { change, response: { status: exists ? 200 : 201, etag: `"${version}"` } };
 }

@@ -12,14 +12,18 @@ import {
 } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
+import type { Request } from './message.ts';
 import type { SendAway } from './server.ts';
 
-/** The server answers a method that it does not implement. */
+/** Any method is valid: the server responds with 405 or 501 to those that it does not implement. */
 const request = refined(
-  fields<{ method: string; path: string; ifMatch?: string; body?: string }>({
+  fields<Request>({
     method: name,
     path: name,
     ifMatch: optional(name),
+    ifNoneMatch: optional(name),
+    ifModifiedSince: optional(name),
+    ifUnmodifiedSince: optional(name),
     body: optional(text()),
   }),
   ({ method, body }) =>

@@ -1,61 +1,83 @@
-/** The HTTP API of `lockstep run http --listen`: resources with ETags and conditional updates. */
+/** The HTTP API of `lockstep run http --listen`: resources with validators and conditional requests. */
 import type { HttpRequest, HttpResponse, HttpRoute, ListenScope } from 'lockstep/model';
 import { http } from '../../impl/http/http.ts';
 import type { Request, Response } from '../../impl/http/message.ts';
-import { matchesWeakly } from '../../impl/lib/http-fields/entity-tags.ts';
-import { server } from './mapping.ts';
+import { clients, server } from './scope.ts';
 
-export const clients = ['alice', 'bob', 'carol'];
+/** A real cluster, with or without the listener. A tick has 10 milliseconds by default. */
+export const cluster = { clients, server, workMax: 100, hasLifecycle: true, secondTicks: 100 };
 
 const path = '/resources/{name}';
 const name = { name: 'name', in: 'path', example: 'list' } as const;
 const body = { mediaType: 'text/plain', schema: { type: 'string' }, example: 'milk' };
 const headers = { ETag: 'The version of the resource' };
 
+const preconditions = [
+  ['If-Match', 'ifMatch'],
+  ['If-None-Match', 'ifNoneMatch'],
+  ['If-Modified-Since', 'ifModifiedSince'],
+  ['If-Unmodified-Since', 'ifUnmodifiedSince'],
+] as const;
+
 const problems = new Map([
-  [412, 'the resource has another ETag'],
-  [428, 'a PUT needs If-Match'],
+  [404, 'the resource does not exist'],
+  [412, 'a precondition is false'],
+  [428, 'PUT and DELETE need If-Match, If-None-Match or If-Unmodified-Since'],
 ]);
 
-function responseOf({ status, etag, body: json }: Response): HttpResponse {
+const refusals = (...statuses: readonly number[]) =>
+  Object.fromEntries(
+    statuses.map((status) => [status, { description: `${problems.get(status)}` }]),
+  );
+
+function responseOf({ status, etag, lastModified, body: json }: Response): HttpResponse {
   const problem = problems.get(status);
   if (problem !== undefined) return { status, problem };
-  return { status, headers: etag === undefined ? [] : [['ETag', etag]], json };
+  const fields: [string, string][] = [];
+  if (etag !== undefined) fields.push(['ETag', etag]);
+  if (lastModified !== undefined) fields.push(['Last-Modified', lastModified]);
+  // A cache may store the response, but must revalidate it.
+  if (json !== undefined || status === 304) fields.push(['Cache-Control', 'no-cache']);
+  return { status, headers: fields, json };
 }
 
-function read({ parameters, header }: HttpRequest): ReturnType<HttpRoute['handle']> {
-  return {
-    operation: { method: 'GET', path: parameters.name as string } satisfies Request,
-    ok: (response: Response) =>
-      matchesWeakly(header('if-none-match') ?? '', response.etag)
-        ? responseOf({ status: 304, etag: response.etag as string })
-        : responseOf(response),
-  };
-}
-
-function write({ method, parameters, text, header }: HttpRequest): ReturnType<HttpRoute['handle']> {
+function handle(request: HttpRequest): ReturnType<HttpRoute['handle']> {
+  const { method, parameters, text, header } = request;
   if (text === undefined) return { status: 400, problem: 'the body must be UTF-8' };
-  const ifMatch = header('if-match');
-  // Ignoring a precondition would make a conditional write unconditional.
-  if (header('if-none-match') !== undefined || (method === 'POST' && ifMatch !== undefined))
-    return {
-      status: 400,
-      problem: 'the only supported precondition of a write is If-Match on PUT',
-    };
-  const operation = {
-    method,
-    path: parameters.name,
-    body: text,
-    ...(ifMatch !== undefined && { ifMatch }),
+  const given = preconditions.flatMap(([field, key]) => {
+    const value = header(field);
+    return value === undefined ? [] : [[key, value]];
+  });
+  const operation: Request = {
+    // The listener drops the content of a HEAD response, but needs it for Content-Length.
+    method: method === 'HEAD' ? 'GET' : method,
+    path: parameters.name as string,
+    ...((method === 'POST' || method === 'PUT') && { body: text }),
+    ...Object.fromEntries(given),
   };
   return { operation, ok: responseOf };
 }
 
+const written = {
+  200: { description: 'The change is durable', headers },
+  201: { description: 'The resource was created', headers },
+};
+const ifMatch = { name: 'If-Match', in: 'header', example: '*' } as const;
+
 const routes: readonly HttpRoute[] = [
+  {
+    method: 'POST',
+    path,
+    summary: 'Append a text',
+    parameters: [name],
+    body,
+    responses: { ...written, ...refusals(412) },
+    handle,
+  },
   {
     method: 'GET',
     path,
-    summary: 'Read the texts of a resource. One that was never written is empty',
+    summary: 'Read the texts of a resource. Every method takes the preconditions of RFC 9110',
     parameters: [name, { name: 'If-None-Match', in: 'header', example: '"7"' }],
     responses: {
       200: {
@@ -63,36 +85,37 @@ const routes: readonly HttpRoute[] = [
         headers,
         json: { type: 'array', items: { type: 'string' } },
       },
-      304: { description: 'The resource still has this ETag', headers },
+      304: { description: 'The client has the current version', headers },
+      ...refusals(404, 412),
     },
-    handle: read,
-  },
-  {
-    method: 'POST',
-    path,
-    summary: 'Append a text',
-    parameters: [name],
-    body,
-    responses: { 200: { description: 'The text is durable', headers } },
-    handle: write,
+    handle,
   },
   {
     method: 'PUT',
     path,
-    summary: 'Replace all texts with one, if the resource has the given ETag',
-    parameters: [name, { name: 'If-Match', in: 'header', required: true, example: '*' }],
+    summary: 'Replace all texts with one. Use If-None-Match: * to create a resource',
+    parameters: [name, ifMatch],
     body,
-    responses: {
-      200: { description: 'The text is durable', headers },
-      412: { description: 'The resource has another ETag' },
-      428: { description: 'If-Match is missing' },
-    },
-    handle: write,
+    responses: { ...written, ...refusals(412, 428) },
+    handle,
+  },
+  {
+    method: 'DELETE',
+    path,
+    summary: 'Delete a resource',
+    parameters: [name, ifMatch],
+    responses: { 204: { description: 'The deletion is durable' }, ...refusals(404, 412, 428) },
+    handle,
   },
 ];
 
 export const listen: ListenScope = {
-  protocol: (context) => http({ clients: [...clients, ...context.clients], server, workMax: 100 }),
+  protocol: (context) =>
+    http({
+      ...cluster,
+      clients: [...clients, ...context.clients],
+      secondTicks: 1000 / context.tickMillis,
+    }),
   adapter: {
     type: 'http',
     routes,

@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/http and specs/http/HttpConnection.tla meet. The specification numbers requests; here each text that
- * is written names the request that has brought it, so a workload uses no text twice.
+ * The mapping to specs/http/HttpConnection.tla. The specification numbers requests. Here a write is recognized by its text, and a
+ * DELETE by its ETag, so a workload uses neither twice.
  */
 import {
   type ActionOf,
@@ -15,9 +15,11 @@ import {
 } from 'lockstep/model';
 import type { Client } from '../../impl/http/client.ts';
 import type { Change, Message, Request, Response } from '../../impl/http/message.ts';
-import type { Connection, Server, Work } from '../../impl/http/server.ts';
-
-export const server = 'server';
+import type { Connection, Server } from '../../impl/http/server.ts';
+import { isRead } from './resources.ts';
+import { server, serverIn } from './scope.ts';
+import { pathsOf } from './settings.ts';
+import { isAwaited, nameOf } from './timed.ts';
 
 const spec = defineSignature({
   module: 'HttpConnection',
@@ -49,24 +51,24 @@ export const mapping = spec.mapping({
       new Map(world.protocol.clients.map((client) => [client, value(client)]));
     return {
       requests: world.history.map(({ process, operation, outcome }) => ({
-        ...wishOf(process, operation as Request),
+        ...wishOf(world, process, operation as Request),
         answer: answerOf(outcome),
       })),
-      log: ((world.nodes.get(server)?.records ?? []) as readonly Change[]).map(({ texts }) =>
-        numberOf(world, texts.at(-1)),
+      log: ((world.nodes.get(server)?.records ?? []) as readonly Change[]).map((change) =>
+        numberOf(world, causeOf(change)),
       ),
       client: each((name) => clientIn(world, name)),
       server: each((name) => endOf(serverIn(world)?.connections.get(name))),
       toServer: each((name) =>
-        underWay(world, 'Request')
+        inFlight(world, 'Request')
           .filter(({ source }) => source === name)
-          .map(({ place, request }) => ({ place, request: numberOfRequest(world, request) })),
+          .map(({ place, request }) => ({ place, request: numberOf(world, request) })),
       ),
-      toClient: each((name) => heardBy(world, name)),
+      toClient: each((name) => pendingFor(world, name)),
       work: (serverIn(world)?.work ?? []).map((work) => ({
         client: work.client,
-        request: numberOfRequest(world, work.request),
-        place: isAwaited(world, work) ? work.place : 0,
+        request: numberOf(world, work.request),
+        place: isAwaited(serverIn(world) as Server, work) ? work.place : 0,
       })),
     };
   },
@@ -75,7 +77,7 @@ export const mapping = spec.mapping({
     call: (context) => {
       const { node, event } = context;
       return [
-        ['Ask', { ...wishOf(node, event.operation as Request), answer: 'none' }],
+        ['Ask', { ...wishOf(context.before, node, event.operation as Request), answer: 'none' }],
         ...lost(context),
       ];
     },
@@ -84,19 +86,19 @@ export const mapping = spec.mapping({
     input: ({ node, event }) =>
       node === server ? ['GoAway', (event.input as { client: NodeId }).client] : ['GiveUp', node],
     crash: ({ node }) => (node === server ? ['CrashServer'] : ['CrashClient', node]),
-    // Nothing is lost but what a node had yet to send when it went down.
+    // A connection loses only what a node had yet to send when it crashed.
     drop: ({ event: { message } }) =>
       message.source === server ? ['CrashServer'] : ['CrashClient', message.source],
     restart: stutter,
   },
 });
 
-/** A step that was cut before anything left the node is no step, and what it had received is lost with the node. */
+/** A step that a crash interrupts before its first message does not count: its input is lost with the node. */
 function isCut({ node, after, effects }: MappingContext): boolean {
   return after.nodes.get(node)?.up !== true && effects.every(({ kind }) => kind !== 'send');
 }
 
-/** Nothing arrives at a server that is down. */
+/** A request to a server that is down is lost. */
 function lost({ after, effects }: MappingContext): readonly Action[] {
   const isSent = effects.some(({ kind }) => kind === 'send');
   return isSent && after.nodes.get(server)?.up !== true ? [['CrashServer']] : [];
@@ -108,46 +110,40 @@ function served(context: Context<'deliver'>): Mapped {
   return [[context.effects.some(({ kind }) => kind === 'send') ? 'TurnAway' : 'Take', client]];
 }
 
-const learning = { Response: 'Receive', GoAway: 'LearnGoAway', Reset: 'LearnReset' } as const;
+const clientActions = { Response: 'Receive', GoAway: 'LearnGoAway', Reset: 'LearnReset' } as const;
 
 function learned(context: Context<'deliver'>): Mapped {
   const { node, before, event, effects } = context;
   const { type, connection } = event.message as Message;
   const client = before.nodes.get(node)?.state as Client;
-  const isHeard = client.line !== 'closed' && connection === client.connection;
-  if (type === 'Request' || !isHeard) return stutter;
+  const isCurrent = client.phase !== 'closed' && connection === client.connection;
+  if (type === 'Request' || !isCurrent) return stutter;
   if (isCut(context) && effects.every(({ kind }) => kind !== 'complete')) return [];
-  return [[learning[type], node], ...lost(context)];
+  return [[clientActions[type], node], ...lost(context)];
 }
 
 function timedOut(context: Context<'timer'>): Mapped {
   const { node, before, event, effects } = context;
-  const [what = '', ...subject] = event.timer.split(' ');
+  const [kind = '', ...subject] = event.timer.split(' ');
   if (node !== server) return isCut(context) ? [] : [['LosePatience', node], ...lost(context)];
-  if (what === 'idle') return ['HangUp', subject.join(' ')];
-  const work = serverIn(before)?.work ?? [];
-  const index = work.findIndex(
-    (one) => `${one.connection} ${one.place} ${one.client}` === subject.join(' '),
-  );
-  if (what === 'limit') return isAwaited(before, work[index]) ? ['Fail', index + 1] : stutter;
+  if (kind === 'idle') return ['HangUp', subject.join(' ')];
+  const state = serverIn(before) as Server;
+  const index = state.work.findIndex((one) => nameOf(one) === subject.join(' '));
+  const work = state.work[index];
+  if (kind === 'limit') return work && isAwaited(state, work) ? ['Fail', index + 1] : stutter;
   return isCut(context) && effects.length === 0 ? [] : ['Handle', index + 1];
-}
-
-/** Undefined while it is down. */
-export function serverIn({ nodes }: World): Server | undefined {
-  return nodes.get(server)?.state as Server | undefined;
 }
 
 function clientIn(world: World, name: NodeId): object {
   const state = world.nodes.get(name)?.state as Client | undefined;
-  const { line, sent, received, open } = state ?? { line: 'closed', sent: 0, received: 0 };
+  const { phase, sent, received, open } = state ?? { phase: 'closed', sent: 0, received: 0 };
   const last = world.history.findLastIndex(({ process }) => process === name) + 1;
   return {
-    line,
+    line: phase,
     sent,
     received,
     request: open === undefined ? 0 : last,
-    isRepeated: open?.isRepeated ?? false,
+    isRepeated: open?.isRetry ?? false,
   };
 }
 
@@ -157,20 +153,14 @@ function endOf(connection: Connection | undefined): object {
   return {
     answered,
     line: isLeaving ? 'leaving' : 'open',
-    queue: queue.map((one) => (one === 'at work' ? 'none' : typeOf(one))),
+    queue: queue.map((one) => (one === 'pending' ? 'none' : typeOf(one))),
   };
 }
 
-function isAwaited(world: World, work: Work | undefined): boolean {
-  const connection = work && serverIn(world)?.connections.get(work.client);
-  if (work === undefined || connection?.number !== work.connection) return false;
-  return connection.queue[work.place - connection.answered - 1] === 'at work';
-}
-
-/** Only the connection that the client has now. */
-function heardBy(world: World, name: NodeId): readonly object[] {
+/** The messages in flight on the client's current connection. */
+function pendingFor(world: World, name: NodeId): readonly object[] {
   const client = world.nodes.get(name)?.state as Client | undefined;
-  if (client === undefined || client.line === 'closed') return [];
+  if (client === undefined || client.phase === 'closed') return [];
   return (world.network.inFlight as readonly Message[])
     .filter(({ dest, connection }) => dest === name && connection === client.connection)
     .map((message) => ({
@@ -179,7 +169,7 @@ function heardBy(world: World, name: NodeId): readonly object[] {
     }));
 }
 
-function underWay<Type extends Message['type']>({ network }: World, type: Type) {
+function inFlight<Type extends Message['type']>({ network }: World, type: Type) {
   return (network.inFlight as readonly Message[]).filter(
     (message): message is Extract<Message, { type: Type }> => message.type === type,
   );
@@ -195,24 +185,51 @@ function answerOf(outcome: Outcome | undefined): string {
   return outcome.type === 'ok' ? typeOf(outcome.output as Response) : 'unknown';
 }
 
-/**
- * A request that is always refused, for a weak tag or an unknown method, matches no version. The specification's GET stands for
- * any read, and its POST for any unconditional change. It has no PUT that lists several strong tags.
- */
-function wishOf(client: NodeId, request: Request) {
-  const { method, path } = request;
-  if (method === 'GET' || method === 'HEAD') return { client, method: 'GET', path, match: 0 };
-  if (method === 'POST' || request.ifMatch === '*')
-    return { client, method: 'POST', path, match: 0 };
-  const [, version = 1e6] = /(?:^|, )"(\d+)"$/.exec(request.ifMatch ?? '') ?? [];
-  return { client, method: 'PUT', path, match: Number(version) };
+/** The values of `match` that HttpResources.tla and MCHttpConnection.tla define. */
+const [ifExists, ifAbsent, other, noVersion] = [-1, -2, -3, 1e6];
+
+function matchOf({ ifMatch, ifNoneMatch, ifUnmodifiedSince }: Request): number {
+  if (ifMatch === undefined) {
+    if (ifNoneMatch === '*') return ifAbsent;
+    return (ifNoneMatch ?? ifUnmodifiedSince) === undefined ? noVersion : other;
+  }
+  if (ifMatch === '*') return ifNoneMatch === undefined ? ifExists : other;
+  const [tag, ...more] = ifMatch.match(/(?<!W\/)"\d+"/g) ?? [];
+  if (more.length > 0) return other;
+  if (tag === undefined || ifNoneMatch === '*' || ifNoneMatch?.includes(tag)) return noVersion;
+  return Number(tag.slice(1, -1));
 }
 
-/** The request that has brought this text, from 1 on. */
-function numberOf({ history }: World, text: string | undefined): number {
-  return 1 + history.findIndex(({ operation }) => (operation as { body?: string }).body === text);
+/** The specification's GET stands for any read, and its POST for any method that is not idempotent. Its paths are "a" and "b". */
+function wishOf(world: World, client: NodeId, request: Request) {
+  const { method, ifMatch, ifNoneMatch, ifUnmodifiedSince } = request;
+  const path = 'ab'[pathsOf(world).indexOf(request.path)] ?? request.path;
+  if (isRead(request)) return { client, method: 'GET', path, match: 0 };
+  if (method === 'DELETE' && !hasLifecycle(world))
+    return { client, method, path, match: noVersion };
+  if (method === 'PUT' || method === 'DELETE')
+    return { client, method, path, match: matchOf(request) };
+  const isPlain = method === 'POST' && (ifMatch ?? ifNoneMatch ?? ifUnmodifiedSince) === undefined;
+  return { client, method: 'POST', path, match: isPlain ? 0 : other };
 }
 
-function numberOfRequest(world: World, request: Request): number {
-  return request.method === 'GET' || request.method === 'HEAD' ? 0 : numberOf(world, request.body);
+/** The number of a request, from 1. Reads have the number 0. */
+function numberOf({ history }: World, request: Request): number {
+  if (isRead(request)) return 0;
+  const isSame = ({ method, path, body, ifMatch }: Request): boolean =>
+    request.body === undefined
+      ? method === request.method && path === request.path && ifMatch === request.ifMatch
+      : body === request.body;
+  return 1 + history.findIndex(({ operation }) => isSame(operation as Request));
+}
+
+/** A request that is like the one that made this change. */
+function causeOf({ path, version, texts, isDeleted }: Change): Request {
+  if (isDeleted) return { method: 'DELETE', path, ifMatch: `"${version - 1}"` };
+  return { method: 'PUT', path, body: texts.at(-1) as string };
+}
+
+function hasLifecycle({ protocol }: World): boolean {
+  return (protocol.program(server).start(server, [], new Map()).state as Server).settings
+    .hasLifecycle;
 }

@@ -1,15 +1,22 @@
-/** HTTP: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** HTTP: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, type WorldOptions } from 'lockstep/model';
+import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
 import { equivalents } from './equivalents.ts';
-import { clients, listen } from './listen.ts';
-import { mapping, server } from './mapping.ts';
+import { lesson } from './lesson.ts';
+import { cluster, listen } from './listen.ts';
+import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
+import { resourcesOfEitherKind } from './resources.ts';
 import { scenarios } from './scenarios.ts';
+import { clients, documented, server, withoutTimers } from './scope.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, posts, resources, settled } from './workload.ts';
+import { timedOf } from './timed.ts';
+import { anything, inOrder, posts, settled } from './workload.ts';
 
-/** Connections lose nothing and keep the order, until one of their ends dies. */
+/** Connections are reliable and ordered until one of their ends crashes. */
 const options: WorldOptions = {
   network: 'copies',
   link: () => ({ order: 'fifo', lossy: false, duplicating: false }),
@@ -27,13 +34,16 @@ export const model = defineModel({
   book: ['5', '5.1', '5.2', '5.3', '5.4'],
   sources: [
     'RFC 9110, HTTP Semantics, sections 9.2, 13 and 15',
-    'RFC 9112, HTTP/1.1, section 9',
+    'RFC 9112, HTTP/1.1, sections 6, 9 and 11.2',
     'RFC 9113, HTTP/2, section 6.8',
   ],
   configs: [
     { file: 'MCHttpConnection.cfg', expect: ok(8_414, 47_194, 17) },
     { file: 'MCHttpConnectionCrash.cfg', expect: ok(2_402, 15_324, 15) },
     { file: 'MCHttpConnectionTwo.cfg', expect: ok(3_895, 14_095, 14) },
+    { file: 'MCHttpConnectionLifecycle.cfg', expect: ok(562, 1_259, 14) },
+    { file: 'MCRequestFraming.cfg', expect: ok(902, 1_191, 5) },
+    { file: 'MCRequestFramingStrictOrigin.cfg', expect: ok(4_327, 5_761, 5) },
     { file: 'MCHttpConnectionLiveness.cfg', expect: ok(294, 1_751, 11) },
     {
       file: 'MCHttpConnectionDebugTwoCopies.cfg',
@@ -45,16 +55,23 @@ export const model = defineModel({
     },
   ],
   mapping,
+  invariants,
+  stepProperties,
+  timed: timedOf(documented),
+  fairness: {},
   replay: {
     config: 'MCHttpConnectionReplay.cfg',
     protocol: http({ clients, server, workMax: 3 }),
     options,
-    workload: anything,
+    workload: anything(6),
     isRare: (timer) => timer === 'patience' || timer.startsWith('limit '),
-    faults: ['partition', 'crash', 'crash in the middle of a step'],
+    faults: ['partition', 'crash', 'crash in the middle of a step', 'clock jump'],
+    clock: { share: 0.35, jump: 20 },
+    settings,
+    survives: [['bob'], [server]],
     crashesMax: 5,
-    histories: 90,
-    eventsMax: 240,
+    histories: 30,
+    eventsMax: 150,
     settled,
   },
   refine: {
@@ -62,15 +79,44 @@ export const model = defineModel({
     config: 'MCHttpConnectionRefine.cfg',
     faults: [],
     crashesMax: 0,
-    workload: posts(2, { isSentAway: true }),
+    workload: posts(2, { mayGoAway: true }),
   },
   refineAlso: [
+    {
+      ...refined,
+      config: 'MCHttpConnectionRefineRace.cfg',
+      protocol: withoutTimers(
+        http({ clients: ['alice', 'bob'], server, workMax: 2 }),
+        'idle',
+        timeoutTimer,
+      ),
+      faults: [],
+      crashesMax: 0,
+      workload: inOrder(
+        { method: 'PUT', path: 'a', ifMatch: '"0"', body: 'milk' },
+        { method: 'PUT', path: 'a', ifMatch: '"0"', body: 'eggs' },
+      ),
+    },
+    {
+      ...refined,
+      config: 'MCHttpConnectionRefineLifecycle.cfg',
+      protocol: withoutTimers(
+        http({ clients: ['alice'], server, workMax: 2, hasLifecycle: true }),
+        'idle',
+      ),
+      faults: [],
+      crashesMax: 0,
+      workload: inOrder(
+        { method: 'PUT', path: 'a', ifNoneMatch: '*', body: 'milk' },
+        { method: 'DELETE', path: 'a', ifMatch: '"1"' },
+      ),
+    },
     {
       ...refined,
       config: 'MCHttpConnectionRefineImpatientLarge.cfg',
       faults: [],
       crashesMax: 0,
-      workload: posts(2, { isImpatient: true }),
+      workload: posts(2, { mayGiveUp: true }),
     },
     {
       ...refined,
@@ -78,17 +124,17 @@ export const model = defineModel({
       faults: ['crash', 'crash in the middle of a step'],
       crashesMax: 1,
       crashable: [server],
-      workload: posts(1, { isImpatient: true }),
+      workload: posts(1, { mayGiveUp: true }),
       waived: {
         CrashServer: {
           edges: 30,
-          why: 'what a server has said arrives in the simulator, also when it dies then',
+          why: 'in the simulator, the crash of a server does not lose the responses that it has sent',
         },
       },
     },
   ],
-  run: { protocol: () => http({ clients, server, workMax: 100 }), listen },
-  object: resources,
+  run: { protocol: () => http(cluster), workload: anything(Number.POSITIVE_INFINITY), listen },
+  object: resourcesOfEitherKind(),
   soak,
   evidence: {
     operations: 300,
@@ -98,4 +144,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

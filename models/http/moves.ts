@@ -1,33 +1,34 @@
 /** Moves for scenarios, and summaries of their results. */
 import { arrive, type Event, type FinishedRun, type Move, timer } from 'lockstep/model';
+import { timeoutTimer } from '../../impl/http/client.ts';
 import type { Response } from '../../impl/http/message.ts';
-import { server, serverIn } from './mapping.ts';
-import { showResponse } from './workload.ts';
+import { showResponse } from './resources.ts';
+import { server, serverIn } from './scope.ts';
+import { nameOf } from './timed.ts';
 
-/** Of what is at work, the oldest or newest of this client: it is done, or takes too long. */
-const atWork =
-  (what: 'work' | 'limit', which: 'oldest' | 'newest') =>
+/** A timer of the client's oldest (0) or newest (-1) handler fires. */
+const ofHandler =
+  (kind: 'work' | 'limit', index: 0 | -1) =>
   (client: string): Move =>
   (world) => {
     const all = serverIn(world)?.work.filter((one) => one.client === client) ?? [];
-    const work = which === 'oldest' ? all[0] : all.at(-1);
-    return [timer(server, `${what} ${work?.connection} ${work?.place} ${client}`)];
+    const work = all.at(index);
+    return [timer(server, `${kind} ${work && nameOf(work)}`)];
   };
-export const done = atWork('work', 'oldest');
-export const newestDone = atWork('work', 'newest');
-export const tooSlow = atWork('limit', 'oldest');
-export const newestTooSlow = atWork('limit', 'newest');
+export const done = ofHandler('work', 0);
+export const newestDone = ofHandler('work', -1);
+export const tooSlow = ofHandler('limit', 0);
 
-export const hangUp = (client: string): Event => timer(server, `idle ${client}`);
-export const losePatience = (client: string): Event => timer(client, 'patience');
+export const closeIdle = (client: string): Event => timer(server, `idle ${client}`);
+export const timeOut = (client: string): Event => timer(client, timeoutTimer);
 
-/** The whole way of a request. */
+/** A call, its request, its handler and its response. */
 export const served = (call: Event): readonly (Event | Move)[] => {
   const client = 'node' in call ? call.node : '';
   return [call, ...arrive(`Request ${client}`), done(client), ...arrive(`Response ${client}`)];
 };
 
-/** `alice: 200 "1"`, or why it is not known what became of it, in the order of the calls. */
+/** `alice: 200 "1"`, or the reason why the outcome is unknown, for each call in order. */
 export function summary({ world }: FinishedRun): string {
   const results = world.history.map(({ process, outcome }) => {
     if (outcome?.type !== 'ok') return `${process}: ${outcome?.reason}`;

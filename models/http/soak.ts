@@ -1,61 +1,59 @@
-/** The soak of HTTP: every method and every form of If-Match, on connections that the server closes and sends away. */
-import { defineSoak, nodeInvariant, type SoakClientView } from 'lockstep/model';
+/** The soak of HTTP: every method with every precondition, on connections that time out and get GOAWAY. */
+import { defineSoak, type SoakClientView } from 'lockstep/model';
 import { http } from '../../impl/http/http.ts';
-import { type Request, ticks } from '../../impl/http/message.ts';
+import type { Request } from '../../impl/http/message.ts';
 import type { Server } from '../../impl/http/server.ts';
-import { server } from './mapping.ts';
-import { sendAway } from './workload.ts';
+import { resourcesOf } from './resources.ts';
+import { clients, documented, server } from './scope.ts';
+import { preconditionsFor, sendAway } from './workload.ts';
 
-const clients = ['alice', 'bob', 'carol'];
+const { timeoutTicks, workTicks, idleTicks } = documented;
 const paths = ['a', 'a/b', 'ab'];
+const methods = ['GET', 'GET', 'HEAD', 'POST', 'POST', 'PUT', 'PUT', 'PUT', 'DELETE'];
 
 function requestFor({ random, sequence, state }: SoakClientView): Request {
-  const [path, body] = [random.pick(paths), `text ${sequence}`];
-  const version = state<Server>(server)?.resources.get(path)?.version ?? 0;
-  const [old, current, next] = [-1, 0, 1].map((offset) => `"${version + offset}"`);
-  const tags = [`${current}`, `${old}`, `W/${current}`, '*', `${old}, ${current},${next}`];
-  return random.pick<Request>([
-    { method: 'GET', path },
-    { method: random.pick(['GET', 'HEAD'] as const), path },
-    { method: 'POST', path, body },
-    { method: 'PUT', path, body, ifMatch: random.pick(tags) },
-    { method: 'PUT', path, body, ifMatch: random.pick(tags) },
-  ]);
+  const path = random.pick(paths);
+  // One request in a hundred has a method that gets 405 or 501.
+  const method = random.pick(random.chance(0.01) ? ['OPTIONS', 'get', 'PUTS'] : methods);
+  const resource = state<Server>(server)?.resources.get(path);
+  const preconditions = preconditionsFor(resource, (all) => random.pick(all));
+  const hasBody = method === 'POST' || method === 'PUT';
+  return { method, path, ...preconditions, ...(hasBody && { body: `text ${sequence}` }) };
 }
 
-/** Two attempts, each with a round trip and the work. */
-const callTicks = 2 * (2 + ticks.work);
-/** Three calls in a row do not fail unless the server is full, since the operator sends a client away only once in this time. */
+/** Two attempts, each with a round trip and a handler. */
+const callTicks = 2 * (2 + workTicks);
+/** Three calls in a row do not fail unless the server is full, since the operator causes only one GOAWAY in this time. */
 const servedTicks = 3 * (callTicks + 2);
+/** A request and its response, and at most one rejected attempt. */
+const messagesMax = 4;
+/** An envelope, two preconditions or validators, and a few short texts: a PUT or DELETE clears a resource as often as a POST adds to it. */
+const messageBytes = 200;
 
-const whenRoomy =
+const withSlotForEach =
   (bound: number) =>
   ({ workMax }: { readonly workMax: number }) =>
     workMax >= clients.length
       ? bound
-      : { waived: 'a server with fewer slots than clients refuses whichever request comes last' };
+      : { waived: 'a server with fewer slots than clients rejects whichever request comes last' };
 
 export const soak = defineSoak({
-  draw: (fc) => fc.record({ workMax: fc.constantFrom(2, clients.length, 100) }),
-  cluster: ({ workMax }) => http({ clients, server, workMax }),
+  draw: (fc) =>
+    fc.record({
+      workMax: fc.constantFrom(2, clients.length, 100),
+      secondTicks: fc.constantFrom(4, 30),
+    }),
+  cluster: (setting) => http({ ...setting, clients, server, hasLifecycle: true }),
+  object: resourcesOf({ hasLifecycle: true }),
   load: requestFor,
   // A rare long pause lets the server close the idle connection, at about the time of the next request.
-  thinkTicks: ({ random }) => (random.chance(0.01) ? [ticks.idle - 3, ticks.idle] : [0, 2]),
+  thinkTicks: ({ random }) => (random.chance(0.01) ? [idleTicks - 3, idleTicks] : [0, 2]),
   operatorTicks: servedTicks,
   operator: ({ random, isLoaded }) => (isLoaded ? [sendAway(random.pick(clients))] : []),
   finalReads: () => paths.map((path) => ({ method: 'GET', path })),
   survives: [{ kind: 'slow node', delayTicks: 5 }],
   recoversFrom: ['node down', 'network outage', 'outbound partition', 'hung node'],
-  invariants: ({ workMax }) => [
-    nodeInvariant<Server>(
-      'the server holds no more requests and responses than it has slots',
-      (_, node) => node === server,
-      ({ work, connections }) =>
-        [work, ...[...connections.values()].map(({ queue }) => queue)].every(
-          ({ length }) => length <= workMax,
-        ),
-    ),
-  ],
+  runs: 7,
   checks: [
     {
       name: 'idle connections are closed',
@@ -65,16 +63,21 @@ export const soak = defineSoak({
   ],
   bounds: {
     // Both attempts of the open call time out, and the client may pause before its next one.
-    recoveryTicks: 2 * ticks.patience + ticks.idle + servedTicks,
-    failoverTicks: ticks.idle + 3 * servedTicks,
-    starvationTicks: whenRoomy(ticks.idle + servedTicks),
-    // An idle connection that closes fails one call, and one call in a hundred follows such a pause.
-    errorRate: whenRoomy(0.05),
-    // A request and its response, and at most one refused attempt.
-    messagesPerOperation: whenRoomy(4),
+    recoveryTicks: 2 * timeoutTicks + idleTicks + servedTicks,
+    failoverTicks: idleTicks + 3 * servedTicks,
+    starvationTicks: withSlotForEach(idleTicks + servedTicks),
+    // One call in a hundred may meet the keep-alive timeout, and one may get 501. The rest is a margin for short phases.
+    errorRate: withSlotForEach(0.08),
+    errorRateWithFault: { waived: 'a slow link leaves too few calls in half a phase for a rate' },
+    messagesPerOperation: withSlotForEach(messagesMax),
+    messagesPerOperationWithFault: withSlotForEach(messagesMax),
+    bytesPerOperation: withSlotForEach(messagesMax * messageBytes),
+    bytesPerOperationWithFault: withSlotForEach(messagesMax * messageBytes),
+    // Each timeout causes one request, to which the server sends at most a response and a reset. The operator adds its GOAWAY.
+    messagesPerTickInOutage: (4 * clients.length) / timeoutTicks + 1 / servedTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
-    // A resource has as many texts as were posted since its last PUT.
+    // A resource has as many texts as were posted since its last PUT or DELETE.
     stateGrowth: { factor: 1.5, slackBytes: 500 },
     diskGrowth: { factor: 1.5, slackBytes: 500 },
   },

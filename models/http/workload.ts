@@ -1,144 +1,148 @@
-/** The workload of the resources, and what it may see of them. */
+/** The workloads of HTTP, and what must hold at rest. */
 import {
+  call,
+  callsOf,
   type Event,
   type FinishedRun,
   freeClients,
   giveUpAfter,
   idleTimer,
+  input,
   openOperations,
-  type SequentialObject,
+  sameData,
   type World,
 } from 'lockstep/model';
-import type { Request, Response } from '../../impl/http/message.ts';
-import { server, serverIn } from './mapping.ts';
+import type { Request, Resource } from '../../impl/http/message.ts';
+import { server, serverIn } from './scope.ts';
+import { pathsOf, settings } from './settings.ts';
 
-export const get = (node: string, path = 'a'): Event => ({
-  type: 'call',
-  node,
-  operation: { method: 'GET', path },
-});
-export const head = (node: string, path = 'a'): Event => ({
-  type: 'call',
-  node,
-  operation: { method: 'HEAD', path },
-});
-export const post = (node: string, body: string, path = 'a'): Event => ({
-  type: 'call',
-  node,
-  operation: { method: 'POST', path, body },
-});
-export const put = (node: string, ifMatch: string, body: string, path = 'a'): Event => ({
-  type: 'call',
-  node,
-  operation: { method: 'PUT', path, ifMatch, body },
-});
-export const sendAway = (client: string): Event => ({
-  type: 'input',
-  node: server,
-  input: { type: 'send away', client },
-});
+export const get = (node: string, path = 'a'): Event => call(node, { method: 'GET', path });
+export const post = (node: string, body: string, path = 'a'): Event =>
+  call(node, { method: 'POST', path, body });
+export const put = (node: string, ifMatch: string, body: string, path = 'a'): Event =>
+  call(node, { method: 'PUT', path, ifMatch, body });
+export const sendAway = (client: string): Event => input(server, { type: 'send away', client });
 
-/** Callers read, add and replace. They name the current ETag, a weak one as a cache may give it, a list, or any. */
-export function anything(world: World): readonly Event[] {
-  const state = serverIn(world);
-  const body = `text ${world.history.length}`;
-  const calls = freeClients(world).flatMap((client) =>
-    ['a', 'b'].flatMap((path) => {
-      const { version = 0, texts = [] } = state?.resources.get(path) ?? {};
-      return [
-        get(client, path),
-        post(client, body, path),
-        put(client, `"${version}"`, body, path),
-        put(client, `W/"${texts.length}"`, body, path),
-        [
-          head(client, path),
-          put(client, '*', body, path),
-          put(client, `W/"${version + 1}", "${version}"`, body, path),
-        ][world.history.length % 3] as Event,
-      ];
-    }),
-  );
-  // Now and then: a client that is always sent away is never answered.
-  return [...calls, ...(world.time % 16 === 0 ? mayLeave(world) : []), ...giveUpAfter(world, 25)];
+type Preconditions = Omit<Request, 'method' | 'path' | 'body'>;
+
+/** Preconditions that hold or fail narrowly, alone and in the pairs for which RFC 9110 defines a precedence. */
+export function preconditionsFor(
+  resource: Resource | undefined,
+  pick: <T>(all: readonly T[]) => T,
+): Preconditions {
+  const { version = 0, modified = 0 } = resource ?? {};
+  const [old, current, next] = [-1, 0, 1].map((offset) => `"${Math.max(0, version + offset)}"`);
+  const tags = () =>
+    pick([
+      `${current}`,
+      `${current}`,
+      `${old}`,
+      `W/${current}`,
+      '*',
+      `W/${next}, ${current}`,
+      `${old}, ${current},${next}`,
+    ]);
+  const dates = [-1, 0, 1].map((offset) => Math.max(0, modified + offset) * 1000);
+  const date = () => pick([...dates.map((time) => new Date(time).toUTCString()), 'yesterday']);
+  return pick<() => Preconditions>([
+    () => ({}),
+    () => ({ ifMatch: tags() }),
+    () => ({ ifMatch: tags() }),
+    () => ({ ifNoneMatch: tags() }),
+    () => ({ ifNoneMatch: '*' }),
+    () => ({ ifModifiedSince: date() }),
+    () => ({ ifUnmodifiedSince: date() }),
+    () => ({ ifMatch: tags(), ifUnmodifiedSince: date() }),
+    () => ({ ifMatch: tags(), ifNoneMatch: tags() }),
+    () => ({ ifNoneMatch: tags(), ifModifiedSince: date() }),
+    () => ({ ifNoneMatch: tags(), ifUnmodifiedSince: date() }),
+  ])();
 }
 
-/** So many posts of Alice. She may stop waiting, and the server may send her away. */
-export function posts(callsMax: number, { isImpatient = false, isSentAway = false }) {
+/** A workload has no random numbers, so its choices follow from the progress of the run. */
+function pickerOf({ time, history }: World): <T>(all: readonly T[]) => T {
+  let seed = 1 + time * 131 + history.length * 7919;
+  return (all) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return all[(seed >> 4) % all.length] as never;
+  };
+}
+
+function requestsFor(world: World): readonly Request[] {
+  const pick = pickerOf(world);
+  const [first = '', second = ''] = pathsOf(world);
+  const path = pick([first, first, second]);
+  const resource = serverIn(world)?.resources.get(path);
+  const body = `text ${world.history.length}`;
+  const ifMatch = `"${resource?.version ?? 0}"`;
+  // The mapping tells a DELETE by its ETag, so each is sent once. The soak has the other preconditions.
+  const deletion = { method: 'DELETE', path, ifMatch };
+  const isNew = !world.history.some(({ operation }) => sameData(operation, deletion));
+  const mayDelete =
+    isNew && (settings.of(world) !== undefined || serverIn(world)?.settings.hasLifecycle);
+  return [
+    { method: 'GET', path },
+    { method: pick(['GET', 'HEAD']), path, ...preconditionsFor(resource, pick) },
+    { method: 'POST', path, body },
+    { method: 'PUT', path, body, ifMatch },
+    { method: 'PUT', path, body, ...preconditionsFor(resource, pick) },
+    pick<Request>([
+      mayDelete ? deletion : { method: 'HEAD', path },
+      mayDelete ? deletion : { method: 'PATCH', path, body },
+      { method: pick(['POST', 'POST', 'PATCH']), path, body, ...preconditionsFor(resource, pick) },
+    ]),
+  ];
+}
+
+/** Each client makes up to `callsMax` requests of every kind, and then reads each path. */
+export function anything(callsMax: number) {
+  return (world: World): readonly Event[] => {
+    const paths = pathsOf(world);
+    const free = freeClients(world, callsMax + paths.length);
+    const requests = free.length === 0 ? [] : requestsFor(world);
+    const calls = free.flatMap((client) => {
+      const last = paths[callsOf(world, client) - callsMax];
+      return last === undefined ? requests.map((one) => call(client, one)) : [get(client, last)];
+    });
+    // GOAWAY is rare: a client that always gets one is never served.
+    const goAways = world.time % 16 === 0 && calls.length > 0 ? goAwaysIn(world) : [];
+    return [...calls, ...goAways, ...giveUpAfter(world, world.time % 8 === 0 ? 2 : 25)];
+  };
+}
+
+/** Alice posts `callsMax` times. She may stop waiting, and the server may send GOAWAY. */
+export function posts(callsMax: number, { mayGiveUp = false, mayGoAway = false }) {
   return (world: World): readonly Event[] => {
     const count = world.history.length;
     const free = count < callsMax ? freeClients(world) : [];
     return [
       ...free.map((client) => post(client, `text ${count}`)),
-      ...(isSentAway ? mayLeave(world) : []),
-      ...(isImpatient ? giveUpAfter(world, 0) : []),
+      ...(mayGoAway ? goAwaysIn(world) : []),
+      ...(mayGiveUp ? giveUpAfter(world, 0) : []),
     ];
   };
 }
 
-function mayLeave(world: World): readonly Event[] {
+/** These requests in order, each by any client. */
+export function inOrder(...requests: readonly Request[]) {
+  return (world: World): readonly Event[] => {
+    const request = requests[world.history.length];
+    return request === undefined ? [] : freeClients(world).map((client) => call(client, request));
+  };
+}
+
+function goAwaysIn(world: World): readonly Event[] {
   return [...(serverIn(world)?.connections ?? [])]
     .filter(([, { isLeaving }]) => !isLeaving)
     .map(([client]) => sendAway(client));
 }
 
-interface Register {
-  readonly version: number;
-  readonly texts: readonly string[];
-}
-
-/** One register for each path, with compare-and-set. Whatever happens to connections, this is all that callers can see. */
-export const resources: SequentialObject<Register, Request, Response> = {
-  name: 'resources with compare-and-set',
-  initial: { version: 0, texts: [] },
-  partition: ({ path }) => path,
-  apply(state, request) {
-    const etag = `"${state.version}"`;
-    if (request.method === 'GET')
-      return [{ state, output: { status: 200, etag, body: state.texts } }];
-    if (request.method === 'HEAD') return [{ state, output: { status: 200, etag } }];
-    const status = refusalOf(request, etag);
-    if (status !== undefined) return [{ state, output: { status } }];
-    const version = state.version + 1;
-    const before = request.method === 'POST' ? state.texts : [];
-    return [
-      {
-        state: { version, texts: [...before, request.body] },
-        output: { status: 200, etag: `"${version}"` },
-      },
-    ];
-  },
-  key: (state) => JSON.stringify(state),
-  isRead: ({ method }) => method === 'GET' || method === 'HEAD',
-  describe: (request, output, outcome) =>
-    `${showRequest(request)} -> ${output === undefined ? outcome : showResponse(output)}`,
-};
-
-function refusalOf(request: Request, etag: string): number | undefined {
-  if (request.method === 'POST') return undefined;
-  if (request.method !== 'PUT') return 405;
-  if (request.ifMatch === undefined) return 428;
-  return request.ifMatch === '*' || request.ifMatch.split(/ *, */).includes(etag) ? undefined : 412;
-}
-
-function showRequest(request: Request): string {
-  const { method, path } = request;
-  if (method === 'GET' || method === 'HEAD') return `${method} ${path}`;
-  const match = method === 'PUT' ? ` if ${request.ifMatch}` : '';
-  return `${method} ${path} ${request.body}${match}`;
-}
-
-/** `200 "2" milk, eggs` */
-export function showResponse(response: Response): string {
-  const { status, etag, body } = response;
-  return [status, etag, body?.join(', ')].filter((part) => part !== undefined).join(' ');
-}
-
-/** When the faults have stopped: every request has ended, and the server keeps nothing of its clients. */
+/** At rest every request has ended, and the server keeps nothing of its clients. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
-  if (open !== undefined) return `${open.process} waits for an answer: EveryRequestTerminatesProp`;
+  if (open !== undefined) return `${open.process} waits for a response: EveryRequestTerminatesProp`;
   const state = serverIn(world);
-  if (state?.connections.size !== 0 || state.work.length > 0)
-    return 'the server remembers connections: BoundedMemory';
+  if (state !== undefined && state.connections.size + state.work.length > 0)
+    return 'the server still has connections or handlers: SlotsFreedProp';
   return idleTimer(run);
 }

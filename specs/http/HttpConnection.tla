@@ -1,27 +1,29 @@
 --------------------------- MODULE HttpConnection --------------------------
 (***************************************************************************)
-(* Requests on connections that break, and which of them a client may send *)
-(* again by itself.  RFC 9110, 9.2 and 13; RFC 9112, 9.3; RFC 9113, 6.8.   *)
+(* Requests on persistent connections that fail, and which of them a       *)
+(* client may retry.  RFC 9110, 9.2 and 13; RFC 9112, 9.3; RFC 9113, 6.8.  *)
 (*                                                                         *)
-(* A client has one connection at a time.  Answers come in the order of    *)
-(* requests and do not say which they are for, as in HTTP/1.1.  A server   *)
-(* can say which request was the last that it took, as in HTTP/2.          *)
+(* A client has one connection at a time.  Responses arrive in the order   *)
+(* of the requests and do not name them, as in HTTP/1.1 pipelining.  The   *)
+(* server can announce the last request that it accepted, as with GOAWAY   *)
+(* in HTTP/2.  Message framing is in RequestFraming.tla.                   *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences, FiniteSets
+EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
     Client, Path,
-    WorkMax,    \* so many requests are at work at once
-    Wish,       \* a bound: what callers may ask for,
-    RequestMax  \* and how often
+    HasLifecycle, \* see HttpResources
+    WorkMax,      \* the limit of running handlers
+    Wish,         \* a bound: the requests that callers may make
+    RequestMax    \* a bound: the number of requests
 
 VARIABLES
     requests, log,  \* see HttpResources
-    client,     \* client[c]: what c waits for, and its end of the connection
-    server,     \* server[c]: the other end, with the answers that must wait
-    toServer,   \* toServer[c]: requests under way, also on old connections
-    toClient,   \* toClient[c]: what is under way on the connection of c
-    work        \* requests at work; place 0: nobody waits for the answer
+    client,     \* client[c]: the open request of c, and its connection
+    server,     \* server[c]: the other end, with the queued responses
+    toServer,   \* toServer[c]: requests in flight, also on old connections
+    toClient,   \* toClient[c]: messages in flight on the connection of c
+    work        \* running handlers; place 0: the response is not wanted
 
 vars == <<requests, log, client, server, toServer, toClient, work>>
 
@@ -44,7 +46,7 @@ Init ==
 (***************************************************************************)
 (* The client.                                                             *)
 (***************************************************************************)
-\* A request that only reads has no number on its way.
+\* `place' is the position on the connection.  Reads travel as request 0.
 Send(c, n, isRepeated, isOpen) ==
     LET place == IF isOpen THEN client[c].sent + 1 ELSE 1
         number == IF requests'[n].method = "GET" THEN 0 ELSE n
@@ -55,7 +57,7 @@ Send(c, n, isRepeated, isOpen) ==
                 Append(@, [request |-> number, place |-> place])]
         /\ toClient' = [toClient EXCEPT ![c] = IF isOpen THEN @ ELSE <<>>]
 
-\* Answers that nobody waits for any more may be due before its own.
+\* A caller makes a request.  It may be pipelined behind abandoned ones.
 Ask(wish) ==
     LET c == wish.client
     IN  /\ client[c].request = 0
@@ -64,24 +66,27 @@ Ask(wish) ==
         /\ Send(c, Len(requests'), FALSE, client[c].line = "open")
         /\ UNCHANGED <<log, server, work>>
 
-Tell(c, answer) == requests' = IF client[c].request = 0 THEN requests ELSE
+Complete(c, answer) == requests' = IF client[c].request = 0 THEN requests ELSE
     [requests EXCEPT ![client[c].request].answer = answer]
 
-\* What a client may send again by itself.  `wasTaken': as far as it knows.
-MayRepeat(n, wasTaken) == requests[n].method = "POST" => ~wasTaken
+\* A client may retry a read, a write that names one ETag, and any request
+\* that the server certainly has not accepted.
+MayRetry(n, mayBeAccepted) ==
+    mayBeAccepted => requests[n].method # "POST" /\ requests[n].match >= 0
 
-\* The connection is of no use any more.  What was sent on it is sent again,
-\* once, or else nobody knows what became of it.
-Leave(c, wasTaken) ==
+\* The client abandons its connection.  The open request is retried once on a
+\* new one, or else its outcome is unknown.
+Leave(c, mayBeAccepted) ==
     /\ IF /\ client[c].request # 0 /\ ~client[c].isRepeated
-          /\ MayRepeat(client[c].request, wasTaken)
+          /\ MayRetry(client[c].request, mayBeAccepted)
        THEN UNCHANGED requests /\ Send(c, client[c].request, TRUE, FALSE)
-       ELSE /\ Tell(c, "unknown")
+       ELSE /\ Complete(c, "unknown")
             /\ client' = [client EXCEPT ![c] = NoClient]
             /\ toClient' = [toClient EXCEPT ![c] = <<>>]
             /\ UNCHANGED toServer
     /\ UNCHANGED <<log, server, work>>
 
+\* The request times out.
 LosePatience(c) == client[c].request # 0 /\ Leave(c, TRUE)
 
 LearnReset(c) ==
@@ -95,11 +100,14 @@ LearnGoAway(c) ==
         /\ toClient' = [toClient EXCEPT ![c] = Tail(@)]
         /\ UNCHANGED <<requests, log, server, toServer, work>>
 
-\* An error does not say whether the request was done.  Nor does a refusal of
-\* the second copy: perhaps the first one has changed the tag.
-Meaning(type, isRepeated) ==
-    IF type = "done" \/ (type = "refused" /\ ~isRepeated)
+\* A 5xx response does not say whether the request took effect.  Nor does the
+\* refusal of a retried write: its first copy may have changed the ETag.
+Meaning(type, isRetriedWrite) ==
+    IF type = "done" \/ (type = "refused" /\ ~isRetriedWrite)
     THEN type ELSE "unknown"
+
+IsRetriedWrite(c) ==
+    client[c].isRepeated /\ requests[client[c].request].method # "GET"
 
 Receive(c) ==
     /\ toClient[c] # <<>>
@@ -107,7 +115,7 @@ Receive(c) ==
            received == client[c].received + 1
        IN  /\ type \in Answers
            /\ IF received = client[c].sent
-              THEN /\ Tell(c, Meaning(type, client[c].isRepeated))
+              THEN /\ Complete(c, Meaning(type, IsRetriedWrite(c)))
                    /\ client' = [client EXCEPT ![c].received = received,
                         ![c].request = 0, ![c].isRepeated = FALSE]
               ELSE /\ client' = [client EXCEPT ![c].received = received]
@@ -115,10 +123,10 @@ Receive(c) ==
     /\ toClient' = [toClient EXCEPT ![c] = Tail(@)]
     /\ UNCHANGED <<log, server, toServer, work>>
 
-\* The caller no longer waits.  The connection stays, and others use it.
+\* The caller stops waiting.  The connection stays open for the next request.
 GiveUp(c) ==
     /\ client[c].request # 0
-    /\ Tell(c, "unknown")
+    /\ Complete(c, "unknown")
     /\ client' = [client EXCEPT ![c].request = 0, ![c].isRepeated = FALSE]
     /\ UNCHANGED <<log, server, toServer, toClient, work>>
 
@@ -126,26 +134,27 @@ GiveUp(c) ==
 (***************************************************************************)
 (* The server.                                                             *)
 (***************************************************************************)
-\* Nobody hears what it says on a connection that the client has left.
-Say(c, messages) ==
-    LET isHeard == /\ client[c].line # "closed"
+\* Messages on a connection that the client has abandoned are lost.
+Reply(c, messages) ==
+    LET isCurrent == /\ client[c].line # "closed"
                    /\ \A i \in DOMAIN toServer'[c] : toServer'[c][i].place # 1
     IN  toClient' = [toClient EXCEPT ![c] =
-            IF isHeard THEN @ \o messages ELSE @]
+            IF isCurrent THEN @ \o messages ELSE @]
 
-\* The server's end, and the work, when the next request of c is there.  The
-\* first one on a connection opens it, and ends the connection before.
+\* The server's end and its handlers when the next request of c arrives.  The
+\* first request on a connection opens it, and closes the previous one.
 EndOf(c) == IF Head(toServer[c]).place = 1
             THEN [NoServer EXCEPT !.line = "open"] ELSE server[c]
 WorkOf(c) == [i \in DOMAIN work |->
     IF Head(toServer[c]).place = 1 /\ work[i].client = c
     THEN [work[i] EXCEPT !.place = 0] ELSE work[i]]
-AtWork == Len(work)
-HasRoom(c) == /\ EndOf(c).line = "open"
-              /\ AtWork < WorkMax /\ Len(EndOf(c).queue) < WorkMax
+SlotsUsed == Len(work)
+MayAccept(c) == /\ EndOf(c).line = "open"
+              /\ SlotsUsed < WorkMax /\ Len(EndOf(c).queue) < WorkMax
 
+\* The server accepts a request, and starts its handler.
 Take(c) ==
-    /\ toServer[c] # <<>> /\ HasRoom(c)
+    /\ toServer[c] # <<>> /\ MayAccept(c)
     /\ toServer' = [toServer EXCEPT ![c] = Tail(@)]
     /\ server' = [server EXCEPT ![c] =
             [EndOf(c) EXCEPT !.queue = Append(@, "none")]]
@@ -154,20 +163,21 @@ Take(c) ==
             place |-> Head(toServer[c]).place])
     /\ UNCHANGED <<requests, log, client, toClient>>
 
-\* What was taken is finished.
-SayGoAway(c, end) ==
+\* The accepted requests still get their responses.
+SendGoAway(c, end) ==
     /\ server' = [server EXCEPT ![c] = [end EXCEPT !.line = "leaving"]]
-    /\ Say(c, <<[type |-> "goaway", last |-> end.answered + Len(end.queue)]>>)
+    /\ Reply(c, <<[type |-> "goaway", last |-> end.answered + Len(end.queue)]>>)
 
+\* The server rejects a request, with GOAWAY or a reset.
 TurnAway(c) ==
-    /\ toServer[c] # <<>> /\ ~HasRoom(c)
+    /\ toServer[c] # <<>> /\ ~MayAccept(c)
     /\ toServer' = [toServer EXCEPT ![c] = Tail(@)]
     /\ work' = WorkOf(c)
-    /\ IF EndOf(c).line # "closed" THEN SayGoAway(c, EndOf(c)) ELSE
-        UNCHANGED server /\ Say(c, <<[type |-> "reset", last |-> 0]>>)
+    /\ IF EndOf(c).line # "closed" THEN SendGoAway(c, EndOf(c)) ELSE
+        UNCHANGED server /\ Reply(c, <<[type |-> "reset", last |-> 0]>>)
     /\ UNCHANGED <<requests, log, client>>
 
-\* What is ready is sent, up to the first answer that is not.
+\* A response is queued.  All responses before the first pending one are sent.
 Answer(i, answer) ==
     LET c == work[i].client
         queue == [server[c].queue EXCEPT
@@ -179,42 +189,45 @@ Answer(i, answer) ==
         /\ IF work[i].place = 0 THEN UNCHANGED <<server, toClient>> ELSE
             /\ server' = [server EXCEPT ![c].answered = @ + ready,
                     ![c].queue = SubSeq(queue, ready + 1, Len(queue))]
-            /\ Say(c, [k \in 1..ready |-> [type |-> queue[k], last |-> 0]])
+            /\ Reply(c, [k \in 1..ready |-> [type |-> queue[k], last |-> 0]])
 
-Fits(n) == Resources!Fits(n)
+\* Whether a request succeeds.  Reads are anonymous here, so any may be refused.
+ReadOutcomes == BOOLEAN
+Outcomes(n) == IF n = 0 THEN ReadOutcomes ELSE Resources!Outcomes(n)
 
+\* A handler finishes: it evaluates the precondition and writes atomically.
 Handle(i) ==
     LET n == work[i].request
-        fits == n = 0 \/ Fits(n)
-    IN  /\ log' = IF n # 0 /\ fits THEN Append(log, n) ELSE log
+    IN  \E succeeds \in Outcomes(n) :
+        /\ log' = IF n # 0 /\ succeeds THEN Append(log, n) ELSE log
         /\ work' = SubSeq(work, 1, i - 1) \o SubSeq(work, i + 1, Len(work))
-        /\ Answer(i, IF fits THEN "done" ELSE "refused")
+        /\ Answer(i, IF succeeds THEN "done" ELSE "refused")
 
-\* The client is told of an error, and the work goes on.
+\* A handler exceeds its time limit.  The client gets a 500, but it runs on.
 Fail(i) ==
     /\ work[i].place # 0
     /\ work' = [work EXCEPT ![i].place = 0]
     /\ Answer(i, "error")
     /\ UNCHANGED log
 
-\* An idle connection is closed without a word about what was taken, as in
-\* HTTP/1.1.  A request may be under way on it.
+\* The keep-alive timeout closes an idle connection, as in HTTP/1.1.  A request
+\* may be in flight on it.
 HangUp(c) ==
     /\ server[c].line # "closed" /\ server[c].queue = <<>>
     /\ server' = [server EXCEPT ![c] = NoServer]
     /\ UNCHANGED <<requests, log, client, toServer, work>>
-    /\ Say(c, <<[type |-> "reset", last |-> 0]>>)
+    /\ Reply(c, <<[type |-> "reset", last |-> 0]>>)
 
-\* The server is to be stopped.
+\* A graceful shutdown of one connection.
 GoAway(c) ==
     /\ server[c].line = "open"
     /\ UNCHANGED <<requests, log, client, toServer, work>>
-    /\ SayGoAway(c, server[c])
+    /\ SendGoAway(c, server[c])
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Faults.  What a node said last may not have left it.  A server that is  *)
-(* down is one that crashes again whenever something is sent to it.        *)
+(* Faults.  A crash may lose the last messages that the node has sent.  A  *)
+(* server that is down crashes again whenever something is sent to it.     *)
 (***************************************************************************)
 CrashServer ==
     /\ server' = [c \in Client |-> NoServer]
@@ -225,7 +238,7 @@ CrashServer ==
     /\ UNCHANGED <<requests, log, client>>
 
 CrashClient(c) ==
-    /\ Tell(c, "unknown")
+    /\ Complete(c, "unknown")
     /\ client' = [client EXCEPT ![c] = NoClient]
     /\ toClient' = [toClient EXCEPT ![c] = <<>>]
     /\ \E n \in 0..Len(toServer[c]) :

@@ -1,15 +1,15 @@
 --------------------------- MODULE HttpProperties --------------------------
 (***************************************************************************)
-(* What HttpConnection.tla promises.  Nothing here takes a step.           *)
+(* The properties of HttpConnection.tla.                                   *)
 (***************************************************************************)
 EXTENDS HttpConnection
 
-Lines == {"open", "leaving", "closed"}
+Phase == {"open", "leaving", "closed"}
 TypeOK ==
     /\ requests \in Seq(Resources!Request) /\ log \in Seq(DOMAIN requests)
     /\ client \in [Client -> [request : Nat, isRepeated : BOOLEAN,
-                              line : Lines, sent : Nat, received : Nat]]
-    /\ server \in [Client -> [line : Lines, answered : Nat,
+                              line : Phase, sent : Nat, received : Nat]]
+    /\ server \in [Client -> [line : Phase, answered : Nat,
                               queue : Seq(Answers \cup {"none"})]]
     /\ toServer \in [Client -> Seq([request : Nat, place : Nat])]
     /\ toClient \in [Client -> Seq([last : Nat,
@@ -21,34 +21,42 @@ RefinesHttpResources == Resources!Spec
 \* However often a request was sent, it changes something at most once.
 AtMostOnceInv == \A i, j \in DOMAIN log : log[i] = log[j] => i = j
 
-\* A PUT replaces what its caller has seen, and nothing else.
+\* A PUT or DELETE that names an ETag replaces that state, and no other.
 NoLostUpdateInv ==
-    \A i \in DOMAIN log : requests[log[i]].method = "PUT" =>
-        requests[log[i]].match = Cardinality({j \in 1..(i - 1) :
-            requests[log[j]].path = requests[log[i]].path})
+    \A i \in DOMAIN log : LET r == requests[log[i]] IN
+        r.method # "POST" /\ r.match >= 0 =>
+            r.match = Cardinality({j \in Resources!Changes(r.path) : j < i})
 
-\* Nobody takes the answer to another request for his own.
+\* No caller gets the response to another request.
 ResponseMatchesRequestInv ==
     \A n \in DOMAIN requests : requests[n].method # "GET" =>
         /\ requests[n].answer = "done" => Resources!IsApplied(n)
         /\ requests[n].answer = "refused" => ~Resources!IsApplied(n)
 
-\* However often clients leave their connections.
+\* Handlers are limited, however often clients abandon their connections.
 ConcurrencyLimitInv == Len(work) <= WorkMax
 
 ----------------------------------------------------------------------------
-\* Nothing is assumed of the server: the client's patience ends.
-FairSpec == Spec /\ \A c \in Client : WF_vars(LosePatience(c))
+\* Timeouts fire, and handlers finish.  No message needs to arrive.
+Fairness ==
+    /\ \A c \in Client : WF_vars(LosePatience(c))
+    /\ WF_vars(\E i \in DOMAIN work : Handle(i))
 
+FairSpec == Spec /\ Fairness
+
+\* Every request ends, with a response or with an unknown outcome.
 EveryRequestTerminatesProp ==
     \A c \in Client : client[c].request # 0 ~> client[c].request = 0
 
+\* When the requests are over, every slot becomes free.
+SlotsFreedProp == <>[](work = <<>>)
+
 ----------------------------------------------------------------------------
-\* Expected to fail: two copies of one request can be at work at once, ...
+\* Expected to fail: two copies of one request can be handled at once.
 DebugTwoCopies == \A i, j \in DOMAIN work :
     work[i].request = work[j].request => i = j \/ work[i].request = 0
 
-\* ... and a caller who is told nothing has changed something all the same.
+\* Expected to fail: a request with an unknown outcome can take effect.
 DebugUnknownButDone == \A i \in DOMAIN log :
     requests[log[i]].answer # "unknown"
 

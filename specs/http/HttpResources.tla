@@ -1,29 +1,51 @@
 --------------------------- MODULE HttpResources ---------------------------
 (***************************************************************************)
-(* What clients are promised, whatever becomes of connections: a resource  *)
-(* is a register with compare-and-set.  A request changes it at most once, *)
-(* and its answer is true, or it is "unknown".                             *)
+(* The guarantee to callers, whatever happens to connections: a resource   *)
+(* is a register with compare-and-set.  A request changes it at most       *)
+(* once, and its outcome is either true or "unknown".  GET stands for HEAD *)
+(* too.  The contents are not modelled; `log' determines them.             *)
 (***************************************************************************)
-EXTENDS Naturals, Sequences, FiniteSets
+EXTENDS Integers, Sequences, FiniteSets
 
-CONSTANTS Client, Path
+CONSTANTS
+    Client, Path,
+    HasLifecycle  \* FALSE: every resource exists from the start
 
 VARIABLES
-    requests,   \* all that callers have asked for, in order
-    log         \* the requests that have changed something, in order
+    requests,   \* all requests of callers, in order
+    log         \* the requests that have changed a resource, in order
 
 vars == <<requests, log>>
 
-Request == [client : Client, method : {"GET", "PUT", "POST"}, path : Path,
-            match : Nat, answer : {"none", "done", "refused", "unknown"}]
+\* The precondition `match' of a PUT or DELETE is a version, for If-Match with
+\* that ETag, or one of these.  A POST has 0, for no precondition, or Other.
+IfExists == -1   \* If-Match: *
+IfAbsent == -2   \* If-None-Match: *
+Other    == -3   \* a date or a list of ETags, which is not evaluated here
 
-\* The strong ETag of a resource: how often it was changed.
-Tag(path) == Cardinality({i \in DOMAIN log : requests[log[i]].path = path})
+Request == [client : Client, method : {"GET", "PUT", "POST", "DELETE"},
+            path : Path, match : Int,
+            answer : {"none", "done", "refused", "unknown"}]
 
-\* A PUT names the tag that it replaces (If-Match).  A POST adds to whatever
-\* is there.
-Fits(n) ==
-    requests[n].method = "PUT" => requests[n].match = Tag(requests[n].path)
+Changes(path) == {i \in DOMAIN log : requests[log[i]].path = path}
+
+\* The strong ETag of a resource is the number of its changes.
+Version(path) == Cardinality(Changes(path))
+
+Exists(path) ==
+    IF Changes(path) = {} THEN ~HasLifecycle ELSE
+    \E i \in Changes(path) :
+        requests[log[i]].method # "DELETE" /\ \A j \in Changes(path) : j <= i
+
+\* Whether a write succeeds now.
+Outcomes(n) ==
+    LET r == requests[n]
+    IN  CASE r.method = "DELETE" /\ ~Exists(r.path) -> {FALSE}
+          [] r.match = Other -> BOOLEAN
+          [] r.method = "POST" -> {TRUE}
+          [] r.match = IfExists -> {Exists(r.path)}
+          [] r.match = IfAbsent -> {~Exists(r.path)}
+          [] OTHER -> {Exists(r.path) /\ r.match = Version(r.path)}
 
 IsApplied(n) == \E i \in DOMAIN log : log[i] = n
 
@@ -40,11 +62,11 @@ Apply(n) ==
     /\ requests[n].method # "GET"
     /\ requests[n].answer # "refused"
     /\ ~IsApplied(n)
-    /\ Fits(n)
+    /\ TRUE \in Outcomes(n)
     /\ log' = Append(log, n)
     /\ UNCHANGED requests
 
-Tell(n, answer) ==
+Complete(n, answer) ==
     /\ requests[n].answer = "none"
     /\ answer = "done" => requests[n].method = "GET" \/ IsApplied(n)
     /\ answer = "refused" => ~IsApplied(n)
@@ -55,7 +77,7 @@ Next ==
     \/ Ask
     \/ \E n \in DOMAIN requests :
         \/ Apply(n)
-        \/ \E answer \in {"done", "refused", "unknown"} : Tell(n, answer)
+        \/ \E answer \in {"done", "refused", "unknown"} : Complete(n, answer)
 
 Spec == Init /\ [][Next]_vars
 

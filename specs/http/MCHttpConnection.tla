@@ -1,7 +1,7 @@
 -------------------------- MODULE MCHttpConnection --------------------------
 (***************************************************************************)
-(* For the models in MCHttpConnection*.cfg: what callers ask for, and the  *)
-(* bugs that the ...Broken*.cfg put in the place of a definition.          *)
+(* For the models in MCHttpConnection*.cfg: the requests of callers, and   *)
+(* the bugs that the ...Broken*.cfg substitute for a definition.           *)
 (***************************************************************************)
 EXTENDS HttpProperties
 
@@ -12,35 +12,47 @@ Post == {Wanted("alice", "POST", 0)}
 Put == {Wanted("alice", "PUT", 0)}
 GetOrPost == Post \cup {Wanted("alice", "GET", 0)}
 TwoPuts == Put \cup {Wanted("bob", "PUT", 0)}
+CreateOrDelete == {Wanted("alice", "PUT", Resources!IfAbsent),
+                   Wanted("alice", "DELETE", 1)}
+CreateThenDelete ==
+    \E wish \in {w \in Wish : w.method = "PUT" <=> requests = <<>>} : Ask(wish)
 
-\* For replay: any request of any client.  A PUT names a version that may
-\* exist by now, or carries a weak tag, which matches no version.
-WeakTag == 1000000
+\* For replay: any request of any client.  A write names a version that may
+\* exist by now, or has a precondition that no version meets.
+NoVersion == 1000000
 Requests(method, matches) == [client : Client, method : method, path : Path,
                               match : matches, answer : {"none"}]
-ReadsAndPosts == Requests({"GET", "POST"}, {0})
-AskAnyOrPut ==
+ReadsAndPosts ==
+    Requests({"GET", "POST"}, {0}) \cup Requests({"POST"}, {Resources!Other})
+AskAnyOrWrite ==
     \/ \E wish \in Wish : Ask(wish)
-    \/ \E wish \in Requests({"PUT"}, 0 .. Len(requests) \cup {WeakTag}) :
+    \/ \E wish \in Requests({"PUT", "DELETE"},
+                            Resources!Other..Len(requests) \cup {NoVersion}) :
           Ask(wish)
 
-\* For what does not happen in a model.
+\* These disable an action in a model.
 Never(c) == FALSE /\ UNCHANGED vars
 NoCrash == FALSE /\ UNCHANGED vars
+Succeeds == {TRUE}
 
-\* A connection that breaks is taken for a request that did not arrive.
-RepeatAnything(n, wasTaken) == TRUE
+----------------------------------------------------------------------------
+\* A failed connection is taken to mean that the request did not arrive.
+RetryAnything(n, mayBeAccepted) == TRUE
 
-\* An error is taken for a request that was not done.
-ErrorIsRefusal(type, isRepeated) == IF type = "done" THEN type ELSE "refused"
+\* Every PUT is retried, because the method is idempotent.
+RetryAnyPut(n, mayBeAccepted) == mayBeAccepted => requests[n].method # "POST"
 
-\* A weak tag is good enough, and states that differ share one.
-WeakFits(n) == TRUE
+\* A 5xx response is taken to mean that the request had no effect.
+ErrorIsRefusal(type, isRetriedWrite) ==
+    IF type = "done" THEN type ELSE "refused"
 
-\* Work that nobody waits for does not count.
+\* If-Match accepts a weak ETag, which different states share.
+WeakOutcomes(n) == {TRUE}
+
+\* A handler whose client has gone does not count.
 Awaited == Cardinality({i \in DOMAIN work : work[i].place # 0})
 
-\* Answers leave as they are ready.
+\* Responses are sent as soon as they are ready.
 AnswerAtOnce(i, answer) ==
     LET c == work[i].client
         k == work[i].place - server[c].answered
@@ -51,6 +63,6 @@ AnswerAtOnce(i, answer) ==
                     ![c].answered = IF k = 1 THEN @ + 1 ELSE @,
                     ![c].queue = SubSeq(queue, 1, k - 1)
                                     \o SubSeq(queue, k + 1, Len(queue))]
-            /\ Say(c, <<[type |-> answer, last |-> 0]>>)
+            /\ Reply(c, <<[type |-> answer, last |-> 0]>>)
 
 ============================================================================

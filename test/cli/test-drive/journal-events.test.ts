@@ -21,8 +21,8 @@ import { Folder } from '../../../impl/runtime/folder.ts';
 import { type Input, Journal } from '../../../impl/runtime/journal.ts';
 import { openNode, type RealNode } from '../../../impl/runtime/node.ts';
 import type { Store } from '../../../impl/write-ahead-log/store.ts';
-import { server } from '../../../models/http/mapping.ts';
-import { done, losePatience, served } from '../../../models/http/moves.ts';
+import { done, served, timeOut } from '../../../models/http/moves.ts';
+import { server } from '../../../models/http/scope.ts';
 import { get, post } from '../../../models/http/workload.ts';
 import { folderOf } from '../../../scripts/cluster/cluster.ts';
 import { type FaultyDisk, faultyDisk } from '../../../scripts/cluster/faulty-disk.ts';
@@ -145,7 +145,7 @@ test('the specification is asked about it where connections lose nothing else', 
     crash(server, { writes: 'cache' }),
     lose,
     restart(server),
-    losePatience('alice'),
+    timeOut('alice'),
     ...served(get('alice')),
   ];
   const scenario = { name: '', source: '', events, wrong: () => undefined };

@@ -1,4 +1,6 @@
 /** Real HTTP clients against `lockstep run http --listen`. */
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { afterAll, expect, test } from 'vitest';
 import { describedFetch } from '../../runtime/listeners/described.ts';
 import { isMissing, outputOf, serve } from '../../runtime/listeners/serve.ts';
@@ -11,26 +13,47 @@ const request = await describedFetch(served.url);
 test.skipIf(isMissing('curl'))('the printed curl commands append, read and replace', async () => {
   const outputs: string[] = [];
   for (const words of served.examples) outputs.push(await outputOf(words));
-  expect(outputs[0]).toMatch(/^HTTP\/1.1 200 OK\r\nETag: "1"/);
+  expect(outputs[0]).toMatch(/^HTTP\/1.1 201 Created\r\nETag: "1"/);
   expect(outputs[1]).toMatch(/\r\n\r\n\["milk"\]\n$/);
   expect(outputs[2]).toMatch(/^HTTP\/1.1 200 OK\r\nETag: "2"/);
   expect(JSON.parse(outputs[3] as string)).toMatchObject({ openapi: '3.1.0' });
 });
 
-test('preconditions give 304, 412 and 428, and unsupported ones are refused', async () => {
+test('a resource is created, validated and deleted under preconditions', async () => {
   const path = '/resources/caf%C3%A9';
   const status = async (method: string, headers: Record<string, string>, body?: string | Buffer) =>
     (await request(path, { method, headers, body: body ?? null })).status;
+  expect(await status('GET', {})).toBe(404);
   expect(await status('PUT', {}, 'a')).toBe(428);
-  expect(await status('PUT', { 'If-Match': '"5"' }, 'a')).toBe(412);
-  expect(await status('PUT', { 'If-Match': '"0"' }, 'thé')).toBe(200);
+  expect(await status('PUT', { 'If-Match': '*' }, 'a')).toBe(412);
+  expect(await status('PUT', { 'If-None-Match': '*' }, 'thé')).toBe(201);
   expect(await status('GET', { 'If-None-Match': 'W/"1"' })).toBe(304);
-  expect(await status('POST', { 'If-Match': '"0"' }, 'a')).toBe(400);
+  expect(await status('POST', { 'If-Match': '"0"' }, 'a')).toBe(412);
   expect(await status('POST', {}, Buffer.from([0xff]))).toBe(400);
   expect(await (await request(path)).json()).toEqual(['thé']);
+
+  const { headers } = await fetch(served.url + path, { method: 'HEAD' });
+  const date = headers.get('last-modified') ?? '';
+  expect(Math.abs(Date.parse(date) - Date.now())).toBeLessThan(60_000);
+  expect(await status('GET', { 'If-Modified-Since': date })).toBe(304);
+  expect(await status('DELETE', { 'If-Unmodified-Since': new Date(0).toUTCString() })).toBe(412);
+  expect(await status('DELETE', { 'If-Unmodified-Since': date })).toBe(204);
+  expect(await status('HEAD', {})).toBe(404);
 });
 
-test('concurrent requests are at work in the server at the same time, and each is applied once', async () => {
+test.each([
+  ['Content-Length: 5', 'Transfer-Encoding: chunked'],
+  ['Content-Length: 5', 'Content-Length: 4'],
+  ['Content-Length: 5', 'Transfer-Encoding : chunked'],
+])('the listener rejects the ambiguous framing of "%s" with "%s"', async (...fields) => {
+  const { hostname, port } = new URL(served.url);
+  const head = ['POST /resources/framing HTTP/1.1', 'Host: localhost', ...fields].join('\r\n');
+  const socket = connect(Number(port), hostname).end(`${head}\r\n\r\n0\r\n\r\n`);
+  expect(await text(socket)).toMatch(/^HTTP\/1.1 400 /);
+  expect((await request('/resources/framing')).status).toBe(404);
+});
+
+test('concurrent requests are handled at the same time, and each is applied once', async () => {
   const texts = Array.from({ length: 40 }, (_, index) => `text ${index}`);
   const all = Promise.all(
     texts.map((body) => request('/resources/many', { method: 'POST', body })),

@@ -1,4 +1,4 @@
-/** Paths and texts come from strangers, and the server finds them again after a crash. */
+/** Any text is a valid path or body, and survives a crash. */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { crash, restart } from '../../../harness/conformance/moves.ts';
@@ -8,13 +8,13 @@ import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { http } from '../../../impl/http/http.ts';
 import type { Response } from '../../../impl/http/message.ts';
-import { server } from '../../../models/http/mapping.ts';
 import { model } from '../../../models/http/model.ts';
+import { server } from '../../../models/http/scope.ts';
 import { get, post } from '../../../models/http/workload.ts';
 
 const protocol = http({ clients: ['alice'], server, workMax: 2 });
 
-/** One event after another, each with all that comes of it. */
+/** The responses, when each event is followed by settling. */
 function answersTo(...events: readonly Event[]): readonly (Response | undefined)[] {
   const end = events.reduce(
     (world, event) => settle(applyAll(world, [event]).world).world,

@@ -1,4 +1,4 @@
-/** The object that judges callers: it must refuse lost updates and requests that happen twice, and nothing else. */
+/** The sequential object of HTTP must reject lost updates and duplicated requests, and nothing else. */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { toHistory } from '../../../harness/conformance/replay/operations.ts';
@@ -6,12 +6,14 @@ import type { Operation } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import type { Request, Response } from '../../../impl/http/message.ts';
 import { model } from '../../../models/http/model.ts';
-import { resources } from '../../../models/http/workload.ts';
+import { resourcesOf } from '../../../models/http/resources.ts';
 import { brokenByChance } from '../../generated-history.ts';
+
+const resources = resourcesOf({ hasLifecycle: false });
 
 type Seen = readonly [request: Request, output?: Response];
 
-/** One after another, each by a process of its own; without an output, nobody knows what became of it. */
+/** Sequential operations of different processes. One without an output has an unknown outcome. */
 function verdictOf(...seen: readonly Seen[]): string {
   const history = seen.map(([input, output], index): Operation => {
     const begun = { process: `p${index}`, input, invoke: 2 * index };
@@ -28,33 +30,33 @@ const read = (version: number, ...body: readonly string[]): Seen => [
   { status: 200, etag: `"${version}"`, body },
 ];
 
-test('a POST without an answer was done once, or not at all', () => {
+test('a POST without a response takes effect at most once', () => {
   expect(verdictOf([post], read(0))).toBe('ok');
   expect(verdictOf([post], read(1, 'milk'))).toBe('ok');
   expect(verdictOf([post], read(2, 'milk', 'milk'))).toBe('violation');
 });
 
-test('of two changes with the same tag one is refused', () => {
+test('of two changes with the same ETag one is refused', () => {
   const first: Seen = [put('milk'), { status: 200, etag: '"1"' }];
   expect(verdictOf(first, [put('eggs'), { status: 412 }], read(1, 'milk'))).toBe('ok');
   expect(verdictOf(first, [put('eggs'), { status: 200, etag: '"2"' }])).toBe('violation');
 });
 
-test('nothing is refused that would have fitted', () => {
+test('a PUT whose precondition holds must not be refused', () => {
   expect(verdictOf([put('milk'), { status: 412 }])).toBe('violation');
 });
 
-/** A caller without an answer takes it that nothing was done. */
+/** A request without a response has no effect. */
 const onlyIfAnswered: Condition = {
-  name: 'done only where an answer came',
+  name: 'no effect without a response',
   judge({ world }) {
     const history = toHistory(world.history).filter(({ outcome }) => outcome === 'ok');
     const { verdict } = checkLinearizable(history, resources);
     if (verdict !== 'violation') return { verdict: 'ok' };
-    return { verdict, broken: 'done only where an answer came', words: '' };
+    return { verdict, broken: 'no effect without a response', words: '' };
   },
 };
 
-test('the next stronger condition fails in a generated history: no answer does not mean not done', () => {
-  expect(brokenByChance(model.replay, onlyIfAnswered)).toBe('done only where an answer came');
+test('the next stronger condition fails in a generated history: a request without a response can take effect', () => {
+  expect(brokenByChance(model.replay, onlyIfAnswered)).toBe('no effect without a response');
 });

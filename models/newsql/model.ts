@@ -11,6 +11,7 @@ import {
   restTicks,
   shardsOf,
 } from './layout.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariantsOf, isClient, stepProperties } from './properties.ts';
@@ -85,5 +86,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
+  lesson,
   equivalents: {},
 });

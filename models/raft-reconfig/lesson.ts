@@ -1,11 +1,11 @@
 /** The picture of membership changes: the logs, and the members that each server counts. */
 import type { Lesson, Widget, World } from 'lockstep/model';
 import type { Node } from '../../impl/raft/node-state.ts';
-import { listCell, nodesWith, rowOf } from '../lib/picture.ts';
+import { type Drawn, listCell, nodesWith, rowOf } from '../lib/picture.ts';
 import { logsOf } from '../raft/lesson.ts';
 
-function membersOf(world: World): Widget {
-  const rows = nodesWith<Node>(world, 'server').map((node) => {
+function membersOf(servers: readonly Drawn<Node>[]): Widget {
+  const rows = servers.map((node) => {
     const { voters, learners, outgoing } = node.state.server.configuration;
     const note = outgoing.length > 0 ? `joint with ${outgoing.join(' ')}` : '';
     return rowOf(node, note, [{ ...listCell(voters), group: voters.join() }, listCell(learners)]);
@@ -14,4 +14,9 @@ function membersOf(world: World): Widget {
   return { kind: 'table', title: 'The membership that each server uses', columns, rows };
 }
 
-export const lesson: Lesson = { picture: (world) => [logsOf(world), membersOf(world)] };
+function picture(world: World): readonly Widget[] {
+  const servers = nodesWith<Node>(world, 'server');
+  return [logsOf(servers), membersOf(servers)];
+}
+
+export const lesson: Lesson = { picture };

@@ -1,8 +1,8 @@
 /** The picture of Raft: the log of each server. */
-import type { Cell, Lesson, Widget, World } from 'lockstep/model';
+import type { Cell, Lesson, Widget } from 'lockstep/model';
 import type { Entry } from '../../impl/raft/command.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
-import { nodesWith, operationText, rowOf, toneOf } from '../lib/picture.ts';
+import { type Drawn, nodesWith, operationText, rowOf, toneOf } from '../lib/picture.ts';
 
 const roles = {
   Follower: 'follower',
@@ -18,8 +18,8 @@ function entryText({ command, configuration }: Entry): string {
 }
 
 /** A cell for each entry, and one for the snapshot that has replaced the entries before them. */
-export function logsOf(world: World): Widget {
-  const rows = nodesWith<Node>(world, 'server').map((node) => {
+export function logsOf(servers: readonly Drawn<Node>[]): Widget {
+  const rows = servers.map((node) => {
     const { role, currentTerm, snapshot, log, commitIndex } = node.state.server;
     const compacted: Cell = { text: 'snapshot', group: snapshot.term, tone: 'solid' };
     const entries = log.map((entry, offset) => ({
@@ -34,4 +34,4 @@ export function logsOf(world: World): Widget {
   return { kind: 'log', title: 'Logs (t1: term 1, solid: committed)', rows };
 }
 
-export const lesson: Lesson = { picture: (world) => [logsOf(world)] };
+export const lesson: Lesson = { picture: (world) => [logsOf(nodesWith<Node>(world, 'server'))] };

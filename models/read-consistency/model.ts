@@ -7,6 +7,7 @@ import { revisionOf } from '../../impl/read-consistency/store.ts';
 import { clocksMapping } from './clocks-mapping.ts';
 import { eachLevel } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
@@ -119,6 +120,7 @@ export const model = defineModel({
   soak,
   scenarios,
   mutants,
+  lesson,
   equivalents,
 });
 

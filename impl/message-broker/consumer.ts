@@ -1,9 +1,8 @@
 /**
- * A consumer works on one message at a time. It acknowledges when the work is done and durable, and not before. If it crashes
- * in between, the message comes again: work can be done twice, but no message is lost.
+ * A queue's consumer works on one message at a time, and acknowledges it when the work is durable. If it crashes in between,
+ * the message is delivered again: work can be done twice, but no message is lost.
  */
-
-import { send } from '../lib/effects.ts';
+import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   type BrokerEffect,
@@ -12,60 +11,48 @@ import {
   type Processed,
   type Receipt,
   type Setting,
-  ticks,
+  ticksOf,
 } from './message.ts';
 
 export interface Consumer {
   readonly setting: Setting;
   readonly self: NodeId;
   readonly queue: string;
-  /** The receipt of the last message that it took: it ignores a second copy of a delivery. */
+  /** The receipt of the last delivery that it accepted. It ignores duplicates and older deliveries. */
   readonly last: number;
   readonly work: Delivery | undefined;
 }
 
 type ConsumerStep = Step<Consumer, BrokerEffect> | undefined;
 
-function ask(state: Consumer): Step<Consumer, BrokerEffect> {
+/** Becomes idle and asks for a message, after the given effects. */
+function poll(state: Consumer, ...first: readonly BrokerEffect[]): Step<Consumer, BrokerEffect> {
   const { self: source, queue, setting } = state;
+  const request = send({ type: 'Receive', source, dest: setting.broker, queue });
   return {
     state: { ...state, work: undefined },
-    effects: [
-      send({ type: 'Receive', source, dest: setting.broker, queue }),
-      { kind: 'setTimer', timer: 'ask', ticks: ticks.ask },
-    ],
+    effects: [...first, request, setTimer('ask', ticksOf(setting).ask)],
   };
 }
 
-/** A consumer that has asked twice can get two messages. It leaves the second one to its timeout. */
+/** A consumer that has polled twice can get two messages. It leaves the second one to its visibility timeout. */
 function begin(state: Consumer, work: Delivery): ConsumerStep {
   if (state.work !== undefined || work.receipt <= state.last) return undefined;
   return {
     state: { ...state, work, last: work.receipt },
-    effects: [
-      { kind: 'cancelTimer', timer: 'ask' },
-      { kind: 'setTimer', timer: 'work', ticks: ticks.work },
-    ],
+    effects: [cancelTimer('ask'), setTimer('work', ticksOf(state.setting).work)],
   };
 }
 
-/** The record stands for the work. Its receipt says after a crash which deliveries are old.
+/** The record stands for the work. After a crash, its receipt tells which deliveries are old.
  *  @spec MessageBroker!Handle */
 export function handle(state: Consumer): ConsumerStep {
   const { work } = state;
   if (work === undefined) return undefined;
-  const next = ask(state);
-  return {
-    state: next.state,
-    effects: [
-      { kind: 'persist', record: { type: 'processed', ...work } },
-      tell(state, 'Acknowledge', work),
-      ...next.effects,
-    ],
-  };
+  return poll(state, persist({ type: 'processed', ...work }), report(state, 'Acknowledge', work));
 }
 
-function tell(
+function report(
   { self: source, setting }: Consumer,
   type: 'Acknowledge' | 'GiveBack' | 'Extend',
   { queue, number, receipt }: Receipt,
@@ -73,38 +60,39 @@ function tell(
   return send({ type, source, dest: setting.broker, held: { queue, number, receipt } });
 }
 
-/** From outside: the work cannot be done, or takes longer. */
-export interface Trouble {
+/** The application's input: the work has failed, or needs more time. */
+export interface WorkStatus {
   readonly type: 'fail' | 'take longer';
 }
 
-function admit(state: Consumer, { type }: Trouble): ConsumerStep {
-  const { work } = state;
+function onStatus(state: Consumer, { type }: WorkStatus): ConsumerStep {
+  const { work, setting } = state;
   if (work === undefined) return undefined;
-  const again = { kind: 'setTimer', timer: 'work', ticks: ticks.work } as const;
-  if (type === 'take longer') return { state, effects: [tell(state, 'Extend', work), again] };
-  const next = ask(state);
+  if (type === 'fail') return poll(state, cancelTimer('work'), report(state, 'GiveBack', work));
   return {
-    state: next.state,
-    effects: [
-      { kind: 'cancelTimer', timer: 'work' },
-      tell(state, 'GiveBack', work),
-      ...next.effects,
-    ],
+    state,
+    effects: [report(state, 'Extend', work), setTimer('work', ticksOf(setting).work)],
   };
 }
 
-export type ConsumerProgram = Program<Consumer, Message, Processed, never, Trouble, BrokerEffect>;
+export type ConsumerProgram = Program<
+  Consumer,
+  Message,
+  Processed,
+  never,
+  WorkStatus,
+  BrokerEffect
+>;
 
 export function consumerProgram(setting: Setting, queue: string): ConsumerProgram {
   return {
     start(self, records) {
       const last = records.at(-1)?.receipt ?? 0;
-      return ask({ setting, self, queue, last, work: undefined });
+      return poll({ setting, self, queue, last, work: undefined });
     },
     receive: (state, message) =>
       message.type === 'Deliver' ? begin(state, message.delivery) : undefined,
-    timeout: (state, timer) => (timer === 'work' ? handle(state) : ask(state)),
-    input: admit,
+    timeout: (state, timer) => (timer === 'work' ? handle(state) : poll(state)),
+    input: onStatus,
   };
 }

@@ -1,42 +1,51 @@
-/** A broker with durable queues, its producers and consumers, configured. */
-
+/** A broker with durable queues and partitioned topics, with its producers and consumers. */
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BrokerProgram, brokerProgram } from './broker.ts';
 import { type ConsumerProgram, consumerProgram } from './consumer.ts';
-import type { Setting } from './message.ts';
+import { type MemberProgram, memberProgram } from './member.ts';
+import { defaultTopicOptions, type Setting, type TopicOptions } from './message.ts';
 import { type ProducerProgram, producerProgram } from './producer.ts';
 import { messageBrokerShapes } from './shapes.ts';
 
-export type MessageBrokerProgram = BrokerProgram | ProducerProgram | ConsumerProgram;
+export type MessageBrokerProgram =
+  | BrokerProgram
+  | ProducerProgram
+  | ConsumerProgram
+  | MemberProgram;
 
-/** The broker itself need not know its producers and consumers. */
-export interface Parties extends Setting {
+/** The broker itself need not know its producers, consumers and group members. */
+export interface Parties extends Omit<Setting, keyof TopicOptions>, Partial<TopicOptions> {
   readonly producers: readonly NodeId[];
   /** Each with the queue that it serves. */
   readonly consumers: ReadonlyMap<NodeId, string>;
-  /** How many requests a producer numbers with one record; default: a million. */
+  /** Each with its consumer group, which must be in `subscriptions`. */
+  readonly members?: ReadonlyMap<NodeId, string>;
+  /** How many request numbers a producer reserves with one record. Default: a million. */
   readonly numbersAtOnce?: number;
 }
 
-/** Throws RangeError where the limits make no sense. */
+/** Throws RangeError for an invalid option. */
 export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> {
-  const { producers, consumers, numbersAtOnce, ...setting } = parties;
-  const { receivesMax, quota, weights = new Map() } = setting;
-  if (
-    [receivesMax, quota, ...weights.values()].some((one) => !Number.isSafeInteger(one) || one < 1)
-  )
-    throw new RangeError('receivesMax, quota and weights must be whole numbers, and at least 1');
+  const { producers, consumers, members = new Map(), numbersAtOnce, ...given } = parties;
+  const setting = { ...defaultTopicOptions, ...given };
+  const { receivesMax, quota, partitions, backlogMax, fetchMax, ticks } = setting;
+  checkPositive({ receivesMax, quota, partitions, backlogMax, fetchMax, ...ticks });
+  for (const weight of setting.weights?.values() ?? []) checkPositive({ weight });
+  for (const group of members.values())
+    if (!setting.subscriptions.has(group))
+      throw new RangeError(`the consumer group ${group} has no subscription`);
   const programs = new Map<NodeId, MessageBrokerProgram>([
     [setting.broker, brokerProgram(setting)],
     ...producers.map((name) => [name, producerProgram(setting, numbersAtOnce)] as const),
     ...[...consumers].map(([name, queue]) => [name, consumerProgram(setting, queue)] as const),
+    ...[...members].map(([name, group]) => [name, memberProgram(setting, group)] as const),
   ]);
-  if (programs.size < 1 + producers.length + consumers.size)
+  if (programs.size < 1 + producers.length + consumers.size + members.size)
     throw new RangeError('two nodes have one name');
-  return inPieces(
-    validated(protocolOf('message-broker', programs, producers), messageBrokerShapes(parties)),
-  );
+  const shapes = messageBrokerShapes(setting, producers, [...consumers.keys()]);
+  return inPieces(validated(protocolOf('message-broker', programs, producers), shapes));
 }

@@ -1,29 +1,38 @@
 /**
- * What producers, consumers and the broker say to each other. Queues, tenants, groups and bodies are any text. A message has
- * a number in its queue, which it keeps for ever; each time that it is received it has a new receipt.
+ * The messages, records and options of the broker. A queue hands out single messages, each delivery with a new receipt. A
+ * topic is a partitioned log, which consumer groups read by offset. All names and bodies are any text.
  */
-
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
-/** What a producer sends. Messages of one tenant and group are processed in their order. */
-export interface Letter {
+/** What a producer sends to a queue. Messages of one tenant and message group are delivered in order. */
+export interface QueueMessage {
   readonly queue: string;
-  /** Tenants take turns, and each has a quota of its own. */
+  /** Tenants take turns, and each has its own quota. */
   readonly tenant: string;
   readonly group: string;
   readonly body: string;
 }
 
-export type Operation = Letter & { readonly type: 'send' };
+/** What a producer appends to a topic. The key selects the partition. */
+export interface TopicMessage {
+  readonly topic: string;
+  readonly key: string;
+  readonly body: string;
+}
 
-export interface Place {
+export type Operation =
+  | (QueueMessage & { readonly type: 'send' })
+  | (TopicMessage & { readonly type: 'append' });
+
+/** A message keeps its number in its queue for ever. */
+export interface MessageId {
   readonly queue: string;
   readonly number: number;
 }
 
-/** A message in the hands of a consumer. */
-export interface Receipt extends Place {
+/** A receipt handle: one delivery of a message. */
+export interface Receipt extends MessageId {
   readonly receipt: number;
 }
 
@@ -31,46 +40,132 @@ export interface Delivery extends Receipt {
   readonly body: string;
 }
 
-export interface Setting {
+/** A place in a topic. Partitions and offsets count from 0. */
+export interface Position {
+  readonly partition: number;
+  readonly offset: number;
+}
+
+export interface Ticks {
+  /** The visibility timeout. A consumer that needs longer must extend it in time. */
+  readonly visibility: number;
+  /** How long a queue's consumer works on a message, and how often it polls while it is idle. */
+  readonly work: number;
+  readonly ask: number;
+  /** The producer's retry interval. */
+  readonly retry: number;
+  /** How often a group member contacts the broker, and after how much silence it is removed from its group. */
+  readonly heartbeat: number;
+  readonly session: number;
+}
+
+const defaultTicks: Ticks = {
+  visibility: 30,
+  work: 5,
+  ask: 10,
+  retry: 20,
+  heartbeat: 10,
+  session: 45,
+};
+
+export interface TopicOptions {
+  /** The topic of each consumer group. Only these topics exist. */
+  readonly subscriptions: ReadonlyMap<string, string>;
+  /** The number of partitions of each topic. */
+  readonly partitions: number;
+  /** How many messages a partition retains for its slowest group before producers must wait. */
+  readonly backlogMax: number;
+  /** How many messages of a partition one fetch returns. */
+  readonly fetchMax: number;
+}
+
+export const defaultTopicOptions: TopicOptions = {
+  subscriptions: new Map(),
+  partitions: 3,
+  backlogMax: 1_000,
+  fetchMax: 8,
+};
+
+export interface Setting extends TopicOptions {
   readonly broker: NodeId;
-  /** So often a message is received before it goes to the dead letters. */
+  /** The number of deliveries after which a message goes to the dead-letter queue. */
   readonly receivesMax: number;
-  /** So many messages a tenant may have in a queue, dead letters included. */
+  /** How many messages a tenant may have in a queue, dead letters included. */
   readonly quota: number;
-  /** The turns of a tenant in a round; default: 1. */
+  /** The turns of a tenant in a round. Default: 1. */
   readonly weights?: ReadonlyMap<string, number>;
+  /** The durations that differ from their defaults. */
+  readonly ticks?: Partial<Ticks>;
+}
+
+export function ticksOf({ ticks }: Setting): Ticks {
+  return { ...defaultTicks, ...ticks };
 }
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
 export type Message =
-  /** Repeated until it is confirmed. While the tenant has no room, there is no answer. */
-  | Of<'Send', { request: number; letter: Letter }>
+  /** Retried until they are confirmed. The broker does not reply while the tenant or the partition is full. */
+  | Of<'Send', { request: number; letter: QueueMessage }>
+  | Of<'Append', TopicMessage & { request: number }>
   | Of<'Sent', { request: number }>
+  | Of<'Appended', Position & { request: number }>
   /** Repeated until there is a message. */
   | Of<'Receive', { queue: string }>
   | Of<'Deliver', { delivery: Delivery }>
-  /** These have no answer: if one is lost, the message is received once more. */
-  | Of<'Acknowledge' | 'GiveBack' | 'Extend', { held: Receipt }>;
+  /** `GiveBack` is a negative acknowledgement. These have no reply: if one is lost, the message is delivered again. */
+  | Of<'Acknowledge', { held: Receipt }>
+  | Of<'GiveBack', { held: Receipt }>
+  | Of<'Extend', { held: Receipt }>
+  /** The member holds no partitions. `generation` is the last one that it accepted, or 0. */
+  | Of<'Join', { group: string; generation: number }>
+  | Of<'Assign', { generation: number; positions: readonly Position[] }>
+  /** A heartbeat, an offset commit and a read in one: everything before these positions is processed. */
+  | Of<'Fetch', { group: string; generation: number; positions: readonly Position[] }>
+  | Of<'Batch', Position & { bodies: readonly string[] }>
+  /** This generation has ended, or is about to. */
+  | Of<'Rejoin', { generation: number }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 
-/** What the broker writes down, one for each step. */
-export type BrokerRecord =
-  | {
-      readonly type: 'sent';
-      readonly letter: Letter;
-      readonly producer: NodeId;
-      readonly request: number;
-    }
-  | ({ readonly type: 'received' | 'acknowledged' } & Receipt)
-  /** Back to the queue; to the dead letters; and from there back to the queue. */
-  | ({ readonly type: 'returned' | 'put aside' | 'redriven' } & Place);
+interface Request {
+  readonly producer: NodeId;
+  readonly request: number;
+}
 
-/** The work of a consumer: what it did for this message. */
+export type QueueRecord =
+  | ({ readonly type: 'sent'; readonly letter: QueueMessage } & Request)
+  | ({ readonly type: 'received' | 'acknowledged' } & Receipt)
+  /** Visible again; moved to the dead-letter queue; moved back from there. */
+  | ({ readonly type: 'returned' | 'put aside' | 'redriven' } & MessageId);
+
+export type AppendRecord = Request &
+  Position & { readonly type: 'appended'; readonly topic: string; readonly body: string };
+
+export type GroupRecord = { readonly group: string } & (
+  | { readonly type: 'joined' | 'expired'; readonly member: NodeId }
+  /** A new generation begins. `owners` has the member for each partition. */
+  | { readonly type: 'rebalanced'; readonly owners: readonly NodeId[] }
+  | ({ readonly type: 'committed'; readonly member: NodeId } & Position)
+);
+
+/** The broker writes one record for each action. */
+export type BrokerRecord = QueueRecord | AppendRecord | GroupRecord;
+
+/** Stands for the work that a queue's consumer did for a delivery. */
 export type Processed = Delivery & { readonly type: 'processed' };
 
-export type BrokerEffect = Effect<Message, BrokerRecord | Processed | BlockTaken, null>;
+/** Stands for the work that a group member did for a message. */
+export type Consumed = Position & {
+  readonly type: 'consumed';
+  readonly generation: number;
+  readonly body: string;
+};
 
-/** In ticks. A consumer that needs longer than `visibility` has to extend it in time. */
-export const ticks = { visibility: 30, work: 5, ask: 10, retry: 20 } as const;
+export type MemberRecord = Consumed | { readonly type: 'accepted'; readonly generation: number };
+
+export type BrokerEffect = Effect<
+  Message,
+  BrokerRecord | Processed | MemberRecord | BlockTaken,
+  null
+>;

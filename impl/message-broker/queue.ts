@@ -1,87 +1,138 @@
-/** A queue: its messages, which of them is next, and what each record of the broker changes. */
+/** A queue: its messages, and an index that finds the next one without a scan of the backlog. */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
-import type { BrokerRecord, Letter, Setting } from './message.ts';
+import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
+import type { QueueMessage, QueueRecord, Setting } from './message.ts';
 import { hasTurn, type Turns, takeTurn } from './turns.ts';
 
-export interface Stored extends Letter {
+export interface Stored extends QueueMessage {
   readonly number: number;
+  /** Visible, in flight, or in the dead-letter queue. */
   readonly place: 'waiting' | 'taken' | 'dead';
-  /** How often it was received since it was sent, or sent back from the dead letters. */
+  /** The number of deliveries since it was sent or redriven. */
   readonly receives: number;
-  /** The newest receipt; 0: no consumer has received it. */
+  /** The newest receipt, or 0 before the first delivery. */
   readonly receipt: number;
 }
 
-export interface Queue {
+/** The part of a queue that a snapshot stores. */
+export interface QueueData {
   /** The number of the last message, and the last receipt. */
   readonly last: number;
   readonly receipts: number;
-  /** Until they are acknowledged, in the order of their numbers. */
+  /** The unacknowledged messages, by number. */
   readonly messages: ReadonlyMap<number, Stored>;
   readonly turns: Turns;
 }
 
-export const emptyQueue: Queue = { last: 0, receipts: 0, messages: new Map(), turns: new Map() };
-
-/** The oldest message of a tenant that has a turn; if no tenant has one, the oldest message of all. */
-export function nextOf({ messages, turns }: Queue, setting: Setting): Stored | undefined {
-  const open = withoutBusyGroups([...messages.values()]);
-  return open.find(({ tenant }) => hasTurn(turns, tenant, setting)) ?? open[0];
+interface MessageGroup {
+  /** Whether one of its messages is in flight. */
+  readonly isBusy: boolean;
+  readonly waiting: ReadonlySet<number>;
 }
 
-/** All that wait, unless one of their group is being worked on. The oldest of a tenant is also the first of its group. */
-function withoutBusyGroups(messages: readonly Stored[]): readonly Stored[] {
-  const busy = new Set(messages.filter(({ place }) => place === 'taken').map(groupOf));
-  return messages.filter((message) => message.place === 'waiting' && !busy.has(groupOf(message)));
+/** The index of one tenant's messages. Message groups belong to their tenant, so equal names do not block each other. */
+interface Tenant {
+  readonly size: number;
+  readonly groups: ReadonlyMap<string, MessageGroup>;
+  /** The first waiting message of each group that is not busy. */
+  readonly deliverable: ReadonlySet<number>;
 }
 
-/** A group belongs to its tenant. If two tenants use the same name, neither waits for the other. */
-function groupOf({ tenant, group }: Letter): string {
-  return JSON.stringify([tenant, group]);
+export interface Queue extends QueueData {
+  /** Only the tenants that have messages. */
+  readonly tenants: ReadonlyMap<string, Tenant>;
 }
 
-export function hasRoom({ messages }: Queue, { tenant }: Letter, { quota }: Setting): boolean {
-  return [...messages.values()].filter((message) => message.tenant === tenant).length < quota;
+export const emptyQueue: Queue = {
+  last: 0,
+  receipts: 0,
+  messages: new Map(),
+  turns: new Map(),
+  tenants: new Map(),
+};
+const emptyTenant: Tenant = { size: 0, groups: new Map(), deliverable: new Set() };
+const emptyGroup: MessageGroup = { isBusy: false, waiting: new Set() };
+
+/** The oldest deliverable message of a tenant that has a turn. If no tenant has one, the oldest deliverable message. */
+export function nextOf({ messages, turns, tenants }: Queue, setting: Setting): Stored | undefined {
+  const heads = [...tenants.values()]
+    .flatMap(({ deliverable: [first] }) => (first && messages.get(first)) || [])
+    .sort((one, other) => one.number - other.number);
+  return heads.find(({ tenant }) => hasTurn(turns, tenant, setting)) ?? heads[0];
 }
 
-/** What a record changes, when it is written and when it is read again after a crash. */
-export function change(queue: Queue, record: BrokerRecord, setting: Setting): Queue {
+export function hasRoom({ tenants }: Queue, { tenant }: QueueMessage, { quota }: Setting): boolean {
+  return (tenants.get(tenant)?.size ?? 0) < quota;
+}
+
+/** Applies a record, when it is written and again at a restart. */
+export function queueAfter(queue: Queue, record: QueueRecord, setting: Setting): Queue {
   if (record.type === 'sent') {
     const number = queue.last + 1;
-    const message = {
-      ...record.letter,
-      number,
-      place: 'waiting',
-      receives: 0,
-      receipt: 0,
-    } as const;
-    return withMessage({ ...queue, last: number }, message);
+    const message: Stored = { ...record.letter, number, place: 'waiting', receives: 0, receipt: 0 };
+    return added({ ...queue, last: number }, message);
   }
   const message = queue.messages.get(record.number);
   if (message === undefined) return queue;
+  const others = removed(queue, message);
   switch (record.type) {
     case 'received': {
       const { receipt } = record;
       const turns = takeTurn(queue.turns, message.tenant, setting);
-      const taken = {
-        ...message,
-        place: 'taken',
-        receives: message.receives + 1,
-        receipt,
-      } as const;
-      return withMessage({ ...queue, receipts: receipt, turns }, taken);
+      const taken: Stored = { ...message, place: 'taken', receives: message.receives + 1, receipt };
+      return added({ ...others, receipts: receipt, turns }, taken);
     }
     case 'acknowledged':
-      return { ...queue, messages: without(queue.messages, record.number) };
+      return others;
     case 'returned':
-      return withMessage(queue, { ...message, place: 'waiting' });
+      return added(others, { ...message, place: 'waiting' });
     case 'put aside':
-      return withMessage(queue, { ...message, place: 'dead' });
+      return added(others, { ...message, place: 'dead' });
     case 'redriven':
-      return withMessage(queue, { ...message, place: 'waiting', receives: 0 });
+      return added(others, { ...message, place: 'waiting', receives: 0 });
   }
 }
 
-function withMessage(queue: Queue, message: Stored): Queue {
-  return { ...queue, messages: withEntry(queue.messages, message.number, message) };
+/** Rebuilds the index of a queue from a snapshot. */
+export function indexed(data: QueueData): Queue {
+  return [...data.messages.values()].reduce(added, { ...emptyQueue, ...data, messages: new Map() });
+}
+
+function added(queue: Queue, message: Stored): Queue {
+  const { number, place } = message;
+  const tenants = reindexed(queue, message, 1, ({ isBusy, waiting }) => ({
+    isBusy: isBusy || place === 'taken',
+    waiting: place === 'waiting' ? withElement(waiting, number) : waiting,
+  }));
+  return { ...queue, messages: withEntry(queue.messages, number, message), tenants };
+}
+
+function removed(queue: Queue, message: Stored): Queue {
+  const { number, place } = message;
+  const tenants = reindexed(queue, message, -1, ({ isBusy, waiting }) => ({
+    isBusy: isBusy && place !== 'taken',
+    waiting: withoutElement(waiting, number),
+  }));
+  return { ...queue, messages: without(queue.messages, number), tenants };
+}
+
+/** The index after a change to the group of a message. Empty groups and tenants are dropped. */
+function reindexed(
+  { tenants }: Queue,
+  { tenant: name, group }: Stored,
+  growth: number,
+  change: (group: MessageGroup) => MessageGroup,
+): Queue['tenants'] {
+  const tenant = tenants.get(name) ?? emptyTenant;
+  const size = tenant.size + growth;
+  if (size === 0) return without(tenants, name);
+  const before = tenant.groups.get(group) ?? emptyGroup;
+  const after = change(before);
+  const [oldHead] = before.waiting;
+  const [head] = after.waiting;
+  const others = oldHead ? withoutElement(tenant.deliverable, oldHead) : tenant.deliverable;
+  const deliverable = head && !after.isBusy ? withElement(others, head) : others;
+  const groups =
+    head || after.isBusy ? withEntry(tenant.groups, group, after) : without(tenant.groups, group);
+  return withEntry(tenants, name, { size, groups, deliverable });
 }

@@ -1,54 +1,64 @@
-/** What the broker and its consumers have written down, read without their code: the mapping and the judge both need it. */
+/** The durable records of the broker and its consumers, read without their code. The mappings and the condition use them. */
 import type { NodeId, World } from 'lockstep/model';
 import type {
+  AppendRecord,
   BrokerRecord,
-  Letter,
+  Consumed,
   Processed,
-  Receipt,
+  QueueMessage,
+  QueueRecord,
 } from '../../impl/message-broker/message.ts';
+import { foldRecords } from '../lib/fold-records.ts';
 
-/** The name of the violated guarantee, and the explanation. */
-export type Wrong = readonly [broken: string, words: string] | undefined;
-
-/** A message, as the log tells of it. */
-export interface Told extends Letter {
+/** A message of a queue, according to the broker's records. */
+export interface Logged extends QueueMessage {
   readonly number: number;
   readonly producer: NodeId;
   readonly request: number;
   readonly place: 'waiting' | 'taken' | 'dead' | 'done';
   readonly receives: number;
-  /** All that were given, the newest one last. */
+  /** The receipts of all its deliveries, the newest last. */
   readonly receipts: readonly number[];
 }
 
-export function logOf({ nodes }: World): readonly BrokerRecord[] {
-  return (nodes.get('broker')?.records ?? []) as readonly BrokerRecord[];
+export function recordsOf({ nodes }: World, node: NodeId): readonly { readonly type?: string }[] {
+  return (nodes.get(node)?.records ?? []) as readonly object[];
 }
 
-/** The work that was done, with its consumers. */
+export const logOf = (world: World) => recordsOf(world, 'broker') as readonly BrokerRecord[];
+
 export function processedIn(world: World): readonly Processed[] {
-  return [...world.nodes.values()]
-    .flatMap(({ records }) => records as readonly (Processed | { readonly type?: unknown })[])
+  return [...world.nodes.keys()]
+    .flatMap((node) => recordsOf(world, node))
     .filter((record): record is Processed => record.type === 'processed');
 }
 
-/** Two tenants may use the same name for a group. */
-export const groupOf = ({ tenant, group }: Letter): string => `${tenant} ${group}`;
-
-export const isSame = (one: Receipt, other: Receipt): boolean =>
-  one.queue === other.queue && one.number === other.number && one.receipt === other.receipt;
-
-/** The messages of all queues. */
-export function told(log: readonly BrokerRecord[]): readonly Told[] {
-  return log.reduce<readonly Told[]>(tellOn, []);
+export function consumedBy(world: World, member: NodeId): readonly Consumed[] {
+  return recordsOf(world, member).filter((one): one is Consumed => one.type === 'consumed');
 }
 
-export function tellOn(messages: readonly Told[], record: BrokerRecord): readonly Told[] {
+export function appendedIn(world: World): readonly AppendRecord[] {
+  return logOf(world).filter((record) => record.type === 'appended');
+}
+
+export const isOfQueue = (record: BrokerRecord): record is QueueRecord =>
+  record.type === 'sent' || 'queue' in record;
+
+const foldMessages = foldRecords<readonly Logged[], BrokerRecord>([], messagesAfter);
+
+/** The messages of all queues. */
+export const messagesIn = (world: World): readonly Logged[] => foldMessages(logOf(world));
+
+export function messagesAfter(
+  messages: readonly Logged[],
+  record: BrokerRecord,
+): readonly Logged[] {
+  if (!isOfQueue(record)) return messages;
   if (record.type === 'sent') {
     const { letter, producer, request } = record;
     const number = messages.filter(({ queue }) => queue === letter.queue).length + 1;
-    const nothing = { place: 'waiting', receives: 0, receipts: [] } as const;
-    return [...messages, { ...letter, number, producer, request, ...nothing }];
+    const fresh = { place: 'waiting', receives: 0, receipts: [] } as const;
+    return [...messages, { ...letter, number, producer, request, ...fresh }];
   }
   return messages.map((message) =>
     message.queue === record.queue && message.number === record.number
@@ -58,9 +68,9 @@ export function tellOn(messages: readonly Told[], record: BrokerRecord): readonl
 }
 
 function changeOf(
-  { receives, receipts }: Told,
-  record: Exclude<BrokerRecord, { readonly type: 'sent' }>,
-): Partial<Told> {
+  { receives, receipts }: Logged,
+  record: Exclude<QueueRecord, { readonly type: 'sent' }>,
+): Partial<Logged> {
   switch (record.type) {
     case 'received':
       return { place: 'taken', receives: receives + 1, receipts: [...receipts, record.receipt] };
@@ -73,4 +83,20 @@ function changeOf(
     case 'redriven':
       return { place: 'waiting', receives: 0 };
   }
+}
+
+type Placed = Pick<Logged, 'queue' | 'tenant' | 'group' | 'number' | 'place'>;
+
+/** Whether `other` must leave its message group before `message` can be delivered. */
+export function blocks(other: Placed, message: Placed): boolean {
+  if (other.queue !== message.queue || other.tenant !== message.tenant) return false;
+  if (other.group !== message.group) return false;
+  return other.place === 'taken' || (other.place === 'waiting' && other.number < message.number);
+}
+
+/** The plain definition of the messages that a consumer may get next. */
+export function deliverable<Message extends Placed>(messages: readonly Message[]): Message[] {
+  return messages.filter(
+    (message) => message.place === 'waiting' && !messages.some((other) => blocks(other, message)),
+  );
 }

@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/message-broker and specs/message-broker/MessageBroker.tla meet. Each durable record is one action.
- * The code has many queues; the specification looks at one, in which it counts the receipts of each message.
+ * The mapping to MessageBroker.tla. Each durable record is one action. The specification describes the first queue, and
+ * numbers the receipts of each message from 1.
  */
 import {
   type ActionOf,
@@ -11,15 +11,15 @@ import {
   type World,
 } from 'lockstep/model';
 import type {
-  BrokerRecord,
   Message,
   Processed,
+  QueueMessage,
+  QueueRecord,
   Receipt,
 } from '../../impl/message-broker/message.ts';
-import { groupOf, logOf, processedIn, type Told, told } from './log.ts';
-
-/** The queue that the specification looks at. */
-export const watched = 'jobs';
+import { type Logged, messagesIn, processedIn } from './log.ts';
+import type { Cluster } from './scopes.ts';
+import { clusterOf } from './settings.ts';
 
 const spec = defineSignature({
   module: 'MessageBroker',
@@ -38,65 +38,63 @@ type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const messages = watchedIn(world);
-    const work = processedIn(world).filter(({ queue }) => queue === watched);
+    const cluster = clusterOf(world);
+    const messages = firstQueue(world);
+    const work = processedIn(world).filter(({ queue }) => queue === cluster.queues[0]);
     return {
       messages: messages.map((message) => {
         const { producer, request, place, receives, receipts } = message;
-        const group = groupOf(message);
+        const group = groupOf(message, cluster);
         return { request: [producer, request], group, place, receives, receipt: receipts.length };
       }),
-      processed: new Set(work.map((one) => [one.number, countOf(messages, one)])),
+      processed: new Set(work.map((one) => [one.number, ordinalOf(messages, one)])),
     };
   },
-
-  actions: {
-    deliver: written,
-    timer: written,
-    input: written,
-    // Until it is stored, a message is nothing to the specification.
-    call: stutter,
-    // All that the broker knows is durable; and of a consumer nothing is known but its work.
-    crash: stutter,
-    restart: stutter,
-  },
+  // A crash changes no variable: all of them are durable.
+  actions: { deliver: written, timer: written, input: written, crash: stutter },
 });
 
-function watchedIn(world: World): readonly Told[] {
-  return told(logOf(world)).filter(({ queue }) => queue === watched);
+/** The specifications have fixed names for the tenants and message groups that a setting draws. */
+export const tenantOf = (tenant: string, { tenants }: Cluster): string =>
+  tenant === tenants[0] ? 'noisy' : 'quiet';
+
+function groupOf({ tenant, group }: QueueMessage, cluster: Cluster): string {
+  return `${tenantOf(tenant, cluster)} ${['g1', 'g2'][cluster.groups.indexOf(group)] ?? group}`;
 }
 
-/** The first receipt of a message is 1, whatever number the code has for it. */
-function countOf(messages: readonly Told[], { number, receipt }: Receipt): number {
-  const message = messages.find((one) => one.number === number);
-  return (message?.receipts.indexOf(receipt) ?? -1) + 1;
+function firstQueue(world: World): readonly Logged[] {
+  return messagesIn(world).filter(({ queue }) => queue === clusterOf(world).queues[0]);
+}
+
+function ordinalOf(messages: readonly Logged[], { number, receipt }: Receipt): number {
+  return (messages[number - 1]?.receipts.indexOf(receipt) ?? -1) + 1;
 }
 
 function written(context: MappingContext): MappedOf<typeof spec> {
   return context.effects.flatMap((effect): readonly Action[] => {
-    if (effect.kind !== 'persist' || effect.record === 'block of numbers') return [];
-    const record = effect.record as BrokerRecord | Processed;
+    if (effect.kind !== 'persist') return [];
+    const record = effect.record as QueueRecord | Processed;
     const { queue } = record.type === 'sent' ? record.letter : record;
-    return queue === watched ? [actionOf(record, context)] : [];
+    return queue === clusterOf(context.after).queues[0] ? [actionOf(record, context)] : [];
   });
 }
 
-function actionOf(record: BrokerRecord | Processed, { event, after }: MappingContext): Action {
+function actionOf(record: QueueRecord | Processed, { event, after }: MappingContext): Action {
   switch (record.type) {
     case 'sent':
-      return ['Send', [record.producer, record.request], groupOf(record.letter)];
+      return ['Send', [record.producer, record.request], groupOf(record.letter, clusterOf(after))];
     case 'received':
       return ['Receive', record.number];
     case 'processed':
-      return ['Handle', record.number, countOf(watchedIn(after), record)];
+      return ['Handle', record.number, ordinalOf(firstQueue(after), record)];
     case 'acknowledged':
-      return ['Acknowledge', record.number, countOf(watchedIn(after), record)];
+      return ['Acknowledge', record.number, ordinalOf(firstQueue(after), record)];
     case 'redriven':
       return ['Redrive', record.number];
     default: {
       const message = event.type === 'deliver' ? (event.message as Message) : undefined;
       if (message?.type !== 'GiveBack') return ['Expire', record.number];
-      return ['GiveBack', record.number, countOf(watchedIn(after), message.held)];
+      return ['GiveBack', record.number, ordinalOf(firstQueue(after), message.held)];
     }
   }
 }

@@ -1,15 +1,29 @@
-/** A message broker: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-
+/** The message broker: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
-import { atLeastOnce, settled } from './at-least-once.ts';
+import { atLeastOnce, settled } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { fairMapping } from './fair-mapping.ts';
+import { groupMapping } from './group-mapping.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedCrash, refinedGroups, refinedRedrive, replayed } from './scopes.ts';
+import {
+  billing,
+  fixed,
+  refined,
+  refinedCrash,
+  refinedGroups,
+  refinedRebalance,
+  refinedRedrive,
+  refinedZombie,
+  replayed,
+} from './scopes.ts';
+import { clusterOf, settings, survivesOf } from './settings.ts';
 import { soak } from './soak.ts';
-import { timed } from './timed.ts';
-import { anything, once } from './workload.ts';
+import { timedOf } from './timed.ts';
+import { anything, appendOnce, once } from './workload.ts';
 
 const refine = {
   options: { network: 'set' },
@@ -18,7 +32,9 @@ const refine = {
   worldsMax: 30_000,
 } as const;
 
-const onlyForward = 'Dave works alone, and does not go back to an older receipt';
+const onlyForward = 'the only consumer never returns to an older receipt';
+const onePartition = { ...fixed, partitions: 1 };
+const twoMembers = groupMapping(() => onePartition, billing.slice(0, 2));
 
 export const model = defineModel({
   name: 'message-broker',
@@ -27,6 +43,7 @@ export const model = defineModel({
   sources: [
     'Hohpe and Woolf, Enterprise Integration Patterns, 2003: Point-to-Point Channel, Dead Letter Channel',
     'Amazon SQS Developer Guide: visibility timeout, dead-letter queues, FIFO queues',
+    'Kreps, Narkhede and Rao, Kafka: a Distributed Messaging System for Log Processing, NetDB 2011',
     'Yanacek, Avoiding insurmountable queue backlogs, Amazon Builders Library',
     'Shreedhar and Varghese, Efficient Fair Queueing using Deficit Round Robin, SIGCOMM 1995',
   ],
@@ -39,13 +56,24 @@ export const model = defineModel({
       file: 'MCMessageBrokerDebugDeadUndone.cfg',
       expect: { violation: 'DebugDeadUndone', states: 7 },
     },
-    { file: 'MCFairBroker.cfg', expect: ok(3_612, 12_381, 21) },
-    { file: 'MCFairBrokerLiveness.cfg', expect: ok(728, 1_738, 18) },
+    { file: 'MCFairBroker.cfg', expect: ok(3612, 21_293, 21) },
+    { file: 'MCFairBrokerLiveness.cfg', expect: ok(728, 3294, 18) },
     { file: 'MCFairBrokerBrokenPriority.cfg', expect: { violation: 'NoStarvationProp' } },
     { file: 'MCFairBrokerDebugOneRound.cfg', expect: { violation: 'DebugOneRound', states: 12 } },
+    { file: 'MCConsumerGroup.cfg', expect: ok(13_717, 32_833, 27) },
+    { file: 'MCConsumerGroupLarge.cfg', expect: ok(25_288, 58_561, 29) },
+    { file: 'MCConsumerGroupLiveness.cfg', expect: ok(5228, 12_121, 23) },
+    { file: 'MCConsumerGroupDebugTwice.cfg', expect: { violation: 'DebugConsumedOnce' } },
   ],
   mapping,
-  timed,
+  mappings: [
+    { mapping: groupMapping(clusterOf), config: 'MCConsumerGroupReplay.cfg' },
+    { mapping: fairMapping, config: 'MCFairBrokerReplay.cfg' },
+  ],
+  invariants,
+  stepProperties,
+  timed: timedOf(fixed),
+  fairness: { retransmits: true },
   soak,
   replay: {
     config: 'MCMessageBrokerReplay.cfg',
@@ -54,7 +82,10 @@ export const model = defineModel({
     workload: anything(8),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 60,
+    clock: { share: 0.3 },
+    settings,
+    survives: survivesOf(fixed),
+    histories: 24,
     eventsMax: 150,
     settled,
   },
@@ -67,6 +98,20 @@ export const model = defineModel({
     symmetric: [['dave', 'erin']],
   },
   refineAlso: [
+    {
+      ...refine,
+      config: 'MCConsumerGroupRefine.cfg',
+      mapping: twoMembers,
+      protocol: refinedRebalance,
+      workload: appendOnce,
+    },
+    {
+      ...refine,
+      config: 'MCConsumerGroupRefineZombieLarge.cfg',
+      mapping: twoMembers,
+      protocol: refinedZombie,
+      workload: appendOnce,
+    },
     {
       ...refine,
       config: 'MCMessageBrokerRefineRedrive.cfg',
@@ -116,4 +161,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,120 +1,136 @@
-/** The soak of the broker: each tenant fills its quota, while some work fails, takes longer, or ends as a dead letter. */
+/** The soak: producers keep the queues or the partitions full, while some work fails, takes longer, or ends as a dead letter. */
 import { defineSoak, type Event, type SoakView } from 'lockstep/model';
-import type { Broker } from '../../impl/message-broker/broker.ts';
+import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Consumer } from '../../impl/message-broker/consumer.ts';
-import { type Operation, ticks } from '../../impl/message-broker/message.ts';
-import { messageBroker } from '../../impl/message-broker/message-broker.ts';
+import type { Operation } from '../../impl/message-broker/message.ts';
 import type { Stored } from '../../impl/message-broker/queue.ts';
-import { processedIn } from './log.ts';
+import { consumedBy, processedIn } from './log.ts';
+import { type Cluster, membersOf, producers, protocolFor, subscriptionsOf } from './scopes.ts';
+import { drawCluster } from './settings.ts';
+import { timedOf } from './timed.ts';
 import { fail, redrive, takeLonger } from './workload.ts';
 
-interface Drawn {
-  readonly receivesMax: number;
-  readonly quota: number;
-  readonly weight: number;
-}
-
 /** For each message, how often the operator has made its work fail or take longer. */
-type Troubles = Map<string, number>;
+type Setbacks = Map<string, number>;
 
-const producers = ['alice', 'bob', 'carol'];
-const consumers = new Map([
-  ['dave', 'jobs'],
-  ['erin', 'jobs'],
-  ['frank', 'mail'],
-  ['grace', 'mail'],
-]);
-const operatorTicks = 4;
+const consumers = ['dave', 'erin', 'frank'];
+const operatorTicks = 2;
 const roundTrip = 2;
 /** Together longer than the visibility timeout. */
-const extensions = Math.ceil(ticks.visibility / operatorTicks) + 1;
+const extensionsOf = ({ ticks }: Cluster): number => ticks.visibility / operatorTicks + 1;
 
 function storedIn({ state }: SoakView): readonly Stored[] {
   const queues = state<Broker>('broker')?.queues.values() ?? [];
   return [...queues].flatMap(({ messages }) => [...messages.values()]);
 }
 
-/** Of each eight messages, one takes longer, and one fails until it is a dead letter. Dead letters are redriven. */
-function operator(view: SoakView<Drawn, Troubles>): readonly Event[] {
+/** Of every eight messages, one takes longer, and one fails until it is a dead letter. Dead letters are redriven. */
+function operator(view: SoakView<Cluster, Setbacks>): readonly Event[] {
   const { memory, setting, state } = view;
-  const troubles = [...consumers.keys()].flatMap((node) => {
+  const setbacks = consumers.flatMap((node) => {
     const { queue, number = 0 } = state<Consumer>(node)?.work ?? {};
     const key = `${number} ${queue}`;
     const count = memory.get(key) ?? 0;
-    const isSlow = number % 8 === 3 && count < extensions;
+    const isSlow = number % 8 === 3 && count < extensionsOf(setting);
     if (!isSlow && !(number % 8 === 7 && count < setting.receivesMax)) return [];
     memory.set(key, count + 1);
     return [isSlow ? takeLonger(node) : fail(node)];
   });
   const dead = storedIn(view).filter(({ place }) => place === 'dead');
-  return [...troubles, ...dead.map(({ number, queue }) => redrive(number, queue))];
+  return [...setbacks, ...dead.map(({ number, queue }) => redrive(number, queue))];
 }
 
 /** One consumer serves two rounds of turns, of which one is slow and one fails. Then the producer retries. */
-function roomTicks({ receivesMax, weight }: Drawn): number {
+function roomTicks(cluster: Cluster): number {
+  const { receivesMax, weight, ticks } = cluster;
   const attempts = 2 * (weight + producers.length - 1) + receivesMax;
-  return attempts * (ticks.work + roundTrip) + extensions * operatorTicks + ticks.ask + ticks.retry;
+  const slow = extensionsOf(cluster) * operatorTicks;
+  return attempts * (ticks.work + roundTrip) + slow + ticks.ask + ticks.retry;
 }
 
-export const soak = defineSoak<Drawn, Troubles>({
-  draw: (fc) =>
-    fc.record({
-      receivesMax: fc.constantFrom(1, 2, 3),
-      quota: fc.constantFrom(1, 2, 5),
-      weight: fc.constantFrom(1, 2),
-    }),
+/** A session expires, the other members learn of it with their next heartbeat, and they rejoin and fetch. */
+const rebalanceTicks = ({ ticks }: Cluster): number =>
+  ticks.session + ticks.heartbeat + 4 * roundTrip;
+
+const readersOf = (cluster: Cluster): number => consumers.length + membersOf(cluster).size;
+const idleRate = (cluster: Cluster): number =>
+  consumers.length / cluster.ticks.ask + membersOf(cluster).size / cluster.ticks.heartbeat;
+
+function isProcessed({ world, setting }: SoakView<Cluster>): boolean | string {
+  const done = new Set(processedIn(world).map(({ body }) => body));
+  for (const [member, group] of membersOf(setting))
+    for (const { body } of consumedBy(world, member)) done.add(`${group} ${body}`);
+  const lost = world.history.flatMap(({ operation, outcome }) => {
+    const message = operation as Operation;
+    if (outcome?.type !== 'ok') return [];
+    if (message.type === 'send') return [message.body];
+    return [...subscriptionsOf(setting)].flatMap(([group, topic]) =>
+      topic === message.topic ? [`${group} ${message.body}`] : [],
+    );
+  });
+  return lost.find((work) => !done.has(work)) ?? true;
+}
+
+const application = 'the record stands for the work of the application, and is its data';
+
+export const soak = defineSoak<Cluster, Setbacks>({
+  draw: (fc) => drawCluster(fc, 'both'),
   memory: () => new Map(),
-  cluster: ({ weight, ...limits }) =>
-    messageBroker({
-      ...limits,
-      broker: 'broker',
-      producers,
-      consumers,
-      weights: new Map([['alice', weight]]),
-    }),
-  load: ({ client, random, sequence }): Operation => ({
-    type: 'send',
-    queue: random.chance(0.7) ? 'jobs' : 'mail',
-    tenant: client,
-    group: random.pick(['g', 'g1', 'g10']),
-    body: `m${sequence}`,
-  }),
+  cluster: (cluster) => protocolFor(cluster, 1_000_000),
+  // Producers that compete for one quota or one partition are not served fairly, so each has its own.
+  load({ client, random, sequence, setting: { queues, topics, tenants, groups } }): Operation {
+    const body = `m${sequence}`;
+    if (client === 'bob') return { type: 'append', topic: random.pick(topics), key: body, body };
+    const queue = queues[random.chance(0.7) ? 0 : 1];
+    const tenant = tenants[client === 'carol' ? 1 : 0];
+    return { type: 'send', queue, tenant, group: random.pick([...groups, body]), body };
+  },
+  thinkTicks: [1, 5],
   operator,
   operatorTicks,
-  survives: [{ kind: 'node down', among: [...consumers.keys()] }, 'packet loss'],
+  timed: timedOf,
+  survives: [
+    { kind: 'node down', name: 'consumer down', among: ['dave', 'erin'] },
+    { kind: 'node down', name: 'member down', among: ['grace', 'heidi'] },
+    'packet loss',
+  ],
   recoversFrom: [{ kind: 'node down', name: 'broker down', among: ['broker'] }, 'network outage'],
-  runs: 5,
-  settleTicks: (drawn) => (drawn.quota + 1) * roomTicks(drawn),
+  runs: 6,
+  settleTicks: (cluster) => (cluster.quota + 1) * roomTicks(cluster),
   condition: { waived: 'it reads all records, which the soak compacts' },
   checks: [
     { name: 'the queues are empty', at: 'rest', holds: (view) => storedIn(view).length === 0 },
+    { name: 'every confirmed message is processed', at: 'rest', holds: isProcessed },
     {
-      name: 'every confirmed message is processed',
-      at: 'rest',
-      holds({ world }) {
-        const done = new Set(processedIn(world).map(({ body }) => body));
-        return world.history.every(
-          ({ operation, outcome }) =>
-            outcome?.type !== 'ok' || done.has((operation as Operation).body),
-        );
-      },
+      name: 'every consumer group becomes stable with all its members',
+      // A member may join just after a generation has begun without it.
+      withinTicks: (cluster) => 2 * rebalanceTicks(cluster),
+      holds: ({ state, setting }) =>
+        [...membersOf(setting)].every(([member, name]) => {
+          const group = state<Broker>('broker')?.groups.get(name);
+          return group?.ready === null && group.members.has(member);
+        }),
     },
   ],
   bounds: {
-    // A lost delivery or acknowledgement costs a visibility timeout.
-    recoveryTicks: (drawn) => ticks.visibility + roomTicks(drawn),
-    failoverTicks: (drawn) => 2 * ticks.visibility + ticks.retry + roomTicks(drawn),
+    // A lost delivery or acknowledgement costs a visibility timeout, and a lost member a rebalance.
+    recoveryTicks: (cluster) => rebalanceTicks(cluster) + roomTicks(cluster),
+    failoverTicks: (cluster) =>
+      2 * cluster.ticks.visibility + cluster.ticks.retry + roomTicks(cluster),
     starvationTicks: roomTicks,
     errorRate: 0,
-    // Five for a message, its share of the troubles, and the polls of a producer and the consumers while it waits.
-    messagesPerOperation: 5 + 4 + 2 * consumers.size,
-    messagesPerTickInOutage: consumers.size / ticks.work + producers.length / ticks.retry,
-    messagesPerTickAtRest: (1.1 * consumers.size) / ticks.ask,
+    errorRateWithFault: 0,
+    // Six for a message, its share of the setbacks, and two polls of each reader while it waits.
+    messagesPerOperation: (cluster) => 6 + 4 + 2 * readersOf(cluster),
+    messagesPerOperationWithFault: (cluster) => 2 * (6 + 4 + 2 * readersOf(cluster)),
+    // No message of this load has more than 200 bytes, except a batch.
+    bytesPerOperation: (cluster) => 200 * (6 + 4 + 2 * readersOf(cluster)),
+    bytesPerOperationWithFault: (cluster) => 400 * (6 + 4 + 2 * readersOf(cluster)),
+    messagesPerTickInOutage: (cluster) =>
+      1.5 * (idleRate(cluster) + producers.length / cluster.ticks.retry),
+    messagesPerTickAtRest: (cluster) => 1.2 * idleRate(cluster),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
-    diskGrowth: {
-      factor: 1.5,
-      except: { processed: 'the record stands for the work of the application, and is its data' },
-    },
+    diskGrowth: { factor: 1.5, except: { processed: application, consumed: application } },
   },
 });

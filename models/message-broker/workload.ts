@@ -1,67 +1,77 @@
-/** The workload of the broker. Every message has a body of its own, so that it can be told from others. */
-import { callsOf, type Event, freeClients, giveUpAfter, input, type World } from 'lockstep/model';
-import type { Redrive } from '../../impl/message-broker/broker.ts';
-import type { Consumer, Trouble } from '../../impl/message-broker/consumer.ts';
-import type { Letter, Operation } from '../../impl/message-broker/message.ts';
-import { logOf, told } from './log.ts';
-import { watched } from './mapping.ts';
-import { tenants } from './scopes.ts';
+/** The workloads of the broker. Every message has its own body. */
+import {
+  call,
+  callsOf,
+  type Event,
+  freeClients,
+  giveUpAfter,
+  input,
+  type World,
+} from 'lockstep/model';
+import type { Consumer } from '../../impl/message-broker/consumer.ts';
+import type { QueueMessage, TopicMessage } from '../../impl/message-broker/message.ts';
+import { messagesIn } from './log.ts';
+import { clusterOf } from './settings.ts';
 
-export const send = (node: string, body: string, letter: Partial<Letter> = {}): Event => ({
-  type: 'call',
-  node,
-  operation: {
-    type: 'send',
-    queue: watched,
-    tenant: tenants.get(node) ?? node,
-    group: 'g1',
-    ...letter,
-    body,
-  } satisfies Operation,
-});
+export function send(node: string, body: string, message: Partial<QueueMessage> = {}): Event {
+  const tenant = node === 'carol' ? 'quiet' : 'noisy';
+  return call(node, { type: 'send', queue: 'jobs', tenant, group: 'g1', ...message, body });
+}
 
-const trouble = (node: string, type: Trouble['type']): Event => input(node, { type });
-export const fail = (node: string) => trouble(node, 'fail');
-export const takeLonger = (node: string) => trouble(node, 'take longer');
+export function append(node: string, body: string, message: Partial<TopicMessage> = {}): Event {
+  return call(node, { type: 'append', topic: 'orders', key: 'g1', ...message, body });
+}
 
-export const redrive = (number: number, queue = watched): Event =>
-  input('broker', { type: 'redrive', queue, number } satisfies Redrive);
+export const fail = (node: string): Event => input(node, { type: 'fail' });
+export const takeLonger = (node: string): Event => input(node, { type: 'take longer' });
+export const redrive = (number: number, queue = 'jobs'): Event =>
+  input('broker', { type: 'redrive', queue, number });
 
-/** Producers that wait for nothing send to any group; work fails, or takes longer; and operators send back what is dead. */
+function callsFor(world: World, client: string): readonly Event[] {
+  const { uses, queues, topics, tenants, groups } = clusterOf(world);
+  const body = `${client} ${callsOf(world, client) + 1}`;
+  const base = { queue: queues[0], tenant: tenants[client === 'carol' ? 1 : 0], group: groups[0] };
+  const sends = [{}, { group: groups[1] }, { group: client }, { queue: queues[1] }].map((other) =>
+    send(client, body, { ...base, ...other }),
+  );
+  const appends = [{}, { key: groups[1] }, { key: client }, { topic: topics[1] }].map((other) =>
+    append(client, body, { topic: topics[0], key: groups[0], ...other }),
+  );
+  return [...(uses === 'topics' ? [] : sends), ...(uses === 'queues' ? [] : appends)];
+}
+
+/** Producers send and append, work fails or takes longer, and an operator redrives messages, dead or not. */
 export function anything(callsMax: number) {
   return (world: World): readonly Event[] => [
-    ...freeClients(world, callsMax).flatMap((client) => {
-      const body = `${client} ${callsOf(world, client) + 1}`;
-      const letters = [{}, { group: 'g2' }, { group: client }, { queue: 'mail' }];
-      return letters.map((letter) => send(client, body, letter));
-    }),
-    ...atWork(world).flatMap((node) => [fail(node), takeLonger(node)]),
-    ...dead(world).map(({ number, queue }) => redrive(number, queue)),
+    ...freeClients(world, callsMax).flatMap((client) => callsFor(world, client)),
+    ...working(world).flatMap((node) => [fail(node), takeLonger(node)]),
+    ...stored(world)
+      .filter(({ place }) => place === 'dead' || place === 'taken')
+      .map(({ number, queue }) => redrive(number, queue)),
     ...giveUpAfter(world, 40),
   ];
 }
 
-/** Each producer sends one message, to one of these groups; what is dead comes back as often as this. */
+/** Each producer sends one message to one of these groups. A dead letter is redriven at most `redrives` times. */
 export function once(groups: readonly string[], redrives = 0) {
   return (world: World): readonly Event[] => [
     ...freeClients(world, 1).flatMap((client) =>
       groups.map((group) => send(client, client, { group })),
     ),
-    ...atWork(world).map(fail),
-    ...dead(world)
-      .filter(({ receipts }) => receipts.length <= redrives)
+    ...working(world).map(fail),
+    ...stored(world)
+      .filter(({ place, receipts }) => place === 'dead' && receipts.length <= redrives)
       .map(({ number }) => redrive(number)),
   ];
 }
 
-function atWork({ nodes }: World): readonly string[] {
+export const appendOnce = (world: World): readonly Event[] =>
+  freeClients(world, 1).map((client) => append(client, client));
+
+function working({ nodes }: World): readonly string[] {
   return [...nodes].flatMap(([name, { state }]) =>
     (state as Partial<Consumer> | undefined)?.work === undefined ? [] : [name],
   );
 }
 
-/** Nobody can send them back while the broker is down. */
-function dead(world: World) {
-  if (world.nodes.get('broker')?.up !== true) return [];
-  return told(logOf(world)).filter(({ place }) => place === 'dead');
-}
+const stored = (world: World) => (world.nodes.get('broker')?.up ? messagesIn(world) : []);

@@ -87,7 +87,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'api-gateway':
       'A revoked opaque token is refused at once and a signed one within a bound, and a partial or mixed response says so.',
     'message-broker':
-      'Every confirmed message is processed at least once or dead-lettered, in order per group.',
+      'Every confirmed message is processed at least once or dead-lettered, in order per message group or partition.',
     'fault-isolation':
       'A poison tenant takes down only its own shuffle shard, a failed cell only its own tenants, and a migrating tenant stays linearizable.',
     'retry-budget':

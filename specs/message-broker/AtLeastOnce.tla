@@ -1,9 +1,9 @@
 ---------------------------- MODULE AtLeastOnce ----------------------------
 (***************************************************************************)
-(* What a broker promises to producers: a message that it has accepted     *)
-(* stays open until a consumer has processed it, or goes to the dead       *)
-(* letters, from where it can come back.  A slow consumer may process it   *)
-(* once more, even when it is done.                                        *)
+(* At-least-once delivery: an accepted message stays open until a consumer *)
+(* has processed it, or it goes to the dead-letter queue, from which it    *)
+(* can be redriven.  A slow consumer may process it again, even when it is *)
+(* done.                                                                   *)
 (***************************************************************************)
 CONSTANT Request
 
@@ -34,13 +34,13 @@ Finish(request) ==
     /\ done' = done \cup {request}
     /\ UNCHANGED processed
 
-PutAside(request) ==
+DeadLetter(request) ==
     /\ request \in open
     /\ open' = open \ {request}
     /\ dead' = dead \cup {request}
     /\ UNCHANGED <<done, processed>>
 
-SendBack(request) ==
+Redrive(request) ==
     /\ request \in dead
     /\ dead' = dead \ {request}
     /\ open' = open \cup {request}
@@ -51,8 +51,8 @@ Next ==
         \/ Send(request)
         \/ Handle(request)
         \/ Finish(request)
-        \/ PutAside(request)
-        \/ SendBack(request)
+        \/ DeadLetter(request)
+        \/ Redrive(request)
 
 Spec == Init /\ [][Next]_vars
 

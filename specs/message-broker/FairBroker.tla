@@ -17,11 +17,11 @@ EXTENDS Naturals
 
 CONSTANTS
     Tenant,
-    Quota,        \* so many messages of a tenant may wait
+    Quota,        \* the limit of a tenant's backlog
     Weight        \* Weight[t]: the turns of tenant t in a round
 
 VARIABLES
-    waiting,      \* waiting[t]: messages of t in the queue
+    waiting,      \* waiting[t]: the deliverable messages of t
     turns,        \* turns[t]: turns that t has taken in this round
     passed        \* passed[t]: turns of others while t waits for its next one
 
@@ -38,6 +38,8 @@ Init ==
     /\ passed = [t \in Tenant |-> 0]
 
 ----------------------------------------------------------------------------
+\* A message becomes deliverable: it is new, or visible again, or next in its
+\* message group.
 Send(t) ==
     /\ waiting[t] < Quota
     /\ waiting' = [waiting EXCEPT ![t] = @ + 1]
@@ -45,7 +47,7 @@ Send(t) ==
 
 HasTurn(t) == waiting[t] > 0 /\ turns[t] < Weight[t]
 
-\* If nobody has a turn left, this is the first one of a new round.
+\* If no waiting tenant has a turn left, a new round begins.
 TakeTurn(t) ==
     /\ waiting[t] > 0
     /\ HasTurn(t) \/ \A other \in Tenant : ~HasTurn(other)
@@ -58,11 +60,18 @@ TakeTurn(t) ==
                     THEN 0
                     ELSE passed[other] + 1]
 
-Next == \E t \in Tenant : Send(t) \/ TakeTurn(t)
+\* A late acknowledgement removes a message that was visible again.
+Withdraw(t) ==
+    /\ waiting[t] > 0
+    /\ waiting' = [waiting EXCEPT ![t] = @ - 1]
+    /\ passed' = [passed EXCEPT ![t] = IF waiting[t] = 1 THEN 0 ELSE @]
+    /\ UNCHANGED turns
+
+Next == \E t \in Tenant : Send(t) \/ TakeTurn(t) \/ Withdraw(t)
 
 Spec == Init /\ [][Next]_vars
 
-\* Consumers go on asking for messages, of whichever tenant.
+\* Consumers keep polling.
 FairSpec == Spec /\ WF_vars(\E t \in Tenant : TakeTurn(t))
 
 ----------------------------------------------------------------------------
@@ -78,7 +87,7 @@ Sum(tenants) ==
 QuotaTenantLatencyInv ==
     \A t \in Tenant : passed[t] <= 2 * Sum(Tenant \ {t})
 
-\* Nobody waits for ever.
+\* No tenant starves.
 NoStarvationProp == \A t \in Tenant : []<>(passed[t] = 0)
 
 \* The backlog of a tenant that stops sending drains, even if others go on.

@@ -76,7 +76,7 @@ AcknowledgeFirst(m, receipt) ==
     /\ messages' = [messages EXCEPT ![m].place = "done"]
     /\ UNCHANGED processed
 
-\* A slow consumer acknowledges what somebody else is working on.
+\* A slow consumer acknowledges a message that another consumer has.
 AcknowledgeAny(m, receipt) ==
     /\ messages[m].place # "done"
     /\ <<m, receipt>> \in processed

@@ -1,29 +1,27 @@
 --------------------------- MODULE MessageBroker ---------------------------
 (***************************************************************************)
-(* A queue between producers and consumers, as in Amazon SQS.  A consumer  *)
-(* that receives a message gets a receipt with it, and for a while no      *)
-(* other consumer gets the message (the visibility timeout).  The consumer *)
-(* does the work and acknowledges with its receipt.  Then the message is   *)
-(* gone.  If the timeout ends first, the message can be received again,    *)
-(* with a new receipt, and the old receipt is void.  After MaxReceive      *)
-(* attempts the message goes to the dead letters.  An operator can send it *)
-(* back from there (redrive).  Messages of one group are handed out one at *)
-(* a time, in their order.  Groups do not wait for each other.             *)
+(* A queue between producers and consumers, as in Amazon SQS.  Each        *)
+(* delivery has a new receipt, and hides the message from other consumers  *)
+(* for the visibility timeout.  The consumer does the work and             *)
+(* acknowledges with its receipt, which deletes the message.  If the       *)
+(* timeout expires first, the message is delivered again, and the old      *)
+(* receipt becomes invalid.  After MaxReceive attempts the message goes to *)
+(* the dead-letter queue, from which an operator can redrive it.  The      *)
+(* messages of one message group are delivered one at a time, in order.    *)
 (*                                                                         *)
-(* Consumers have no names here, only receipts.  A slow consumer is one    *)
-(* that takes its step late.  A consumer that crashed, or that never got   *)
-(* the message, takes none.                                                *)
+(* Consumers have no names here, only receipts.  A slow consumer takes its *)
+(* step late.  One that crashed, or never got the message, takes none.     *)
 (*                                                                         *)
-(* Not modelled: time (a timeout can end at any moment, so extending it    *)
-(* changes nothing); tenants, which are the subject of FairBroker.tla; and *)
-(* crashes of the broker, which writes down each step before it answers.   *)
+(* Not modelled: time (a timeout can expire at any moment, so extending it *)
+(* changes nothing); tenants (FairBroker.tla); topics (ConsumerGroup.tla); *)
+(* and crashes of the broker, whose steps are durable.                     *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
     Request,      \* of producers; a retry is the same request
     Group,
-    MaxReceive,   \* attempts before a message goes to the dead letters
+    MaxReceive,   \* attempts before a message becomes a dead letter
     MaxReceipt    \* a bound: no redrive of a message with so many receipts
 
 VARIABLES
@@ -36,7 +34,7 @@ Message ==
     [request  : Request,
      group    : Group,
      place    : {"waiting", "taken", "dead", "done"},
-     receives : Nat,    \* attempts since it was sent, or sent back
+     receives : Nat,    \* attempts since it was sent or redriven
      receipt  : Nat]    \* the newest receipt; 0: none
 
 Number == DOMAIN messages
@@ -105,22 +103,21 @@ Acknowledge(m, receipt) ==
 AfterFailure(m) ==
     IF messages[m].receives < MaxReceive THEN "waiting" ELSE "dead"
 
-\* The consumer says that it cannot do the work.  The work may be done all the
-\* same: the consumer crashed, got the message a second time and did it, and
-\* what it said before the crash arrives only then.
+\* A negative acknowledgement (nack).  The work may be done nevertheless: the
+\* nack is delayed, and the consumer restarts and processes a duplicate.
 GiveBack(m, receipt) ==
     /\ messages[m].place = "taken"
     /\ receipt = messages[m].receipt
     /\ messages' = [messages EXCEPT ![m].place = AfterFailure(m)]
     /\ UNCHANGED processed
 
-\* The timeout ends: the consumer is slow, or has crashed.
+\* The visibility timeout expires: the consumer is slow, or has crashed.
 Expire(m) ==
     /\ messages[m].place = "taken"
     /\ messages' = [messages EXCEPT ![m].place = AfterFailure(m)]
     /\ UNCHANGED processed
 
-\* An operator sends a dead letter back.  It keeps its place in its group.
+\* An operator redrives a dead letter.  It keeps its place in its group.
 Redrive(m) ==
     /\ messages[m].place = "dead"
     /\ messages[m].receipt < MaxReceipt
@@ -141,8 +138,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* Consumers ask for messages, and timeouts end.  No consumer has to finish its
-\* work.
+\* Consumers poll, and timeouts expire.  No consumer has to finish its work.
 Fairness ==
     /\ WF_vars(\E m \in Number : Receive(m))
     /\ WF_vars(\E m \in Number : Expire(m))
@@ -177,7 +173,7 @@ OrderPerGroupInv ==
 PoisonBoundedInv ==
     \A m \in Number : messages[m].receives <= MaxReceive
 
-\* A dead letter that is sent back is the old message, and not a copy of it.
+\* A redriven dead letter is the old message, not a copy.
 RedriveKeepsIdentityProp ==
     [][\A m \in Number :
         messages[m].place = "dead" /\ messages'[m].place # "dead"

@@ -1,0 +1,148 @@
+/** What the specifications leave out: the queue's index, retention, and which requests the broker must serve. */
+import { type NodeStep, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
+import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
+import type { Broker } from '../../impl/message-broker/broker-state.ts';
+import type { Consumer } from '../../impl/message-broker/consumer.ts';
+import type { Member } from '../../impl/message-broker/member.ts';
+import type { Message, MessageOf } from '../../impl/message-broker/message.ts';
+import { messageReaders, persistsFirst } from '../lib/step-io.ts';
+import { deliverable } from './log.ts';
+
+const { received, sent } = messageReaders<Message>();
+const isBroker = (_: Broker, node: string): boolean => node === 'broker';
+
+const messagesOf = ({ queues }: Broker, queue: string) => [
+  ...(queues.get(queue)?.messages.values() ?? []),
+];
+
+export const invariants = [
+  nodeInvariant<Broker>('the index of a queue has its messages, and no more', isBroker, (state) =>
+    [...state.queues].every(([name, { tenants }]) => {
+      const messages = messagesOf(state, name);
+      const indexed = [...tenants.values()];
+      const groups = messages
+        .filter(({ place }) => place !== 'dead')
+        .map(({ tenant, group }) => JSON.stringify([tenant, group]));
+      return (
+        tenants.size === new Set(messages.map(({ tenant }) => tenant)).size &&
+        indexed.reduce((sum, tenant) => sum + tenant.groups.size, 0) === new Set(groups).size &&
+        sameData(
+          new Set(indexed.flatMap((tenant) => [...tenant.deliverable])),
+          new Set(deliverable(messages).map(({ number }) => number)),
+        )
+      );
+    }),
+  ),
+  nodeInvariant<Broker>(
+    'a partition retains exactly what its slowest group has not committed, within its limit',
+    isBroker,
+    ({ topics, groups, setting }) =>
+      [...topics].every(([topic, partitions]) =>
+        [...partitions].every(([partition, { end, bodies }]) => {
+          const lags = [...setting.subscriptions]
+            .filter(([, subscribed]) => subscribed === topic)
+            .map(([group]) => end - (groups.get(group)?.committed.get(partition) ?? 0));
+          return bodies.size === Math.max(...lags) && bodies.size <= setting.backlogMax;
+        }),
+      ),
+  ),
+];
+
+/** A property of the steps in which a node receives a message of this type. */
+function on<Type extends Message['type'], State = Broker>(
+  type: Type,
+  name: string,
+  holds: (step: NodeStep<State>, message: MessageOf<Type>) => boolean,
+) {
+  return stepProperty<State>(
+    name,
+    (step) => received(step, type) !== undefined,
+    (step) => holds(step, received(step, type) as MessageOf<Type>),
+  );
+}
+
+function lastRequest({ requests }: Broker, producer: string): number {
+  const last = requests.get(producer) ?? 0;
+  return typeof last === 'number' ? last : last.number;
+}
+
+function isServed(step: NodeStep<Broker>, message: MessageOf<'Fetch'>): boolean {
+  const { source, group: name, generation, positions } = message;
+  const { groups, topics, setting } = step.before;
+  const group = groups.get(name);
+  const isCurrent = group?.generation === generation && group.members.has(source);
+  const isStable = isCurrent && group.ready === null;
+  const batches = positions.flatMap(({ partition, offset }) => {
+    const log = topics.get(setting.subscriptions.get(name) ?? '')?.get(partition);
+    if (!isStable || !log?.bodies.has(offset)) return [];
+    return [Math.min(setting.fetchMax, log.end - offset)];
+  });
+  const committed = step.after.groups.get(name)?.committed;
+  return (
+    sent(step, 'Rejoin').length === (isStable ? 0 : 1) &&
+    sameData(
+      sent(step, 'Batch').map(({ bodies }) => bodies.length),
+      batches,
+    ) &&
+    (!isCurrent || positions.every((one) => (committed?.get(one.partition) ?? 0) >= one.offset))
+  );
+}
+
+export const stepProperties = [
+  stepProperty<Broker>(
+    'the broker sends nothing before its record is durable',
+    ({ node, before, after }) => node === 'broker' && before !== after,
+    persistsFirst,
+  ),
+  on('Send', 'a send is refused only if its tenant is full', (step, message) => {
+    const { queue, tenant } = message.letter;
+    const backlog = messagesOf(step.before, queue).filter((one) => one.tenant === tenant);
+    const isNew = message.request > lastRequest(step.before, message.source);
+    return (
+      sent(step, 'Sent').length === 1 || (isNew && backlog.length >= step.before.setting.quota)
+    );
+  }),
+  on('Append', 'an append is refused only if its partition is full', (step, message) => {
+    const { topics, setting } = step.before;
+    const log = topics.get(message.topic)?.get(murmur3(message.key) % setting.partitions);
+    const last = lastRequest(step.before, message.source);
+    const isFull = message.request > last && (log?.bodies.size ?? 0) >= setting.backlogMax;
+    return sent(step, 'Appended').length === 1 || message.request < last || isFull;
+  }),
+  on('Receive', 'a poll gets the oldest deliverable message of a tenant', (step, { queue }) => {
+    const candidates = deliverable(messagesOf(step.before, queue));
+    const number = sent(step, 'Deliver')[0]?.delivery.number;
+    const { tenant } = candidates.find((one) => one.number === number) ?? candidates[0] ?? {};
+    return candidates.find((one) => one.tenant === tenant)?.number === number;
+  }),
+  on('Fetch', 'a current member commits and gets full batches, any other must rejoin', isServed),
+  on<'Deliver', Consumer>(
+    'Deliver',
+    'a consumer accepts exactly the new deliveries that find it idle',
+    ({ before, after, world, node }, { delivery }) => {
+      const done = (world.nodes.get(node)?.records ?? []) as readonly { receipt: number }[];
+      const isNew = [before.last, ...done.map(({ receipt }) => receipt)].every(
+        (receipt) => receipt < delivery.receipt,
+      );
+      const accepts = before.work === undefined && isNew;
+      return accepts
+        ? sameData([after.work, after.last], [delivery, delivery.receipt])
+        : after.work === before.work;
+    },
+  ),
+  stepProperty<Consumer>(
+    'a consumer reports each outcome of its work, and polls again at once',
+    ({ before, event }) => before.work !== undefined && event.type !== 'deliver',
+    (step) => {
+      const types = sent(step, 'Acknowledge', 'GiveBack', 'Extend', 'Receive').map((m) => m.type);
+      if (step.event.type !== 'input') return sameData(types, ['Acknowledge', 'Receive']);
+      const hasFailed = sameData(step.event.input, { type: 'fail' });
+      return sameData(types, hasFailed ? ['GiveBack', 'Receive'] : ['Extend']);
+    },
+  ),
+  stepProperty<Member>(
+    'a member tells the broker at once when its assignment or its position changes',
+    ({ before, after }) => before.offsets !== after.offsets,
+    (step) => sent(step, step.after.offsets === undefined ? 'Join' : 'Fetch').length === 1,
+  ),
+];

@@ -1,27 +1,29 @@
 /**
- * CUBIC, RFC 9438: after a loss the window comes back quickly to where the loss was, stays there for a while, and then goes
- * beyond it faster and faster. How fast depends on the time, and not on the round trip.
+ * CUBIC, RFC 9438. After a loss the window returns quickly to its size at that loss, stays near it for a while, and then probes
+ * beyond it at an increasing rate. Growth depends on the elapsed time, not on the RTT.
  */
 import type { Acked, Controller, Curve, Stage, Window } from './controller.ts';
 
-/** C and beta_cubic. */
-const [steepness, share] = [0.4, 0.7];
-/** alpha_cubic: with this growth and that share a sender gets as much as NewReno. */
-const renoGrowth = (3 * (1 - share)) / (1 + share);
+/** C: the scale of the curve. */
+const scale = 0.4;
+/** The multiplicative decrease. */
+const beta = 0.7;
+/** The additive increase that gives the same average window as Reno, for this `beta`. */
+const alpha = (3 * (1 - beta)) / (1 + beta);
 
 /** K of section 4.2, in seconds. */
-export function middleOf(peak: number, cwnd: number): number {
-  return Math.cbrt((peak - cwnd) / steepness);
+export function timeToPeak(peak: number, cwnd: number): number {
+  return Math.cbrt((peak - cwnd) / scale);
 }
 
 /** W_cubic of section 4.2. */
-export function windowAt(age: number, { middle }: Pick<Stage, 'middle'>, peak: number): number {
-  return steepness * (age - middle) ** 3 + peak;
+export function windowAt(age: number, { k }: Pick<Stage, 'k'>, peak: number): number {
+  return scale * (age - k) ** 3 + peak;
 }
 
-function begin({ peak: last, prior }: Curve, cwnd: number, at: number) {
+function beginStage({ peak: last, prior }: Curve, cwnd: number, at: number): Required<Curve> {
   const peak = Math.max(last, cwnd);
-  return { peak, prior, stage: { middle: middleOf(peak, cwnd), age: 0, at, reno: cwnd } };
+  return { peak, prior, stage: { k: timeToPeak(peak, cwnd), age: 0, at, reno: cwnd } };
 }
 
 function grow(window: Window, { count, now, trip }: Acked): Window {
@@ -29,24 +31,24 @@ function grow(window: Window, { count, now, trip }: Acked): Window {
   if (cwnd < ssthresh) return { ...window, cwnd: cwnd + 1 };
   const { peak, prior, stage } = curve.stage
     ? { ...curve, stage: curve.stage }
-    : begin(curve, cwnd, now);
-  // Acknowledgements that are further apart are those of a sender that had nothing to send.
+    : beginStage(curve, cwnd, now);
+  // A gap of more than an RTT between acknowledgements is idle time, which does not advance the curve (section 5.8).
   const age = stage.age + Math.min(now - stage.at, trip) / 1000;
-  const reno = stage.reno + ((stage.reno < prior ? renoGrowth : 1) * count) / cwnd;
+  const reno = stage.reno + ((stage.reno < prior ? alpha : 1) * count) / cwnd;
   const target = Math.min(1.5 * cwnd, Math.max(cwnd, windowAt(age + trip / 1000, stage, peak)));
-  const isBehind = windowAt(age, stage, peak) < reno;
+  const isRenoFriendly = windowAt(age, stage, peak) < reno;
   return {
     ...window,
-    cwnd: isBehind ? Math.max(cwnd, reno) : cwnd + (target - cwnd) / cwnd,
+    cwnd: isRenoFriendly ? Math.max(cwnd, reno) : cwnd + (target - cwnd) / cwnd,
     curve: { peak, prior, stage: { ...stage, age, at: now, reno } },
   };
 }
 
 function reduce({ cwnd, curve, ...window }: Window, flight: number, cwndMin = 2): Window {
-  const ssthresh = Math.max(flight * share, 2);
-  // Fast convergence: a window that did not come back to its peak leaves room for those that are smaller.
-  const peak = cwnd < (curve?.peak ?? 0) ? (cwnd * (1 + share)) / 2 : cwnd;
-  const reduced = Math.min(cwnd, Math.max(flight * share, cwndMin));
+  const ssthresh = Math.max(flight * beta, 2);
+  // Fast convergence (section 4.7): a flow that did not reach its last peak releases bandwidth for newer flows.
+  const peak = cwnd < (curve?.peak ?? 0) ? (cwnd * (1 + beta)) / 2 : cwnd;
+  const reduced = Math.min(cwnd, Math.max(flight * beta, cwndMin));
   return { ...window, cwnd: reduced, ssthresh, curve: { peak, prior: cwnd } };
 }
 

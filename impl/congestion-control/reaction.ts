@@ -2,7 +2,7 @@
  * What a sender makes of an acknowledgement, or of none: RFC 5681 and RFC 6582. The window is not inflated during recovery, as
  * it is there. Each duplicate counts as a packet that has left the network instead, which admits the same packets.
  */
-import { afterRoundTrip, afterTimeout } from '../tcp/retransmission-time.ts';
+import { afterRoundTrip, afterTimeout } from '../lib/retransmission-time.ts';
 import type { Ack } from './message.ts';
 import { type Flow, inflight, type Place, type Turn } from './sender.ts';
 

@@ -2,7 +2,7 @@
  * The sending half of a flow. A window says how many packets may be under way. The sender tells its controller of signs of
  * congestion, and only of the first in each window of packets.
  */
-import type { Limits, RetransmissionTime } from '../tcp/retransmission-time.ts';
+import type { Limits, RetransmissionTime } from '../lib/retransmission-time.ts';
 import type { Controller, Window } from './controller.ts';
 
 /** The fields are the variables of CongestionControl.tla. */

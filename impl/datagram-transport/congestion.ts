@@ -7,7 +7,7 @@ import {
   afterRoundTrip,
   afterTimeout,
   type RetransmissionTime,
-} from '../tcp/retransmission-time.ts';
+} from '../lib/retransmission-time.ts';
 import type { Settings } from './options.ts';
 
 export interface Congestion {

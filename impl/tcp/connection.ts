@@ -1,12 +1,13 @@
 /**
- * One end of a connection: RFC 9293's transmission control block. Its states are the RFC's own. The right edge of the window
- * stands in the place of SND.WND, SND.WL1 and SND.WL2: receivers here never take it back, so the furthest is the newest.
+ * One end of a connection: the transmission control block of RFC 9293. The right edge of the send window replaces SND.WND, SND.WL1
+ * and SND.WL2. These receivers never shrink their window, so the furthest edge is the newest.
  */
-
+import type { Window } from '../congestion-control/controller.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
+import type { RetransmissionTime } from '../lib/retransmission-time.ts';
 import type { Bytes, Effect, NodeId } from '../protocol.ts';
-import type { Limits, RetransmissionTime } from './retransmission-time.ts';
-import { after, distance, type Name, plus, type Segment } from './segment.ts';
+import type { ControllerName, Setting } from './options.ts';
+import { distance, plus, type Segment, type SocketId } from './segment.ts';
 
 export type State =
   | 'LISTEN'
@@ -19,70 +20,73 @@ export type State =
   | 'CLOSING'
   | 'LAST-ACK'
   | 'TIME-WAIT'
-  /** Nothing is sent or taken any more. What was received can still be read. */
+  /** Received bytes can still be read. */
   | 'CLOSED';
 
-export interface Connection extends Name {
+export interface Socket extends SocketId {
+  /** Overrides the host's option for this connection, as TCP_CONGESTION does in Linux. */
+  readonly congestionControl?: ControllerName | undefined;
+}
+
+export interface Connection extends Socket {
   readonly state: State;
-  /** It has waited for its peer, and waits again if the first one was a mistake. */
+  /** The connection began in LISTEN, and returns there if its handshake is reset. */
   readonly isPassive: boolean;
-  /** The peer has reset it, and the user has not been told. */
-  readonly isBroken: boolean;
+  /** The peer has reset the connection, and the user has not been notified. */
+  readonly wasReset: boolean;
 
-  /** SND.UNA: the oldest number that is not acknowledged. */
+  /** SND.UNA: the oldest unacknowledged sequence number. */
   readonly acked: number;
-  /** SND.NXT: the next number to send. */
+  /** SND.NXT: the first sequence number that was never sent. */
   readonly next: number;
-  /** The first number that the peer has no room for. */
+  /** The first sequence number beyond the peer's receive window. */
   readonly edge: number;
-  /** What the user has written, from `acked` on. */
+  /** The send buffer: the written bytes from `acked` on. */
   readonly queue: Bytes;
-  /** A FIN stands behind the queue. */
-  readonly isEnding: boolean;
+  /** A FIN follows the queue, and is not yet acknowledged. */
+  readonly isFinPending: boolean;
   readonly time: RetransmissionTime;
-  /** SND.NXT at the last timeout, until that is acknowledged. Any segment before it may have been lost too. */
+  /** SND.NXT at the last timeout or fast retransmit, until that is acknowledged (RFC 6582). */
   readonly recover?: number | undefined;
+  /** Absent during the handshake, and without a controller. */
+  readonly congestion?: Congestion | undefined;
 
-  /** RCV.NXT: the number that is due. */
+  /** RCV.NXT: the next sequence number in order. */
   readonly expected: number;
-  /** The number of the first byte that the user has not read. */
+  /** The sequence number of the first byte that the user has not read. */
   readonly unread: number;
+  /** The receive buffer: the bytes from `unread` to `expected`. */
   readonly buffer: Bytes;
-  /** Bytes behind a gap, by their numbers; the end is an empty text. */
-  readonly ahead: ReadonlyMap<number, Bytes>;
-  /** The peer's FIN is received, and all before it. */
+  /** Bytes after a gap, by sequence number. A FIN is an empty text. */
+  readonly outOfOrder: ReadonlyMap<number, Bytes>;
+  /** The peer's FIN and all bytes before it have arrived. */
   readonly hasEnded: boolean;
 }
 
-export interface Setting {
-  readonly hosts: readonly NodeId[];
-  /** A receiver has room for so many bytes. */
-  readonly bufferBytes: number;
-  /** MSS: a segment carries no more. */
-  readonly segmentBytes: number;
-  /** So much may be written and not acknowledged. */
-  readonly queueBytes: number;
-  readonly connectionsMax: number;
-  /** The initial sequence number of a host's first connection. Default: -2, so that it passes zero. */
-  readonly firstNumber?: number;
-  /** From one connection of a host to its next, first numbers grow by so much. */
-  readonly firstNumberStep: number;
-  /** One durable record is written for so many of them. */
-  readonly firstNumbersAtOnce: number;
-  readonly timeout: Limits;
-  /** 2 MSL: no segment lives half as long. */
-  readonly timeWait: number;
+export interface Congestion {
+  /** In segments of the MSS. */
+  readonly window: Window;
+  /** `recovery` follows a fast retransmit, and `timeout` a retransmission timeout. */
+  readonly phase: 'open' | 'recovery' | 'timeout';
+  /** Duplicate ACKs. Each shows that a segment has left the network, and so admits another. */
+  readonly duplicates: number;
+  /** The number of bytes before SND.NXT that a timeout declared lost, and that are not yet retransmitted. */
+  readonly lost: number;
+  /** Acknowledged bytes that do not yet make a full segment (RFC 3465). */
+  readonly ackedBytes: number;
+  /** The time of the last acknowledgement of new data. */
+  readonly lastAck: number | undefined;
 }
 
-/** Where a step takes place, and when. */
-export interface Place {
+/** The host on which a step takes place. */
+export interface Context {
   readonly self: NodeId;
   readonly setting: Setting;
-  /** Undefined until the host has been told the time. */
+  /** Undefined until the first `clock` input. */
   readonly now: number | undefined;
 }
 
-/** What a user is told: all that there is, and whether it was the last. */
+/** The result of a read: the whole receive buffer, and whether the stream ends with it. */
 export interface Received {
   readonly bytes: Bytes;
   readonly hasEnded: boolean;
@@ -90,63 +94,65 @@ export interface Received {
 
 export type TcpEffect = Effect<Segment, BlockTaken, Received | null>;
 
-/** What becomes of a connection by one event. */
-export interface Turn {
+/** The result of one event at a connection. */
+export interface Transition {
   readonly connection: Connection;
   readonly sends?: readonly Segment[];
-  /** The peer waits for an acknowledgement. */
-  readonly owes?: boolean;
-  /** It has sent its FIN, perhaps once more: TIME-WAIT begins anew. */
-  readonly ends?: boolean;
+  readonly needsAck?: boolean;
+  /** An acceptable FIN has arrived. A retransmitted one restarts TIME-WAIT. */
+  readonly hasFin?: boolean;
 }
 
-/** Until both hosts have said theirs. */
+/** The value of sequence numbers that the handshake has not yet set. */
 const noNumber = 0;
 
-/** Nothing is sent or received yet. */
-export function newConnection(
-  { peer, port }: Name,
-  state: State,
-  { timeout }: Setting,
-): Connection {
+export function newConnection(socket: Socket, state: State, setting: Setting): Connection {
   return {
-    peer,
-    port,
+    peer: socket.peer,
+    port: socket.port,
+    congestionControl: socket.congestionControl ?? setting.congestionControl,
     state,
     isPassive: state === 'LISTEN',
-    isBroken: false,
+    wasReset: false,
 
     acked: noNumber,
     next: noNumber,
     edge: noNumber,
     queue: '',
-    isEnding: false,
-    time: { timeout: timeout.least },
+    isFinPending: false,
+    time: { timeout: setting.timeout.least },
+
     expected: noNumber,
     unread: noNumber,
     buffer: '',
-    ahead: new Map(),
+    outOfOrder: new Map(),
     hasEnded: false,
   };
 }
 
-/** A SYN takes the first number. */
-export function withFirst(connection: Connection, first: number): Connection {
-  const next = after(first);
-  return { ...connection, acked: first, next, edge: next };
+/** The SYN takes the initial sequence number. */
+export function withIsn(connection: Connection, isn: number): Connection {
+  const next = plus(isn, 1);
+  return { ...connection, acked: isn, next, edge: next };
 }
 
-/** The first number that there is no room for. */
-export function edgeOfRoom({ unread }: Connection, { bufferBytes }: Setting): number {
+/** FlightSize: the bytes that are sent and not acknowledged. */
+export function flightOf({ acked, next }: Connection): number {
+  return distance(acked, next);
+}
+
+/** The first sequence number beyond this end's receive window. */
+export function receiveEdge({ unread }: Connection, { bufferBytes }: Setting): number {
   return plus(unread, bufferBytes);
 }
 
+/** A segment with the connection's current acknowledgement and window. */
 export function segment(
   connection: Connection,
-  { self: source, setting }: Place,
+  { self: source, setting }: Context,
   { type, seq, bytes = '' }: Pick<Segment, 'type' | 'seq'> & Partial<Pick<Segment, 'bytes'>>,
 ): Segment {
   const { peer: dest, port, expected: ack } = connection;
-  const window = distance(ack, edgeOfRoom(connection, setting));
+  const window = distance(ack, receiveEdge(connection, setting));
   return { type, source, dest, port, seq, ack, window, bytes };
 }

@@ -1,79 +1,84 @@
 /**
- * How a connection begins: each end says its first number, and hears it again before it believes its peer. So an old SYN
- * begins nothing. RFC 9293, sections 3.5 and 3.10.
+ * The three-way handshake (RFC 9293, sections 3.5 and 3.10). An end is established only when the peer has acknowledged its initial
+ * sequence number, so an old duplicate SYN cannot open a connection.
  */
-
+import { open } from './congestion.ts';
 import {
   type Connection,
+  type Context,
   newConnection,
-  type Place,
-  type Setting,
+  type Socket,
   segment,
-  type Turn,
-  withFirst,
+  type Transition,
+  withIsn,
 } from './connection.ts';
+import type { Setting } from './options.ts';
 import { receiveReset, refuse } from './reset.ts';
-import { afterHandshake } from './retransmission-time.ts';
-import { after, type Name, plus, type Segment } from './segment.ts';
+import { plus, type Segment } from './segment.ts';
 import { learn } from './sender.ts';
 
 /** @spec TcpConnection!Connect */
-export function connect(name: Name, first: number, place: Place): Turn {
-  const connection = withFirst(newConnection(name, 'SYN-SENT', place.setting), first);
-  return { connection, sends: [segment(connection, place, { type: 'Syn', seq: first })] };
+export function connect(socket: Socket, isn: number, context: Context): Transition {
+  const connection = withIsn(newConnection(socket, 'SYN-SENT', context.setting), isn);
+  return { connection, sends: [segment(connection, context, { type: 'Syn', seq: isn })] };
 }
 
 /**
- * A passive open. Its first number is chosen when a SYN is there.
+ * A passive open. The ISN is chosen when a SYN arrives.
  *
  * @spec TcpConnection!Listen
  */
-export function listen(name: Name, setting: Setting): Connection {
-  return newConnection(name, 'LISTEN', setting);
+export function listen(socket: Socket, setting: Setting): Connection {
+  return newConnection(socket, 'LISTEN', setting);
 }
 
 /**
- * The SYN may be an old one, so it is answered with a question. A connection that listens has its first number by now. One
- * that has sent a SYN itself has it, too: both ends may open at once.
+ * A SYN arrives in LISTEN, or in SYN-SENT for a simultaneous open. The connection has its ISN by now.
  *
  * @spec TcpConnection!ReceiveSyn
  */
-export function receiveSyn(connection: Connection, syn: Segment, place: Place): Turn {
-  const expected = after(syn.seq);
-  const heard: Connection = {
-    ...connection,
+export function receiveSyn(before: Connection, syn: Segment, context: Context): Transition {
+  const expected = plus(syn.seq, 1);
+  const connection: Connection = {
+    ...before,
     state: 'SYN-RECEIVED',
     expected,
     unread: expected,
-    edge: plus(connection.next, syn.window),
+    edge: plus(before.next, syn.window),
   };
-  const answer = segment(heard, place, { type: 'SynAck', seq: connection.acked });
-  return { connection: heard, sends: [answer] };
+  const synAck = segment(connection, context, { type: 'SynAck', seq: before.acked });
+  return { connection, sends: [synAck] };
 }
 
 /** @spec TcpConnection!ReceiveSynAck */
-export function receiveSynAck(connection: Connection, answer: Segment, place: Place): Turn {
-  const expected = after(answer.seq);
-  const time = afterHandshake(connection.time, place.setting.timeout);
-  const heard: Connection = {
-    ...connection,
-    state: 'ESTABLISHED',
-    expected,
-    unread: expected,
-    time,
-  };
-  return { ...learn(heard, answer, place), owes: true };
+function receiveSynAck(before: Connection, synAck: Segment, context: Context): Transition {
+  const expected = plus(synAck.seq, 1);
+  const connection = establish({ ...before, expected, unread: expected }, synAck, context);
+  return { connection, needsAck: true };
 }
 
-/** Something comes back for a SYN. If it speaks of another number, the peer is in a connection that is over. */
-export function receiveAnswer(
+/** The peer has acknowledged the SYN. If that timed out, data starts with three times the initial RTO (RFC 6298, section 5.7). */
+export function establish(before: Connection, arrived: Segment, context: Context): Connection {
+  const { least, most } = context.setting.timeout;
+  const wasSynLost = before.recover !== undefined;
+  return {
+    ...learn(before, arrived, context).connection,
+    state: 'ESTABLISHED',
+    time: { timeout: wasSynLost ? Math.min(most, 3 * least) : least },
+    congestion: before.congestionControl && open(wasSynLost, context),
+  };
+}
+
+/** A segment that acknowledges anything but the SYN belongs to an earlier connection. */
+export function arriveInSynSent(
   connection: Connection,
-  answer: Segment,
-  place: Place,
-): Turn | undefined {
-  if (answer.type === 'Syn') return receiveSyn(connection, answer, place);
-  const isOurs = answer.ack === connection.next;
-  if (answer.type === 'Reset') return isOurs ? receiveReset(connection, place.setting) : undefined;
-  if (!isOurs) return { connection, sends: [refuse(answer)] };
-  return answer.type === 'SynAck' ? receiveSynAck(connection, answer, place) : undefined;
+  arrived: Segment,
+  context: Context,
+): Transition | undefined {
+  if (arrived.type === 'Syn') return receiveSyn(connection, arrived, context);
+  const acksSyn = arrived.ack === connection.next;
+  if (arrived.type === 'Reset')
+    return acksSyn ? receiveReset(connection, context.setting) : undefined;
+  if (!acksSyn) return { connection, sends: [refuse(arrived)] };
+  return arrived.type === 'SynAck' ? receiveSynAck(connection, arrived, context) : undefined;
 }

@@ -1,87 +1,81 @@
 /**
- * A host with its connections, and all that follows when one of them has changed: the user is told, the peer is answered, what
- * the window admits is sent, and timers are set.
+ * A host with its connections, and the common end of every step: it completes the user's call, sends what the windows admit,
+ * acknowledges, and sets the timers.
  */
-
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, complete, send as sendMessage, setTimer } from '../lib/effects.ts';
 import type { Step } from '../protocol.ts';
-import type { Connection, Place, TcpEffect, Turn } from './connection.ts';
+import type { Connection, Context, TcpEffect, Transition } from './connection.ts';
 import { acknowledge } from './receiver.ts';
-import type { Name } from './segment.ts';
-import { isWaiting, send } from './sender.ts';
-import { answer, type Operation } from './user.ts';
+import type { SocketId } from './segment.ts';
+import { needsTimer, send } from './sender.ts';
+import { type Operation, resultOf } from './user.ts';
 
 export interface Host {
-  readonly place: Place;
+  readonly context: Context;
   /** By port and peer. */
   readonly connections: ReadonlyMap<string, Connection>;
-  /** So many first numbers are used. */
-  readonly count: number;
-  /** What the user waits for. */
-  readonly asked: Operation | undefined;
+  /** The number of initial sequence numbers that are used up. */
+  readonly isnCount: number;
+  readonly openCall: Operation | undefined;
 }
 
 export type HostStep = Step<Host, TcpEffect>;
 
-export function keyOf({ peer, port }: Name): string {
+export function keyOf({ peer, port }: SocketId): string {
   return `${port} ${peer}`;
 }
 
-/** `before`: the connection for which timers run; absent if there was none, or if its timer has just fired. */
-export function follow(state: Host, turn: Turn, before?: Connection): HostStep {
-  const { place, asked } = state;
-  const isAsked = asked !== undefined && keyOf(asked) === keyOf(turn.connection);
-  const [outcome, heard] = (isAsked && answer(asked, turn.connection)) || [
-    undefined,
-    turn.connection,
-  ];
-  const { connection, sends = [] } = send(heard, place);
-  const hasRoom = heard.unread !== turn.connection.unread && !heard.hasEnded;
-  // Every segment acknowledges, so one of its own is needed only where nothing else is sent.
-  const owes = (turn.owes || hasRoom) && sends.length === 0;
+/** `before` is the connection whose timers are running. It is absent if there was none, or if its timer has just expired. */
+export function finishStep(state: Host, transition: Transition, before?: Connection): HostStep {
+  const { context, openCall } = state;
+  const changed = transition.connection;
+  const isCalled = openCall !== undefined && keyOf(openCall) === keyOf(changed);
+  const [outcome, served] = (isCalled && resultOf(openCall, changed)) || [undefined, changed];
+  const { connection, sends = [] } = send(served, context);
+  const needsWindowUpdate = served.unread !== changed.unread && !served.hasEnded;
+  // Every segment carries an acknowledgement, so a pure ACK is needed only if no data follows.
+  const needsAck = (transition.needsAck || needsWindowUpdate) && sends.length === 0;
   const segments = [
-    ...(turn.sends ?? []),
-    ...(owes ? [acknowledge(connection, place)] : []),
+    ...(transition.sends ?? []),
+    ...(needsAck ? [acknowledge(connection, context)] : []),
     ...sends,
   ];
   return {
-    state: { ...keep(state, connection), asked: outcome === undefined ? asked : undefined },
+    state: { ...stored(state, connection), openCall: outcome === undefined ? openCall : undefined },
     effects: [
       ...(outcome === undefined ? [] : [complete(outcome)]),
       ...segments.map(sendMessage),
-      ...timers(place, connection, { before, ends: turn.ends }),
+      ...timers(context, { ...transition, connection }, before),
     ],
   };
 }
 
-/** A connection that is closed is kept for what its user has not read, or not been told. */
-function keep(state: Host, connection: Connection): Host {
-  const { unread, expected, isBroken } = connection;
-  const isOver = connection.state === 'CLOSED' && !isBroken && unread === expected;
+/** A closed connection stays only for unread data, or for a reset that the user has not seen. */
+function stored(state: Host, connection: Connection): Host {
+  const { unread, expected, wasReset } = connection;
+  const isOver = connection.state === 'CLOSED' && !wasReset && unread === expected;
   const key = keyOf(connection);
   const { connections: all } = state;
   return { ...state, connections: isOver ? without(all, key) : withEntry(all, key, connection) };
 }
 
-/** RFC 6298, section 5; and each copy of the peer's FIN begins TIME-WAIT anew. */
+/** `again` is the retransmission timer (RFC 6298, section 5), and `wait` the TIME-WAIT timer. */
 export function timers(
-  { setting }: Place,
-  after: Connection,
-  {
-    before,
-    ends,
-  }: { readonly before?: Connection | undefined; readonly ends?: boolean | undefined },
+  { setting }: Context,
+  { connection: after, hasFin }: Transition,
+  before: Connection | undefined,
 ): readonly TcpEffect[] {
-  const [again, wait] = [`again ${keyOf(after)}`, `wait ${keyOf(after)}`];
+  const [retransmission, timeWait] = [`again ${keyOf(after)}`, `wait ${keyOf(after)}`];
   const effects: TcpEffect[] = [];
-  const wasWaiting = before !== undefined && isWaiting(before);
-  if (!isWaiting(after)) {
-    if (wasWaiting) effects.push(cancelTimer(again));
-  } else if (!wasWaiting || before.acked !== after.acked)
-    effects.push(setTimer(again, after.time.timeout));
+  const wasRunning = before !== undefined && needsTimer(before);
+  if (!needsTimer(after)) {
+    if (wasRunning) effects.push(cancelTimer(retransmission));
+  } else if (!wasRunning || before.acked !== after.acked)
+    effects.push(setTimer(retransmission, after.time.timeout));
   if (after.state !== 'TIME-WAIT') {
-    if (before?.state === 'TIME-WAIT') effects.push(cancelTimer(wait));
-  } else if (before?.state !== 'TIME-WAIT' || ends) effects.push(setTimer(wait, setting.timeWait));
+    if (before?.state === 'TIME-WAIT') effects.push(cancelTimer(timeWait));
+  } else if (before?.state !== 'TIME-WAIT' || hasFin)
+    effects.push(setTimer(timeWait, setting.timeWait));
   return effects;
 }

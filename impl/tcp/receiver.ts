@@ -1,71 +1,71 @@
-/** The receiving half of a connection: it puts bytes in order, and takes no more than there is room for. */
+/** The receiving half of a connection: reassembly of the byte stream, within the receive window. */
 import {
   type Connection,
-  edgeOfRoom,
-  type Place,
+  type Context,
   type Received,
-  type Setting,
+  receiveEdge,
   type State,
   segment,
 } from './connection.ts';
-import { after, distance, endOf, plus, type Segment } from './segment.ts';
+import type { Setting } from './options.ts';
+import { distance, endOf, plus, type Segment } from './segment.ts';
 
-/** It has a number that may be due. Segments of earlier connections mostly have not. */
+/** Whether the segment overlaps or touches the receive window. Those of earlier connections rarely do. */
 export function isAcceptable(connection: Connection, arrived: Segment, setting: Setting): boolean {
   return (
     distance(connection.expected, endOf(arrived)) >= 0 &&
-    distance(arrived.seq, edgeOfRoom(connection, setting)) >= 0
+    distance(arrived.seq, receiveEdge(connection, setting)) >= 0
   );
 }
 
-const afterEnd: { readonly [S in State]?: State } = {
+const afterFin: { readonly [S in State]?: State } = {
   ESTABLISHED: 'CLOSE-WAIT',
   'FIN-WAIT-1': 'CLOSING',
   'FIN-WAIT-2': 'TIME-WAIT',
 };
 
 /**
- * There is an entry for each byte behind a gap. So segments that overlap need no care, and memory is bounded by the window.
+ * Each out-of-order byte has its own entry, so overlapping segments need no care, and the window bounds the memory.
  *
  * @spec TcpStream!Receive
  * @spec TcpConnection!Receive
  */
 export function receive(connection: Connection, arrived: Segment, setting: Setting): Connection {
   if (connection.hasEnded) return connection;
-  const ahead = new Map(connection.ahead);
+  const outOfOrder = new Map(connection.outOfOrder);
+  const edge = receiveEdge(connection, setting);
   let number = arrived.seq;
   for (const item of arrived.type === 'Fin' ? [''] : arrived.bytes.split('')) {
-    const isDue = distance(connection.expected, number) >= 0;
-    if (isDue && distance(number, edgeOfRoom(connection, setting)) > 0) ahead.set(number, item);
-    number = after(number);
+    const isNew = distance(connection.expected, number) >= 0;
+    if (isNew && distance(number, edge) > 0) outOfOrder.set(number, item);
+    number = plus(number, 1);
   }
   let { expected, buffer } = connection;
   let hasEnded = false;
   for (;;) {
-    const byte = ahead.get(expected);
+    const byte = outOfOrder.get(expected);
     if (byte === undefined) break;
-    ahead.delete(expected);
+    outOfOrder.delete(expected);
     buffer += byte;
     hasEnded = byte === '';
-    expected = after(expected);
+    expected = plus(expected, 1);
   }
-  const state = (hasEnded ? afterEnd[connection.state] : undefined) ?? connection.state;
-  return { ...connection, state, expected, buffer, hasEnded, ahead };
+  const state = (hasEnded ? afterFin[connection.state] : undefined) ?? connection.state;
+  return { ...connection, state, expected, buffer, hasEnded, outOfOrder };
 }
 
 /**
- * Where the peer has probed a closed window, its next number is one that it has no room for. The edge is one that it takes.
+ * After a zero-window probe, SND.NXT is beyond the peer's window. The ACK then carries the edge, which the peer accepts.
  *
  * @spec TcpStream!Acknowledge
  */
-export function acknowledge(connection: Connection, place: Place): Segment {
+export function acknowledge(connection: Connection, context: Context): Segment {
   const { next, edge } = connection;
-  const seq = plus(next, Math.min(0, distance(next, edge)));
-  return segment(connection, place, { type: 'Ack', seq });
+  return segment(connection, context, { type: 'Ack', seq: distance(next, edge) < 0 ? edge : next });
 }
 
 /**
- * The user takes all that there is; undefined: he has to wait.
+ * Takes the whole receive buffer. Undefined if the user has to wait.
  *
  * @spec TcpStream!Read
  */

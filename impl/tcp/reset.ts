@@ -1,16 +1,16 @@
-/** How a connection ends when it is not closed: RFC 9293, section 3.5.2. */
+/** Resets (RFC 9293, sections 3.5.2 and 3.5.3), and the end of TIME-WAIT. */
 import {
   type Connection,
+  type Context,
   newConnection,
-  type Place,
-  type Setting,
   segment,
-  type Turn,
+  type Transition,
 } from './connection.ts';
+import type { Setting } from './options.ts';
 import { endOf, type Segment } from './segment.ts';
 
 /**
- * The segment belongs to no connection here. Its sender believes the answer, since it has the number that he expects.
+ * The reset for a segment that belongs to no connection. It has the sequence number that the segment's sender expects.
  *
  * @spec TcpConnection!Refuse
  */
@@ -28,29 +28,28 @@ export function refuse(stray: Segment): Segment {
 }
 
 /**
- * What is under way in either direction is lost, and so is what the user has not read. He is told when he next asks. A
- * connection that has listened, and is not established, listens again.
+ * Discards both buffers. The user's open or next call reports the reset. A passive open that is not established listens again.
  *
  * @spec TcpConnection!ReceiveReset
  */
-export function receiveReset({ state, isPassive, ...name }: Connection, setting: Setting): Turn {
-  if (state === 'SYN-RECEIVED' && isPassive)
-    return { connection: newConnection(name, 'LISTEN', setting) };
-  return { connection: { ...newConnection(name, 'CLOSED', setting), isBroken: true } };
+export function receiveReset(connection: Connection, setting: Setting): Transition {
+  if (connection.state === 'SYN-RECEIVED' && connection.isPassive)
+    return { connection: newConnection(connection, 'LISTEN', setting) };
+  return { connection: { ...newConnection(connection, 'CLOSED', setting), wasReset: true } };
 }
 
 /**
- * The user gives the connection up, and his peer is told.
+ * The segments that notify the peer of an abort.
  *
  * @spec TcpConnection!Abort
  */
-export function abort(connection: Connection, place: Place): readonly Segment[] {
+export function abort(connection: Connection, context: Context): readonly Segment[] {
   if (connection.state === 'LISTEN' || connection.state === 'CLOSED') return [];
-  return [segment(connection, place, { type: 'Reset', seq: connection.next })];
+  return [segment(connection, context, { type: 'Reset', seq: connection.next })];
 }
 
 /**
- * Nothing of the connection is under way any more, so its port can be used again.
+ * All segments of the connection have expired, so its port can be used again.
  *
  * @spec TcpConnection!EndTimeWait
  */

@@ -1,47 +1,44 @@
 /**
- * What travels between two hosts: a segment with the fields of its header (RFC 9293, section 3.1). Its flags are its type, so
- * a SYN and a FIN each travel alone. Sequence numbers have 32 bits and go round in a circle. They are written with a sign.
+ * Segments (RFC 9293, section 3.1) and sequence number arithmetic. The flags of a segment are its type, so a SYN or FIN never
+ * carries data. Sequence numbers are signed 32-bit integers that wrap around, and only their differences are compared.
  */
 import type { Bytes, Envelope, NodeId } from '../protocol.ts';
 
 export interface Segment extends Envelope {
   readonly type: 'Syn' | 'SynAck' | 'Ack' | 'Data' | 'Fin' | 'Reset';
-  /** Of both ends. Peer and port name a connection. */
+  /** The port of both ends. */
   readonly port: number;
-  /** The number of its first byte. */
+  /** The sequence number of the first byte. */
   readonly seq: number;
-  /** The number that its sender expects next. */
+  /** The next sequence number that the segment's sender expects. */
   readonly ack: number;
-  /** From `ack` on, its sender has room for so many bytes. */
+  /** The receive window: the number of bytes from `ack` on that the segment's sender can buffer. */
   readonly window: number;
   readonly bytes: Bytes;
 }
 
-/** The other end of a connection, and the port that both use for it. */
-export interface Name {
+/** Identifies a connection of a host. */
+export interface SocketId {
   readonly peer: NodeId;
   readonly port: number;
 }
 
-/** How many numbers the segment takes: SYN and FIN are counted like a byte. */
+/** SEG.LEN: a SYN or FIN takes one sequence number. */
 export function lengthOf({ type, bytes }: Segment): number {
   return bytes.length + (type === 'Syn' || type === 'SynAck' || type === 'Fin' ? 1 : 0);
 }
 
-/** The number behind its last byte. */
+/** The sequence number that follows the segment. */
 export function endOf(segment: Segment): number {
   return plus(segment.seq, lengthOf(segment));
 }
 
-export function after(number: number): number {
-  return (number + 1) | 0;
-}
-
+/** Addition modulo 2^32. */
 export function plus(number: number, length: number): number {
   return (number + length) | 0;
 }
 
-/** How far it is from one number to the other; less than 0: back. */
+/** `to - from` modulo 2^32. It is negative if `to` comes before `from`. */
 export function distance(from: number, to: number): number {
   return (to - from) | 0;
 }

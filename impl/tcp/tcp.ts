@@ -1,29 +1,31 @@
 /**
- * TCP: hosts that connect with each other. A crash ends all connections of a host, and its peers learn of it when they next
- * send something. The host remembers how many first numbers it has used, so no later connection begins with one of these.
+ * TCP hosts. A crash ends all connections of a host, and its peers get a reset when they next send. Only the count of initial
+ * sequence numbers is durable, so that no later connection starts with an old one.
  */
-
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
+import { andThen } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { GiveUp, Program, Protocol } from '../protocol.ts';
 import { arrive } from './arrival.ts';
-import { call, giveUp, takeFirst } from './calls.ts';
-import { newConnection, type Setting, type TcpEffect, withFirst } from './connection.ts';
-import { follow, type Host, type HostStep, keyOf } from './host.ts';
+import { call, giveUp, takeIsn } from './calls.ts';
+import { newConnection, type TcpEffect, withIsn } from './connection.ts';
+import { receiveSyn } from './handshake.ts';
+import { finishStep, type Host, type HostStep, keyOf } from './host.ts';
+import { checkSetting, type Setting } from './options.ts';
 import { endTimeWait } from './reset.ts';
 import type { Segment } from './segment.ts';
-import { resend } from './sender.ts';
+import { expire } from './sender.ts';
 import { tcpShapes } from './shapes.ts';
 import type { Operation } from './user.ts';
 
-/** The clock of the host, in milliseconds. Nobody's safety rests on it. */
+/** The host's time in ticks, for RTT samples and congestion control. Safety does not depend on it. */
 export interface Clock {
   readonly type: 'clock';
   readonly now: number;
 }
 
-/** The compacted form of so many records of blocks. */
+/** The compacted form of `count` records that each reserve a block of ISNs. */
 interface Blocks {
   readonly type: 'blocks';
   readonly count: number;
@@ -36,14 +38,16 @@ const blocksIn = (records: readonly HostRecord[]): number =>
 
 export type HostProgram = Program<Host, Segment, HostRecord, Operation, Clock | GiveUp, TcpEffect>;
 
+/** Throws RangeError if an option is out of range. */
 export function tcp(setting: Setting): Protocol<HostProgram> {
+  checkSetting(setting);
   const program: HostProgram = {
     start: (self, records) => ({
       state: {
-        place: { self, setting, now: undefined },
+        context: { self, setting, now: undefined },
         connections: new Map(),
-        count: blocksIn(records) * setting.firstNumbersAtOnce,
-        asked: undefined,
+        isnCount: blocksIn(records) * setting.isnBlock,
+        openCall: undefined,
       },
       effects: [],
     }),
@@ -51,15 +55,15 @@ export function tcp(setting: Setting): Protocol<HostProgram> {
     call,
     input(state, given) {
       if (given.type !== 'clock') return giveUp(state);
-      return { state: { ...state, place: { ...state.place, now: given.now } }, effects: [] };
+      return { state: { ...state, context: { ...state.context, now: given.now } }, effects: [] };
     },
     receive,
     timeout(state, timer) {
-      const [what, key] = timerParts(timer);
+      const [kind, key] = timerParts(timer);
       const known = state.connections.get(key);
       if (known === undefined) return undefined;
-      if (what === 'wait') return follow(state, { connection: endTimeWait(known) });
-      return follow(state, resend(known, state.place));
+      if (kind === 'wait') return finishStep(state, { connection: endTimeWait(known) });
+      return finishStep(state, expire(known, state.context));
     },
   };
   const { hosts } = setting;
@@ -70,15 +74,14 @@ export function tcp(setting: Setting): Protocol<HostProgram> {
 }
 
 function receive(state: Host, arrived: Segment): HostStep | undefined {
-  const { place, connections } = state;
-  const name = { peer: arrived.source, port: arrived.port };
-  const known = connections.get(keyOf(name)) ?? newConnection(name, 'CLOSED', place.setting);
-  if (known.state !== 'LISTEN' || arrived.type !== 'Syn') {
-    const turn = arrive(known, arrived, place);
-    return turn && follow(state, turn, known);
+  const { context, connections } = state;
+  const id = { peer: arrived.source, port: arrived.port };
+  const known = connections.get(keyOf(id)) ?? newConnection(id, 'CLOSED', context.setting);
+  if (known.state === 'LISTEN' && arrived.type === 'Syn') {
+    const [isn, reserved] = takeIsn(state);
+    const answered = receiveSyn(withIsn(known, isn), arrived, context);
+    return andThen(reserved, (host) => finishStep(host, answered, known));
   }
-  const { first, ...taken } = takeFirst(state);
-  const turn = arrive(withFirst(known, first), arrived, place);
-  const step = turn && follow(taken.state, turn, known);
-  return step && { ...step, effects: [...taken.effects, ...step.effects] };
+  const transition = arrive(known, arrived, context);
+  return transition && finishStep(state, transition, known);
 }

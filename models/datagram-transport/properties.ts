@@ -12,7 +12,7 @@ import type { Operation, Output } from '../../impl/datagram-transport/endpoint.t
 import type { Settings } from '../../impl/datagram-transport/options.ts';
 import type { Message } from '../../impl/datagram-transport/packet.ts';
 import type { Endpoint, InFlight } from '../../impl/datagram-transport/state.ts';
-import { afterRoundTrip } from '../../impl/tcp/retransmission-time.ts';
+import { afterRoundTrip } from '../../impl/lib/retransmission-time.ts';
 import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
 import { numbersIn, packetsIn, triggerOf } from './observations.ts';
 

@@ -7,12 +7,13 @@ import { allOf, arrivedIn, classify, find, gap, reassembled, sentIn, sizeOf } fr
 
 type Verdict = 'ignore' | 'reset' | 'challenge' | 'abort' | 'synchronize' | 'accept';
 
-function verdictOn(arrived: Segment, known: Connection | undefined, host: Host): Verdict {
+/** How a host must treat a segment. */
+export function verdictOn(arrived: Segment, known: Connection | undefined, host: Host): Verdict {
   const { type } = arrived;
   if (known?.state === 'LISTEN' && type === 'Syn') return 'synchronize';
   if (known === undefined || known.state === 'CLOSED' || known.state === 'LISTEN')
     return type === 'Reset' ? 'ignore' : 'reset';
-  const { seq, ack } = classify(arrived, known, host.place.setting);
+  const { seq, ack } = classify(arrived, known, host.context.setting);
   if (known.state === 'SYN-SENT') {
     if (type === 'Reset') return ack === 'all' ? 'abort' : 'ignore';
     if (type !== 'Syn' && ack !== 'all') return 'reset';
@@ -42,15 +43,15 @@ export function arrivalRules(step: NodeStep<Host>): true | string {
         to !== undefined && gap(to.next, to.edge) === arrived.window,
     });
   if (verdict === 'abort') {
-    const isTold = effects.some(({ kind }) => kind === 'complete');
+    const isNotified = effects.some(({ kind }) => kind === 'complete');
     const listens = from?.state === 'SYN-RECEIVED' && from.isPassive;
     return allOf({
       'a reset is not answered': sent.length === 0,
       'a reset is reported to the user': listens
-        ? to?.state === 'LISTEN'
-        : isTold
+        ? to?.state === 'LISTEN' && to.isPassive && to.congestionControl === from.congestionControl
+        : isNotified
           ? !to
-          : to?.isBroken === true,
+          : to?.wasReset === true,
       'a reset discards all data': to === undefined || to.buffer + to.queue === '',
     });
   }
@@ -76,7 +77,7 @@ function accepted(
     return allOf({
       'only the last acknowledgement ends it': from.state === 'LAST-ACK' && isAllAcknowledged,
     });
-  const { bufferBytes } = before.place.setting;
+  const { bufferBytes } = before.context.setting;
   const count = Math.max(0, gap(from.acked, arrived.ack));
   const room = from.hasEnded ? 0 : bufferBytes - gap(from.unread, from.expected);
   const { bytes, hasEnded } = reassembled(arrived, from, room);
@@ -84,7 +85,7 @@ function accepted(
   const isStored = (at: number): boolean =>
     offset + at >= room ||
     gap(to.expected, arrived.seq + at) < 0 ||
-    to.ahead.has((arrived.seq + at) | 0);
+    to.outOfOrder.has((arrived.seq + at) | 0);
   const sent = sentIn(effects);
   return allOf({
     'the acknowledged bytes leave the queue':
@@ -98,7 +99,7 @@ function accepted(
     'out-of-order bytes are kept':
       from.hasEnded ||
       (Array.from({ length: sizeOf(arrived) }, (_, at) => at).every(isStored) &&
-        [...from.ahead.keys()].every((n) => gap(to.expected, n) < 0 || to.ahead.has(n))),
+        [...from.outOfOrder.keys()].every((n) => gap(to.expected, n) < 0 || to.outOfOrder.has(n))),
     'data and FIN are acknowledged': sizeOf(arrived) === 0 || sent.length > 0,
     'an acknowledgement is not acknowledged':
       sizeOf(arrived) > 0 || sent.every(({ type }) => type !== 'Ack'),
@@ -112,6 +113,6 @@ function stateAfter(from: Connection, isAllAcknowledged: boolean, completes: boo
   if (['SYN-RECEIVED', 'ESTABLISHED', 'CLOSE-WAIT'].includes(from.state))
     return hasFin ? 'CLOSE-WAIT' : 'ESTABLISHED';
   if (from.state === 'LAST-ACK') return isAllAcknowledged ? 'CLOSED' : 'LAST-ACK';
-  if (from.isEnding && !isAllAcknowledged) return hasFin ? 'CLOSING' : 'FIN-WAIT-1';
+  if (from.isFinPending && !isAllAcknowledged) return hasFin ? 'CLOSING' : 'FIN-WAIT-1';
   return hasFin ? 'TIME-WAIT' : 'FIN-WAIT-2';
 }

@@ -2,13 +2,13 @@
 import type { NodeStep } from 'lockstep/model';
 import type { Connection, Received } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';
-import type { Operation, Told } from '../../impl/tcp/user.ts';
+import type { Operation, Result } from '../../impl/tcp/user.ts';
 import { allOf, arrivedIn, find, isOpening, nameIn, sentIn } from './steps.ts';
 
 const opens = ({ type }: Operation): boolean => type === 'connect' || type === 'listen';
 
 function isRefused(operation: Operation, host: Host): boolean {
-  const { self, setting } = host.place;
+  const { self, setting } = host.context;
   const known = find(host, operation);
   if (opens(operation)) {
     if (operation.peer === self || !setting.hosts.includes(operation.peer)) return true;
@@ -23,15 +23,17 @@ function isRefused(operation: Operation, host: Host): boolean {
 }
 
 function mustWait({ type }: Operation, connection: Connection | undefined): boolean {
-  if (connection === undefined || connection.isBroken) return false;
+  if (connection === undefined || connection.wasReset) return false;
   if (type === 'read') return connection.buffer === '' && !connection.hasEnded;
   if (type === 'write') return connection.queue !== '';
-  return type === 'close' ? connection.isEnding : isOpening(connection);
+  return type === 'close' ? connection.isFinPending : isOpening(connection);
 }
 
 export function callRules({ event, before, after, effects }: NodeStep<Host>): true | string {
-  const operation = event.type === 'call' ? (event.operation as Operation) : before.asked;
-  const outcome = effects.find((effect) => effect.kind === 'complete')?.outcome as Told | undefined;
+  const operation = event.type === 'call' ? (event.operation as Operation) : before.openCall;
+  const outcome = effects.find((effect) => effect.kind === 'complete')?.outcome as
+    | Result
+    | undefined;
   if (operation === undefined) return allOf({ 'only a call is answered': outcome === undefined });
   const [from, to] = [find(before, operation), find(after, operation)];
   const isCall = event.type === 'call';
@@ -49,20 +51,25 @@ export function callRules({ event, before, after, effects }: NodeStep<Host>): tr
     });
   if (isCall && operation.type === 'write' && to?.queue !== `${from?.queue}${operation.bytes}`)
     return 'the bytes are not queued';
+  if (isCall && opens(operation)) {
+    const asked = 'congestionControl' in operation ? operation.congestionControl : undefined;
+    if (to?.congestionControl !== (asked ?? before.context.setting.congestionControl))
+      return 'the connection has another congestion controller than the call or the host names';
+  }
   if (outcome === undefined)
     return allOf({
-      'the call has to wait': !givesUp && after.asked !== undefined && mustWait(operation, to),
+      'the call has to wait': !givesUp && after.openCall !== undefined && mustWait(operation, to),
     });
   const isReset =
-    arrivedIn(event)?.type === 'Reset' || (from?.isBroken === true && !opens(operation));
+    arrivedIn(event)?.type === 'Reset' || (from?.wasReset === true && !opens(operation));
   if (givesUp || isReset) {
     const mayHaveArrived = operation.type === 'write' || operation.type === 'close';
     return allOf({
       'the call is interrupted': outcome.type === (mayHaveArrived ? 'info' : 'fail'),
-      'the call is over': after.asked === undefined && to?.isBroken !== true,
+      'the call is over': after.openCall === undefined && to?.wasReset !== true,
     });
   }
-  if (outcome.type !== 'ok' || after.asked !== undefined) return 'the call must succeed and end';
+  if (outcome.type !== 'ok' || after.openCall !== undefined) return 'the call must succeed and end';
   if (operation.type !== 'read')
     return allOf({
       'the call is complete': !mustWait(operation, to),

@@ -1,26 +1,26 @@
 /**
- * What users of connections rely on. Whatever one of them reads until he opens the port again is the beginning of what his peer
- * wrote in one connection. If he is told the end, it is all of it, and the peer has closed.
+ * The guarantee to users: the bytes read in one connection are a prefix of those that the peer wrote in one connection. A read
+ * reports the end of the stream only after all of them, and only if the peer has closed.
  */
 import { type Condition, clientCrashed, type RecordedOperation } from 'lockstep/model';
 import type { Received } from '../../impl/tcp/connection.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 
-/** What one user did with one connection. */
+/** The calls of one user on one connection. */
 interface Session {
   readonly user: string;
   readonly peer: string;
   readonly port: number;
   readonly from: number;
   written: string;
-  /** The last thing that he wrote: if a crash came, it may not have been sent. */
-  perhaps: string;
+  /** The last write, which a crash may have prevented. */
+  uncertain: string;
   hasClosed: boolean;
   /** A crash has ended the connection. Later calls were refused, even if another crash prevented the answer. */
   hasCrashed?: boolean;
   read: string;
   hasEnded: boolean;
-  /** When he was last told something. */
+  /** The time of the last successful read. */
   to: number;
 }
 
@@ -31,11 +31,11 @@ export const byteStreams: Condition = {
     const wrong = sessions.find((reader) => !sessions.some((writer) => explains(writer, reader)));
     if (wrong === undefined) return { verdict: 'ok' };
     const { user, peer, port, read, hasEnded } = wrong;
-    const told = `${user} read ${JSON.stringify(read)}${hasEnded ? ' and the end' : ''}`;
+    const seen = `${user} read ${JSON.stringify(read)}${hasEnded ? ' and the end' : ''}`;
     return {
       verdict: 'violation',
       broken: 'bytes arrive in order and once',
-      words: `${told} from ${peer} on port ${port}, who wrote no such thing`,
+      words: `${seen} from ${peer} on port ${port}, who did not write that`,
     };
   },
 };
@@ -44,9 +44,9 @@ function explains(writer: Session, reader: Session): boolean {
   if (reader.read === '' && !reader.hasEnded) return true;
   const isPeer = writer.user === reader.peer && writer.peer === reader.user;
   if (!isPeer || writer.port !== reader.port || writer.from > reader.to) return false;
-  const { written, perhaps, hasClosed } = writer;
-  if (!reader.hasEnded) return `${written}${perhaps}`.startsWith(reader.read);
-  return hasClosed && [written, written + perhaps].includes(reader.read);
+  const { written, uncertain, hasClosed } = writer;
+  if (!reader.hasEnded) return `${written}${uncertain}`.startsWith(reader.read);
+  return hasClosed && [written, written + uncertain].includes(reader.read);
 }
 
 function sessionsIn(history: readonly RecordedOperation[]): readonly Session[] {
@@ -55,8 +55,8 @@ function sessionsIn(history: readonly RecordedOperation[]): readonly Session[] {
     const asked = operation as Operation;
     const { type, peer, port } = asked;
     if (type === 'connect' || type === 'listen') {
-      const fresh = { written: '', perhaps: '', hasClosed: false, read: '', hasEnded: false };
-      // Where the port was in use, the old connection goes on.
+      const fresh = { written: '', uncertain: '', hasClosed: false, read: '', hasEnded: false };
+      // If the port was in use, the old connection continues.
       if (outcome?.type !== 'fail') all.push({ user, peer, port, from: invoke, to, ...fresh });
       continue;
     }
@@ -65,9 +65,9 @@ function sessionsIn(history: readonly RecordedOperation[]): readonly Session[] {
     );
     if (session === undefined || session.hasCrashed || outcome?.type === 'fail') continue;
     session.hasCrashed = outcome?.type === 'info' && outcome.reason === clientCrashed;
-    // A node that goes on has not crashed.
-    session.written += session.perhaps;
-    session.perhaps = type === 'write' ? asked.bytes : '';
+    // A later call shows that no crash interrupted the last write.
+    session.written += session.uncertain;
+    session.uncertain = type === 'write' ? asked.bytes : '';
     if (type === 'close') session.hasClosed = true;
     if (type !== 'read' || outcome?.type !== 'ok') continue;
     const { bytes, hasEnded } = outcome.output as Received;

@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/tcp and specs/tcp/TcpStream.tla meet. The specification looks at one stream: what alice writes to bob
- * on port 1, where each of them opens once. Its first byte is `a`, its second `b`. Other connections are judged by their users.
+ * The refinement mapping to specs/tcp/TcpStream.tla. It follows one stream: alice's bytes to bob on port 1, which each of them opens
+ * once. The first byte is `a`, the second `b`, and so on. Step properties check all other connections.
  */
 import {
   type ActionOf,
@@ -13,14 +13,25 @@ import {
 import { closedReason } from '../../impl/tcp/calls.ts';
 import type { Connection, Received } from '../../impl/tcp/connection.ts';
 import { type Host, keyOf } from '../../impl/tcp/host.ts';
-import { distance, lengthOf, plus, type Segment } from '../../impl/tcp/segment.ts';
+import type { Segment } from '../../impl/tcp/segment.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
+import { cached } from '../lib/cached.ts';
+import { reusing } from '../lib/reusing.ts';
+import { gap, sizeOf } from './steps.ts';
 
 const spec = defineSignature({
   module: 'TcpStream',
   variables: [
-    ...(['written', 'sent', 'acked', 'edge', 'data'] as const),
-    ...(['acks', 'buffer', 'ahead', 'read', 'left'] as const),
+    'written',
+    'sent',
+    'acked',
+    'edge',
+    'data',
+    'acks',
+    'buffer',
+    'ahead',
+    'read',
+    'left',
   ],
   actions: {
     Write: [],
@@ -38,7 +49,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 type Action = ActionOf<typeof spec>;
 
-/** The port that the specification looks at. */
+/** The port that the mapping follows. */
 export const watched = 1;
 const [sender, receiver] = ['alice', 'bob'];
 
@@ -47,14 +58,16 @@ const letterBefore = 'a'.charCodeAt(0) - 1;
 export const letter = (place: number) => String.fromCharCode(letterBefore + place);
 const placesIn = (text: string) => [...text].map((one) => one.charCodeAt(0) - letterBefore);
 
-/** Both count items from the first byte on. */
+/** An acknowledgement, counted in items from the first byte. */
 interface Ack {
   readonly acked: number;
   readonly edge: number;
 }
 
+const streamIn = cached(abstractStream);
+
 export const mapping = spec.mapping({
-  abstraction: streamIn,
+  abstraction: reusing(streamIn),
   actions: {
     call: stepped,
     deliver: stepped,
@@ -62,19 +75,18 @@ export const mapping = spec.mapping({
     input: stepped,
     crash: ({ before, after }) => leaving(streamIn(before), streamIn(after)),
     restart: stutter,
-    // What was sent once can always arrive: a segment that is lost is one that never does.
   },
 });
 
-function streamIn(world: World) {
+function abstractStream(world: World) {
   const [source, dest] = [connectionOf(world, sender), connectionOf(world, receiver)];
-  const first = firstNumber(world);
-  const itemsTo = (number: number) => Math.max(0, distance(plus(first, 1), number));
+  const first = isnOf(world);
+  const itemsTo = (number: number) => Math.max(0, gap(first + 1, number));
   const sent = Math.max(
     0,
     ...segmentsOf(world, sender)
       .filter(({ type }) => type === 'Data' || type === 'Fin')
-      .map((segment) => itemsTo(plus(segment.seq, lengthOf(segment)))),
+      .map((segment) => itemsTo(segment.seq + sizeOf(segment))),
   );
   const isConnected = source !== undefined && !['LISTEN', 'SYN-SENT'].includes(source.state);
   const isEndUnread = dest?.hasEnded === true && dest.unread !== dest.expected;
@@ -86,7 +98,7 @@ function streamIn(world: World) {
     data: new Set(Array.from({ length: sent }, (_, index) => index + 1)),
     acks: new Set(acksIn(world, first)),
     buffer: [...placesIn(dest?.buffer ?? ''), ...(isEndUnread ? [end] : [])],
-    ahead: new Set([...(dest?.ahead.keys() ?? [])].map((number) => itemsTo(number) + 1)),
+    ahead: new Set([...(dest?.outOfOrder.keys() ?? [])].map((number) => itemsTo(number) + 1)),
     read: readIn(world),
     left: new Set([
       ...(hasLeft(world, sender) ? ['sender'] : []),
@@ -94,9 +106,9 @@ function streamIn(world: World) {
     ]),
   };
 }
-type Stream = ReturnType<typeof streamIn>;
+type Stream = ReturnType<typeof abstractStream>;
 
-/** All that a step did, in the order in which the code does it. A step that was cut short did some of it. */
+/** The actions of a step, in the order of the code. A step that a crash interrupted has some of them. */
 function stepped({ event, node, before, after }: MappingContext): Mapped {
   const [from, to] = [streamIn(before), streamIn(after)];
   const arrived = event.type === 'deliver' ? (event.message as Segment) : undefined;
@@ -112,26 +124,25 @@ function stepped({ event, node, before, after }: MappingContext): Mapped {
     ...(to.read.length > from.read.length ? [['Read'] as const] : []),
     ...(to.acks.size > from.acks.size ? [['Acknowledge'] as const] : []),
     ...sends,
-    // The harness adds the crash to a step that one cut short.
+    // The harness appends the crash to an interrupted step.
     ...(after.nodes.get(node)?.up === true ? leaving(from, to) : []),
   ];
 }
 
-/** What a sender that is gone has learned shows in what it has sent. */
 function learned(world: World, arrived: Segment, [from, to]: readonly [Stream, Stream]) {
   const isSame = from.acked === to.acked && from.edge === to.edge;
   if (isSame || from.left.has('sender')) return [];
-  return acksOf(arrived, firstNumber(world)).map((ack): Action => ['Learn', ack]);
+  return acksOf(arrived, isnOf(world)).map((ack): Action => ['Learn', ack]);
 }
 
-/** What a receiver that is gone has taken shows in what it has told its user and its peer. */
+/** If the receiver has dropped the connection, its reads and acknowledgements show which items it took. */
 function taken(world: World, arrived: Segment, [from, to]: readonly [Stream, Stream]) {
   const had = ({ buffer, ahead, read, acks }: Stream, item: number) =>
     ahead.has(item) ||
     item <= read.length + buffer.length ||
     [...acks].some(({ acked }) => item <= acked);
-  const before = distance(plus(firstNumber(world), 1), arrived.seq);
-  return Array.from({ length: lengthOf(arrived) }, (_, index) => before + index + 1)
+  const before = gap(isnOf(world) + 1, arrived.seq);
+  return Array.from({ length: sizeOf(arrived) }, (_, index) => before + index + 1)
     .filter((item) => item > 0 && !had(from, item) && had(to, item))
     .map((item): Action => ['Receive', item]);
 }
@@ -144,18 +155,16 @@ function leaving(from: Stream, to: Stream): readonly Action[] {
   ];
 }
 
-export function connectionOf(
-  { nodes }: World,
-  name: string,
-  port = watched,
-  peer = name === sender ? receiver : sender,
-): Connection | undefined {
+/** One end of the watched connection. */
+export function connectionOf({ nodes }: World, name: string): Connection | undefined {
   const host = nodes.get(name)?.state as Host | undefined;
-  const found = host?.connections.get(keyOf({ peer: peer as string, port }));
-  return found?.isBroken ? undefined : found;
+  const found = host?.connections.get(
+    keyOf({ peer: name === sender ? receiver : sender, port: watched }),
+  );
+  return found?.wasReset ? undefined : found;
 }
 
-/** What a host has asked for on the watched port. */
+/** The calls of a host on the watched port. */
 function callsOn({ history }: World, name: string | undefined) {
   return history
     .filter(({ process }) => process === name)
@@ -198,7 +207,7 @@ function readIn(world: World): readonly number[] {
   return items.includes(end) ? items.slice(0, items.indexOf(end) + 1) : items;
 }
 
-/** It has opened the connection, and has it no more. */
+/** Whether the host has opened the connection, and dropped it since. */
 function hasLeft(world: World, name: string | undefined): boolean {
   const hasOpened = world.history.some(({ process, operation }) => {
     const { type, port, peer } = operation as Operation;
@@ -215,7 +224,7 @@ function segmentsOf({ network }: World, name: string | undefined): readonly Segm
   );
 }
 
-function firstNumber(world: World): number {
+function isnOf(world: World): number {
   const syn = segmentsOf(world, sender).find(({ type }) => type === 'Syn' || type === 'SynAck');
   return syn?.seq ?? 0;
 }
@@ -227,6 +236,6 @@ function acksIn(world: World, first: number): readonly Ack[] {
 
 function acksOf({ type, ack, window }: Segment, first: number): readonly Ack[] {
   if (type === 'Reset') return [];
-  const acked = type === 'Syn' ? 0 : distance(plus(first, 1), ack);
+  const acked = type === 'Syn' ? 0 : gap(first + 1, ack);
   return [{ acked, edge: acked + window }];
 }

@@ -1,8 +1,11 @@
-/** TCP: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** TCP: what is checked, the expected results, and how much must happen to count as evidence. */
 
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { byteStreams } from './condition.ts';
+import { congestionMapping } from './congestion-mapping.ts';
+import { connectionScopes } from './connection-mapping.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timersMatch } from './properties.ts';
@@ -22,24 +25,33 @@ export const model = defineModel({
   sources: [
     'RFC 9293, Transmission Control Protocol',
     'RFC 6298, Computing TCP’s Retransmission Timer',
+    'RFC 5681, TCP Congestion Control',
     'RFC 1337, TIME-WAIT Assassination Hazards in TCP',
     'RFC 5961, Improving TCP’s Robustness to Blind In-Window Attacks',
   ],
   configs: [
-    { file: 'MCTcpConnection.cfg', expect: ok(2_855, 10_655, 30) },
-    { file: 'MCTcpConnectionAbort.cfg', expect: ok(4_949, 30_123, 28) },
-    { file: 'MCTcpConnectionLiveness.cfg', expect: ok(4_247, 17_071, 32) },
+    { file: 'MCTcpConnection.cfg', expect: ok(2_548, 28_803, 33) },
+    { file: 'MCTcpConnectionAbort.cfg', expect: ok(2_290, 24_505, 21) },
+    { file: 'MCTcpConnectionLiveness.cfg', expect: ok(851, 8_384, 18) },
+    { file: 'MCTcpCongestion.cfg', expect: ok(578, 5_580, 11) },
     { file: 'MCTcpStates.cfg', expect: ok(19, 2_079, 6) },
     { file: 'MCTcpStream.cfg', expect: ok(3_294, 16_115, 24) },
     { file: 'MCTcpStreamLiveness.cfg', expect: ok(1_852, 13_217, 21) },
     {
       file: 'MCTcpConnectionDebugAbort.cfg',
-      expect: { violation: 'NoCrossIncarnationInv', states: 15 },
+      expect: { violation: 'NoCrossIncarnationInv', states: 18 },
+    },
+    {
+      file: 'MCTcpConnectionDebugFullCircle.cfg',
+      expect: { violation: 'SynchronizedAgreeInv', states: 28 },
     },
     { file: 'MCTcpStreamDebugClosed.cfg', expect: { violation: 'DebugClosed', states: 12 } },
   ],
   mapping,
-  mappings: [{ mapping: statesMapping, config: 'MCTcpStatesReplay.cfg' }],
+  mappings: [
+    { mapping: statesMapping, config: 'MCTcpStatesReplay.cfg' },
+    { mapping: congestionMapping, config: 'MCTcpCongestionReplay.cfg' },
+  ],
   invariants,
   stepProperties: [...stepProperties, timersMatch],
   timed,
@@ -76,6 +88,7 @@ export const model = defineModel({
     crashesMax: 0,
     worldsMax: 30_000,
   },
+  refineAlso: connectionScopes,
   run,
   condition: byteStreams,
   evidence: {
@@ -93,4 +106,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,23 +1,24 @@
-/** The hosts of the worlds that are looked at. */
-import type { Setting } from '../../impl/tcp/connection.ts';
+/** The hosts of the fixed scopes. */
+import type { Setting } from '../../impl/tcp/options.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 
+/** A connection has congestion control only if its `connect` or `listen` names a controller. */
 export const setting: Setting = {
   hosts: ['alice', 'bob', 'carol'],
   bufferBytes: 4,
   segmentBytes: 3,
   queueBytes: 100,
   connectionsMax: 2,
-  // Connections of so many bytes share no numbers.
-  firstNumberStep: 40,
-  firstNumbersAtOnce: 2,
+  // Shorter connections share no sequence numbers.
+  isnStep: 40,
+  isnBlock: 2,
   timeout: { least: 1_000, most: 8_000 },
   timeWait: 60_000,
 };
 
 export const three = tcp(setting);
 
-/** Waits do not grow: each of them would be another world. */
+/** The RTO does not grow, since each value would be another world. */
 export const pair = tcp({
   ...setting,
   hosts: ['alice', 'bob'],
@@ -26,16 +27,20 @@ export const pair = tcp({
   timeout: { least: 1_000, most: 1_000 },
 });
 
-/** Sizes of real hosts, but for a TIME-WAIT that a run can see end. Times are in ticks of 10 ms. */
+/** The length of a tick in `lockstep run`. */
+export const tickMillis = 10;
+
+/** The sizes of real hosts, except for a short TIME-WAIT. */
 export const running = tcp({
-  ...setting,
   hosts: ['alice', 'bob'],
   bufferBytes: 65_535,
   segmentBytes: 1_460,
   queueBytes: 1_000_000,
   connectionsMax: 1_000,
-  firstNumberStep: 250_000,
-  firstNumbersAtOnce: 100,
+  isnStep: 250_000,
+  isnBlock: 100,
   timeout: { least: 20, most: 6_000 },
   timeWait: 100,
+  congestionControl: 'cubic',
+  tickMillis,
 });

@@ -1,20 +1,22 @@
-/** The soak of tcp. Alice connects to Bob again and again: she sends a request and closes, and he responds and closes. */
+/** The soak of tcp. Alice connects to Bob repeatedly: she sends a request and closes, and he responds and closes. */
 import { defineSoak, type Event, giveUp, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Received } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';
+import type { ControllerName } from '../../impl/tcp/options.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 import { stepProperties } from './properties.ts';
 import { setting as small } from './scopes.ts';
-import { firstNumbers } from './settings.ts';
+import { firstIsns } from './settings.ts';
 import { find } from './steps.ts';
 import { clock } from './workload.ts';
 
 interface Drawn {
   readonly segments: number;
   readonly segmentBytes: number;
-  readonly firstNumber: number;
-  readonly firstNumbersAtOnce: number;
+  readonly firstIsn: number;
+  readonly isnBlock: number;
+  readonly controller: ControllerName | 'none';
 }
 
 const hosts = ['alice', 'bob'];
@@ -25,8 +27,8 @@ const timeWait = 22;
 const roundTrip = 2;
 /** A round trip, and the pause of a user. */
 const turn = roundTrip + 1;
-/** The handshake, two transfers of up to two windows and a read each, two closes, and TIME-WAIT. */
-const sessionTicks = (2 + 2 * 3 + 2) * turn + timeWait;
+/** The handshake, two transfers, two closes, and TIME-WAIT. A transfer takes two rounds of slow start, two windows and a read. */
+const sessionTicks = (2 + 2 * 5 + 2) * turn + timeWait;
 
 const peerOf = (host: string): string => (host === 'alice' ? 'bob' : 'alice');
 const connectionAt = ({ state }: SoakView, host: string) =>
@@ -51,10 +53,10 @@ function load(view: SoakClientView<Drawn>): Operation | undefined {
   return { type: 'write', ...name, bytes: `${sequence}.`.repeat(length).slice(0, length) };
 }
 
-/** Hosts are told the time. A reader gives up on a peer that has lost the connection, since there are no keep-alives. */
+/** Hosts get the time. A reader gives up on a peer that has lost the connection, since there are no keep-alives. */
 function operator(view: SoakView): readonly Event[] {
   return hosts.flatMap((host) => {
-    const isReading = view.state<Host>(host)?.asked?.type === 'read';
+    const isReading = view.state<Host>(host)?.openCall?.type === 'read';
     const there = connectionAt(view, peerOf(host))?.state ?? 'LISTEN';
     const isAbandoned = there === 'LISTEN' || there === 'CLOSED';
     return [clock(host, view.now), ...(isReading && isAbandoned ? [giveUp(host)] : [])];
@@ -65,21 +67,34 @@ function operator(view: SoakView): readonly Event[] {
 const recoveryTicks = ({ segments }: Drawn): number =>
   2 * timeout.most + segments * roundTrip + 2 * sessionTicks;
 
+/** Up to two windows, each segment with an acknowledgement and a window update; and the handshake and the close. */
+const messages = ({ segments }: Drawn): number => 3 * 2 * segments + 8;
+/** With losses, a window may be sent twice. */
+const messagesWithLoss = (drawn: Drawn): number => 2 * messages(drawn);
+/** The estimated size of the names and numbers in a segment. */
+const headerBytes = 80;
+
+const onlyWrites = { waived: 'only writes count as successes, so that the bounds are about data' };
+
 export const soak = defineSoak<Drawn>({
   draw: (fc) =>
     fc.record({
       segments: fc.constantFrom(12, 16),
       segmentBytes: fc.constantFrom(1, 3),
-      firstNumber: fc.constantFrom(...firstNumbers),
-      firstNumbersAtOnce: fc.constantFrom(1, 2),
+      firstIsn: fc.constantFrom(...firstIsns),
+      isnBlock: fc.constantFrom(1, 2),
+      controller: fc.constantFrom('cubic', 'newReno', 'none'),
     }),
-  cluster: ({ segments, ...drawn }) =>
+  cluster: ({ segments, controller, ...drawn }) =>
     tcp({
       ...small,
       ...drawn,
       hosts,
       bufferBytes: segments * drawn.segmentBytes,
-      firstNumberStep: 1_000,
+      ...(controller !== 'none' && { congestionControl: controller }),
+      initialWindow: 4,
+      tickMillis: 100,
+      isnStep: 1_000,
       timeout,
       timeWait,
     }),
@@ -105,14 +120,18 @@ export const soak = defineSoak<Drawn>({
     recoveryTicks,
     failoverTicks: sessionTicks + 8 * timeout.most,
     starvationTicks: 2 * sessionTicks,
-    // Up to two windows, each segment with an acknowledgement and a window update; and the handshake and the close.
-    messagesPerOperation: ({ segments }) => 3 * 2 * segments + 8,
+    messagesPerOperation: messages,
+    messagesPerOperationWithFault: messagesWithLoss,
+    bytesPerOperation: (drawn) => messages(drawn) * (headerBytes + drawn.segmentBytes),
+    bytesPerOperationWithFault: (drawn) =>
+      messagesWithLoss(drawn) * (headerBytes + drawn.segmentBytes),
     // Each host repeats one segment for each RTO, after one window and its acknowledgements.
     messagesPerTickInOutage: ({ segments }) => 2 / timeout.least + (4 * segments) / sessionTicks,
     // A zero-window probe and its answer for each RTO, if the reader has stopped.
     messagesPerTickAtRest: 3 / timeout.most,
     openCallsAtRest: { waived: 'read, write and listen block when the user of the peer stops' },
-    errorRate: { waived: 'only writes count as successes, so that the bounds are about data' },
+    errorRate: onlyWrites,
+    errorRateWithFault: onlyWrites,
     stateGrowth: 1.5,
     diskGrowth: { factor: 1.5, slackBytes: 50 },
   },

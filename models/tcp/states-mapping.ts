@@ -7,6 +7,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/tcp/user.ts';
+import { reusing } from '../lib/reusing.ts';
 import { arrivedIn, classify, find, nameIn } from './steps.ts';
 import { endpointsIn, hostOf, idOf } from './workload.ts';
 
@@ -25,7 +26,7 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 
 export const statesMapping = spec.mapping({
-  abstraction: (world) => ({ tcb: blocksIn(world) }),
+  abstraction: reusing((world) => ({ tcb: blocksIn(world) })),
   actions: {
     call: stepped,
     deliver: stepped,
@@ -51,7 +52,7 @@ function blocksIn(world: World) {
 
 const actionOfCall = { connect: 'Connect', listen: 'Listen', close: 'Close' } as const;
 
-/** A step that a crash cut short leaves no state, so only the crash counts. */
+/** An interrupted step leaves no state, so only the crash counts. */
 function stepped({ event, node, before, after }: MappingContext): Mapped {
   const host = hostOf(before, node);
   const name = host && nameIn(event, host);
@@ -59,7 +60,7 @@ function stepped({ event, node, before, after }: MappingContext): Mapped {
   const id = idOf({ ...name, host: node });
   const [arrived, known] = [arrivedIn(event), find(host, name)];
   if (arrived !== undefined)
-    return known ? ['Arrive', id, classify(arrived, known, host.place.setting)] : [];
+    return known ? ['Arrive', id, classify(arrived, known, host.context.setting)] : [];
   if (event.type === 'timer') return event.timer.startsWith('wait') ? ['EndTimeWait', id] : [];
   const type = event.type === 'call' ? (event.operation as Operation).type : 'abort';
   if (type === 'read' || type === 'write') return [];

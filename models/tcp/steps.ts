@@ -1,8 +1,9 @@
 /** What the checks of tcp read from a step. The sequence arithmetic is their own, so that a bug in the code's does not hide. */
 import type { Effect, Event } from 'lockstep/model';
-import type { Connection, Setting } from '../../impl/tcp/connection.ts';
+import type { Connection } from '../../impl/tcp/connection.ts';
 import type { Host } from '../../impl/tcp/host.ts';
-import type { Name, Segment } from '../../impl/tcp/segment.ts';
+import type { Setting } from '../../impl/tcp/options.ts';
+import type { Segment, SocketId } from '../../impl/tcp/segment.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
 
 /** `to - from`, modulo 2^32. */
@@ -14,11 +15,14 @@ export const sizeOf = ({ type, bytes }: Segment): number =>
 export const isOpening = ({ state }: Connection): boolean =>
   state === 'LISTEN' || state === 'SYN-SENT' || state === 'SYN-RECEIVED';
 
-/** Something is unsent or unacknowledged. */
-export const isPending = ({ acked, next, queue, isEnding }: Connection): boolean =>
-  acked !== next || queue !== '' || isEnding;
+/** A zero window: the next byte would be a probe. */
+export const isZeroWindow = ({ acked, edge }: Connection): boolean => gap(acked, edge) <= 0;
 
-export function find(host: Host | undefined, { peer, port }: Name): Connection | undefined {
+/** Something is unsent or unacknowledged. */
+export const isPending = ({ acked, next, queue, isFinPending }: Connection): boolean =>
+  acked !== next || queue !== '' || isFinPending;
+
+export function find(host: Host | undefined, { peer, port }: SocketId): Connection | undefined {
   for (const one of host?.connections.values() ?? [])
     if (one.peer === peer && one.port === port) return one;
   return undefined;
@@ -32,12 +36,12 @@ export const arrivedIn = (event: Event): Segment | undefined =>
   event.type === 'deliver' ? (event.message as Segment) : undefined;
 
 /** The connection that an event concerns. */
-export function nameIn(event: Event, { asked }: Host): Name | undefined {
+export function nameIn(event: Event, { openCall }: Host): SocketId | undefined {
   if (event.type === 'call') return event.operation as Operation;
   if (event.type === 'deliver')
     return { peer: event.message.source, port: (event.message as Segment).port };
   if (event.type === 'input')
-    return (event.input as { readonly type: string }).type === 'clock' ? undefined : asked;
+    return (event.input as { readonly type: string }).type === 'clock' ? undefined : openCall;
   if (event.type !== 'timer') return undefined;
   const [, port, ...peer] = event.timer.split(' ');
   return { peer: peer.join(' '), port: Number(port) };
@@ -58,15 +62,16 @@ export function classify(segment: Segment, at: Connection, { bufferBytes }: Sett
   } as const;
 }
 
-const unsent = ({ queue, isEnding }: Connection): number => queue.length + (isEnding ? 1 : 0);
+const unsent = ({ queue, isFinPending }: Connection): number =>
+  queue.length + (isFinPending ? 1 : 0);
 
 /** The bytes that are in order once the segment is accepted. */
-export function reassembled(segment: Segment, { expected, ahead }: Connection, room: number) {
+export function reassembled(segment: Segment, { expected, outOfOrder }: Connection, room: number) {
   const items = segment.type === 'Fin' ? [''] : segment.bytes;
   const offset = gap(expected, segment.seq);
   let bytes = '';
   for (let at = 0; at < room; at++) {
-    const item = items[at - offset] ?? ahead.get((expected + at) | 0);
+    const item = items[at - offset] ?? outOfOrder.get((expected + at) | 0);
     if (item === undefined) break;
     if (item === '') return { bytes, hasEnded: true };
     bytes += item;

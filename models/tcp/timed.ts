@@ -37,7 +37,7 @@ function repeatedFin({ event, before }: Step): readonly string[] {
   if (arrived?.type !== 'Fin' || before === undefined) return [];
   const known = find(before, { peer: arrived.source, port: arrived.port });
   if (known?.state !== 'TIME-WAIT') return [];
-  const { seq, ack } = classify(arrived, known, before.place.setting);
+  const { seq, ack } = classify(arrived, known, before.context.setting);
   return seq === 'outside' || ack === 'unsent' ? [] : [`${known.port} ${known.peer}`];
 }
 
@@ -46,7 +46,7 @@ function aborted({ event, before }: Step): readonly string[] {
   return name && 'type' in name && name.type === 'abort' ? [`${name.port} ${name.peer}`] : [];
 }
 
-const timeWait = ({ place }: Host): number => place.setting.timeWait;
+const timeWait = ({ context }: Host): number => context.setting.timeWait;
 
 export const timed: readonly TimedProperty[] = [
   within<Host>('the oldest segment is retransmitted or acknowledged within the RTO', {

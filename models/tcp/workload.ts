@@ -1,4 +1,4 @@
-/** What users do with their connections, and how a world of connections must come to rest. */
+/** The users' calls in generated histories, and what must hold once a history has settled. */
 import {
   callsOf,
   type Event,
@@ -13,17 +13,18 @@ import {
   type RecordedOperation,
   type World,
 } from 'lockstep/model';
-import { type Connection, edgeOfRoom, type Received } from '../../impl/tcp/connection.ts';
+import { type Connection, type Received, receiveEdge } from '../../impl/tcp/connection.ts';
 import { type Host, keyOf } from '../../impl/tcp/host.ts';
-import type { Name } from '../../impl/tcp/segment.ts';
-import { isWaiting } from '../../impl/tcp/sender.ts';
+import type { ControllerName } from '../../impl/tcp/options.ts';
+import type { SocketId } from '../../impl/tcp/segment.ts';
+import { needsTimer } from '../../impl/tcp/sender.ts';
 import type { Operation } from '../../impl/tcp/user.ts';
-import { letter, watched } from './mapping.ts';
+import { cached } from '../lib/cached.ts';
+import { connectionOf, letter, watched } from './mapping.ts';
 
 type Call = Extract<Event, { type: 'call' }> & { readonly operation: Operation };
 
-/** `from` and `to`, and the port that both use. */
-export const ask =
+const ask =
   (type: Exclude<Operation['type'], 'write'>) =>
   (node: string, peer: string, port = watched): Call => ({
     type: 'call',
@@ -40,6 +41,11 @@ export const write = (node: string, peer: string, bytes: string, port = watched)
   node,
   operation: { type: 'write', peer, port, bytes },
 });
+/** The `connect` or `listen` with a congestion controller. */
+export const controlled = (call: Call, congestionControl: ControllerName = 'newReno'): Call => ({
+  ...call,
+  operation: { ...call.operation, congestionControl } as Operation,
+});
 export const clock = (node: string, now: number): Event => input(node, { type: 'clock', now });
 
 export function hostOf({ nodes }: World, name: string): Host | undefined {
@@ -47,22 +53,26 @@ export function hostOf({ nodes }: World, name: string): Host | undefined {
 }
 
 /** One end of a connection. */
-export interface Endpoint extends Name {
+export interface Endpoint extends SocketId {
   readonly host: string;
 }
 
-export const idOf = ({ host, peer, port }: Endpoint): string => `${host} ${port} ${peer}`;
+/** Any third host is called carol, so that all settings have the same constants. */
+const roleOf = (host: string): string => (host === 'alice' || host === 'bob' ? host : 'carol');
+
+export const idOf = ({ host, peer, port }: Endpoint): string =>
+  `${roleOf(host)} ${port} ${roleOf(peer)}`;
 
 /** Both ends of the watched connection, and of these connections of alice. */
-export function endpointsOf(reused: readonly Name[]): readonly Endpoint[] {
+export function endpointsOf(reused: readonly SocketId[]): readonly Endpoint[] {
   return [{ peer: 'bob', port: watched }, ...reused].flatMap(({ peer, port }) => [
     { host: 'alice', peer, port },
     { host: peer, peer: 'alice', port },
   ]);
 }
 
-/** The connections that alice opens again and again. A drawn setting has its own. */
-export const reusedIn = (third: string | undefined, port = 2): readonly Name[] =>
+/** The connections that alice opens repeatedly. A drawn setting has its own. */
+export const reusedIn = (third: string | undefined, port = 2): readonly SocketId[] =>
   third === undefined
     ? [{ peer: 'bob', port }]
     : [
@@ -71,105 +81,143 @@ export const reusedIn = (third: string | undefined, port = 2): readonly Name[] =
       ];
 
 /** The third host of a drawn setting makes calls. Carol, of the fixed scope, does so only in scenarios. */
-function reusedOf(world: World): readonly Name[] {
-  const third = world.protocol.nodes[2];
-  return reusedIn(third === 'carol' ? undefined : third);
-}
+const endpointsOfNodes = cached(([, , third]: readonly string[]) =>
+  endpointsOf(reusedIn(third === 'carol' ? undefined : third)),
+);
 
-export const endpointsIn = (world: World): readonly Endpoint[] => endpointsOf(reusedOf(world));
+export const endpointsIn = (world: World): readonly Endpoint[] =>
+  endpointsOfNodes(world.protocol.nodes);
 
 const callsMax = 14;
 const giveUpEvents = 40;
 const hosts = ['alice', 'bob'] as const;
 
-/** Alice and Bob have a connection that is opened once. The others are opened again and again. */
-export function anything(world: World): readonly Event[] {
-  const free = freeClients(world, callsMax);
-  const calls = endpointsIn(world)
-    .filter(({ host }) => free.includes(host))
-    .flatMap(({ host: name, peer, port }) => {
-      if (port !== watched) return again(world, { name, peer }, port);
-      const watchedCalls = once(world, { name, peer });
-      return [...watchedCalls, ...watchedCalls];
+/** The calls that `offer` has for each endpoint, with clock inputs and timeouts. A user who has no calls left reads what remains. */
+function workloadOf(
+  { calls, waitEvents }: { readonly calls: number; readonly waitEvents: number },
+  offer: (world: World, pair: Pair, port: number) => readonly Call[],
+) {
+  return (world: World): readonly Event[] => {
+    const [free, idle] = [freeClients(world, calls), freeClients(world)];
+    const offered = endpointsIn(world).flatMap(({ host: name, peer, port }) => {
+      if (free.includes(name)) return offer(world, { name, peer }, port);
+      const hasBytes = idle.includes(name) && connectionAt(world, name, { peer, port })?.buffer;
+      return hasBytes ? [read(name, peer, port)] : [];
     });
-  const host = hosts[world.time % 2] as string;
-  const isTold = world.time % 5 === 0 && world.nodes.get(host)?.up === true;
-  return [
-    ...calls,
-    ...(isTold ? [clock(host, world.clock?.now ?? 100 * world.time)] : []),
-    ...giveUpAfter(world, giveUpEvents),
-  ];
+    const host = hosts[world.time % 2] as string;
+    const getsTime = world.time % 5 === 0 && hostOf(world, host) !== undefined;
+    return [
+      ...offered,
+      ...(getsTime ? [clock(host, world.clock?.now ?? 100 * world.time)] : []),
+      ...giveUpAfter(world, waitEvents),
+    ];
+  };
 }
 
-/** Users who mostly do what their peer waits for, so that connections get as far as TIME-WAIT. They also make invalid calls. */
-export function cooperating(world: World): readonly Event[] {
-  const free = freeClients(world, 2 * callsMax);
-  const calls = endpointsIn(world)
-    .filter(({ host }) => free.includes(host))
-    .flatMap(({ host: name, peer, port }) => {
-      const here = connectionAt(world, name, { peer, port });
-      const there = connectionAt(world, peer, { peer: name, port });
-      if (world.time % 11 === 0)
-        return [write(name, peer, '✓', port), connect(name, name, 2), connect(name, 'nobody', 2)];
-      if (port === watched) return once(world, { name, peer });
-      if (here === undefined || here.state === 'CLOSED')
-        return [there === undefined ? listen(name, peer, port) : connect(name, peer, port)];
-      if (world.time % 3 === 0) return again(world, { name, peer }, port);
-      if (here.buffer !== '') return [read(name, peer, port)];
-      return here.state === 'ESTABLISHED' || here.state === 'CLOSE-WAIT'
-        ? [close(name, peer, port)]
-        : [];
-    });
-  const host = hosts[world.time % 2] as string;
-  const isTold = world.time % 7 === 0 && hostOf(world, host) !== undefined;
-  return [
-    ...calls,
-    ...(isTold ? [clock(host, world.clock?.now ?? 100 * world.time)] : []),
-    ...giveUpAfter(world, giveUpEvents / 2),
-  ];
-}
+/** Any call at any time. The watched connection is opened once, and the others repeatedly. */
+export const anything = workloadOf(
+  { calls: callsMax, waitEvents: giveUpEvents },
+  (world, pair, port) => (port === watched ? once(world, pair) : repeatedly(world, pair, port)),
+);
+
+/** Users mostly do what their peer waits for, so that connections reach TIME-WAIT. They also make invalid calls. */
+export const cooperating = workloadOf(
+  { calls: 2 * callsMax, waitEvents: giveUpEvents / 2 },
+  (world, { name, peer }, port) => {
+    if (world.time % 11 === 0)
+      return [write(name, peer, '✓', port), connect(name, name, 2), connect(name, 'nobody', 2)];
+    if (port === watched) return once(world, { name, peer });
+    const here = connectionAt(world, name, { peer, port });
+    if (here === undefined || here.state === 'CLOSED')
+      return [opening(world, { name, peer }, port)];
+    if (world.time % 3 === 0) return repeatedly(world, { name, peer }, port);
+    if (here.buffer !== '') return [read(name, peer, port)];
+    return canWrite(here) ? [close(name, peer, port)] : [];
+  },
+);
+
+/** Alice sends bob many segments at a time, so that losses cause duplicate ACKs. Port 2 is used once the watched connection is gone. */
+export const bulk = workloadOf({ calls: 40, waitEvents: 2 * giveUpEvents }, (world, pair, port) => {
+  const { name, peer } = pair;
+  const isWatchedGone = hosts.some(
+    (host) => hasOpened(world, host) && connectionOf(world, host) === undefined,
+  );
+  if ((port === watched) === isWatchedGone || ![name, peer].includes('bob')) return [];
+  const here = connectionAt(world, name, { peer, port });
+  if (here === undefined || here.state === 'CLOSED')
+    return name === 'bob' || connectionAt(world, peer, { peer: name, port })
+      ? [opening(world, pair, port)]
+      : [];
+  const written = bytesWritten(world, name, port);
+  const text = (length: number): Call => write(name, peer, lettersFrom(written, length), port);
+  if (name === 'alice') return written < 50 ? [2, 9, 17, 17].map(text) : [close(name, peer, port)];
+  if (here.buffer !== '') return [read(name, peer, port)];
+  return world.time % 9 === 0 && written < 9 ? [text(2)] : [];
+});
+
+const canWrite = ({ state }: Connection): boolean =>
+  state === 'ESTABLISHED' || state === 'CLOSE-WAIT';
+
+const opening = (world: World, { name, peer }: Pair, port: number): Call =>
+  (connectionAt(world, peer, { peer: name, port })?.state === 'LISTEN' ? connect : listen)(
+    name,
+    peer,
+    port,
+  );
 
 interface Pair {
   readonly name: string;
   readonly peer: string;
 }
 
-/** Bob opens first, and only Alice's bytes have to be letters in their order. */
-function once(world: World, { name, peer }: Pair): readonly Call[] {
-  const hasOpened = (who: string) =>
-    callsOn(world, who, watched).some(({ operation }) =>
-      ['connect', 'listen'].includes((operation as Operation).type),
-    );
-  if (!hasOpened(name)) {
-    if (name === 'bob') return [listen(name, peer), connect(name, peer)];
-    return hasOpened(peer) ? [connect(name, peer), connect(name, peer)] : [];
-  }
-  if (hostOf(world, name)?.connections.get(keyOf({ peer, port: watched })) === undefined) return [];
-  const written = callsOn(world, name, watched)
+const hasOpened = (world: World, name: string): boolean =>
+  callsOn(world, name, watched).some(({ operation }) =>
+    ['connect', 'listen'].includes((operation as Operation).type),
+  );
+
+function bytesWritten(world: World, name: string, port: number): number {
+  return callsOn(world, name, port)
     .filter(({ outcome }) => outcome?.type !== 'fail')
     .map(({ operation }) => operation as Operation)
     .reduce((length, one) => length + (one.type === 'write' ? one.bytes.length : 0), 0);
-  const next = (length: number) =>
-    Array.from({ length }, (_, index) => letter(written + index + 1)).join('');
+}
+
+const lettersFrom = (written: number, length: number): string =>
+  Array.from({ length }, (_, index) => letter(written + index + 1)).join('');
+
+/** On the watched port, bob opens first, and the bytes are consecutive letters. */
+function once(world: World, { name, peer }: Pair): readonly Call[] {
+  if (!hasOpened(world, name)) {
+    if (name === 'bob') return [listen(name, peer), connect(name, peer)];
+    return hasOpened(world, peer) ? [connect(name, peer), controlled(connect(name, peer))] : [];
+  }
+  if (connectionAt(world, name, { peer, port: watched }) === undefined) return [];
+  const written = bytesWritten(world, name, watched);
   return [
-    // Mostly the window is full, and somebody has to find out when it opens.
-    ...[1, 3, 3, 3].map((length) => write(name, peer, next(length))),
+    // More writes than reads, so that windows close.
+    ...[1, 3, 3, 5].map((length) => write(name, peer, lettersFrom(written, length))),
     read(name, peer),
     close(name, peer),
   ];
 }
 
-/** On a port that is used again and again. Each write has a text of its own. */
-function again(world: World, { name, peer }: Pair, port: number): readonly Call[] {
-  const known = hostOf(world, name)?.connections.get(keyOf({ peer, port }));
+/** On a port that is opened repeatedly. Each write has a text of its own. */
+function repeatedly(world: World, { name, peer }: Pair, port: number): readonly Call[] {
+  const known = connectionAt(world, name, { peer, port });
   if (known === undefined || known.state === 'CLOSED')
-    return [connect(name, peer, port), listen(name, peer, port), read(name, peer, port)];
+    return [
+      connect(name, peer, port),
+      controlled(listen(name, peer, port), 'cubic'),
+      read(name, peer, port),
+    ];
+  const text = world.time % 8 === 0 ? '' : `${world.history.length.toString(36)}\xff`;
   return [
-    write(name, peer, `${world.history.length.toString(36)}.`, port),
+    write(name, peer, text, port),
     read(name, peer, port),
     read(name, peer, port),
     close(name, peer, port),
     abort(name, peer, port),
+    ...(world.time % 4 === 0 ? [listen(name, peer, port)] : []),
   ];
 }
 
@@ -179,7 +227,7 @@ function callsOn({ history }: World, name: string, on: number): readonly Recorde
   );
 }
 
-/** When the faults have stopped, nobody waits for what his peer could give him. */
+/** Once the faults have stopped, no call waits for something that its peer could provide. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   for (const { process, operation } of openOperations(world)) {
     const { type, peer, port } = operation as Operation;
@@ -189,25 +237,25 @@ export function settled(world: World, run: FinishedRun): string | undefined {
     const there = connectionAt(world, peer, { peer: process, port });
     const waits = `${process} waits for ${type}`;
     if (here === undefined || type === 'connect') return `${waits}: EventuallyClosedProp`;
-    const isHopeful = type === 'read' ? isDue(world, there, here) : isDue(world, here, there);
-    if (isHopeful && type !== 'listen') return `${waits}: DeliveredProp`;
+    const canProgress = type === 'read' ? isDue(world, there, here) : isDue(world, here, there);
+    if (canProgress && type !== 'listen') return `${waits}: DeliveredProp`;
   }
   return idleTimer(run);
 }
 
-function connectionAt(world: World, name: string, at: Name): Connection | undefined {
+function connectionAt(world: World, name: string, at: SocketId): Connection | undefined {
   return hostOf(world, name)?.connections.get(keyOf(at));
 }
 
-/** There is something to send, and room for it; or nobody to take it, which the sender should have heard. */
+/** The sender has data, and either the window is open or the receiver is gone and should have sent a reset. */
 function isDue(world: World, from?: Connection, to?: Connection): boolean {
-  if (from === undefined || !isWaiting(from)) return false;
+  if (from === undefined || !needsTimer(from)) return false;
   const host = hostOf(world, from.peer);
-  return !to || !host || edgeOfRoom(to, host.place.setting) !== to.expected;
+  return !to || !host || receiveEdge(to, host.context.setting) !== to.expected;
 }
 
 /**
- * Alice sends so many items to Bob, of which the last may be the end. She need not wait for an answer before she goes on. He
+ * For `refine`: alice sends bob this many items, of which the last may be the FIN. She need not wait for acknowledgements, and he
  * may read at any time.
  */
 export function oneStream(items: number) {

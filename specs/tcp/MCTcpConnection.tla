@@ -1,32 +1,38 @@
 -------------------------- MODULE MCTcpConnection --------------------------
 (***************************************************************************)
-(* For the models in MCTcpConnection*.cfg: the bugs that the               *)
-(* MCTcpConnectionBroken*.cfg put in the place of a definition.            *)
+(* Bounds for MCTcpConnection*.cfg, and the faulty definitions that        *)
+(* MCTcpConnectionBroken*.cfg substitute.                                  *)
 (***************************************************************************)
-EXTENDS TcpConnection
+EXTENDS TcpConnectionProperties
 
-\* For what does not happen in a model.
-Never == FALSE /\ UNCHANGED vars
+Never(x) == FALSE /\ UNCHANGED vars
 
-\* Two messages must do: the server believes every SYN.
-ReceiveSynAtOnce(m) ==
-    /\ m.type = "Syn"
-    /\ state["server"] = "LISTEN"
-    /\ count["server"] < MaxAnswer
-    /\ Enter("server", "ESTABLISHED")
-    /\ count' = [count EXCEPT !["server"] = @ + 1]
-    /\ next' = [next EXCEPT !["server"] = Step * count'["server"] + 1]
-    /\ expected' = [expected EXCEPT !["server"] = m.seq + 1]
-    /\ Say("server", "SynAck", next'["server"] - 1)
-    /\ Take(m)
+\* Every stray segment can cause a reset, and every subset of them is a state.
+Resets == {m \in net : m.type = "Reset"}
+NoReset == Resets = {}
+OneReset == Cardinality(Resets) <= 1
+TwoResets == Cardinality(Resets) <= 2
 
-\* The port is used again while old segments are under way.
-EndTimeWaitAtOnce ==
-    /\ state["client"] = "TIME-WAIT"
-    /\ Enter("client", "CLOSED")
-    /\ UNCHANGED <<count, next, expected, net, taken>>
+\* The code answers SYNs without a limit.
+FewIsns == \A h \in Host : count[h] <= MaxOpen
 
-\* Any reset will do.
-AnyReset(host, m) == TRUE
+\* Alice's ISN grows by one, so her connections share sequence numbers.
+SlowClientIsn(h, id) ==
+    Plus(FirstIsn, (id - 1) * (IF h = "alice" THEN 1 ELSE Step))
+
+\* Alice closes first, so she is the one in TIME-WAIT.
+ClientClosesFirst == tcb["bob"].state # "FIN-WAIT-1"
+
+----------------------------------------------------------------------------
+\* TIME-WAIT is skipped, or segments live for ever.
+AllSurvive == net
+
+\* A two-way handshake: the server trusts every SYN.
+EstablishedAtOnce == "ESTABLISHED"
+
+AnyReset(m) == TRUE
+
+\* Sequence numbers are compared as ordinary integers.
+PlainDistance(from, to) == to - from
 
 ============================================================================

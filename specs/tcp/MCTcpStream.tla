@@ -1,14 +1,13 @@
 ---------------------------- MODULE MCTcpStream ----------------------------
 (***************************************************************************)
-(* For the models in MCTcpStream*.cfg: the bugs that the                   *)
-(* MCTcpStreamBroken*.cfg put in the place of a definition.                *)
+(* The faulty definitions that MCTcpStreamBroken*.cfg substitute.          *)
 (***************************************************************************)
 EXTENDS TcpStreamProperties
 
-\* For what does not happen in a model.
+\* Disables an action.
 Never == FALSE /\ UNCHANGED vars
 
-\* The sender believes the last acknowledgement that came, however old.
+\* The sender takes the window from the last ACK, even a stale one.
 LearnAnyWindow(ack) ==
     /\ ack \in acks
     /\ acked' = Max(acked, ack.acked)
@@ -21,8 +20,5 @@ AcknowledgeHighest ==
                           \A m \in ahead : m <= n
        IN  acks' = acks \cup {[acked |-> highest, edge |-> Room]}
     /\ UNCHANGED <<written, sender, buffer, ahead, read, left>>
-
-\* The receiver takes what it has no room for.
-RoomForAll == MaxItem
 
 ============================================================================

@@ -1,255 +1,254 @@
 --------------------------- MODULE TcpConnection ---------------------------
 (***************************************************************************)
-(* How a TCP connection begins and ends: the three-way handshake, resets   *)
-(* and TIME-WAIT.  RFC 9293, sections 3.4 to 3.6 and 3.10.                 *)
+(* The lifecycle of TCP connections between two hosts on one port: the     *)
+(* three-way handshake, FINs, resets and TIME-WAIT, with sequence numbers  *)
+(* that wrap around.  RFC 9293, sections 3.4 to 3.6 and 3.10.              *)
 (*                                                                         *)
-(* The same client connects to the same server again and again, from the   *)
-(* same port.  Segments of an earlier connection are still under way, and  *)
-(* must neither begin a later one nor become a part of it.                 *)
+(* A segment stays in `net', so it may arrive late, twice or never.  Old   *)
+(* segments must neither open a connection nor become a part of a later    *)
+(* one.  A crash looks like an Abort whose reset never arrives.            *)
 (*                                                                         *)
-(* The client sends one byte, and closes first.  The server then closes at *)
-(* once.  Segments may arrive late, again, or never: `net' only grows,     *)
-(* until TIME-WAIT has lasted for longer than any segment lives.           *)
-(*                                                                         *)
-(* Not modelled: windows (one number is expected at a time) and a          *)
-(* simultaneous open.  The code has both.                                  *)
+(* Not modelled: pipelining and flow control, which TcpStream.tla has.     *)
+(* A host sends one byte at a time, and waits for its acknowledgement.     *)
 (***************************************************************************)
-EXTENDS Naturals
+EXTENDS Integers
 
 CONSTANTS
-    MaxConnect,     \* a bound: so often the client connects
-    MaxAnswer,      \* a bound: so often the server answers a SYN
-    Step            \* from one connection to the next, first numbers grow by it
+    Client,     \* the hosts that connect, send and abort
+    Server,     \* the hosts that listen
+    Half,       \* half the number of sequence numbers: 2^31
+    FirstIsn,   \* a host's first initial sequence number (ISN)
+    Step,       \* the increase of the ISN from one connection to the next
+    Window,     \* the receive window
+    MaxOpen,    \* a bound: a host opens only while it has used fewer ISNs
+    MaxAnswer,  \* a bound: the same for answering a SYN
+    MaxBytes    \* a bound on the bytes of one connection
 
 VARIABLES
-    state,      \* state[host]: as RFC 9293 calls it
-    count,      \* count[host]: its connections so far
-    next,       \* next[host]: the number that it sends next; SND.NXT
-    expected,   \* expected[host]: the number of its peer's that is due; RCV.NXT
-    net,        \* segments under way
-    taken       \* pairs: a connection of the server, and one of the client
-                \* from which it has taken something
+    tcb,        \* tcb[h]: the transmission control block of host h
+    count,      \* count[h]: the number of ISNs that h has used
+    net         \* the segments in flight
 
-vars == <<state, count, next, expected, net, taken>>
+vars == <<tcb, count, net>>
 
-Host == {"client", "server"}
-Peer(host) == IF host = "client" THEN "server" ELSE "client"
+Host == {"alice", "bob"}
+Peer(h) == IF h = "alice" THEN "bob" ELSE "alice"
 
-State == {"CLOSED", "LISTEN", "SYN-SENT", "SYN-RECEIVED", "ESTABLISHED",
-          "FIN-WAIT", "LAST-ACK", "TIME-WAIT"}
+\* Sequence numbers form a circle, so only differences can be compared.
+Number == -Half..Half - 1
+Plus(n, length) == ((n + length + Half) % (2 * Half)) - Half
+Distance(from, to) == Plus(to, -from)
 
-\* `of' is the connection of the sender.  No host looks at it.
-Segment == [type : {"Syn", "SynAck", "Ack", "Data", "Fin", "Reset"},
-            source : Host, seq : Nat, ack : Nat, of : Nat]
+Isn(h, id) == Plus(FirstIsn, (id - 1) * Step)
+
+Synchronized == {"ESTABLISHED", "FIN-WAIT-1", "FIN-WAIT-2", "CLOSE-WAIT",
+                 "CLOSING", "LAST-ACK", "TIME-WAIT"}
+
+\* una, nxt and rcv are SND.UNA, SND.NXT and RCV.NXT.  Only properties read
+\* `id', which numbers a host's connections, and `peers', the connections of
+\* the other host whose segments have had an effect on this one.
+Closed == [state |-> "CLOSED", passive |-> FALSE, una |-> 0, nxt |-> 0,
+           rcv |-> 0, id |-> 0, peers |-> {}]
+Listening == [Closed EXCEPT !.state = "LISTEN", !.passive = TRUE]
 
 TypeOK ==
-    /\ state \in [Host -> State]
+    /\ \A h \in Host :
+        /\ tcb[h].state \in Synchronized \cup
+               {"CLOSED", "LISTEN", "SYN-SENT", "SYN-RECEIVED"}
+        /\ {tcb[h].una, tcb[h].nxt, tcb[h].rcv} \subseteq Number
     /\ count \in [Host -> Nat]
-    /\ next \in [Host -> Nat]
-    /\ expected \in [Host -> Nat]
-    /\ net \subseteq Segment
-    /\ taken \subseteq (Nat \X Nat)
+    /\ net \subseteq
+        [type : {"Syn", "SynAck", "Ack", "Data", "Fin", "Reset"},
+         source : Host, seq : Number, ack : Number, id : Nat]
 
 Init ==
-    /\ state = [host \in Host |-> "CLOSED"]
-    /\ count = [host \in Host |-> 0]
-    /\ next = [host \in Host |-> 0]
-    /\ expected = [host \in Host |-> 0]
+    /\ tcb = [h \in Host |-> Closed]
+    /\ count = [h \in Host |-> 0]
     /\ net = {}
-    /\ taken = {}
 
-\* The host sends a segment with the numbers that it has after this step.
-Say(host, type, seq) ==
-    net' = net \cup {[type |-> type, source |-> host, seq |-> seq,
-                      ack |-> expected'[host], of |-> count'[host]]}
+Segment(h, t, type, seq) ==
+    [type |-> type, source |-> h, seq |-> seq, ack |-> t.rcv,
+     id |-> IF type = "Reset" THEN 0 ELSE t.id]
 
-Enter(host, new) == state' = [state EXCEPT ![host] = new]
+End(m) == IF m.type \in {"Ack", "Reset"} THEN m.seq ELSE Plus(m.seq, 1)
 
-Take(m) == taken' = taken \cup {<<count'["server"], m.of>>}
+\* Host h takes the control block t, and sends these segments.
+Become(h, t, segments) ==
+    /\ tcb' = [tcb EXCEPT ![h] = IF t.state = "CLOSED" THEN Closed ELSE t]
+    /\ net' = net \cup segments
+
+WithIsn(h, t) ==
+    LET isn == Isn(h, count[h] + 1)
+    IN  [t EXCEPT !.id = count[h] + 1, !.una = isn, !.nxt = Plus(isn, 1)]
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The handshake.                                                          *)
+(* The user's calls, and the timers.                                       *)
 (***************************************************************************)
-Connect ==
-    /\ state["client"] = "CLOSED"
-    /\ count["client"] < MaxConnect
-    /\ Enter("client", "SYN-SENT")
-    /\ count' = [count EXCEPT !["client"] = @ + 1]
-    /\ next' = [next EXCEPT !["client"] = Step * count'["client"] + 1]
-    /\ expected' = [expected EXCEPT !["client"] = 0]
-    /\ Say("client", "Syn", next'["client"] - 1)
-    /\ UNCHANGED taken
+Connect(h) ==
+    LET t == WithIsn(h, [Closed EXCEPT !.state = "SYN-SENT"])
+    IN  /\ tcb[h].state = "CLOSED" /\ count[h] < MaxOpen
+        /\ count' = [count EXCEPT ![h] = t.id]
+        /\ Become(h, t, {Segment(h, t, "Syn", t.una)})
 
-Listen ==
-    /\ state["server"] = "CLOSED"
-    /\ Enter("server", "LISTEN")
-    /\ UNCHANGED <<count, next, expected, net, taken>>
+Listen(h) ==
+    /\ tcb[h].state = "CLOSED" /\ count[h] < MaxOpen
+    /\ Become(h, Listening, {})
+    /\ UNCHANGED count
 
-\* The SYN may be an old one.  So the server asks: do you mean this number?
+Transmit(h, type, state) ==
+    LET t == tcb[h]
+    IN  /\ t.una = t.nxt
+        /\ Become(h, [t EXCEPT !.state = state, !.nxt = Plus(@, 1)],
+                  {Segment(h, t, type, t.nxt)})
+        /\ UNCHANGED count
+
+Send(h) ==
+    /\ tcb[h].state \in {"ESTABLISHED", "CLOSE-WAIT"}
+    /\ Distance(Isn(h, tcb[h].id), tcb[h].nxt) <= MaxBytes
+    /\ Transmit(h, "Data", tcb[h].state)
+
+Close(h) ==
+    /\ tcb[h].state \in {"ESTABLISHED", "CLOSE-WAIT"}
+    /\ Transmit(h, "Fin", IF tcb[h].state = "ESTABLISHED" THEN "FIN-WAIT-1"
+                                                          ELSE "LAST-ACK")
+
+\* No TIME-WAIT follows an abort.
+Abort(h) ==
+    /\ tcb[h].state \notin {"CLOSED", "LISTEN"}
+    /\ Become(h, Closed, {Segment(h, tcb[h], "Reset", tcb[h].nxt)})
+    /\ UNCHANGED count
+
+Retransmit(h) ==
+    LET t == tcb[h]
+        type == CASE t.state = "SYN-SENT" -> "Syn"
+                  [] t.state = "SYN-RECEIVED" -> "SynAck"
+                  [] t.state \in {"ESTABLISHED", "CLOSE-WAIT"} -> "Data"
+                  [] OTHER -> "Fin"
+    IN  /\ t.una # t.nxt
+        /\ Become(h, t, {Segment(h, t, type, t.una)})
+        /\ UNCHANGED count
+
+\* The segments that outlive TIME-WAIT, which lasts two segment lifetimes.
+Survivors == {}
+
+EndTimeWait(h) ==
+    /\ tcb[h].state = "TIME-WAIT"
+    /\ tcb' = [tcb EXCEPT ![h] = Closed]
+    /\ net' = Survivors
+    /\ UNCHANGED count
+
+----------------------------------------------------------------------------
+(***************************************************************************)
+(* The segment m arrives at the host Dest(m).                              *)
+(***************************************************************************)
+Dest(m) == Peer(m.source)
+At(m) == tcb[Dest(m)]
+Ack(m, t) == Segment(Dest(m), t, "Ack", t.nxt)
+
+\* The SYN may be an old duplicate, so the peer must confirm this end's ISN.
+AfterSyn == "SYN-RECEIVED"
+
 ReceiveSyn(m) ==
-    /\ m.type = "Syn"
-    /\ state["server"] = "LISTEN"
-    /\ count["server"] < MaxAnswer
-    /\ Enter("server", "SYN-RECEIVED")
-    /\ count' = [count EXCEPT !["server"] = @ + 1]
-    /\ next' = [next EXCEPT !["server"] = Step * count'["server"] + 1]
-    /\ expected' = [expected EXCEPT !["server"] = m.seq + 1]
-    /\ Say("server", "SynAck", next'["server"] - 1)
-    /\ UNCHANGED taken
+    LET h == Dest(m)
+        own == IF At(m).state = "LISTEN" THEN WithIsn(h, At(m)) ELSE At(m)
+        t == [own EXCEPT !.state = AfterSyn, !.rcv = End(m), !.peers = {m.id}]
+    IN  /\ m.type = "Syn"
+        /\ \/ At(m).state = "LISTEN" /\ count[h] < MaxAnswer
+           \/ At(m).state = "SYN-SENT"
+        /\ count' = [count EXCEPT ![h] = t.id]
+        /\ Become(h, t, {Segment(h, t, "SynAck", t.una)})
 
 ReceiveSynAck(m) ==
-    /\ m.type = "SynAck"
-    /\ state["client"] = "SYN-SENT"
-    /\ m.ack = next["client"]
-    /\ Enter("client", "ESTABLISHED")
-    /\ expected' = [expected EXCEPT !["client"] = m.seq + 1]
-    /\ UNCHANGED <<count, next, taken>>
-    /\ Say("client", "Ack", next["client"])
+    LET t == [At(m) EXCEPT !.state = "ESTABLISHED", !.una = m.ack,
+                           !.rcv = End(m), !.peers = {m.id}]
+    IN  /\ m.type = "SynAck" /\ At(m).state = "SYN-SENT" /\ m.ack = At(m).nxt
+        /\ Become(Dest(m), t, {Ack(m, t)})
+        /\ UNCHANGED count
 
-\* The client confirms: this is the server's connection, or its end.
+\* The segment belongs to no connection that its receiver knows.
+IsStray(m) ==
+    \/ At(m).state = "CLOSED"
+    \/ At(m).state = "LISTEN" /\ m.type # "Syn"
+    \/ /\ At(m).state \in {"SYN-SENT", "SYN-RECEIVED"}
+       /\ m.type # "Syn" /\ m.ack # At(m).nxt
+
+Refuse(m) ==
+    /\ m.type # "Reset" /\ IsStray(m)
+    /\ net' = net \cup {[type |-> "Reset", source |-> Dest(m), seq |-> m.ack,
+                         ack |-> End(m), id |-> 0]}
+    /\ UNCHANGED <<tcb, count>>
+
+\* RFC 5961: only the exact sequence number is accepted.
+IsValidReset(m) ==
+    IF At(m).state = "SYN-SENT" THEN m.ack = At(m).nxt ELSE m.seq = At(m).rcv
+
+\* RFC 1337: a reset does not end TIME-WAIT.
+ReceiveReset(m) ==
+    /\ m.type = "Reset" /\ IsValidReset(m)
+    /\ At(m).state \notin {"CLOSED", "LISTEN", "TIME-WAIT"}
+    /\ Become(Dest(m), IF At(m).state = "SYN-RECEIVED" /\ At(m).passive
+                       THEN Listening ELSE Closed, {})
+    /\ UNCHANGED count
+
+KnowsPeer(m) == At(m).state \in Synchronized \cup {"SYN-RECEIVED"}
+
+IsAcceptable(m) ==
+    /\ m.type \notin {"Syn", "Reset"} /\ KnowsPeer(m) /\ ~IsStray(m)
+    /\ Distance(At(m).rcv, End(m)) >= 0
+    /\ Distance(At(m).rcv, m.seq) <= Window
+    /\ Distance(At(m).nxt, m.ack) <= 0
+
+\* Any other segment is dropped, and answered with the current numbers.
+Challenge(m) ==
+    /\ KnowsPeer(m)
+    /\ IF m.type = "Reset" THEN ~IsValidReset(m) /\ At(m).state # "TIME-WAIT"
+                           ELSE ~IsStray(m) /\ ~IsAcceptable(m)
+    /\ net' = net \cup {Ack(m, At(m))}
+    /\ UNCHANGED <<tcb, count>>
+
+Acknowledged(t, m) ==
+    IF t.una = t.nxt \/ m.ack # t.nxt THEN t
+    ELSE [t EXCEPT !.una = m.ack, !.peers = @ \cup {m.id},
+                   !.state = CASE @ = "SYN-RECEIVED" -> "ESTABLISHED"
+                               [] @ = "FIN-WAIT-1" -> "FIN-WAIT-2"
+                               [] @ = "CLOSING" -> "TIME-WAIT"
+                               [] @ = "LAST-ACK" -> "CLOSED"
+                               [] OTHER -> @]
+
 ReceiveAck(m) ==
-    /\ m.type = "Ack" /\ m.source = "client"
-    /\ m.ack = next["server"]
-    /\ m.seq = expected["server"]
-    /\ \/ state["server"] = "SYN-RECEIVED" /\ Enter("server", "ESTABLISHED")
-       \/ state["server"] = "LAST-ACK" /\ Enter("server", "CLOSED")
-    /\ UNCHANGED <<count, next, expected, net>>
-    /\ Take(m)
+    LET t == Acknowledged(At(m), m)
+    IN  /\ m.type \in {"Ack", "SynAck"} /\ IsAcceptable(m)
+        /\ Become(Dest(m), t, IF m.type = "Ack" THEN {} ELSE {Ack(m, t)})
+        /\ UNCHANGED count
 
-----------------------------------------------------------------------------
-(***************************************************************************)
-(* A byte, and the end.                                                    *)
-(***************************************************************************)
-Emit(host, type) ==
-    /\ next' = [next EXCEPT ![host] = @ + 1]
-    /\ UNCHANGED <<count, expected, taken>>
-    /\ Say(host, type, next[host])
+AfterFin == [state \in {"ESTABLISHED", "FIN-WAIT-1", "FIN-WAIT-2"} |->
+                CASE state = "ESTABLISHED" -> "CLOSE-WAIT"
+                  [] state = "FIN-WAIT-1" -> "CLOSING"
+                  [] OTHER -> "TIME-WAIT"]
 
-Send ==
-    /\ state["client"] = "ESTABLISHED"
-    /\ next["client"] = Step * count["client"] + 1
-    /\ Emit("client", "Data")
-    /\ UNCHANGED state
-
-Close ==
-    /\ state["client"] = "ESTABLISHED"
-    /\ Emit("client", "Fin")
-    /\ Enter("client", "FIN-WAIT")
+Taken(t, m) ==
+    IF m.seq # t.rcv \/ t.state \notin DOMAIN AfterFin THEN t
+    ELSE [t EXCEPT !.rcv = End(m), !.peers = @ \cup {m.id},
+                   !.state = IF m.type = "Fin" THEN AfterFin[@] ELSE @]
 
 Receive(m) ==
-    /\ m.type \in {"Data", "Fin"}
-    /\ m.seq = expected[Peer(m.source)]
-    /\ expected' = [expected EXCEPT ![Peer(m.source)] = @ + 1]
-    /\ UNCHANGED count
-    /\ \/ /\ m.type = "Data" /\ state["server"] = "ESTABLISHED"
-          /\ Say("server", "Ack", next["server"])
-          /\ Take(m)
-          /\ UNCHANGED <<state, next>>
-       \/ /\ m.type = "Fin" /\ state["server"] = "ESTABLISHED"
-          /\ m.source = "client"
-          /\ Enter("server", "LAST-ACK")
-          /\ next' = [next EXCEPT !["server"] = @ + 1]
-          /\ Say("server", "Fin", next["server"])
-          /\ Take(m)
-       \/ /\ m.source = "server" /\ state["client"] = "FIN-WAIT"
-          /\ m.ack = next["client"]
-          /\ Enter("client", "TIME-WAIT")
-          /\ Say("client", "Ack", next["client"])
-          /\ UNCHANGED <<next, taken>>
-
-\* It lasts until nothing that the client has sent is under way any more.
-EndTimeWait ==
-    /\ state["client"] = "TIME-WAIT"
-    /\ Enter("client", "CLOSED")
-    /\ net' = {m \in net : m.source = "server"}
-    /\ UNCHANGED <<count, next, expected, taken>>
+    LET t == Taken(Acknowledged(At(m), m), m)
+    IN  /\ m.type \in {"Data", "Fin"} /\ IsAcceptable(m)
+        /\ Become(Dest(m), t, {Ack(m, t)})
+        /\ UNCHANGED count
 
 ----------------------------------------------------------------------------
-(***************************************************************************)
-(* Resets.                                                                 *)
-(***************************************************************************)
-\* The segment belongs to no connection that this host knows.
-IsStray(host, m) ==
-    \/ state[host] = "CLOSED"
-    \/ state[host] = "LISTEN" /\ m.type # "Syn"
-    \/ state[host] = "SYN-SENT" /\ m.ack # next[host]
-    \/ state[host] = "SYN-RECEIVED" /\ m.type # "Syn" /\ m.ack # next[host]
+Arrive(m) ==
+    \/ ReceiveSyn(m) \/ ReceiveSynAck(m) \/ ReceiveAck(m) \/ Receive(m)
+    \/ Refuse(m) \/ ReceiveReset(m) \/ Challenge(m)
 
-\* The number is the one that the sender of the stray segment expects.
-Refuse(m) ==
-    /\ m.type # "Reset"
-    /\ IsStray(Peer(m.source), m)
-    /\ net' = net \cup {[type |-> "Reset", source |-> Peer(m.source),
-                         seq |-> m.ack, of |-> 0,
-                         ack |-> IF m.type = "Syn" THEN m.seq + 1 ELSE 0]}
-    /\ UNCHANGED <<state, count, next, expected, taken>>
-
-IsExpected(host, m) ==
-    IF state[host] = "SYN-SENT" THEN m.ack = next[host]
-                                ELSE m.seq = expected[host]
-
-\* RFC 1337: in TIME-WAIT a reset means nothing.
-ReceiveReset(m) ==
-    LET host == Peer(m.source)
-    IN  /\ m.type = "Reset"
-        /\ state[host] \notin {"CLOSED", "LISTEN", "TIME-WAIT"}
-        /\ IsExpected(host, m)
-        /\ Enter(host, IF state[host] = "SYN-RECEIVED" THEN "LISTEN"
-                                                       ELSE "CLOSED")
-        /\ UNCHANGED <<count, next, expected, net, taken>>
-
-\* The client gives up.  There is no TIME-WAIT after this.
-Abort ==
-    /\ state["client"] \in {"ESTABLISHED", "FIN-WAIT"}
-    /\ Enter("client", "CLOSED")
-    /\ UNCHANGED <<count, next, expected, taken>>
-    /\ Say("client", "Reset", next["client"])
-
-----------------------------------------------------------------------------
 Next ==
-    \/ Connect \/ Listen
-    \/ Send \/ Close \/ EndTimeWait \/ Abort
-    \/ \E m \in net :
-        \/ ReceiveSyn(m) \/ ReceiveSynAck(m) \/ ReceiveAck(m)
-        \/ Receive(m) \/ Refuse(m) \/ ReceiveReset(m)
+    \/ \E h \in Client : Connect(h) \/ Send(h) \/ Abort(h)
+    \/ \E h \in Server : Listen(h)
+    \/ \E h \in Host : Close(h) \/ Retransmit(h) \/ EndTimeWait(h)
+    \/ \E m \in net : Arrive(m)
 
 Spec == Init /\ [][Next]_vars
-
-----------------------------------------------------------------------------
-\* Each connection of the server belongs to one of the client, and each of the
-\* client to one of the server.  No old segment begins one, or gets into it.
-NoCrossIncarnationInv ==
-    \A one, other \in taken : one[1] = other[1] <=> one[2] = other[2]
-
-\* Two hosts that are connected are connected with each other, and agree on
-\* the numbers.
-SynchronizedAgreeInv ==
-    (\A host \in Host : state[host] = "ESTABLISHED") =>
-        /\ <<count["server"], count["client"]>> \in taken
-        /\ expected["client"] = next["server"]
-        /\ expected["server"] \in {next["client"] - 1, next["client"]}
-
-\* No old reset ends a connection.
-ResetInWindowProp ==
-    [][(\A host \in Host : state[host] = "ESTABLISHED") =>
-            ~\E m \in net : ReceiveReset(m)]_vars
-
-\* No host is left behind in a connection that its peer has ended, or never
-\* wanted.  A client whose SYN nobody answers waits until it gives up.
-Fairness ==
-    /\ WF_vars(Close) /\ WF_vars(EndTimeWait) /\ WF_vars(Listen)
-    /\ SF_vars(\E m \in net : ReceiveSyn(m) \/ ReceiveSynAck(m))
-    /\ SF_vars(\E m \in net : ReceiveAck(m))
-    /\ SF_vars(\E m \in net : Receive(m))
-    /\ WF_vars(\E m \in net : Refuse(m))
-    /\ WF_vars(\E m \in net : ReceiveReset(m))
-
-FairSpec == Spec /\ Fairness
-
-EventuallyClosedProp ==
-    \A host \in Host :
-        state[host] \notin {"CLOSED", "SYN-SENT"}
-            ~> state[host] \in {"CLOSED", "LISTEN"}
 
 ============================================================================

@@ -1,35 +1,34 @@
 ----------------------------- MODULE TcpStream -----------------------------
 (***************************************************************************)
-(* The bytes of a TCP connection in one direction: sequence numbers,       *)
-(* acknowledgements and the window.  RFC 9293, sections 3.4 and 3.8.       *)
-(* TcpConnection.tla says how a connection begins and ends.                *)
+(* One direction of a TCP connection: sequence numbers, acknowledgements   *)
+(* and the receive window.  RFC 9293, sections 3.4 and 3.8.                *)
 (*                                                                         *)
-(* Each byte is a segment.  The end takes a number of its own, as FIN      *)
-(* does, and so it is sent, acknowledged and repeated like a byte.         *)
+(* The stream consists of items: its bytes, and the FIN, which also takes a*)
+(* sequence number.  Each item is a segment.                               *)
 (*                                                                         *)
-(* What was sent once can arrive at any time, twice, or never.  So nothing *)
-(* here is lost or repeated.  TcpStreamProperties.tla adds both, where it  *)
-(* asks whether the bytes arrive at last.                                  *)
+(* A segment that was sent once can arrive at any time, twice, or never.   *)
+(* TcpStreamProperties.tla adds loss and retransmission, for liveness.     *)
 (*                                                                         *)
-(* Not modelled: congestion control, and numbers that wrap around.         *)
+(* Items are numbered from the start of the stream.  TcpConnection.tla has *)
+(* the numbers that wrap around, and TcpCongestion.tla the second window.  *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
-    MaxItem,    \* a bound: so many bytes, with the end
-    Buffer      \* the receiver has room for so many
+    MaxItem,    \* a bound on the bytes, including the FIN
+    Buffer      \* the size of the receive buffer
 
 VARIABLES
     written,    \* the sender: what its user has written
     sent,       \* the sender: how many items it has sent; SND.NXT
     acked,      \* the sender: how many are acknowledged; SND.UNA
     edge,       \* the sender: the last item that the window admits
-    data,       \* items under way, by their numbers
-    acks,       \* acknowledgements under way: [acked, edge]
+    data,       \* the numbers of the items in flight
+    acks,       \* acknowledgements in flight: [acked, edge]
     buffer,     \* the receiver: in order, and not yet read
-    ahead,      \* the receiver: the numbers of items behind a gap
+    ahead,      \* the receiver: the numbers of out-of-order items
     read,       \* what the receiver's user has read
-    left        \* the ends that have forgotten the connection
+    left        \* the ends that have dropped the connection
 
 sender == <<sent, acked, edge, data>>
 receiver == <<acks, buffer, ahead, read>>
@@ -67,7 +66,7 @@ Init ==
 (***************************************************************************)
 HasClosed == Len(written) > 0 /\ written[Len(written)] = End
 
-\* The connection is there, or has been: then what is written leads to nothing.
+\* A write to a dropped connection is never sent.
 CanWrite ==
     /\ edge > 0 \/ "sender" \in left
     /\ ~HasClosed
@@ -94,14 +93,14 @@ Send ==
     /\ sent < edge
     /\ SendNext
 
-\* The window is closed, and the news that it has opened may be lost.  One
-\* item more than it admits asks for the news again.
+\* A zero-window probe: one item beyond the window makes the receiver repeat
+\* a window update that may have been lost.
 Probe ==
     /\ sent = acked
     /\ sent >= edge
     /\ SendNext
 
-\* Acknowledgements change places on their way.  An old one takes nothing back.
+\* ACKs may be reordered.  A stale ACK never shrinks the window.
 Learn(ack) ==
     /\ "sender" \notin left
     /\ ack \in acks
@@ -115,10 +114,10 @@ Learn(ack) ==
 (***************************************************************************)
 Received == Len(read) + Len(buffer)
 
-\* The last item that there is room for.  It never moves back.
+\* The right edge of the receive window, which never moves back.
 Room == Len(read) + Buffer
 
-\* What is behind a gap waits until the gap is filled.
+\* Out-of-order items are buffered until the gap is filled.
 Receive(n) ==
     /\ "receiver" \notin left
     /\ n \in data
@@ -145,7 +144,7 @@ Read ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* A host crashes, gets a reset, or has closed in both directions.         *)
+(* A host crashes, receives a reset, or has closed in both directions.     *)
 (***************************************************************************)
 LeaveSender ==
     /\ "sender" \notin left

@@ -1,7 +1,7 @@
 ------------------------ MODULE TcpStreamProperties ------------------------
 (***************************************************************************)
-(* What TcpStream.tla promises, and what it needs for the bytes to arrive: *)
-(* whatever is not acknowledged is sent again.                             *)
+(* The properties of TcpStream.tla, and the retransmission and fairness    *)
+(* that delivery needs.                                                    *)
 (***************************************************************************)
 EXTENDS TcpStream
 
@@ -9,27 +9,27 @@ Stream == INSTANCE ByteStream
 
 RefinesByteStream == Stream!Spec
 
-\* The reader has the first of what was written, and nothing else.
+\* The received items are a prefix of the written ones.
 InOrderInv == read \o buffer = SubSeq(written, 1, Received)
 
-\* The sender forgets nothing that the receiver still needs.
+\* Every acknowledged item has been received.
 AckedIsReceivedInv == "receiver" \notin left => acked <= Received
 
-\* No more is under way than the receiver has room for, but for one probe.
+\* The sender exceeds the receive window by at most one probe.
 NoOverrunInv == "sender" \notin left => sent <= Max(edge, acked + 1)
 
-\* The receiver keeps no more than it has room for.
+\* Out-of-order items lie within the receive window.
 BoundedMemoryInv == \A n \in ahead : n > Received + 1 /\ n <= Room
 
-\* An old acknowledgement does not close the window again.
+\* A stale ACK does not shrink the window.
 WindowStaysProp == [][left' = left => edge' >= edge]_vars
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The network loses what it likes, but not every copy.  A user writes     *)
-(* and closes when he likes, and his peer reads on.  Nobody leaves.        *)
+(* The network loses segments, but not every copy.  The receiving user     *)
+(* keeps reading, and neither end drops the connection.                    *)
 (***************************************************************************)
-\* The timer fires: the oldest item is sent again.
+\* The oldest unacknowledged item is retransmitted.
 Resend ==
     /\ acked < sent
     /\ data' = data \cup {acked + 1}
@@ -40,8 +40,8 @@ Lose ==
        \/ \E ack \in acks : acks' = acks \ {ack} /\ UNCHANGED data
     /\ UNCHANGED <<written, sent, acked, edge, buffer, ahead, read, left>>
 
-\* Every segment is answered, also one that is not taken, and so is a SYN.  A
-\* receiver can say more, such as that its window has opened, but says it once.
+\* Every segment is acknowledged, also a discarded one or a SYN.  A window
+\* update is sent only once, so no fairness applies to it.
 Answer ==
     /\ data # {} \/ edge = 0
     /\ Acknowledge
@@ -67,7 +67,7 @@ FairSpec == Init /\ [][Stay]_vars /\ Fairness
 DeliveredProp == \A n \in Item : Len(written) >= n ~> Len(read) >= n
 
 ----------------------------------------------------------------------------
-\* Expected to fail: the window closes, and a byte waits for it.
+\* Expected to fail: a byte waits for a zero window to open.
 DebugClosed == ~(left = {} /\ acked = edge /\ Len(written) > edge)
 
 ============================================================================

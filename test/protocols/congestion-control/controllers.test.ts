@@ -1,7 +1,7 @@
 /** The RFCs in numbers: formulas worked out by hand, and the tables of RFC 9438, section 5.1. */
 import { expect, test } from 'vitest';
 import { type Controller, initialWindow } from '../../../impl/congestion-control/controller.ts';
-import { cubic, middleOf, windowAt } from '../../../impl/congestion-control/cubic.ts';
+import { cubic, timeToPeak, windowAt } from '../../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../../impl/congestion-control/new-reno.ts';
 
 const first = { cwnd: 10, ssthresh: 1_000_000, credit: 0 };
@@ -26,12 +26,12 @@ test('behind the threshold a window of ten needs ten packets to grow (RFC 5681, 
 
 test('the curve begins at the window, and is at its peak after K seconds (RFC 9438, section 4.2)', () => {
   // A loss at 100 leaves 70: the cube root of 30 / 0.4.
-  const middle = middleOf(100, 70);
-  expect(middle).toBeCloseTo(4.217, 3);
-  expect([0, middle, 2 * middle].map((age) => windowAt(age, { middle }, 100))).toEqual(
+  const k = timeToPeak(100, 70);
+  expect(k).toBeCloseTo(4.217, 3);
+  expect([0, k, 2 * k].map((age) => windowAt(age, { k }, 100))).toEqual(
     [70, 100, 130].map((window) => expect.closeTo(window, 9)),
   );
-  expect(windowAt(1, { middle }, 100)).toBeCloseTo(86.68, 2);
+  expect(windowAt(1, { k }, 100)).toBeCloseTo(86.68, 2);
 });
 
 test('CUBIC keeps seven tenths, and aims lower if it did not come back (RFC 9438, 4.6 and 4.7)', () => {
@@ -45,7 +45,7 @@ test('behind a timeout CUBIC begins a curve of its own (RFC 9438, section 4.8)',
   const restarted = cubic.restart(cubic.reduce({ ...first, cwnd: 100 }, 100));
   expect([restarted.cwnd, restarted.ssthresh]).toEqual([1, 70]);
   const { curve } = cubic.grow({ ...restarted, cwnd: 70 }, acked);
-  expect([curve?.peak, curve?.stage?.middle]).toEqual([70, 0]);
+  expect([curve?.peak, curve?.stage?.k]).toEqual([70, 0]);
 });
 
 /** From one loss to the next: the average window, and the one that is lost. */

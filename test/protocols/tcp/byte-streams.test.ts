@@ -1,4 +1,4 @@
-/** The condition that judges users of connections: it must refuse what TCP is there to prevent, and nothing else. */
+/** The byte stream condition refuses what TCP must prevent, and nothing else. */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -8,7 +8,7 @@ import { byteStreams } from '../../../models/tcp/condition.ts';
 import { model } from '../../../models/tcp/model.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
-/** `alice writes ab`, `bob reads a`, `bob reads b.`: the full stop is the end. Each has one connection, unless he opens again. */
+/** `alice writes ab`, `bob reads a`, `bob reads b.`: the full stop is the end. A user stays in one connection until the next `opens`. */
 function verdictOf(...words: readonly string[]): string {
   const history = ['alice opens', 'bob opens', ...words].map((said, at): RecordedOperation => {
     const [process = '', does, bytes = ''] = said.split(' ');
@@ -31,18 +31,18 @@ test('bytes may be read in other pieces than they were written in', () => {
   expect(verdictOf('alice writes ab', 'alice writes c', 'bob reads a', 'bob reads bc')).toBe('ok');
 });
 
-test('no byte is missing, comes twice, or changes its place', () => {
+test('a missing, duplicated or reordered byte is a violation', () => {
   for (const read of ['b', 'aab', 'ba', 'abx'])
     expect(verdictOf('alice writes ab', `bob reads ${read}`)).toBe('violation');
 });
 
-test('an end is told only where the writer has closed, and only behind the last byte', () => {
+test('the stream ends only after a close, and after the last byte', () => {
   expect(verdictOf('alice writes ab', 'alice closes', 'bob reads ab.')).toBe('ok');
   expect(verdictOf('alice writes ab', 'bob reads ab.')).toBe('violation');
   expect(verdictOf('alice writes ab', 'alice closes', 'bob reads a.')).toBe('violation');
 });
 
-test('nobody reads on in another connection', () => {
+test('the bytes of two connections are not joined', () => {
   const twice = ['alice writes ab', 'bob reads a', 'alice opens', 'alice writes b'];
   expect(verdictOf(...twice, 'bob opens', 'bob reads b')).toBe('ok');
   expect(verdictOf('alice writes a', 'alice opens', 'alice writes b', 'bob reads ab')).toBe(
@@ -50,9 +50,9 @@ test('nobody reads on in another connection', () => {
   );
 });
 
-/** The next stronger promise: where a write was answered, the peer's user has the bytes. */
-const answeredIsRead: Condition = {
-  name: 'read where it was answered',
+/** The next stronger condition: the peer's user reads the bytes of every acknowledged write. */
+const ackedIsRead: Condition = {
+  name: 'acknowledged writes are read',
   judge({ world: { history } }) {
     const textOf = (type: Operation['type']) =>
       history
@@ -63,10 +63,10 @@ const answeredIsRead: Condition = {
         .map(({ bytes, output }) => (type === 'write' ? bytes : output.bytes).length)
         .reduce((sum, length) => sum + length, 0);
     if (textOf('write') <= textOf('read')) return { verdict: 'ok' };
-    return { verdict: 'violation', broken: 'read where it was answered', words: '' };
+    return { verdict: 'violation', broken: 'acknowledged writes are read', words: '' };
   },
 };
 
-test('the next stronger promise fails in a generated history: an answered write may never be read', () => {
-  expect(brokenByChance(model.replay, answeredIsRead)).toBe('read where it was answered');
+test('the next stronger condition fails in a generated history: an acknowledged write may never be read', () => {
+  expect(brokenByChance(model.replay, ackedIsRead)).toBe('acknowledged writes are read');
 });

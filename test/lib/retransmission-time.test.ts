@@ -4,7 +4,7 @@ import {
   afterRoundTrip,
   afterTimeout,
   type RetransmissionTime,
-} from '../../../impl/tcp/retransmission-time.ts';
+} from '../../impl/lib/retransmission-time.ts';
 
 const limits = { least: 1_000, most: 60_000 };
 const first: RetransmissionTime = { timeout: 1_000 };
@@ -22,12 +22,12 @@ test('later ones count for an eighth, and for a quarter of the variation (2.3)',
   expect(after(800, 1_600)).toEqual({ timeout: 2_900, smoothed: { trip: 900, variation: 500 } });
 });
 
-test('nobody waits for less than the least, or for more than the most (2.4, 2.5)', () => {
+test('the RTO stays between its minimum and its maximum (2.4, 2.5)', () => {
   expect(after(10).timeout).toBe(1_000);
   expect(after(50_000).timeout).toBe(60_000);
 });
 
-test('each timeout doubles the wait (5.5), and ends the measurement (3)', () => {
+test('each timeout doubles the RTO (5.5), and ends the measurement (3)', () => {
   const measured = { end: 7, since: 0 };
   const once = afterTimeout({ ...after(800), measured }, limits);
   expect(once).toEqual({ timeout: 4_800, smoothed: { trip: 800, variation: 400 } });

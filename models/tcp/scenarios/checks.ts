@@ -1,10 +1,10 @@
-/** The results of the users' calls in a scenario, in words. */
+/** Assertions of scenarios: the results of calls, the segments sent, and the timers. */
 import type { RecordedOperation, RunCheck } from 'lockstep/model';
-import type { Received } from '../../impl/tcp/connection.ts';
-import type { Operation } from '../../impl/tcp/user.ts';
-import { hostOf } from './workload.ts';
+import type { Received } from '../../../impl/tcp/connection.ts';
+import type { Operation } from '../../../impl/tcp/user.ts';
+import { hostOf } from '../workload.ts';
 
-/** `bob reads ab and the end`, `alice connects`, `alice does not close: reset`. */
+/** For example `bob read ab and the end`, `alice connect`, `alice close: reset`. */
 function inWords({ process, operation, outcome }: RecordedOperation): string {
   const { type } = operation as Operation;
   if (outcome === undefined) return `${process} waits for ${type}`;
@@ -15,18 +15,18 @@ function inWords({ process, operation, outcome }: RecordedOperation): string {
 }
 
 /** The results of all calls, in the order of their calls. */
-export function telling(...wanted: readonly string[]): RunCheck {
+export function results(...wanted: readonly string[]): RunCheck {
   return (run) =>
     run.world.history.length === wanted.length
-      ? tellingLast(...wanted)(run)
-      : `it is ${run.world.history.map(inWords).join('; ')}`;
+      ? lastResults(...wanted)(run)
+      : `the results are ${run.world.history.map(inWords).join('; ')}`;
 }
 
-/** The same of their last calls. */
-export function tellingLast(...wanted: readonly string[]): RunCheck {
+/** The results of the last calls. */
+export function lastResults(...wanted: readonly string[]): RunCheck {
   return ({ world }) => {
-    const told = world.history.slice(-wanted.length).map(inWords);
-    return told.join('; ') === wanted.join('; ') ? undefined : `it is ${told.join('; ')}`;
+    const seen = world.history.slice(-wanted.length).map(inWords);
+    return seen.join('; ') === wanted.join('; ') ? undefined : `the results are ${seen.join('; ')}`;
   };
 }
 
@@ -52,8 +52,8 @@ export function sending(...wanted: readonly string[]): RunCheck {
   };
 }
 
-/** For how long a host waits for an acknowledgement, each time that it begins to. */
-export function waiting(host: string, ...wanted: readonly number[]): RunCheck {
+/** The length of each retransmission timer that a host sets. */
+export function timeouts(host: string, ...wanted: readonly number[]): RunCheck {
   return ({ steps }) => {
     const waits = steps.flatMap(({ node, effects }) =>
       effects.flatMap((effect) =>

@@ -1,14 +1,14 @@
 /** Moves for scenarios. */
 import { arrive, type Event, type Move, timer, work } from 'lockstep/model';
-import { keyOf } from '../../impl/tcp/host.ts';
-import { connect, listen } from './workload.ts';
+import { keyOf } from '../../../impl/tcp/host.ts';
+import { connect, listen } from '../workload.ts';
 
-export const again = (node: string, peer: string, port = 1) =>
+export const rtoExpires = (node: string, peer: string, port = 1) =>
   timer(node, `again ${keyOf({ peer, port })}`);
 export const timeWaitEnds = (node: string, peer: string, port = 1) =>
   timer(node, `wait ${keyOf({ peer, port })}`);
 
-/** A timer that a bug may have left out. */
+/** Fires a timer that a mutant may not have set. */
 export const ifSet =
   (node: string, fires: Event): Move =>
   ({ nodes }) =>
@@ -16,9 +16,9 @@ export const ifSet =
 
 export const handshake = arrive('Syn alice', 'SynAck bob', 'Ack alice bob');
 export const connected = [listen('bob', 'alice'), connect('alice', 'bob'), ...handshake];
-/** On a port that is used again and again. */
+/** On port 2, which may be opened repeatedly. */
 export const [aliceConnects, bobListens] = [connect('alice', 'bob', 2), listen('bob', 'alice', 2)];
 export const connectedAgain = [bobListens, aliceConnects, ...handshake];
 
-/** What is in flight arrives; no timer fires. */
-export const talk = work('alice', 'bob');
+/** All segments in flight arrive, and their replies. No timer fires. */
+export const exchange = work('alice', 'bob');

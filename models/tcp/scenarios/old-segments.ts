@@ -1,4 +1,4 @@
-/** Scenarios: segments of an earlier connection come late, and have numbers that the next connection uses again. */
+/** Scenarios: late segments of an earlier connection, with sequence numbers that the next one uses again. */
 import {
   arrive,
   copy,
@@ -11,31 +11,31 @@ import {
   scenario,
   type World,
 } from 'lockstep/model';
-import type { Received } from '../../impl/tcp/connection.ts';
-import { keyOf } from '../../impl/tcp/host.ts';
-import { both, telling, tellingLast } from './checks.ts';
+import type { Received } from '../../../impl/tcp/connection.ts';
+import { keyOf } from '../../../impl/tcp/host.ts';
+import { abort, close, hostOf, read, write } from '../workload.ts';
+import { both, lastResults, results } from './checks.ts';
 import {
-  again,
   aliceConnects,
   bobListens,
   connectedAgain,
+  exchange,
   handshake,
   ifSet,
-  talk,
+  rtoExpires,
   timeWaitEnds,
 } from './moves.ts';
-import { abort, close, hostOf, read, write } from './workload.ts';
 
-/** All of it is read, and the last acknowledgement is still in flight. */
+/** All bytes are read, and the last acknowledgement is still in flight. */
 function longWrite(writer: string, reader: string, bytes: number): readonly (Event | Move)[] {
-  const talkOn: Move = (world) => (bytesRead(world, reader) === bytes ? [] : talk(world));
+  const exchangeMore: Move = (world) => (bytesRead(world, reader) === bytes ? [] : exchange(world));
   const take: Move = (world) => {
     const { operation, ...call } = read(reader, writer, 2);
     const { buffer } = hostOf(world, reader)?.connections.get(keyOf(operation)) ?? { buffer: '' };
     return buffer === '' ? [] : [{ operation, ...call }];
   };
   const text = Array.from({ length: bytes }, (_, index) => index % 10).join('');
-  const rounds = Array.from({ length: Math.ceil(bytes / 4) }, () => [talkOn, take]).flat();
+  const rounds = Array.from({ length: Math.ceil(bytes / 4) }, () => [exchangeMore, take]).flat();
   return [write(writer, reader, text, 2), giveUp(writer), ...rounds];
 }
 
@@ -47,13 +47,13 @@ function bytesRead({ history }: World, name: string): number {
 }
 
 /**
- * Alice aborts a connection in which they have written so many bytes: after that there is no TIME-WAIT. Bob's last
- * acknowledgement comes in their next one before she writes, and again after it, if it is not lost.
+ * Alice aborts a connection after these numbers of bytes, so there is no TIME-WAIT. Bob's last ACK arrives in the next connection
+ * before her first write, and `second` says what happens to its copy after that write.
  */
 function lateAcknowledgement(aliceBytes: number, bobBytes: number, second = arrive) {
   const old = [
     ...longWrite('bob', 'alice', bobBytes),
-    talk,
+    exchange,
     ...longWrite('alice', 'bob', aliceBytes),
   ];
   return {
@@ -70,31 +70,37 @@ function lateAcknowledgement(aliceBytes: number, bobBytes: number, second = arri
       write('alice', 'bob', 'new', 2),
       ...lose('Data alice'),
       ...second('Ack bob alice'),
-      again('alice', 'bob', 2),
-      talk,
+      rtoExpires('alice', 'bob', 2),
+      exchange,
       read('bob', 'alice', 2),
     ],
-    wrong: tellingLast(...both, 'alice write', 'bob read new'),
+    wrong: lastResults(...both, 'alice write', 'bob read new'),
   };
 }
 
 export const oldSegmentScenarios: readonly Scenario[] = [
-  scenario('an old byte comes after the close, and does not get into the next connection')
-    .from('RFC 1337: what an old duplicate can do without TIME-WAIT')
+  scenario('TIME-WAIT keeps old data out of the next connection')
+    .from('RFC 1337')
     .play(connectedAgain, write('alice', 'bob', `${'old '.repeat(10)}OLD`, 2))
-    .play(Array.from({ length: 10 }, () => [talk, read('bob', 'alice', 2)]).flat())
+    .play(Array.from({ length: 10 }, () => [exchange, read('bob', 'alice', 2)]).flat())
     // The next connection begins with the numbers of the bytes that are copied here.
     .play(arrive('Ack bob'), copy('Data alice'), arrive('Data alice'))
     .play(arrive('Ack bob'), read('bob', 'alice', 2), lose('Ack bob'))
     .play(close('alice', 'bob', 2), arrive('Fin alice', 'Ack bob'), close('bob', 'alice', 2))
     .play(arrive('Fin bob', 'Ack alice'), read('bob', 'alice', 2), read('alice', 'bob', 2))
     .play(aliceConnects, bobListens)
-    // If she were connected by now, Bob would take the bytes.
+    // If the port were free already, bob would accept the old bytes.
     .play(['Syn alice', 'SynAck bob', 'Ack alice'].map(overtakeIfSent))
-    .play(arrive('Data alice'), talk, ifSet('alice', timeWaitEnds('alice', 'bob', 2)))
-    .play(aliceConnects, talk, write('alice', 'bob', 'new', 2), talk, read('bob', 'alice', 2))
+    .play(arrive('Data alice'), exchange, ifSet('alice', timeWaitEnds('alice', 'bob', 2)))
+    .play(
+      aliceConnects,
+      exchange,
+      write('alice', 'bob', 'new', 2),
+      exchange,
+      read('bob', 'alice', 2),
+    )
     .check(
-      telling(
+      results(
         ...both,
         'alice write',
         ...Array<string>(10).fill('bob read old '),
@@ -111,19 +117,19 @@ export const oldSegmentScenarios: readonly Scenario[] = [
       ),
     ),
   {
-    name: 'an acknowledgement of an aborted connection comes late, and acknowledges nothing',
-    source: 'RFC 9293, section 3.4: segments with a number that is over are not believed',
+    name: 'an old ACK from before the window is ignored',
+    source: 'RFC 9293, section 3.4',
     ...lateAcknowledgement(43, 1),
   },
   {
-    name: 'an old acknowledgement has the number that is due, but speaks of a byte never sent',
+    name: 'an old ACK of a byte that was never sent is ignored',
     source: 'RFC 9293, section 3.10.7.4: SEG.ACK > SND.NXT',
-    // Behind her first byte it would be believed: an abort is safe only where connections share no numbers.
+    // After alice's first byte it would be accepted: an abort is safe only if connections share no numbers.
     ...lateAcknowledgement(41, 40, lose),
   },
   {
-    name: 'an old acknowledgement has a number far ahead, and acknowledges nothing',
-    source: 'RFC 9293, section 3.4: segments beyond the window are not believed',
+    name: 'an old ACK from beyond the window is ignored',
+    source: 'RFC 9293, section 3.4',
     ...lateAcknowledgement(43, 60),
   },
 ];

@@ -116,12 +116,14 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 6582, section 3.2',
     harm: 'Each lost segment costs a timeout of its own, so a short outage stalls a transfer for minutes.',
     code: [patch(sender, 'learn', 'isReopened || isPartial', 'isReopened')],
+    shownBy: 21,
   },
   {
     name: 'the RTO is not reinitialized after a lost SYN',
     source: 'RFC 6298, section 5.7',
     harm: 'On a slow path, the first data is retransmitted although it was not lost.',
     code: [patch(handshake, 'establish', 'Math.min(most, 3 * least)', 'least')],
+    shownBy: 'a SYN discovers a half-open connection',
   },
   {
     name: 'any data from the peer restarts the retransmission timer',
@@ -135,12 +137,14 @@ export const mutants: readonly Mutant[] = [
         'before.acked !== after.acked || before.expected !== after.expected',
       ),
     ],
+    shownBy: 'acknowledgements pass although both windows are zero',
   },
   {
     name: 'sequence numbers are compared without wrapping around',
     source: 'RFC 9293, section 3.4: all arithmetic is modulo 2^32',
     harm: 'A connection hangs when its sequence numbers pass the largest value.',
     code: [patch('impl/tcp/segment.ts', 'distance', '(to - from) | 0', 'to - from')],
+    shownBy: 42,
     spec: brokenSpec('MCTcpConnectionBrokenNoWrap.cfg', 'EventuallyClosedProp'),
   },
   {
@@ -155,12 +159,14 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 5681, section 2',
     harm: 'A reader that frees its buffer makes the writer retransmit and slow down.',
     code: [patch(sender, 'isDuplicate', 'isSameWindow && ', '')],
+    shownBy: 20,
   },
   {
     name: 'the congestion window grows for every ACK, however few bytes it covers',
     source: 'Savage et al., TCP Congestion Control with a Misbehaving Receiver, 1999',
     harm: 'A receiver that divides its ACKs takes the bandwidth of all other flows.',
     code: [patch(congestion, 'grown', 'bytes < segmentBytes', 'false')],
+    shownBy: 2,
     spec: brokenSpec('MCTcpCongestionBrokenAckDivision.cfg', 'NoAckDivisionProp'),
   },
   {
@@ -170,6 +176,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(congestion, 'isLoss', `congestion.phase === 'open'`, `congestion.phase !== 'recovery'`),
     ],
+    shownBy: 45,
     spec: brokenSpec('MCTcpCongestionBrokenFalseLoss.cfg', 'ReduceOncePerWindowProp'),
   },
   {
@@ -177,5 +184,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Jacobson, Congestion Avoidance and Control, 1988',
     harm: 'After a timeout a whole receive window is sent into the congested path again.',
     code: [patch(sender, 'sendLimit', ', congestionLimit(connection, setting)', '')],
+    shownBy: 20,
   },
 ];

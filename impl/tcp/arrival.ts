@@ -6,11 +6,7 @@ import { receiveReset, refuse } from './reset.ts';
 import { distance, lengthOf, type Segment } from './segment.ts';
 import { learn } from './sender.ts';
 
-/**
- * Undefined if the segment is ignored. The caller handles a SYN in LISTEN, which needs an ISN.
- *
- * @spec TcpStates!Arrive
- */
+/** Undefined if the segment is ignored. The caller handles a SYN in LISTEN, which needs an ISN. */
 export function arrive(
   connection: Connection,
   arrived: Segment,

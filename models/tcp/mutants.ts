@@ -116,7 +116,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 6582, section 3.2',
     harm: 'Each lost segment costs a timeout of its own, so a short outage stalls a transfer for minutes.',
     code: [patch(sender, 'learn', 'isReopened || isPartial', 'isReopened')],
-    shownBy: 21,
+    shownBy: 'one timeout repairs two losses',
   },
   {
     name: 'the RTO is not reinitialized after a lost SYN',
@@ -159,14 +159,14 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 5681, section 2',
     harm: 'A reader that frees its buffer makes the writer retransmit and slow down.',
     code: [patch(sender, 'isDuplicate', 'isSameWindow && ', '')],
-    shownBy: 20,
+    shownBy: 'a window update is not a duplicate ACK, and one byte does not grow the window',
   },
   {
     name: 'the congestion window grows for every ACK, however few bytes it covers',
     source: 'Savage et al., TCP Congestion Control with a Misbehaving Receiver, 1999',
     harm: 'A receiver that divides its ACKs takes the bandwidth of all other flows.',
     code: [patch(congestion, 'grown', 'bytes < segmentBytes', 'false')],
-    shownBy: 2,
+    shownBy: 'a window update is not a duplicate ACK, and one byte does not grow the window',
     spec: brokenSpec('MCTcpCongestionBrokenAckDivision.cfg', 'NoAckDivisionProp'),
   },
   {
@@ -175,8 +175,9 @@ export const mutants: readonly Mutant[] = [
     harm: 'One loss reduces the congestion window twice, and the transfer is slower than it could be.',
     code: [
       patch(congestion, 'isLoss', `congestion.phase === 'open'`, `congestion.phase !== 'recovery'`),
+      patch(congestion, 'dupAck', `congestion.phase === 'timeout'`, 'false'),
     ],
-    shownBy: 45,
+    shownBy: 'duplicate ACKs after a timeout cause no fast retransmit',
     spec: brokenSpec('MCTcpCongestionBrokenFalseLoss.cfg', 'ReduceOncePerWindowProp'),
   },
   {
@@ -184,6 +185,6 @@ export const mutants: readonly Mutant[] = [
     source: 'Jacobson, Congestion Avoidance and Control, 1988',
     harm: 'After a timeout a whole receive window is sent into the congested path again.',
     code: [patch(sender, 'sendLimit', ', congestionLimit(connection, setting)', '')],
-    shownBy: 20,
+    shownBy: 'duplicate ACKs after a timeout cause no fast retransmit',
   },
 ];

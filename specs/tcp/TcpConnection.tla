@@ -119,14 +119,16 @@ Abort(h) ==
     /\ Become(h, Closed, {Segment(h, tcb[h], "Reset", tcb[h].nxt)})
     /\ UNCHANGED count
 
+OldestType(t) ==
+    CASE t.state = "SYN-SENT" -> "Syn"
+      [] t.state = "SYN-RECEIVED" -> "SynAck"
+      [] t.state \in {"ESTABLISHED", "CLOSE-WAIT"} -> "Data"
+      [] OTHER -> "Fin"
+
 Retransmit(h) ==
     LET t == tcb[h]
-        type == CASE t.state = "SYN-SENT" -> "Syn"
-                  [] t.state = "SYN-RECEIVED" -> "SynAck"
-                  [] t.state \in {"ESTABLISHED", "CLOSE-WAIT"} -> "Data"
-                  [] OTHER -> "Fin"
     IN  /\ t.una # t.nxt
-        /\ Become(h, t, {Segment(h, t, type, t.una)})
+        /\ Become(h, t, {Segment(h, t, OldestType(t), t.una)})
         /\ UNCHANGED count
 
 \* The segments that outlive TIME-WAIT, which lasts two segment lifetimes.
@@ -150,14 +152,15 @@ Ack(m, t) == Segment(Dest(m), t, "Ack", t.nxt)
 AfterSyn == "SYN-RECEIVED"
 
 ReceiveSyn(m) ==
-    LET h == Dest(m)
-        own == IF At(m).state = "LISTEN" THEN WithIsn(h, At(m)) ELSE At(m)
-        t == [own EXCEPT !.state = AfterSyn, !.rcv = End(m), !.peers = {m.id}]
-    IN  /\ m.type = "Syn"
-        /\ \/ At(m).state = "LISTEN" /\ count[h] < MaxAnswer
-           \/ At(m).state = "SYN-SENT"
-        /\ count' = [count EXCEPT ![h] = t.id]
-        /\ Become(h, t, {Segment(h, t, "SynAck", t.una)})
+    /\ m.type = "Syn"
+    /\ \/ At(m).state = "LISTEN" /\ count[Dest(m)] < MaxAnswer
+       \/ At(m).state = "SYN-SENT"
+    /\ LET h == Dest(m)
+           own == IF At(m).state = "LISTEN" THEN WithIsn(h, At(m)) ELSE At(m)
+           t == [own EXCEPT !.state = AfterSyn, !.rcv = End(m),
+                            !.peers = {m.id}]
+       IN  /\ count' = [count EXCEPT ![h] = t.id]
+           /\ Become(h, t, {Segment(h, t, "SynAck", t.una)})
 
 ReceiveSynAck(m) ==
     LET t == [At(m) EXCEPT !.state = "ESTABLISHED", !.una = m.ack,

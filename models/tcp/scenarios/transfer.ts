@@ -4,6 +4,12 @@ import { clock, connect, controlled, listen, read, write } from '../workload.ts'
 import { both, lastResults, results, sending, timeouts } from './checks.ts';
 import { connected, exchange, handshake, rtoExpires } from './moves.ts';
 
+const withNewReno = [listen('bob', 'alice'), controlled(connect('alice', 'bob')), ...handshake];
+const fourSegments = [
+  ...[...'abc'].flatMap((byte) => [write('alice', 'bob', byte), giveUp('alice')]),
+  write('alice', 'bob', 'd'),
+];
+
 export const transferScenarios: readonly Scenario[] = [
   scenario('a handshake, and a write that is larger than the receive window')
     .from('RFC 9293, sections 3.5 and 3.8.6')
@@ -12,10 +18,22 @@ export const transferScenarios: readonly Scenario[] = [
     .check(results(...both, 'alice write', 'bob read abcd', 'bob read ef')),
   scenario('three duplicate ACKs trigger a fast retransmit')
     .from('RFC 5681, section 3.2')
-    .play(listen('bob', 'alice'), controlled(connect('alice', 'bob')), handshake)
-    .play([...'abc'].flatMap((byte) => [write('alice', 'bob', byte), giveUp('alice')]))
-    .play(write('alice', 'bob', 'd'), lose('Data alice'), exchange, read('bob', 'alice'))
+    .play(withNewReno, fourSegments, lose('Data alice'), exchange, read('bob', 'alice'))
     .check(lastResults('alice write', 'bob read abcd'), timeouts('alice', 1_000, 1_000)),
+  scenario('duplicate ACKs after a timeout cause no fast retransmit')
+    .from('RFC 6582, section 4')
+    .play(withNewReno, fourSegments, lose('Data alice'), rtoExpires('alice', 'bob'), exchange)
+    .check(lastResults('alice write')),
+  scenario('a window update is not a duplicate ACK, and one byte does not grow the window')
+    .from('RFC 5681, section 2; RFC 3465')
+    .play(withNewReno, write('alice', 'bob', 'a'), exchange, write('alice', 'bob', 'b'))
+    .play(lose('Data alice'), read('bob', 'alice'), exchange, rtoExpires('alice', 'bob'), exchange)
+    .check(lastResults('alice write', 'bob read a')),
+  scenario('one timeout repairs two losses')
+    .from('RFC 6582, section 3.2')
+    .play(connected, write('alice', 'bob', 'abcd'), lose('Data alice', 'Data alice'))
+    .play(rtoExpires('alice', 'bob'), exchange)
+    .check(results(...both, 'alice write')),
   scenario('only the lost segment is retransmitted')
     .from('RFC 9293, section 3.8')
     .play(connected, read('bob', 'alice'), write('alice', 'bob', 'abcd'), lose('Data alice'))

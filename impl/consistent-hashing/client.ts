@@ -1,7 +1,7 @@
 /**
- * A client asks the owners of a key itself. First it finds the newest version that a quorum has. A `get` returns it, once a quorum
- * has it, and a `put` stores one that is newer (Attiya, Bar-Noy and Dolev, 1995; Lynch and Shvartsman, 1997, for many writers).
- * When it learns of a newer view, it begins the step again with the owners of that view.
+ * A client contacts the owners of a key itself, in two phases. It reads the newest version of a quorum. Then a `get` writes that
+ * entry back, and a `put` writes a newer one (Attiya, Bar-Noy and Dolev, 1995; Lynch and Shvartsman, 1997, for many writers).
+ * When the client learns of a newer view, it restarts the phase with the owners in that view.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -18,11 +18,11 @@ import { send } from '../lib/effects.ts';
 import type { Operation as AnyOperation } from '../lib/key-value.ts';
 import type { GiveUp, NodeId, Program, Step } from '../protocol.ts';
 import {
+  absent,
   type Entry,
   isNewer,
   type Message,
   type MessageOf,
-  nothing,
   type RingEffect,
   ticks,
   type Version,
@@ -34,11 +34,11 @@ export type Operation = Exclude<AnyOperation, { type: 'cas' }>;
 
 interface Open {
   readonly operation: Operation;
-  /** The newest that an owner has named. */
+  /** The newest entry that an owner has reported. */
   readonly newest: Entry;
-  /** What a quorum must have in the end; `undefined`: it is still being found out. */
+  /** The entry that the write phase stores at a quorum. Undefined during the read phase. */
   readonly wanted: Entry | undefined;
-  /** What the owners have said in this view. */
+  /** The version that each owner has reported in this view. */
   readonly has: ReadonlyMap<NodeId, Version>;
 }
 
@@ -52,12 +52,12 @@ type ClientStep = Step<Client, RingEffect>;
 const rules: RequestRules<Client, Message> = {
   retryTicks: ticks.retry,
   setsTimersFirst: true,
-  request: ask,
+  request: requests,
   unanswered: () => ({ type: 'info', reason: 'no answer in time' }),
 };
 
-/** All owners are asked, also those that have answered: a request does no harm twice. */
-function ask(state: Client, { operation, wanted }: Open): readonly Message[] {
+/** Requests are idempotent, so every old and new owner gets one, even if it has answered. */
+function requests(state: Client, { operation, wanted }: Open): readonly Message[] {
   const { setting, self: source, view, number } = state;
   const { key } = operation;
   const owners = ownersOf(setting, view, key);
@@ -68,23 +68,23 @@ function ask(state: Client, { operation, wanted }: Open): readonly Message[] {
   });
 }
 
-function hear(state: Client, message: MessageOf<'Has'>): ClientStep | undefined {
+function takeReply(state: Client, message: MessageOf<'Has'>): ClientStep | undefined {
   const { open, view, number } = state;
   if (open === undefined || message.number !== number || message.view !== view.version)
     return undefined;
   const { source, version, value } = message;
   const isNews = value !== undefined && isNewer(version, open.newest.version);
   const newest = isNews ? { version, value } : open.newest;
-  return goOn(state, { ...open, newest, has: new Map(open.has).set(source, version) });
+  return advance(state, { ...open, newest, has: new Map(open.has).set(source, version) });
 }
 
-/** A quorum must have answered, and then have what is wanted. For a `get` the first answers are often enough for both. */
-function goOn(state: Client, open: Open): ClientStep | undefined {
+/** Ends a phase when a quorum has answered. A `get` skips the write phase if that quorum already has the newest entry. */
+function advance(state: Client, open: Open): ClientStep | undefined {
   const { operation, wanted, has } = open;
-  const there = [...has]
+  const counted = [...has]
     .filter(([, version]) => wanted === undefined || !isNewer(wanted.version, version))
     .map(([node]) => node);
-  if (!isQuorum(there, ownersOf(state.setting, state.view, operation.key)))
+  if (!isQuorum(counted, ownersOf(state.setting, state.view, operation.key)))
     return { state: { ...state, open }, effects: [] };
   if (wanted !== undefined)
     return endRequest(state, {
@@ -92,8 +92,10 @@ function goOn(state: Client, open: Open): ClientStep | undefined {
       output: operation.type === 'get' ? wanted.value : null,
     });
   const next = { ...open, wanted: wantedBy(state, open) };
-  const step = goOn(state, next);
-  return step?.state.open === undefined ? step : { ...step, effects: ask(state, next).map(send) };
+  const step = advance(state, next);
+  return step?.state.open === undefined
+    ? step
+    : { ...step, effects: requests(state, next).map(send) };
 }
 
 function wantedBy({ self, number }: Client, { operation, newest }: Open): Entry {
@@ -101,11 +103,11 @@ function wantedBy({ self, number }: Client, { operation, newest }: Open): Entry 
   return { version: [newest.version[0] + 1, self, number], value: operation.value };
 }
 
-function learn(state: Client, view: View): ClientStep | undefined {
+function takeView(state: Client, view: View): ClientStep | undefined {
   if (view.version <= state.view.version) return undefined;
   const open = state.open && { ...state.open, has: new Map() };
   const next = { ...state, view, open };
-  return { state: next, effects: open ? ask(next, open).map(send) : [] };
+  return { state: next, effects: open ? requests(next, open).map(send) : [] };
 }
 
 export type ClientProgram = Program<Client, Message, BlockTaken, Operation, GiveUp, RingEffect>;
@@ -117,18 +119,18 @@ export function clientProgram(setting: Setting): ClientProgram {
       effects: [],
     }),
     call(state, operation) {
-      const open: Open = { operation, newest: nothing, wanted: undefined, has: new Map() };
+      const open: Open = { operation, newest: absent, wanted: undefined, has: new Map() };
       return beginRequest(state, open, rules);
     },
     receive(state, message) {
-      if (message.type === 'View') return learn(state, message.view);
-      return message.type === 'Has' ? hear(state, message) : undefined;
+      if (message.type === 'View') return takeView(state, message.view);
+      return message.type === 'Has' ? takeReply(state, message) : undefined;
     },
-    /** Something was lost; or the nodes that the client knows have all gone, and only the service knows the others. */
+    /** All servers in the client's view may have left, so a retry also asks the service for the newest view. */
     timeout(state) {
       const step = retryRequest(state, rules);
-      const look = send({ type: 'Look', source: state.self, dest: setting.service });
-      return step && { ...step, effects: [...step.effects, look] };
+      const askForView = send({ type: 'Look', source: state.self, dest: setting.service });
+      return step && { ...step, effects: [...step.effects, askForView] };
     },
     input: (state) => abandonRequest(state, rules),
   };

@@ -1,4 +1,4 @@
-/** A key-value store on a ring whose nodes come and go while clients use it, configured. */
+/** A replicated key-value store on a hash ring, which nodes join and leave while clients use it. */
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -13,22 +13,22 @@ import type { Setting } from './view.ts';
 export type RingProgram = RingServiceProgram | ServerProgram | ClientProgram;
 
 export interface ConsistentHashingOptions {
-  /** The node that decides who is on the ring. */
+  /** The node that decides on the membership. */
   readonly service: NodeId;
-  /** All that may ever be on the ring. */
+  /** All nodes that may ever be on the ring. */
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** Those that are on it at first; default: all servers. */
+  /** The initial members; default: all servers. */
   readonly first?: readonly NodeId[];
-  /** How many owners a key has; default 3. */
+  /** The replication factor; default 3. */
   readonly copies?: number;
-  /** How many places on the ring a node has; default 64. */
+  /** The number of virtual nodes of each server; default 64. */
   readonly placesEach?: number;
-  /** How many entries a copy has, or a few more; default 100. */
+  /** The entries in a streamed batch, which may have a few more; default 100. */
   readonly batch?: number;
 }
 
-/** Throws RangeError where the options make no sense. */
+/** Throws RangeError for invalid options. */
 export function consistentHashing(options: ConsistentHashingOptions): Protocol<RingProgram> {
   const { service, servers, clients, first = servers } = options;
   const { copies = 3, placesEach = 64, batch = 100 } = options;

@@ -1,6 +1,6 @@
 /**
- * How a new owner gets its data. It asks all old nodes for what will be its own, piece by piece, until it has heard out so many that
- * a majority of the old owners of every key is among them. One old owner is not enough: it may have missed a write.
+ * Streaming data to a new owner. It fetches its keys from all old nodes in batches, until the finished streams include a majority
+ * of the old owners of every key. One old owner is not enough, since it may have missed a write.
  */
 
 import { isCopyComplete, isNextBatch, readBatch } from '../lib/batch-copier.ts';
@@ -16,7 +16,7 @@ import {
 import { newerThan, type Server, type ServerStep, withRecord } from './store.ts';
 import { gains, ownersOf, type View } from './view.ts';
 
-/** Views may come late, and some not at all.
+/** Views may be delayed or lost, so a server takes any newer one.
  *  @spec ConsistentHashing!Hear
  *  @spec Streaming!Hear */
 export function hear(state: Server, view: View): ServerStep | undefined {
@@ -26,24 +26,24 @@ export function hear(state: Server, view: View): ServerStep | undefined {
   return { state: next, effects: [persist(record), ...fetchAll(next)] };
 }
 
-/** Where the next piece of this node begins. */
-const copiedFrom = ({ copied }: Server, node: NodeId): number => copied.get(node) ?? 0;
+/** The first piece that is still needed from this node. */
+const cursorOf = ({ copied }: Server, node: NodeId): number => copied.get(node) ?? 0;
 
-/** Those whose copy is not complete. */
-function missing(state: Server): readonly NodeId[] {
+/** The old nodes whose streams have not ended. */
+function unfinished(state: Server): readonly NodeId[] {
   const { self, view } = state;
-  return view.old.filter((node) => node !== self && !isCopyComplete(copiedFrom(state, node)));
+  return view.old.filter((node) => node !== self && !isCopyComplete(cursorOf(state, node)));
 }
 
-/** Of the old owners of any key, fewer than half may be missing. */
+/** Of the old owners of any key, fewer than half may have unfinished streams. */
 export function isReady(state: Server): boolean {
-  return !gains(state.view, state.self) || 2 * missing(state).length < state.setting.copies;
+  return !gains(state.view, state.self) || 2 * unfinished(state).length < state.setting.copies;
 }
 
-/** What this view still needs: at first, after a restart, and when something may have been lost. */
+/** Requests the next batch of every unfinished stream: in a new view, after a restart, and at each timeout. */
 export function fetchAll(state: Server): readonly RingEffect[] {
   if (isReady(state)) return [];
-  return [...missing(state).map((node) => fetchFrom(state, node)), setTimer('fetch')];
+  return [...unfinished(state).map((node) => fetchFrom(state, node)), setTimer('fetch')];
 }
 
 /** @spec Streaming!Ready */
@@ -53,10 +53,10 @@ export function ready({ self: source, setting, view }: Server): RingEffect {
 
 function fetchFrom(state: Server, dest: NodeId): RingEffect {
   const { self: source, view } = state;
-  return send({ type: 'Fetch', source, dest, view, piece: copiedFrom(state, dest) });
+  return send({ type: 'Fetch', source, dest, view, piece: cursorOf(state, dest) });
 }
 
-/** As many pieces as make a batch, and of them what the new owner gets.
+/** The next batch of the entries that the receiver gains, tombstones included.
  *  @spec Streaming!SendCopy */
 export function sendCopy(
   { setting, view, entries: all }: Server,
@@ -75,7 +75,7 @@ export function sendCopy(
 export function takeCopy(state: Server, message: MessageOf<'Copy'>): ServerStep | undefined {
   const { source: from, view, piece, next } = message;
   if (view !== state.view.version) return undefined;
-  if (!isNextBatch(copiedFrom(state, from), { from: piece })) return undefined;
+  if (!isNextBatch(cursorOf(state, from), { from: piece })) return undefined;
   const entries = newerThan(state, message.entries);
   const record: ServerRecord = { type: 'copied', from, next, entries };
   const after = withRecord(state, record);

@@ -1,21 +1,21 @@
-/** What clients, servers and the ring service say to each other, and what they write down. */
+/** The messages and durable records of clients, servers and the ring service. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Value } from '../lib/key-value.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { View } from './view.ts';
 
-/** No two writes have the same: `number` is that of the client's request. A larger one is newer, from left to right. */
+/** Unique for each write, and ordered lexicographically. `number` is that of the client's request. */
 export type Version = readonly [count: number, client: NodeId, number: number];
 
 export interface Entry {
   readonly version: Version;
-  /** `null`: the key was deleted. */
+  /** `null` is a tombstone. */
   readonly value: Value;
 }
 
-/** What is there before anybody writes. */
-export const nothing: Entry = { version: [0, '', 0], value: null };
+/** The entry of a key that was never written. */
+export const absent: Entry = { version: [0, '', 0], value: null };
 
 export type NamedEntry = readonly [key: string, entry: Entry];
 
@@ -26,19 +26,19 @@ export function isNewer(one: Version, other: Version): boolean {
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
-/** Whoever knows an older view than a message learns the newer one from it. */
+/** A receiver adopts the view in a message if it is newer than its own. */
 export type Message =
   | Of<'Read', { view: View; number: number; key: string }>
   | Of<'Write', { view: View; number: number; key: string; entry: Entry }>
-  /** What a server has by now. To a write it does not say the value again. */
+  /** A server's current version. The reply to a Write omits the value. */
   | Of<'Has', { view: number; number: number; version: Version; value?: Value }>
-  /** To the ring service: which view is the newest? */
+  /** Asks the ring service for the newest view. */
   | Of<'Look', object>
   | Of<'View', { view: View }>
-  /** From a new owner to an old one: what is there for me, from this piece of your map on? */
+  /** From a new owner to an old node: a request for the batch that begins at this piece of the old node's map. */
   | Of<'Fetch', { view: View; piece: number }>
   | Of<'Copy', { view: number; piece: number; next: number; entries: readonly NamedEntry[] }>
-  /** To the ring service: I know this view, and have all that I need for it. */
+  /** To the ring service: the sender has this view, and all data that it needs for it. */
   | Of<'Ready', { view: number }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
@@ -46,7 +46,7 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 export type ServerRecord =
   | { readonly type: 'view'; readonly view: View }
   | { readonly type: 'stored'; readonly entries: readonly NamedEntry[] }
-  /** A copy, and where the next one begins. */
+  /** A streamed batch, and the cursor after it. */
   | {
       readonly type: 'copied';
       readonly from: NodeId;

@@ -1,6 +1,6 @@
 /**
- * The ring service decides who is on the ring. A decision is one durable record. It is told to all servers until each of them has
- * said that it is ready. In production a replicated log takes the place of this one node, with the decisions as its entries.
+ * The ring service decides on the membership. Each view is one durable record, and is sent to every server until that server has
+ * reported ready. In production a replicated log replaces this one node, with the views as its entries.
  */
 import { persist, send } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -11,11 +11,11 @@ export interface RingService {
   readonly setting: Setting;
   readonly self: NodeId;
   readonly view: View;
-  /** The servers that have not said that they are ready for this view. */
+  /** The servers that have not reported ready for this view. */
   readonly awaited: readonly NodeId[];
 }
 
-/** What operators ask for. */
+/** An operator's command. */
 export interface Command {
   readonly type: 'join' | 'leave';
   readonly node: NodeId;
@@ -23,7 +23,7 @@ export interface Command {
 
 type ServiceStep = Step<RingService, RingEffect>;
 
-/** If the ring is changing already, this becomes a part of the change.
+/** A join during a change becomes part of that change.
  *  @spec ConsistentHashing!Join */
 export function join(state: RingService, node: NodeId): ServiceStep | undefined {
   const { old, new: next } = state.view;
@@ -32,7 +32,7 @@ export function join(state: RingService, node: NodeId): ServiceStep | undefined 
   return decide(state, old, [...next, node]);
 }
 
-/** Also for a node that has died, and for one that has not joined yet.
+/** Also removes a dead node, and aborts a join.
  *  @spec ConsistentHashing!Leave */
 export function leave(state: RingService, node: NodeId): ServiceStep | undefined {
   const { old, new: next } = state.view;
@@ -50,21 +50,21 @@ export function commit(state: RingService): ServiceStep | undefined {
   return decide(state, view.new, view.new);
 }
 
-/** Written down before anybody is told. */
+/** The view is durable before it is sent. */
 function decide(state: RingService, old: View['old'], next: View['new']): ServiceStep {
   const view = { version: state.view.version + 1, old, new: next };
-  const { state: after, effects } = tell({ ...state, view, awaited: state.setting.servers });
+  const { state: after, effects } = announce({ ...state, view, awaited: state.setting.servers });
   return { state: after, effects: [persist(view), ...effects] };
 }
 
-function tell(state: RingService): ServiceStep {
+function announce(state: RingService): ServiceStep {
   const { self: source, view, awaited } = state;
   if (awaited.length === 0) return { state, effects: [] };
-  const news = awaited.map((dest) => send({ type: 'View', source, dest, view }));
-  return { state, effects: [...news, setTimer('tell')] };
+  const views = awaited.map((dest) => send({ type: 'View', source, dest, view }));
+  return { state, effects: [...views, setTimer('tell')] };
 }
 
-function hearReady(
+function takeReady(
   state: RingService,
   { source, view }: MessageOf<'Ready'>,
 ): ServiceStep | undefined {
@@ -77,20 +77,20 @@ export type RingServiceProgram = Program<RingService, Message, View, never, Comm
 
 export function ringServiceProgram(setting: Setting): RingServiceProgram {
   return {
-    /** Nobody knows who has heard of the last decision. The first view needs no telling. */
+    /** Reports of readiness are not durable, so the last view is announced again. All nodes have the first view. */
     start(self, records) {
       const view = records.at(-1);
       if (view === undefined)
         return { state: { setting, self, view: setting.first, awaited: [] }, effects: [] };
-      return tell({ setting, self, view, awaited: setting.servers });
+      return announce({ setting, self, view, awaited: setting.servers });
     },
     compacted: (_self, records) => records.slice(-1),
     receive(state, message) {
-      if (message.type === 'Ready') return hearReady(state, message);
+      if (message.type === 'Ready') return takeReady(state, message);
       const { source: dest, dest: source } = message;
       return { state, effects: [send({ type: 'View', source, dest, view: state.view })] };
     },
-    timeout: tell,
+    timeout: announce,
     input: (state, { type, node }) => (type === 'join' ? join(state, node) : leave(state, node)),
   };
 }

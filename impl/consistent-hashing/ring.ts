@@ -1,15 +1,14 @@
-/** The ring: which nodes own a key. It depends on names alone, so everybody who knows the nodes finds the same owners. */
+/** The hash ring. Placement depends on names alone, so all nodes that agree on the members compute the same owners. */
 import { murmur3 } from '../lib/hash/murmur3.ts';
 import type { NodeId } from '../protocol.ts';
 
-/** A node has several places (virtual nodes), so that it takes a little from many others when it joins. */
+/** A virtual node. A server has many, so that it takes a few keys from each of many others when it joins. */
 export interface Place {
   readonly at: number;
   readonly node: NodeId;
 }
 
-/** The places of all nodes, in their order on the ring. Of two at the same point the smaller name comes first, also where
- *  somebody lists the nodes in another order. */
+/** All virtual nodes, in their order on the ring. A hash collision is decided by name, so the order of `nodes` does not matter. */
 export function ringOf(nodes: readonly NodeId[], placesEach: number): readonly Place[] {
   const places = nodes
     .toSorted()
@@ -19,7 +18,7 @@ export function ringOf(nodes: readonly NodeId[], placesEach: number): readonly P
   return places.sort((one, other) => one.at - other.at);
 }
 
-/** The first different nodes behind the key, of those that are members (Karger et al., STOC 1997). */
+/** The preference list: the first distinct members clockwise from the key (Karger et al., STOC 1997). */
 export function ownersOnRing(
   ring: readonly Place[],
   key: string,
@@ -34,7 +33,7 @@ export function ownersOnRing(
   return owners;
 }
 
-/** By halving: a large ring has many thousand places. */
+/** A binary search for the first virtual node at or after the point. */
 function firstPlace(ring: readonly Place[], point: number): number {
   let [low, high] = [0, ring.length];
   while (low < high) {

@@ -1,6 +1,6 @@
 /**
- * A server answers those who know the view that it knows. Whoever knows an older one gets the newer one instead, so an operation
- * ends only if a quorum of one view has taken part.
+ * A server's program. A server answers only in its own view: it adopts a newer one, and replies to an older one with its own. So
+ * an operation ends only if a quorum has answered in one view.
  */
 import { send } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
@@ -16,8 +16,8 @@ function receiveRequest(before: Server, request: Request): ServerStep {
   const { source: dest, dest: source } = request;
   if (request.view.version < before.view.version)
     return { state: before, effects: [send({ type: 'View', source, dest, view: before.view })] };
-  const heard = hear(before, request.view) ?? { state: before, effects: [] };
-  return andThen(heard, (state) => answer(state, request));
+  const updated = hear(before, request.view) ?? { state: before, effects: [] };
+  return andThen(updated, (state) => answer(state, request));
 }
 
 function answer(state: Server, request: Request): ServerStep {
@@ -27,7 +27,7 @@ function answer(state: Server, request: Request): ServerStep {
   return { state: stored.state, effects: [...stored.effects, tell(stored.state, request)] };
 }
 
-/** The ring service tells it again and again, until the server is ready. */
+/** The ring service repeats the view until the server reports ready. */
 function receiveView(before: Server, view: View): ServerStep {
   const { state, effects } = hear(before, view) ?? { state: before, effects: [] };
   return { state, effects: isReady(state) ? [...effects, ready(state)] : effects };

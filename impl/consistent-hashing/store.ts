@@ -1,14 +1,14 @@
-/** What a server has, how it is found again after a crash, and what clients are told of it. */
+/** A server's entries: how they are stored, recovered and reported to clients. */
 
 import { type LargeMap, valueAt, withValue } from '../lib/collections/large-map.ts';
 import { persist, send } from '../lib/effects.ts';
 import type { NodeId, Step } from '../protocol.ts';
 import {
+  absent,
   type Entry,
   isNewer,
   type MessageOf,
   type NamedEntry,
-  nothing,
   type RingEffect,
   type ServerRecord,
 } from './message.ts';
@@ -19,7 +19,7 @@ export interface Server {
   readonly self: NodeId;
   readonly view: View;
   readonly entries: LargeMap<Entry>;
-  /** For this view: how many pieces of its map each old owner has sent. */
+  /** The cursor of each stream in this view: the number of pieces that the old node has sent. */
   readonly copied: ReadonlyMap<NodeId, number>;
 }
 
@@ -45,14 +45,14 @@ function withEntries(state: Server, changed: readonly NamedEntry[]): Server {
   return { ...state, entries };
 }
 
-const entryAt = ({ entries }: Server, key: string): Entry => valueAt(entries, key) ?? nothing;
+const entryAt = ({ entries }: Server, key: string): Entry => valueAt(entries, key) ?? absent;
 
-/** Only these are written down. */
+/** The entries that are newer than the server's own. */
 export function newerThan(state: Server, entries: readonly NamedEntry[]): readonly NamedEntry[] {
   return entries.filter(([key, { version }]) => isNewer(version, entryAt(state, key).version));
 }
 
-/** What belongs to others by now is deleted. */
+/** Deletes the keys that the server does not own in the view. */
 function entriesFor({ setting, self, entries }: Server, view: View): LargeMap<Entry> {
   const stays = ([key]: NamedEntry) => {
     const owners = ownersOf(setting, view, key);
@@ -61,7 +61,7 @@ function entriesFor({ setting, self, entries }: Server, view: View): LargeMap<En
   return new Map([...entries].map(([at, piece]) => [at, new Map([...piece].filter(stays))]));
 }
 
-/** Records that mean the same as all that led to this state. */
+/** A snapshot of the state, for compaction. */
 export function recordsOf({ view, entries, copied }: Server): readonly ServerRecord[] {
   const all = [...entries.values()].flatMap((piece) => [...piece]);
   return [

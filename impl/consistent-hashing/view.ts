@@ -1,6 +1,6 @@
 /**
- * A view of the ring: the nodes that were on it, and those that will be. While the two differ, some keys change their owners, and a
- * quorum is a majority of the old ones and a majority of the new ones. Views are numbered, and the newest one counts.
+ * A view is the old and the new membership of the ring. While they differ, some keys change owners, and a quorum is a majority of
+ * the old owners and a majority of the new ones. Views are numbered, and the newest one counts.
  */
 import { includesMajority } from '../lib/quorum.ts';
 import type { NodeId } from '../protocol.ts';
@@ -12,17 +12,17 @@ export interface View {
   readonly new: readonly NodeId[];
 }
 
-/** What everybody is installed with. */
+/** The configuration of all nodes. */
 export interface Setting {
   /** The node that decides on views. */
   readonly service: NodeId;
-  /** All that may ever join. */
+  /** All nodes that may ever join. */
   readonly servers: readonly NodeId[];
   readonly ring: readonly Place[];
-  /** How many owners a key has. */
+  /** The replication factor. */
   readonly copies: number;
   readonly first: View;
-  /** How many entries a copy has, or a few more. */
+  /** The entries in a streamed batch, which may have a few more. */
   readonly batch: number;
 }
 
@@ -46,7 +46,7 @@ export function isChanging({ old, new: next }: View): boolean {
   return [...old, ...next].some((node) => old.includes(node) !== next.includes(node));
 }
 
-/** A node that joins takes keys from others. When one leaves, any of those that stay may get some of its keys. */
+/** Whether the node may get keys in this view: it joins, or it stays while another one leaves. */
 export function gains(view: View, node: NodeId): boolean {
   const isJoining = !view.old.includes(node);
   return (

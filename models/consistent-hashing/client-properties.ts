@@ -2,10 +2,10 @@
 import { type NodeStep, type StepProperty, sameData, stepProperty } from 'lockstep/model';
 import type { Client } from '../../impl/consistent-hashing/client.ts';
 import type { Entry, MessageOf, Version } from '../../impl/consistent-hashing/message.ts';
-import { ownersOf } from '../../impl/consistent-hashing/view.ts';
 import { isTimer, outcomeIn } from '../lib/step-io.ts';
+import { ownersOf } from './placement.ts';
+import { isClient } from './projection.ts';
 import { absent, isAfter, received, sent } from './properties.ts';
-import { isClient } from './settings.ts';
 
 /** The answer that the step delivers, if it is for the open request and the client's view. */
 function answerIn(step: NodeStep<Client>): MessageOf<'Has'> | undefined {
@@ -26,7 +26,7 @@ function hasQuorum(
   return [old, next].every((owners) => 2 * owners.filter(counts).length > setting.copies);
 }
 
-function wrongProgress(step: NodeStep<Client>): string | boolean {
+function isRightProgress(step: NodeStep<Client>): string | boolean {
   const { before, after, node } = step;
   const { open } = before;
   const answer = answerIn(step);
@@ -49,7 +49,7 @@ function wrongProgress(step: NodeStep<Client>): string | boolean {
   return sameData(after.open, { operation, newest, wanted, has });
 }
 
-function wrongRequests(step: NodeStep<Client>): boolean {
+function areRightRequests(step: NodeStep<Client>): boolean {
   const { before, after } = step;
   const { open, setting, view, number, self: source } = after;
   const requests = sent(step, 'Read', 'Write');
@@ -72,7 +72,7 @@ export const clientProperties: readonly StepProperty[] = [
   stepProperty<Client>(
     'a client reads from a joint quorum, and ends when a joint quorum has its version',
     (step) => isClient(step.node) && received(step, 'Has') !== undefined,
-    wrongProgress,
+    isRightProgress,
   ),
   stepProperty<Client>(
     'a client takes only a newer view, and then forgets its answers but not its version',
@@ -91,7 +91,7 @@ export const clientProperties: readonly StepProperty[] = [
   stepProperty<Client>(
     'a client asks all old and new owners, once for each phase, view and retry',
     ({ node }) => isClient(node),
-    wrongRequests,
+    areRightRequests,
   ),
   stepProperty<Client>(
     'a retry asks the service for the newest view, and a put that is given up has an unknown outcome',

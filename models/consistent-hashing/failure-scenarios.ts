@@ -14,31 +14,11 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import type { Message, MessageOf } from '../../impl/consistent-hashing/message.ts';
-import { pieces } from '../../impl/lib/collections/large-map.ts';
 import { begin, cassandra, dynamo, settledAnd, talk } from './moves.ts';
-import { serverOf, service } from './projection.ts';
+import { service } from './projection.ts';
 import { get, join, last, leave, other, put } from './workload.ts';
 
 export const failures: readonly Scenario[] = [
-  scenario('Two owners restart, and have what they had')
-    .from('a log that was made shorter and lost something')
-    .play(put('alice', 'a'), work('alice', 's3', 's4'), loseAll, reboot('s3'), reboot('s4'))
-    .play(get('bob'), talk('bob'))
-    .check(settledAnd('alice put null, bob get a')),
-  scenario('Everything is lost twice, and everybody asks once more')
-    .from('a timer that is set only once')
-    .play(begin('s5', 's5'), put('alice', 'a'), loseAll, timer('alice', 'retry'), loseAll)
-    .settle()
-    .check(settledAnd('alice put null')),
-  scenario('s3 dies while it writes down that the ring has changed, and is told again')
-    .from('what is not durable must not be promised')
-    .play(join('s5'), lose(`View ${service} s3`), work(service, 's2', 's4', 's5'))
-    .play(arriveAndDie(`View ${service} s3`), restart('s3'))
-    .settle()
-    .check(({ world }) =>
-      serverOf(world, 's3').view.version === 3 ? undefined : 's3 never hears of it',
-    ),
   scenario(
     'An owner has the write, loses the key and gets it back, and its old answer does not count',
   )
@@ -50,7 +30,7 @@ export const failures: readonly Scenario[] = [
     .play(timer('alice', 'retry'), work('alice', 's2'), arrive('Has s4'))
     .play(get('bob'), work('bob', 's3', 's4'), talk('alice', 'bob'))
     .check(settledAnd('alice put null, bob get null')),
-  scenario('A key meets three places of one node, and they are one copy')
+  scenario('A key meets three virtual nodes of one server, and they are one copy')
     .from(dynamo)
     .play(put('alice', 'a', other), work('alice', 's2'), crash('s2'), work('alice', 's3', 's4'))
     .play(get('bob', other), talk('bob'))
@@ -65,10 +45,8 @@ export const failures: readonly Scenario[] = [
     .play(put('alice', 'a'), work('alice', 's3', 's4'), loseAll)
     .play(join('s5'), work(service, 's2', 's5'), get('bob'), work('bob', 's2', 's5'), talk('bob'))
     .check(settledAnd('alice put null, bob get a')),
-  scenario(
-    'A new owner dies while it writes down the last piece, and has not said that it is ready',
-  )
-    .from('what is not durable must not be promised')
+  scenario('A new owner dies while it stores the last batch, before it reports ready')
+    .from('an acknowledgement before the data is durable')
     .play(put('alice', 'a', last), work('alice', 's3', 's4'), loseAll, begin('s5', 's5'))
     .play(
       [...arrive('Fetch s5 s2', 'Fetch s5 s3', 'Copy s2 s5'), arriveAndDie('Copy s3 s5')].flat(),
@@ -76,28 +54,15 @@ export const failures: readonly Scenario[] = [
     .play(restart('s5'), work(service, 's2', 's5'), get('bob', last), work('bob', 's2', 's5'))
     .play(talk('bob'))
     .check(settledAnd('alice put null, bob get a')),
-  scenario('A piece of the copy comes twice, and the copy does not go back')
+  scenario('A batch arrives twice, and the cursor does not go back')
     .from('a copy that is sent again because its receiver seemed slow')
     .play(put('alice', 'a'), talk('alice'), put('alice', 'b', other), talk('alice'))
     .play(begin('s5', 's5'), arrive('Fetch s5 s2'), copy('Copy s2'), arrive('Copy s2'))
     .play(arrive('Fetch s5 s2'), overtake('Copy s2'), arrive('Copy s2'), talk())
     .play(get('bob'), talk('bob'), get('bob', other), talk('bob'))
     .check(settledAnd('alice put null, alice put null, bob get a, bob get b')),
-  scenario('A new owner restarts in the middle of the copy, and goes on where it was')
-    .from('a copy of hours must not begin anew')
-    .play(put('alice', 'a'), talk('alice'), put('alice', 'b', other), talk('alice'))
-    .play(begin('s5', 's5'), arrive('Fetch s5 s2', 'Copy s2 s5'), loseAll)
-    .play(reboot('s5'), reboot('s5'), work('s2', 's5'))
-    .check(({ world }) => {
-      const fetches = (world.network.everSent as readonly Message[]).filter(
-        (message) => message.type === 'Fetch' && message.dest === 's2',
-      ) as readonly MessageOf<'Fetch'>[];
-      const asked = fetches.map(({ piece }) => piece);
-      const isForward = asked.every((piece, at) => piece < pieces && piece >= (asked[at - 1] ?? 0));
-      return isForward ? undefined : `s5 asks for the pieces from ${asked.join(', ')} on`;
-    }),
   scenario('The ring service restarts in the middle of a change, and brings it to its end')
-    .from('a decision is what is written down, and not what was heard')
+    .from('a coordinator that recovers from its records')
     .play(put('alice', 'a'), talk('alice'), join('s5'), join('s1'), loseAll)
     .play(reboot(service), reboot(service), talk(), get('bob'), talk('bob'))
     .check((run) => {

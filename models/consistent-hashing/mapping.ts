@@ -1,19 +1,24 @@
-/** Where the world of impl/consistent-hashing and specs/consistent-hashing/ConsistentHashing.tla meet: through the eyes of one key. */
+/** The mapping to specs/consistent-hashing/ConsistentHashing.tla, for one key. */
 import {
   type ActionOf,
   defineSignature,
   type MappedOf,
   type MappingContext,
   stutter,
+  type World,
 } from 'lockstep/model';
 import type { Message, ServerRecord } from '../../impl/consistent-hashing/message.ts';
 import type { Command } from '../../impl/consistent-hashing/ring-service.ts';
+import type { Server } from '../../impl/consistent-hashing/store.ts';
 import { pieceOf } from '../../impl/lib/collections/large-map.ts';
+import { reusing } from '../lib/reusing.ts';
 import {
   isHandedOver,
+  isServer,
   serverOf,
   serversOf,
   service,
+  toldAtFirst,
   toldBy,
   versionAt,
   versionIn,
@@ -38,51 +43,42 @@ const spec = defineSignature({
 type Action = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
+/** The old owners whose streams have passed the key. */
+function copiedBy(
+  world: World,
+  { self: to, view: { version }, copied }: Server,
+): ReadonlySet<string> {
+  const sources = [...copied].filter(([, next]) => next > pieceOf(x)).map(([from]) => from);
+  return new Set(sources.filter((from) => isHandedOver(world, { version, from, to })));
+}
+
 export const mapping = spec.mapping({
-  abstraction: (world) => {
-    const servers = serversOf(world).map((name) => [name, serverOf(world, name)] as const);
+  abstraction: reusing((world) => {
+    const servers = serversOf(world).map((name) => serverOf(world, name));
+    const told = (world.network.everSent as readonly Message[]).flatMap((one) =>
+      toldBy(world, one),
+    );
     return {
       views: viewsOf(world).map((view) => ({ old: new Set(view.old), new: new Set(view.new) })),
-      known: new Map(servers.map(([name, { view }]) => [name, view.version])),
-      data: new Map(servers.map(([name]) => [name, versionAt(world, name)])),
-      told: new Set(
-        (world.network.everSent as readonly Message[]).flatMap((m) => toldBy(world, m)),
-      ),
-      copied: new Map(
-        servers.map(
-          ([
-            to,
-            {
-              view: { version },
-              copied,
-            },
-          ]) => {
-            const sources = [...copied]
-              .filter(([, next]) => next > pieceOf(x))
-              .map(([from]) => from);
-            return [
-              to,
-              new Set(sources.filter((from) => isHandedOver(world, { version, from, to }))),
-            ];
-          },
-        ),
-      ),
+      known: new Map(servers.map(({ self, view }) => [self, view.version])),
+      data: new Map(servers.map(({ self }) => [self, versionAt(world, self)])),
+      told: new Set([...toldAtFirst(world.protocol), ...told]),
+      copied: new Map(servers.map((server) => [server.self, copiedBy(world, server)])),
     };
-  },
+  }),
 
   actions: {
-    deliver: shown,
-    timer: shown,
+    deliver: actionsOf,
+    timer: actionsOf,
     call: stutter,
-    input: shown,
-    crash: ({ node, after }) => (serversOf(after).includes(node) ? ['Crash', node] : stutter),
-    restart: shown,
-    // Messages stay where they are: a lost one is one that is not received, and so is one that cannot pass.
+    input: actionsOf,
+    crash: ({ node }) => (isServer(node) ? ['Crash', node] : stutter),
+    restart: actionsOf,
   },
 });
 
-/** A step is named by what it writes down and by what it sends. */
-function shown(context: MappingContext): Mapped {
+/** A step is named by the records that it writes and the messages that it sends. */
+function actionsOf(context: MappingContext): Mapped {
   const { after, node, effects } = context;
   if (after.protocol.clients.includes(node)) return stutter;
   return effects.flatMap((effect): readonly Action[] => {

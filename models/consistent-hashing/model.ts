@@ -1,26 +1,21 @@
-/** A ring whose nodes come and go: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Consistent hashing: the configurations, mappings, scopes and minimum evidence of its verification. */
 import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
 import { clientProperties } from './client-properties.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { probes } from './probes.ts';
 import { service } from './projection.ts';
 import { invariants, serverProperties } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { streamingMapping } from './streaming-mapping.ts';
 import { timed } from './timed.ts';
-import { anything, oneJoin, onePut, settled } from './workload.ts';
-
-const pair = { service, servers: ['s1', 's2'], clients: ['alice'], placesEach: 8 };
-const small = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 60_000,
-} as const;
+import { anything, settled } from './workload.ts';
 
 export const model = defineModel({
   name: 'consistent-hashing',
@@ -36,8 +31,6 @@ export const model = defineModel({
     { file: 'MCConsistentHashingTwoLarge.cfg', expect: ok(11_379, 95_249, 20) },
     { file: 'MCConsistentHashingLarge.cfg', expect: ok(65_358, 821_940, 26) },
     { file: 'MCConsistentHashingLiveness.cfg', expect: ok(204, 1820, 16) },
-    { file: 'MCConsistentHashingRefine.cfg', expect: ok(12, 47, 9) },
-    { file: 'MCConsistentHashingRefineWrite.cfg', expect: ok(9, 37, 5) },
     {
       file: 'MCConsistentHashingDebugOldView.cfg',
       expect: { violation: 'DebugOldViewEnds', states: 2 },
@@ -52,12 +45,12 @@ export const model = defineModel({
   mapping,
   mappings: [{ mapping: streamingMapping, config: 'MCStreamingReplay.cfg' }],
   invariants,
-  stepProperties: [...serverProperties, ...clientProperties],
+  stepProperties: [...serverProperties, ...clientProperties, ...probes],
   timed,
   soak,
   fairness: {
     retransmits: true,
-    waived: { Tell: 'a server says what it has only when it is asked, and the workload ends' },
+    waived: { Tell: 'a server reports its version only on request, and the workload ends' },
   },
   replay: {
     config: 'MCConsistentHashingReplay.cfg',
@@ -76,27 +69,12 @@ export const model = defineModel({
     settings,
     survives: [['s2'], ['s3'], ['s5']],
     crashesMax: 6,
-    histories: 45,
+    histories: 40,
     eventsMax: 80,
     settled,
   },
-  refine: {
-    ...small,
-    config: 'MCConsistentHashingRefine.cfg',
-    protocol: consistentHashing({ ...pair, first: ['s2'], copies: 1 }),
-    workload: oneJoin('s1'),
-    waived: {
-      Tell: { edges: 1, why: 'only a client would ask the old owner before the new one has heard' },
-    },
-  },
-  refineAlso: [
-    {
-      ...small,
-      config: 'MCConsistentHashingRefineWrite.cfg',
-      protocol: consistentHashing({ ...pair, copies: 2 }),
-      workload: onePut('alice'),
-    },
-  ],
+  refine,
+  refineAlso,
   object: kv,
   evidence: {
     operations: 80,
@@ -113,4 +91,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

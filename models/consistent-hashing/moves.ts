@@ -1,13 +1,5 @@
-/** What the scenarios have in common. */
-import {
-  arrive,
-  type Event,
-  type Move,
-  type Moves,
-  type RunCheck,
-  textIs,
-  work,
-} from 'lockstep/model';
+/** Moves and checks that the scenarios share. */
+import { arrive, type Moves, type RunCheck, textIs, work } from 'lockstep/model';
 import { isChanging } from '../../impl/consistent-hashing/view.ts';
 import { summary } from '../lib/kv-summary.ts';
 import { service, serviceOf } from './projection.ts';
@@ -17,27 +9,17 @@ export const dynamo = 'DeCandia et al., Dynamo, SOSP 2007';
 export const cassandra = 'Cassandra, consistent range movement';
 const servers = ['s1', 's2', 's3', 's4', 's5'];
 
-/** They say all that they have to say. */
+/** The servers, the service and these clients exchange messages until none is left. */
 export const talk = (...clients: readonly string[]) => work(service, ...servers, ...clients);
 
-/** Nobody hears of the change but through others. */
-export const begin = (node: string, ...heard: readonly string[]): Moves => [
+/** A node joins, and only these servers receive the view from the service. */
+export const begin = (node: string, ...informed: readonly string[]): Moves => [
   join(node),
-  ...arrive(...heard.map((server) => `View ${service} ${server}`)),
+  ...arrive(...informed.map((server) => `View ${service} ${server}`)),
 ];
 
-/** The summary is the wanted one, and the ring has changed for good. */
+/** The summary is the wanted one, and the change of the ring is committed. */
 export const settledAnd =
   (wanted: string): RunCheck =>
   (run) =>
     isChanging(serviceOf(run.world).view) ? 'the ring still changes' : textIs(summary, wanted)(run);
-
-/** A node that refuses takes no step, so nothing happens. */
-export const tryTo =
-  (...asked: readonly Event[]): Move =>
-  ({ nodes, protocol }) =>
-    asked.filter((event) => {
-      if (event.type !== 'input') return true;
-      const { input } = protocol.program(event.node);
-      return input?.(nodes.get(event.node)?.state, event.input) !== undefined;
-    });

@@ -1,5 +1,5 @@
-/** What is to be seen of a world if one looks at a single key, in the words of the specification. */
-import type { World } from 'lockstep/model';
+/** Views of a world for the mapping to ConsistentHashing.tla, which follows one key. */
+import type { Protocol, World } from 'lockstep/model';
 import type {
   Message,
   MessageOf,
@@ -10,34 +10,35 @@ import type { RingService } from '../../impl/consistent-hashing/ring-service.ts'
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import { ownersOf, type View } from '../../impl/consistent-hashing/view.ts';
 import { pieceOf, valueAt } from '../../impl/lib/collections/large-map.ts';
+import { cached } from '../lib/cached.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
 
 /** The key of the specification. */
 export const x = 'x';
 /** The ring service. */
 export const service = 'ring';
 
-/** As it is, or as it will be when the node comes back. */
-function stateOf({ nodes, protocol }: World, name: string): unknown {
-  const node = nodes.get(name);
-  return node?.state ?? protocol.program(name).start(name, node?.records ?? [], new Map()).state;
+export const clients = ['alice', 'bob', 'carol'];
+
+export const isClient = (node: string): boolean => clients.includes(node);
+export const isServer = (node: string): boolean => node !== service && !isClient(node);
+
+export const serviceOf = (world: World): RingService => recoveredState(world, service);
+export const serverOf = (world: World, name: string): Server => recoveredState(world, name);
+
+export function serversOf({ protocol }: World): readonly string[] {
+  return protocol.nodes.filter(isServer);
 }
 
-export const serviceOf = (world: World) => stateOf(world, service) as RingService;
-export const serverOf = (world: World, name: string) => stateOf(world, name) as Server;
-
-export function serversOf({ protocol: { nodes, clients } }: World): readonly string[] {
-  return nodes.filter((name) => name !== service && !clients.includes(name));
-}
-
-/** A view has the number of its place here. */
+/** All views, in the order of their numbers. */
 export function viewsOf(world: World): readonly View[] {
   const { first } = serviceOf(world).setting;
   return [first, ...((world.nodes.get(service)?.records ?? []) as readonly View[])];
 }
 
 /**
- * The specification counts versions. Two writers that have not seen each other give theirs the same count, and then it takes the two
- * for one: what is at least as new as one of them is at least as new as the other.
+ * The specification sees only the count of a version, so it identifies concurrent writes that have the same count. Step properties
+ * check the rest of the order.
  */
 const countOf = (version: Version | undefined): number => version?.[0] ?? 0;
 
@@ -45,19 +46,28 @@ export function versionAt(world: World, name: string): number {
   return countOf(valueAt(serverOf(world, name).entries, x)?.version);
 }
 
-/** What the entries of a message or a record say of the key. */
+/** The version of the key among these entries. */
 export function versionIn(entries: readonly NamedEntry[]): number {
   return countOf(entries.find(([key]) => key === x)?.[1].version);
 }
 
-/** What a node has said of the key, and in which view. */
+/** A node's report of its version of the key, in a view. */
 export interface Told {
   readonly view: number;
   readonly node: string;
   readonly version: number;
 }
 
-/** A copy counts if the key moves from its source to its receiver: then it also tells that there is nothing. */
+/** A server that starts with the key has acknowledged it in the first view. */
+export const toldAtFirst = cached((protocol: Protocol): readonly Told[] =>
+  protocol.nodes.filter(isServer).flatMap((node) => {
+    const { entries } = protocol.program(node).start(node, [], new Map()).state as Server;
+    const version = countOf(valueAt(entries, x)?.version);
+    return version > 0 ? [{ view: 1, node, version }] : [];
+  }),
+);
+
+/** A copy counts if the key moves from its source to its receiver: then it also reports that the key is absent. */
 export function isHandedOver(
   world: World,
   { version, from, to }: { version: number; from: string; to: string },
@@ -67,7 +77,7 @@ export function isHandedOver(
   return old.includes(from) && next.includes(to) && !old.includes(to);
 }
 
-/** A message says the same in all worlds, so each is looked at once. */
+/** The reports in a message. They are the same in all worlds, and are cached. */
 export function toldBy(world: World, message: Message): readonly Told[] {
   const known = toldByMessage.get(message);
   if (known !== undefined) return known;

@@ -10,11 +10,10 @@ import {
 import type { Entry, Message, NamedEntry, Version } from '../../impl/consistent-hashing/message.ts';
 import type { RingService } from '../../impl/consistent-hashing/ring-service.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
-import { ownersOf } from '../../impl/consistent-hashing/view.ts';
 import { pieceOf, pieces, valueAt } from '../../impl/lib/collections/large-map.ts';
 import { isTimer, messageReaders, persistsFirst } from '../lib/step-io.ts';
-import { service } from './projection.ts';
-import { isServer } from './settings.ts';
+import { ownersOf } from './placement.ts';
+import { isServer, service } from './projection.ts';
 import { sourcesOf } from './streaming-mapping.ts';
 
 export const { received, sent } = messageReaders<Message>();
@@ -54,7 +53,7 @@ function offered(step: NodeStep<Server>): readonly NamedEntry[] {
   return isNext ? copy.entries : [];
 }
 
-function wrongEntry(step: NodeStep<Server>): string | true {
+function keepsNewest(step: NodeStep<Server>): string | true {
   const { before, after } = step;
   if (before.entries === after.entries && offered(step).length === 0) return true;
   const wanted = new Map(
@@ -70,7 +69,7 @@ function wrongEntry(step: NodeStep<Server>): string | true {
   return `"${key}" is ${JSON.stringify(actual.get(key))}, not ${JSON.stringify(wanted.get(key))}`;
 }
 
-function wrongBatch(step: NodeStep<Server>): string | boolean {
+function isRightBatch(step: NodeStep<Server>): string | boolean {
   const [copy] = sent(step, 'Copy');
   if (copy === undefined || copy.piece !== received(step, 'Fetch')?.piece) return false;
   const { setting, view, self } = step.after;
@@ -90,7 +89,7 @@ const ofServer: readonly StepProperty[] = [
   stepProperty<Server>(
     'a server keeps the newest version that it was sent of each of its keys, deletions included',
     ({ node }) => isServer(node),
-    wrongEntry,
+    keepsNewest,
   ),
   stepProperty<Server>(
     'a server makes each change durable before it sends anything',
@@ -100,7 +99,7 @@ const ofServer: readonly StepProperty[] = [
   stepProperty<Server>(
     'a batch is full, and has exactly the entries of its pieces that the receiver gains',
     (step) => sent(step, 'Copy').length > 0,
-    wrongBatch,
+    isRightBatch,
   ),
   stepProperty<Server>(
     'a server answers a request in the view of the request, or else sends its newer view',
@@ -139,7 +138,7 @@ const ofServer: readonly StepProperty[] = [
 const ofService: readonly StepProperty[] = [
   stepProperty<RingService>(
     'the service commits exactly when every node that may gain keys is ready for this view',
-    (step) => received(step, 'Ready') !== undefined,
+    (step) => step.node === service && received(step, 'Ready') !== undefined,
     (step) => {
       const { before, after } = step;
       const { source, view } = received(step, 'Ready') ?? {};

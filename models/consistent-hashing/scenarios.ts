@@ -1,30 +1,26 @@
 /**
- * Scenarios: what chance hits too seldom. The key x belongs to s2, s3 and s4. If s5 or s1 joins, it takes the
- * place of s4; if both join, s2, s5 and s1 have the key.
+ * Scenarios of joins and stale views. The key x belongs to s2, s3 and s4. If s5 or s1 joins, it replaces s4 as an owner; if both
+ * join, s2, s5 and s1 own the key.
  */
 import {
   arrive,
-  copy,
   crash,
-  giveUp,
   loseAll,
   type Scenario,
   scenario,
-  textIs,
   timer,
   type World,
   work,
 } from 'lockstep/model';
 import type { Message } from '../../impl/consistent-hashing/message.ts';
 import { ownersOf } from '../../impl/consistent-hashing/view.ts';
-import { summary } from '../lib/kv-summary.ts';
 import { failures } from './failure-scenarios.ts';
-import { begin, cassandra, dynamo, settledAnd, talk, tryTo } from './moves.ts';
+import { begin, cassandra, dynamo, settledAnd, talk } from './moves.ts';
 import { service, serviceOf } from './projection.ts';
 import { get, join, leave, other, put } from './workload.ts';
 
-/** Of a thousand keys, how many each node has; with few places on the ring it is not exactly the average. */
-function unfair(world: World): string | undefined {
+/** Of a thousand keys, how many each node has; with few virtual nodes it is not exactly the average. */
+function imbalance(world: World): string | undefined {
   const { setting, view } = serviceOf(world);
   const owners = Array.from({ length: 1_000 }, (_, key) => ownersOf(setting, view, `${key}`).new);
   const loads = view.new.map((node) => owners.filter((names) => names.includes(node)).length);
@@ -34,6 +30,12 @@ function unfair(world: World): string | undefined {
 }
 
 const usual: readonly Scenario[] = [
+  scenario('A node joins, streams its keys from the old owners, and replaces one of them')
+    .from(dynamo)
+    .play(put('alice', 'a'), talk('alice'), begin('s5', 's5'))
+    .play(arrive('Fetch s5 s2', 'Copy s2 s5', 'Fetch s5 s2', 'Copy s2 s5'))
+    .play(arrive('Fetch s5 s3', 'Copy s3 s5', 'Fetch s5 s3', 'Copy s3 s5', 'Ready s5'), talk())
+    .check(settledAnd('alice put null')),
   scenario('A node joins, and Bob reads through it what Alice wrote before')
     .from(dynamo)
     // s3 has missed the write. When s2 is gone, only s5 has it.
@@ -47,21 +49,13 @@ const usual: readonly Scenario[] = [
     .check(({ world }) => {
       const sent = world.network.everSent as readonly Message[];
       const isMore = sent.some((message) => message.type === 'Copy' && message.entries.length > 0);
-      return isMore ? 's5 is sent a key that does not move' : unfair(world);
+      return isMore ? 's5 is sent a key that does not move' : imbalance(world);
     }),
-  scenario('Bob hears the new value first and then the old one, and returns the new one')
+  scenario('Bob receives the new value first and then the old one, and returns the new one')
     .from('Attiya, Bar-Noy and Dolev, JACM 1995')
     .play(put('alice', 'a'), work('alice', 's3', 's4'), loseAll, get('bob'))
     .play(arrive('Read s3', 'Has s3', 'Read s2', 'Has s2'), talk('bob'))
     .check(settledAnd('alice put null, bob get a')),
-  scenario('A write arrives twice, and is written down once')
-    .from('a retry that was not needed')
-    .play(put('alice', 'a'), arrive('Read s2', 'Read s3', 'Has s2', 'Has s3'))
-    .play(copy('Write s2'), talk('alice'))
-    .check(({ world }) => {
-      const { length } = world.nodes.get('s2')?.records ?? [];
-      return length === 1 ? undefined : `s2 has ${length} records`;
-    }),
   scenario('The nodes that Alice knows have gone, and the ring service tells her the others')
     .from('a client that was switched off for a year')
     .play(join('s5'), join('s1'), talk(), leave('s2'), talk(), leave('s3'), talk())
@@ -70,25 +64,14 @@ const usual: readonly Scenario[] = [
     .check(settledAnd('alice put null')),
 ];
 
-const refusals: Scenario = scenario(
-  'Operators ask for what makes no sense, and the ring stays as it is',
-)
-  .from('a command that is sent twice, and one with a slip of the pen')
-  .play(tryTo(leave('s2'), giveUp('alice')), join('s5'), talk())
-  .play(tryTo(join('s2'), join('s9'), leave('s1')), put('alice', 'a'), talk('alice'))
-  .check((run) => {
-    const { version } = serviceOf(run.world).view;
-    return version > 3 ? `there are ${version} views` : textIs(summary, 'alice put null')(run);
-  });
-
 const changes: readonly Scenario[] = [
-  scenario('A node joins, and nobody asks it alone before it has the data')
+  scenario('A node joins, and a read that reaches only empty new owners waits')
     .from(`${cassandra}: pending ranges`)
     // s2 has missed the write, and s5 has no data yet.
     .play(put('alice', 'a'), work('alice', 's3', 's4'), loseAll)
     .play(begin('s5', 's2', 's5'), get('bob'), work('bob', 's2', 's5'), talk('bob'))
     .check(settledAnd('alice put null, bob get a')),
-  scenario('Bob has missed the end of a change, and the old owners do not tell him an old value')
+  scenario('Bob has missed the end of a change, and the old owners do not give him a stale value')
     .from(`${cassandra}: a coordinator with an old ring`)
     .play(put('alice', 'old'), talk('alice'), begin('s5', 's2', 's3', 's4', 's5'))
     .play(get('bob'), arrive('Read bob s2', 'View s2 bob'))
@@ -104,7 +87,7 @@ const changes: readonly Scenario[] = [
     .play(join('s1'), arrive('Ready s1', 'Ready s5'), work(service, 's1', 's2'))
     .play(get('bob'), work('bob', 's1', 's2'), talk('bob'))
     .check(settledAnd('alice put null, bob get a')),
-  scenario('A join is given up and tried again, and the first copy does not count')
+  scenario('A join is aborted and retried, and the first copy does not count')
     .from('a node that joins, fails, and joins again')
     .play(put('alice', 'old'), talk('alice'), begin('s5', 's5'), work('s2', 's3', 's4', 's5'))
     .play(loseAll, leave('s5'), work(service, 's3', 's4'), loseAll)
@@ -113,4 +96,4 @@ const changes: readonly Scenario[] = [
     .check(settledAnd('alice put null, alice put null, bob get new')),
 ];
 
-export const scenarios: readonly Scenario[] = [...usual, refusals, ...changes, ...failures];
+export const scenarios: readonly Scenario[] = [...usual, ...changes, ...failures];

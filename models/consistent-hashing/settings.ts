@@ -1,22 +1,13 @@
 /** The clusters of random histories: nodes, replication factor, virtual nodes, batch size and keys vary. */
-import { defineSettings, nodeNames, similarNames } from 'lockstep/model';
+import { defineSettings, nodeInvariant, nodeNames, similarNames } from 'lockstep/model';
 import { consistentHashing } from '../../impl/consistent-hashing/consistent-hashing.ts';
-import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
-import { service, x } from './projection.ts';
+import type { Server } from '../../impl/consistent-hashing/store.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { walkOf } from './placement.ts';
+import { clients, service, x } from './projection.ts';
+import { invariants } from './properties.ts';
 
-export const clients = ['alice', 'bob', 'carol'];
-
-export const isClient = (node: string): boolean => clients.includes(node);
-export const isServer = (node: string): boolean => node !== service && !isClient(node);
-
-/** The nodes in the order in which a key meets them on the ring. It is computed without ring.ts, which it checks. */
-function walkOf(servers: readonly string[], placesEach: number): readonly string[] {
-  const distance = (node: string): number =>
-    Math.min(
-      ...Array.from({ length: placesEach }, (_, n) => (murmur3(node, n) - murmur3(x)) >>> 0),
-    );
-  return servers.toSorted((one, other) => distance(one) - distance(other));
-}
+const defaults = { copies: 3, placesEach: 64, batch: 100 };
 
 /** Each different ring compiles the specifications again, so there are few. */
 const rings = [
@@ -28,7 +19,7 @@ const rings = [
 ];
 
 export const settings = defineSettings({
-  histories: 30,
+  histories: 55,
   draw: (fc) =>
     fc.record({
       ring: fc.constantFrom(...rings),
@@ -40,15 +31,32 @@ export const settings = defineSettings({
     const first = servers.slice(0, firstCount);
     const all = new Set(servers);
     return {
-      protocol: consistentHashing({ service, servers, clients, first, copies, placesEach, batch }),
+      protocol: consistentHashing({
+        service,
+        servers,
+        clients,
+        first,
+        ...withoutDefaults({ copies, placesEach, batch }, defaults),
+      }),
       constants: {
         Node: all,
         Receiver: all,
         Up: all,
-        Walk: walkOf(servers, placesEach),
+        Walk: walkOf(servers, placesEach, x),
         Copies: copies,
         First: new Set(first),
       },
+      invariants: [
+        ...invariants,
+        nodeInvariant<Server>(
+          'each option has the given value, or its documented default',
+          (_, node) => node === 's1',
+          ({ setting }) =>
+            setting.copies === copies &&
+            setting.batch === batch &&
+            setting.ring.length === serverCount * placesEach,
+        ),
+      ],
       survives: copies < 3 ? [['carol']] : servers.map((server) => [server]),
     };
   },

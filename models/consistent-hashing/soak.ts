@@ -4,9 +4,9 @@ import { consistentHashing } from '../../impl/consistent-hashing/consistent-hash
 import type { RingService } from '../../impl/consistent-hashing/ring-service.ts';
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import { isChanging } from '../../impl/consistent-hashing/view.ts';
-import { service } from './projection.ts';
-import { entriesOf, owns } from './properties.ts';
-import { clients } from './settings.ts';
+import { clientProperties } from './client-properties.ts';
+import { clients, service } from './projection.ts';
+import { entriesOf, owns, serverProperties } from './properties.ts';
 import { fetchTicks, retryTicks, tellTicks, timedInSoak } from './timed.ts';
 import { join, leave } from './workload.ts';
 
@@ -31,9 +31,9 @@ const waitTicks = operationTicks + retryTicks + roundTrip;
 function operator({ isLoaded, state, random, faulty, setting }: SoakView): readonly Event[] {
   const view = state<RingService>(service)?.view;
   if (!isLoaded || view === undefined || (isChanging(view) && !random.chance(0.2))) return [];
-  const outside = servers.filter((node) => !view.new.includes(node) && !faulty.includes(node));
+  const absent = servers.filter((node) => !view.new.includes(node) && !faulty.includes(node));
   const mayLeave = view.new.length > setting.copies;
-  if (outside.length > 0 && (!mayLeave || random.chance(0.5))) return [join(random.pick(outside))];
+  if (absent.length > 0 && (!mayLeave || random.chance(0.5))) return [join(random.pick(absent))];
   const leaving = view.new.find((node) => faulty.includes(node)) ?? random.pick(view.new);
   return mayLeave ? [leave(leaving)] : [];
 }
@@ -84,6 +84,7 @@ export const soak = defineSoak<Setting>({
     { name: 'service down', kind: 'node down', among: [service] },
     'packet loss',
   ],
+  stepProperties: [...serverProperties, ...clientProperties],
   ticks: 80,
   runs: 6,
   timed: ({ batch }) => [

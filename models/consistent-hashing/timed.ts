@@ -4,9 +4,8 @@ import type { RingService } from '../../impl/consistent-hashing/ring-service.ts'
 import type { Server } from '../../impl/consistent-hashing/store.ts';
 import { retriesEvery } from '../lib/retry-interval.ts';
 import { isTimer } from '../lib/step-io.ts';
-import { service } from './projection.ts';
+import { isClient, isServer, service } from './projection.ts';
 import { needsData, received, sent, unfinished } from './properties.ts';
-import { isClient, isServer } from './settings.ts';
 
 export const [retryTicks, fetchTicks, tellTicks] = [5, 5, 10];
 

@@ -1,7 +1,6 @@
-/** What clients ask for, and what operators do to the ring meanwhile. */
+/** The operations of clients, the commands of operators, and what must hold when a history has settled. */
 import {
   call as callAny,
-  callsOf,
   type Event,
   type FinishedRun,
   freeClients,
@@ -15,6 +14,7 @@ import type { Operation } from '../../impl/consistent-hashing/client.ts';
 import type { Command } from '../../impl/consistent-hashing/ring-service.ts';
 import { isChanging, ownersOf } from '../../impl/consistent-hashing/view.ts';
 import type { Value } from '../../impl/lib/key-value.ts';
+import { readBack } from '../lib/read-back.ts';
 import { serverOf, serversOf, service, serviceOf, x } from './projection.ts';
 import { settings } from './settings.ts';
 import { sourcesOf } from './streaming-mapping.ts';
@@ -27,51 +27,44 @@ const command = (given: Command): Event => input(service, given);
 export const join = (node: string) => command({ type: 'join', node });
 export const leave = (node: string) => command({ type: 'leave', node });
 
-/** It meets three places of s2 before one of s3 and s4. When s5 joins, this key moves too, in the first piece of all copies. */
+/** This key meets three virtual nodes of s2 first. It moves when s5 joins, and is in the first piece of a server's map. */
 export const other = 'tua';
-/** As x, but in the last piece. */
+/** This key has the owners of x, and is in the last piece. */
 export const last = 'age';
 
-/** In the same piece of a server's map as x. */
-const besideX = 'ld';
+/** `ld` is in the same piece as x. `s2` hashes to the very point of a virtual node. */
+function otherKeys(world: World): readonly string[] {
+  return [...(settings.of(world)?.otherKeys ?? [other, last]), 'ld', 's2'];
+}
 
 export function anything(world: World): readonly Event[] {
-  const enough = giveUpAfter(world, 40);
+  const givingUp = giveUpAfter(world, 40);
   const all = world.history.length;
-  if (all >= 40) return enough;
-  const others = settings.of(world)?.otherKeys ?? [other, last];
-  const second = [...others, besideX][world.time % 3];
-  const value = all % 3 === 2 ? null : `v${all + 1}`;
+  if (all >= 40) return givingUp;
+  const second = otherKeys(world)[world.time % 4];
+  const value = all % 3 === 2 ? null : all === 1 ? 0 : `v${all + 1}`;
   const calls = freeClients(world).flatMap((client) =>
     [x, second].flatMap((key) => [get(client, key), put(client, value, key)]),
   );
-  return [...calls, ...commands(world), ...enough];
+  return [...calls, ...commands(world), ...givingUp];
 }
 
-/** Each time another node joins or leaves. Most changes wait for some data. */
+/** Most changes wait for some data. Some commands are invalid, and must be refused. */
 function commands(world: World): readonly Event[] {
   if (world.nodes.get(service)?.up !== true) return [];
-  const { setting, view } = serviceOf(world);
+  const { view } = serviceOf(world);
   if (view.version > 5 || view.version > world.history.length + 1) return [];
   const anyOf = (nodes: readonly string[]) => nodes.slice(world.time % nodes.length).slice(0, 1);
-  const outside = serversOf(world).filter((node) => !view.new.includes(node));
+  const absent = serversOf(world).filter((node) => !view.new.includes(node));
+  const invalid = [...anyOf(view.new).map(join), ...anyOf(absent).map(leave)];
   return [
-    ...anyOf(outside).map(join),
-    ...(view.new.length > setting.copies ? anyOf(view.new).map(leave) : []),
+    ...anyOf(absent).map(join),
+    ...anyOf(view.new).map(leave),
+    ...(world.time % 4 === 0 ? invalid : []),
   ];
 }
 
-export const oneJoin =
-  (node: string) =>
-  (world: World): readonly Event[] =>
-    serviceOf(world).view.version > 1 ? [] : [join(node)];
-
-export const onePut =
-  (client: string) =>
-  (world: World): readonly Event[] =>
-    callsOf(world, client) > 0 ? [] : [put(client, client)];
-
-/** When the faults have stopped: everybody has an answer, the ring does not change, and each key is with its owners alone. */
+/** Every call is answered, the ring does not change, each key is only on its owners, and final reads agree with the history. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
@@ -84,10 +77,12 @@ export function settled(world: World, run: FinishedRun): string | undefined {
       : 'the ring changes for ever, although only an old owner is down: ChangeEndsProp';
   if (isChanging(view)) return 'the ring changes for ever: ChangeEndsProp';
   const late = serversOf(world).find((name) => serverOf(world, name).view.version < view.version);
-  if (late !== undefined) return `${late} never hears of the last change`;
+  if (late !== undefined) return `${late} never receives the last view`;
   const [busy] = [...world.nodes].find(([, { timers }]) => timers.size > 0) ?? [];
   if (busy !== undefined) return `${busy} never comes to rest`;
-  return orphan(world) ?? idleTimer(run);
+  const used = new Set(world.history.map(({ operation }) => (operation as Operation).key));
+  const reads = down.length > 0 ? [] : [...used].map((key) => ({ type: 'get', key }));
+  return orphan(world) ?? idleTimer(run) ?? readBack(world, reads);
 }
 
 function orphan(world: World): string | undefined {

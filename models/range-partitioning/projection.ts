@@ -1,10 +1,11 @@
 /** Views of a world for the mappings. RangeMove follows one key: its map has a new version whenever the range of that key changes. */
-import type { NodeWorld, Protocol, World } from 'lockstep/model';
+import type { Protocol, World } from 'lockstep/model';
 import type { MapService } from '../../impl/range-partitioning/map-service.ts';
 import { keyName, type Message, type MessageOf } from '../../impl/range-partitioning/message.ts';
 import { type Range, rangeAt, type ShardMap } from '../../impl/range-partitioning/shard-map.ts';
 import type { Server } from '../../impl/range-partitioning/shards.ts';
 import { cached } from '../lib/cached.ts';
+import { recoveredState } from '../lib/recovered-state.ts';
 
 /** The key of the specification. */
 export const x = 'x';
@@ -64,22 +65,7 @@ export function serversOf({ protocol }: World): readonly string[] {
   return protocol.nodes.filter(isServer);
 }
 
-const recovered = cached((protocol: Protocol) =>
-  cached((node: NodeWorld) => {
-    const states = new Map<string, unknown>();
-    return (name: string): unknown => {
-      if (!states.has(name))
-        states.set(name, protocol.program(name).start(name, node.records, new Map()).state);
-      return states.get(name);
-    };
-  }),
-);
-
-/** The state of a server or, if it is down, the state that it will recover. */
-export function serverOf({ nodes, protocol }: World, name: string): Server {
-  const node = nodes.get(name) as NodeWorld;
-  return (node.state ?? recovered(protocol)(node)(name)) as Server;
-}
+export const serverOf = (world: World, name: string): Server => recoveredState(world, name);
 
 export function sent<Type extends Message['type']>({ network }: World, type: Type) {
   return (network.everSent as readonly Message[]).filter(

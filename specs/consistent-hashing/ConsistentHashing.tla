@@ -1,26 +1,25 @@
 ------------------------- MODULE ConsistentHashing -------------------------
 (***************************************************************************)
-(* A ring of nodes that come and go while clients read and write.  Each    *)
-(* key has Copies owners: the first different nodes that one meets on the  *)
-(* ring behind it (Karger et al., STOC 1997; DeCandia et al., "Dynamo",    *)
-(* SOSP 2007).  When the ring changes, some keys get other owners.  Until  *)
-(* those have the data, every read and every write needs a majority of the *)
-(* old owners and a majority of the new ones.                              *)
+(* A hash ring that nodes join and leave while clients read and write.     *)
+(* Each key has Copies owners: the first distinct nodes clockwise from it  *)
+(* (Karger et al., STOC 1997; DeCandia et al., "Dynamo", SOSP 2007). When  *)
+(* the ring changes, some keys get new owners. Until those have the data,  *)
+(* every read and write needs a majority of the old owners and a majority  *)
+(* of the new ones.                                                        *)
 (*                                                                         *)
-(* This module looks at one key.  Values are counted: a larger version is  *)
-(* a newer value.  Messages may be lost, duplicated and delayed, so a node *)
-(* can hear of any view at any time.  Not modelled: how a writer finds a   *)
-(* new version, and how the service that decides on views is replicated.   *)
-(* There is no action for reads: ReadFindsAckedWriteInv looks at every     *)
-(* read that could begin now.                                              *)
+(* This module follows one key. A larger version is a newer value.         *)
+(* Messages may be lost, duplicated and delayed, so a node can receive any *)
+(* view at any time. Not modelled: how a writer chooses its version, and   *)
+(* the replication of the ring service. Reads have no action:              *)
+(* ReadFindsAckedWriteInv considers every read that could begin now.       *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
     Node,
-    Walk,        \* the nodes as one meets them on the ring, from the key on;
-                 \* a node with several places is met several times
-    Copies,      \* the number of owners of a key
+    Walk,        \* the virtual nodes clockwise from the key, each given by
+                 \* the name of its node
+    Copies,      \* the replication factor
     First,       \* the nodes that are on the ring at first
     MaxViews,    \* a bound
     MaxVersion   \* a bound
@@ -32,7 +31,7 @@ VARIABLES
     views,   \* the decisions: the nodes on the old ring and on the new one
     known,   \* known[n]: the newest view that n has heard of
     data,    \* data[n]: the version that n has; 0: none
-    told,    \* what nodes have said: in this view, I have this version
+    told,    \* the versions that nodes have reported, each in a view
     copied   \* copied[n]: the old owners whose copy n has, for its view
 
 vars == <<views, known, data, told, copied>>
@@ -58,7 +57,7 @@ Init ==
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* The placement.  The nodes have one order of preference for each key,    *)
-(* whoever is on the ring.                                                 *)
+(* independent of the membership.                                          *)
 (***************************************************************************)
 Place == [n \in Node |-> CHOOSE i \in 1..Len(Walk) :
     Walk[i] = n /\ \A j \in 1..(i - 1) : Walk[j] # n]
@@ -80,7 +79,7 @@ IsQuorum(nodes, i) == IsMajority(nodes, Old(i)) /\ IsMajority(nodes, New(i))
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The service that decides.  A node that joins or leaves while the ring   *)
+(* The ring service.  A node that joins or leaves while the ring           *)
 (* changes becomes a part of that change.                                  *)
 (***************************************************************************)
 Decide(old, new) ==
@@ -93,7 +92,7 @@ Join(n) ==
     /\ Last + 2 <= MaxViews
     /\ Decide(views[Last].old, views[Last].new \cup {n})
 
-\* Also for a node that has died, and for one that has not joined yet.
+\* Also removes a dead node, and aborts a join.
 Leave(n) ==
     /\ n \in views[Last].new
     /\ Cardinality(views[Last].new) > Copies
@@ -133,8 +132,8 @@ Store(n, version) ==
     /\ data' = [data EXCEPT ![n] = version]
     /\ UNCHANGED <<views, known, told, copied>>
 
-\* The answer to a read or a write, or a copy for a new owner.  "I have nothing"
-\* matters only in a copy, so only an old owner says it.
+\* The answer to a read or a write, or a copy for a new owner.  Version 0
+\* matters only in a copy, so only an old owner reports it.
 Tell(n) ==
     /\ Owns(n, known[n])
     /\ data[n] > 0 \/ (n \in Old(known[n]) /\ New(known[n]) # Old(known[n]))

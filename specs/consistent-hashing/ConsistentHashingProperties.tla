@@ -1,6 +1,7 @@
 -------------------- MODULE ConsistentHashingProperties --------------------
 (***************************************************************************)
-(* What ConsistentHashing.tla promises, and the fairness that it needs.    *)
+(* The properties of ConsistentHashing.tla, and the fairness that they     *)
+(* need.                                                                   *)
 (***************************************************************************)
 EXTENDS ConsistentHashing
 
@@ -30,7 +31,7 @@ MinimalMovementInv ==
 (***************************************************************************)
 (* Reads and writes.                                                       *)
 (***************************************************************************)
-\* A quorum of one view has said that it has the version, or a newer one.
+\* A quorum of one view has reported this version, or a newer one.
 Ended(version) == \E i \in 1..Last : IsQuorum(
     {t.node : t \in {u \in told : u.view = i /\ u.version >= version}}, i)
 
@@ -81,8 +82,8 @@ ChangeEndsProp ==
     views[Last].old # views[Last].new ~> views[Last].old = views[Last].new
 
 ----------------------------------------------------------------------------
-\* Expected to fail: clients with an old view are served by nodes that have not
-\* heard either ...
+\* Expected to fail: clients with an old view are served by nodes that also
+\* have it ...
 DebugOldViewEnds ==
     \A i \in 1..(Last - 1) : ~IsQuorum({n \in Node : known[n] = i}, i)
 

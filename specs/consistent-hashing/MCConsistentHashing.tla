@@ -1,28 +1,45 @@
 ------------------------ MODULE MCConsistentHashing ------------------------
 (***************************************************************************)
-(* For the models in MCConsistentHashing*.cfg: a ring, and the bugs that   *)
-(* the MCConsistentHashingBroken*.cfg put in the place of a definition.    *)
+(* The rings of the configurations MCConsistentHashing*.cfg, and their     *)
+(* overrides: smaller scopes, and bugs.                                    *)
 (***************************************************************************)
 EXTENDS ConsistentHashingProperties
 
 CONSTANTS A, B, C, D, E
 
-\* A has two places, next to each other.
+\* A has two adjacent virtual nodes.
 WalkOfTwo == <<A, A, C>>
 WalkOfThree == <<A, A, B, C>>
 WalkOfFour == <<A, A, B, C, D>>
 WalkOfFive == <<A, A, B, C, D, E>>
 
-\* For models in which nobody joins, or nobody leaves.
+\* For scopes without joins, leaves or commits.
 NeverOf(n) == FALSE
+NeverCommit == FALSE
 
-\* For bugs that take long: a write has ended already, on C and D.
+\* A write has already ended, on C and D.
 InitWritten ==
     /\ views = <<[old |-> First, new |-> First]>>
     /\ known = [n \in Node |-> 1]
     /\ data = [n \in Node |-> IF n \in {C, D} THEN 1 ELSE 0]
     /\ told = {[view |-> 1, node |-> n, version |-> 1] : n \in Node \cap {C, D}}
     /\ copied = [n \in Node |-> {}]
+
+\* For scopes without clients.  Nothing is written, and an old owner reports its
+\* version only in a copy that a new owner has requested.
+NeverStore(n, version) == FALSE
+TellOnRequest(n) ==
+    /\ n \in Old(known[n])
+    /\ \E m \in New(known[n]) \ Old(known[n]) : known[m] >= known[n]
+    /\ told' = told \cup
+        {[view |-> known[n], node |-> n, version |-> data[n]]}
+    /\ UNCHANGED <<views, known, data, copied>>
+
+\* Only A comes and goes, so every change moves the key.
+LeaveOfA(n) ==
+    /\ n = A /\ A \in views[Last].new
+    /\ Last + 2 <= MaxViews
+    /\ Decide(views[Last].old, views[Last].new \ {A})
 
 ----------------------------------------------------------------------------
 \* The hash of the key modulo the number of nodes.
@@ -31,7 +48,7 @@ PlacementModulo(ring) ==
         size == Cardinality(ring)
     IN  {n \in ring : (before(n) + 5) % size < Copies}
 
-\* The places of the ring are counted, and not the nodes.
+\* Virtual nodes are counted instead of distinct nodes.
 PlacementByPlace(ring) ==
     LET places == SelectSeq(Walk, LAMBDA n : n \in ring)
     IN  {places[i] : i \in 1..Copies}
@@ -42,7 +59,7 @@ IsNewQuorum(nodes, i) == IsMajority(nodes, New(i))
 \* The old owners answer alone until the ring has changed.
 IsOldQuorum(nodes, i) == IsMajority(nodes, Old(i))
 
-\* A copy is begun, and nobody asks whether it has ended.
+\* The commit does not wait for the copy.
 HasHeard(n) == known[n] = Last
 
 \* One old owner is asked, as if each of them had everything.

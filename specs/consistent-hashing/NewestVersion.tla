@@ -1,8 +1,8 @@
 --------------------------- MODULE NewestVersion ---------------------------
 (***************************************************************************)
-(* What clients are promised for each key, whoever owns it: a read returns *)
-(* the newest version that any operation had ended with when the read      *)
-(* began, or a newer one.                                                  *)
+(* The guarantee for each key, whichever nodes own it: a read returns the  *)
+(* newest version that any operation had ended with when the read began,   *)
+(* or a newer one.                                                         *)
 (***************************************************************************)
 EXTENDS Naturals
 

@@ -99,6 +99,6 @@ plain('the README says how many keys move, and how much the busiest node has', (
     const largest = (Math.max(...loadsOf(after).values()) * ten.length) / keys.length;
     return `| ${name} | ${Math.round(100 * moved)} % | ${largest.toFixed(2)} |`;
   });
-  const told = readFileSync(readme, 'utf8').match(/^(\| [^|]+ \| \d+ % \| \d\.\d\d \|)/gm);
-  expect(told).toEqual(rows);
+  const printed = readFileSync(readme, 'utf8').match(/^(\| [^|]+ \| \d+ % \| \d\.\d\d \|)/gm);
+  expect(printed).toEqual(rows);
 });

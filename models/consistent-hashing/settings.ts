@@ -36,7 +36,7 @@ export const settings = defineSettings({
         servers,
         clients,
         first,
-        ...withoutDefaults({ copies, placesEach, batch }, defaults),
+        ...withoutDefaults<typeof defaults>({ copies, placesEach, batch }, defaults),
       }),
       constants: {
         Node: all,

@@ -8,8 +8,8 @@ import {
   startSingleAttempt,
 } from '../lib/client/single-attempt.ts';
 import { send } from '../lib/effects.ts';
-import type { Program, Step } from '../protocol.ts';
-import type { Call, CallEffect, Message, Result, Setting } from './message.ts';
+import type { Outcome, Program, Step } from '../protocol.ts';
+import type { Call, CallEffect, Message, Output, Result, Setting } from './message.ts';
 
 type ClientStep = Step<SingleAttemptClient, CallEffect> | undefined;
 
@@ -29,11 +29,14 @@ export function tell(state: SingleAttemptClient, result: Result): ClientStep {
   return completeAttempt(state, outcomeOf(result));
 }
 
-function outcomeOf(result: Result) {
-  if (result.type === 'done') return { type: 'ok', output: result.receipt } as const;
+function outcomeOf(result: Result): Outcome<Output> {
+  if (result.type === 'done') {
+    const { receipt, replica } = result;
+    return { type: 'ok', output: replica === undefined ? receipt : { receipt, replica } };
+  }
   return result.type === 'refused'
-    ? ({ type: 'fail', reason: 'it was not done' } as const)
-    : ({ type: 'info', reason: 'no answer in time' } as const);
+    ? { type: 'fail', reason: 'it was not done' }
+    : { type: 'info', reason: 'no answer in time' };
 }
 
 /** At the deadline the client cancels its call, so that downstream services can stop working on it. */

@@ -1,6 +1,6 @@
 /**
- * A service that answers calls by calling another one, and tries again where that helps (policy.ts). It has no clock: it adds up
- * what it has waited for, and a try that was refused early counts as a whole one.
+ * A front is a service that answers calls by calling another service. It retries and hedges within its budget (policy.ts). It
+ * reads no clock: it subtracts each timeout and backoff from the deadline, even if the attempt fails early.
  */
 
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
@@ -9,177 +9,289 @@ import { cancelTimer, send, setTimer } from '../lib/effects.ts';
 import { murmur3 } from '../lib/hash/murmur3.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
-import type { Call, CallEffect, Message, MessageOf, Result, Setting } from './message.ts';
-import { type Ended, type Policy, pauseBefore, save, shareOf, spend } from './policy.ts';
+import {
+  type Call,
+  type CallEffect,
+  keyOf,
+  type Message,
+  type MessageOf,
+  type Result,
+  respond,
+  type Setting,
+} from './message.ts';
+import {
+  attemptTimes,
+  backoffAfter,
+  deposit,
+  type Failure,
+  type Policy,
+  withdraw,
+} from './policy.ts';
 
-interface Open extends Call {
-  /** Its caller's number for it, and the caller: `3 alice`. */
-  readonly key: string;
-  /** The service that is asked: the server, or a front that is nearer to it. */
+export interface Attempt {
+  readonly number: number;
   readonly dest: NodeId;
-  /** The numbers of its tries. An earlier one may still be answered. */
-  readonly tries: readonly number[];
-  /** For the last try; else it is time for a pause. */
-  readonly waits: boolean;
-  /** A try has ended of which nobody knows whether it was done. */
-  readonly unsure: boolean;
+}
+
+/** `left` is the time that remains after the running `wait` timer, which is a timeout or a backoff. */
+export interface OpenCall extends Call {
+  readonly key: string;
+  /** The callee: the server, or the next front. Its budget pays for retries and hedges. */
+  readonly dest: NodeId;
+  /** All attempts, oldest first. A success of any of them ends the call. */
+  readonly attempts: readonly Attempt[];
+  /** The current attempt and its hedge, until they fail or time out. Empty during a backoff. */
+  readonly awaited: readonly Attempt[];
+  /** The hedge that is sent when the `hedge` timer fires, with its deadline. */
+  readonly plannedHedge: { readonly dest: NodeId; readonly left: number } | undefined;
+  /** Whether an attempt has ended with an unknown outcome. */
+  readonly isAmbiguous: boolean;
 }
 
 export interface FrontState {
   readonly self: NodeId;
-  readonly calls: ReadonlyMap<string, Open>;
-  /** What is saved for retries, for each service that is called. */
+  readonly calls: ReadonlyMap<string, OpenCall>;
+  /** The key of the open call of each attempt. */
+  readonly byAttempt: ReadonlyMap<number, string>;
+  /** The tokens in the retry budget of each callee. */
   readonly budgets: ReadonlyMap<NodeId, number>;
-  /** The last one that was used. */
+  /** The number of the last attempt. */
   readonly number: number;
 }
 
-type FrontStep = Step<FrontState, CallEffect> | undefined;
+type FrontStep = Step<FrontState, CallEffect>;
 
-/** What a front knows of the others. */
-interface Place extends Pick<Setting, 'servers' | 'callsMax' | 'seed' | 'numbersAtOnce'> {
+interface FrontSetting extends Omit<Setting, 'clients' | 'fronts'> {
   readonly policy: Policy;
-  /** Undefined: it calls the servers. */
+  /** The next front. Undefined for the last one, which calls the servers. */
   readonly next: NodeId | undefined;
 }
 
-const budgetFor = ({ budgets }: FrontState, dest: NodeId) => budgets.get(dest) ?? 0;
+const refused = { type: 'refused', after: 0 } as const;
+const unknown = { type: 'unknown' } as const;
 
-/** The budget allows it; is there time? */
-function attempt(
-  before: FrontState,
-  open: Omit<Open, 'waits'>,
-  budget: number,
-  { policy, numbersAtOnce }: Place,
+const budgetFor = ({ budgets }: FrontState, dest: NodeId): number => budgets.get(dest) ?? 0;
+
+function withCall(state: FrontState, call: OpenCall): FrontState {
+  return { ...state, calls: withEntry(state.calls, call.key, call) };
+}
+
+/** Sends one attempt, and leaves `budget` tokens in the bucket of the call's callee. */
+function sendAttempt(
+  state: FrontState,
+  call: OpenCall,
+  { dest, left, budget }: { readonly dest: NodeId; readonly left: number; readonly budget: number },
+  { numbersAtOnce }: FrontSetting,
 ): FrontStep {
-  const { key, dest, to, body, again } = open;
-  const share = shareOf(open.left, policy);
-  if (share === undefined) return undefined;
-  const { self: source, calls, budgets } = before;
-  const number = before.number + 1;
-  const tried = { ...open, left: share.left, tries: [...open.tries, number], waits: true };
-  const left = share.toldTicks;
+  const { key, to, body, again } = call;
+  const number = state.number + 1;
+  const attempts = [...call.attempts, { number, dest }];
+  const awaited = [...call.awaited, { number, dest }];
   return {
     state: {
-      ...before,
+      ...withCall(state, { ...call, attempts, awaited }),
       number,
-      calls: withEntry(calls, key, tried),
-      budgets: withEntry(budgets, dest, budget),
+      byAttempt: withEntry(state.byAttempt, number, key),
+      budgets: withEntry(state.budgets, call.dest, budget),
     },
     effects: [
       ...takeBlock(number, numbersAtOnce),
-      send({ type: 'Request', source, dest, number, to, body, again, left }),
-      setTimer(`wait ${key}`, share.tryTicks),
+      send({ type: 'Request', source: state.self, dest, number, to, body, again, left }),
     ],
   };
 }
 
-/** @spec Retries!Begin */
-export function begin(state: FrontState, message: MessageOf<'Request'>, place: Place): FrontStep {
-  const { source, number, to, body, again, left } = message;
-  if (!place.servers.includes(to) || state.calls.size >= place.callsMax) return undefined;
-  const dest = place.next ?? to;
-  const call = { key: `${number} ${source}`, dest, to, body, again, left };
-  const budget = save(budgetFor(state, dest), place.policy);
-  return attempt(state, { ...call, tries: [], unsure: false }, budget, place);
-}
-
-/** The pause is over.
- *  @spec Retries!Retry */
-export function retry(state: FrontState, open: Open, place: Place): FrontStep {
-  const budget = spend(budgetFor(state, open.dest), place.policy);
-  return budget === undefined ? undefined : attempt(state, open, budget, place);
-}
-
-/** Without a result nobody waits for one.
- *  @spec Retries!Close */
-export function close(
+/** Sends an attempt with a timeout of its own, if there is time for one. */
+function startAttempt(
   state: FrontState,
-  open: Open,
-  result?: Result,
-): Step<FrontState, CallEffect> {
-  const { key } = open;
+  call: OpenCall,
+  budget: number,
+  setting: FrontSetting,
+): FrontStep | undefined {
+  const times = attemptTimes(call.left, setting.policy);
+  if (times === undefined) return undefined;
+  const { key, dest } = call;
+  const plannedHedge = planHedge(call, times.calleeTicks, setting);
+  const started = { ...call, left: times.left, plannedHedge };
+  const step = sendAttempt(state, started, { dest, left: times.calleeTicks, budget }, setting);
+  const effects = [...step.effects, setTimer(`wait ${key}`, times.timeoutTicks)];
+  if (plannedHedge && setting.hedging)
+    effects.push(setTimer(`hedge ${key}`, setting.hedging.delayTicks));
+  return { state: step.state, effects };
+}
+
+/** A hedge shares the timeout of its attempt, so its deadline is shorter by the delay. */
+function planHedge(
+  { again, dest }: OpenCall,
+  calleeTicks: number,
+  { hedging }: FrontSetting,
+): OpenCall['plannedHedge'] {
+  const group = hedging?.replicaGroups.find((servers) => servers.includes(dest));
+  if (!again || hedging === undefined || group === undefined) return undefined;
+  const replica = group[(group.indexOf(dest) + 1) % group.length] as NodeId;
+  const left = calleeTicks - hedging.delayTicks;
+  return left > 0 ? { dest: replica, left } : undefined;
+}
+
+/** @spec Retries!Begin
+ *  @spec Hedging!Begin */
+export function begin(
+  state: FrontState,
+  request: MessageOf<'Request'>,
+  setting: FrontSetting,
+): FrontStep | undefined {
+  const { to, body, again, left } = request;
+  if (!setting.servers.includes(to) || state.calls.size >= setting.callsMax) return undefined;
+  const dest = setting.next ?? to;
+  const progress = { attempts: [], awaited: [], plannedHedge: undefined, isAmbiguous: false };
+  const call = { key: keyOf(request), dest, to, body, again, left, ...progress };
+  return startAttempt(state, call, deposit(budgetFor(state, dest), setting.policy), setting);
+}
+
+/** The backoff has ended. Other calls may have spent the budget in the meantime.
+ *  @spec Retries!Retry
+ *  @spec Hedging!Retry */
+export function retry(
+  state: FrontState,
+  call: OpenCall,
+  setting: FrontSetting,
+): FrontStep | undefined {
+  const budget = withdraw(budgetFor(state, call.dest), setting.policy);
+  return budget === undefined ? undefined : startAttempt(state, call, budget, setting);
+}
+
+/** The attempt is slow. A hedge costs as much as a retry, or it would double the load of an overloaded service.
+ *  @spec Hedging!Hedge */
+export function hedge(state: FrontState, before: OpenCall, setting: FrontSetting): FrontStep {
+  const { plannedHedge } = before;
+  const call = { ...before, plannedHedge: undefined };
+  const budget = withdraw(budgetFor(state, call.dest), setting.policy);
+  if (plannedHedge === undefined || budget === undefined)
+    return { state: withCall(state, call), effects: [] };
+  return sendAttempt(state, call, { ...plannedHedge, budget }, setting);
+}
+
+/** Ends the call, and cancels the attempts that it awaits. There is no result if the caller has cancelled it.
+ *  @spec Retries!Close
+ *  @spec Hedging!Close */
+export function close(state: FrontState, call: OpenCall, result?: Result): FrontStep {
+  const { key, attempts } = call;
+  const byAttempt = attempts.reduce((map, { number }) => without(map, number), state.byAttempt);
   return {
-    state: { ...state, calls: without(state.calls, key) },
+    state: { ...state, calls: without(state.calls, key), byAttempt },
     effects: [
       cancelTimer(`wait ${key}`),
-      ...(open.waits ? [cancel(state, open)] : []),
-      ...(result === undefined ? [] : [respond(state, key, result)]),
+      ...cancelAttempts(state, call),
+      ...(result === undefined ? [] : [respond(state.self, key, result)]),
+      ...cancelHedge(call),
     ],
   };
 }
 
-function cancel({ self: source }: FrontState, { dest, tries }: Open): CallEffect {
-  return send({ type: 'Cancel', source, dest, number: tries.at(-1) as number });
+function cancelAttempts({ self: source }: FrontState, { awaited }: OpenCall): CallEffect[] {
+  return awaited.map(({ dest, number }) => send({ type: 'Cancel', source, dest, number }));
 }
 
-function respond({ self: source }: FrontState, key: string, result: Result): CallEffect {
-  const [number, dest] = timerParts(key);
-  return send({ type: 'Response', source, dest, number: Number(number), result });
+function cancelHedge({ key, plannedHedge }: OpenCall): CallEffect[] {
+  return plannedHedge === undefined ? [] : [cancelTimer(`hedge ${key}`)];
 }
 
-/** The last try has ended without an answer: after a pause there is another one, or the caller is told. */
-function goOn(state: FrontState, before: Open, ended: Ended, place: Place): FrontStep {
-  const { policy, seed } = place;
-  const unsure = before.unsure || ended.type === 'unknown';
-  const open = { ...before, waits: false, unsure };
-  const { key, again, left, tries } = open;
-  const chance = murmur3(`${state.number} ${key}`, seed) / 2 ** 32;
-  const isPoor = spend(budgetFor(state, open.dest), policy) === undefined;
-  const attempted = { again, left, tries: tries.length };
-  const ticks = isPoor ? undefined : pauseBefore(attempted, ended, policy, chance);
-  if (ticks === undefined) return close(state, open, unsure ? { type: 'unknown' } : ended);
+/** No attempt is awaited any more. Starts a backoff if a retry is allowed, and otherwise reports the failure. */
+function backOff(
+  state: FrontState,
+  before: OpenCall,
+  failure: Failure,
+  { policy, seed }: FrontSetting,
+): FrontStep {
+  const isAmbiguous = before.isAmbiguous || failure.type === 'unknown';
+  const call = { ...before, awaited: [], isAmbiguous };
+  const { key, again, left, attempts } = call;
+  const random = murmur3(`${state.number} ${key}`, seed) / 2 ** 32;
+  const ticks = backoffAfter({ again, left, attempts: attempts.length }, failure, policy, random);
+  if (ticks === undefined || withdraw(budgetFor(state, call.dest), policy) === undefined)
+    return close(state, call, isAmbiguous ? unknown : failure);
   return {
-    state: { ...state, calls: withEntry(state.calls, key, { ...open, left: left - ticks }) },
-    effects: [setTimer(`wait ${key}`, ticks)],
+    state: withCall(state, { ...call, left: left - ticks, plannedHedge: undefined }),
+    effects: [setTimer(`wait ${key}`, ticks), ...cancelHedge(call)],
   };
 }
 
-function learn(state: FrontState, message: MessageOf<'Response'>, place: Place): FrontStep {
-  const { number, result } = message;
-  const open = [...state.calls.values()].find(({ tries }) => tries.includes(number));
-  if (open === undefined) return undefined;
-  const isLast = open.tries.at(-1) === number;
-  if (result.type === 'done') return close(state, { ...open, waits: !isLast }, result);
-  return isLast ? goOn(state, open, result, place) : undefined;
+/** The awaited attempts, or during a backoff the last one. */
+function currentAttempts({ awaited, attempts }: OpenCall): readonly Attempt[] {
+  return awaited.length > 0 ? awaited : attempts.slice(-1);
 }
 
-/** The last try took too long, or the pause is over. */
-function wake(state: FrontState, open: Open, place: Place): FrontStep {
-  if (!open.waits) {
-    const nothing = open.unsure ? ({ type: 'unknown' } as const) : refused;
-    return retry(state, open, place) ?? close(state, open, nothing);
-  }
-  const step = goOn(state, open, { type: 'unknown' }, place);
-  return step && { ...step, effects: [cancel(state, open), ...step.effects] };
+/** The first success of any attempt ends the call.
+ *  @spec Hedging!Win */
+export function win(state: FrontState, call: OpenCall, winner: Attempt, done: Result): FrontStep {
+  // During a backoff the last attempt is cancelled once more, since the first Cancel may be lost.
+  const losers = currentAttempts(call).filter(({ number }) => number !== winner.number);
+  const result = winner.dest === call.dest ? done : { ...done, replica: winner.dest };
+  return close(state, { ...call, awaited: losers }, result);
 }
 
-const refused = { type: 'refused', after: 0 } as const;
+/** An attempt has failed. If its hedge is still running, or the reverse, the call waits for that one.
+ *  @spec Hedging!Fail */
+export function fail(
+  state: FrontState,
+  call: OpenCall,
+  { number, failure }: { readonly number: number; readonly failure: Failure },
+  setting: FrontSetting,
+): FrontStep | undefined {
+  // During a backoff, a late failure of the last attempt restarts it, to honour its Retry-After.
+  const current = currentAttempts(call);
+  const awaited = current.filter((attempt) => attempt.number !== number);
+  if (awaited.length === current.length) return undefined;
+  if (awaited.length === 0) return backOff(state, call, failure, setting);
+  const isAmbiguous = call.isAmbiguous || failure.type === 'unknown';
+  return { state: withCall(state, { ...call, awaited, isAmbiguous }), effects: [] };
+}
+
+/** @spec Hedging!TimeOut */
+export function timeOut(state: FrontState, call: OpenCall, setting: FrontSetting): FrontStep {
+  const step = backOff(state, call, unknown, setting);
+  return { ...step, effects: [...cancelAttempts(state, call), ...step.effects] };
+}
+
+function receiveResponse(
+  state: FrontState,
+  { number, source: dest, result }: MessageOf<'Response'>,
+  setting: FrontSetting,
+): FrontStep | undefined {
+  const key = state.byAttempt.get(number);
+  const call = key === undefined ? undefined : state.calls.get(key);
+  if (call === undefined) return undefined;
+  if (result.type === 'done') return win(state, call, { number, dest }, result);
+  return fail(state, call, { number, failure: result }, setting);
+}
 
 export type FrontProgram = Program<FrontState, Message, BlockTaken, never, never, CallEffect>;
 
-export function frontProgram(place: Place): FrontProgram {
+export function frontProgram(setting: FrontSetting): FrontProgram {
   return {
-    start: (self, records) => ({
-      state: {
-        self,
-        calls: new Map(),
-        budgets: new Map(),
-        number: lastNumber(records, place.numbersAtOnce),
-      },
-      effects: [],
-    }),
+    start(self, records) {
+      const number = lastNumber(records, setting.numbersAtOnce);
+      const state = { self, calls: new Map(), byAttempt: new Map(), budgets: new Map(), number };
+      return { state, effects: [] };
+    },
     receive(state, message) {
-      const key = `${message.number} ${message.source}`;
-      if (message.type === 'Response') return learn(state, message, place);
+      if (message.type === 'Response') return receiveResponse(state, message, setting);
+      const key = keyOf(message);
       if (message.type === 'Request')
-        return begin(state, message, place) ?? { state, effects: [respond(state, key, refused)] };
-      const open = state.calls.get(key);
-      return open && close(state, open);
+        return (
+          begin(state, message, setting) ?? { state, effects: [respond(state.self, key, refused)] }
+        );
+      const call = state.calls.get(key);
+      return call && close(state, call);
     },
     timeout(state, timer) {
-      const open = state.calls.get(timerParts(timer)[1]);
-      return open && wake(state, open, place);
+      const [kind, key] = timerParts(timer);
+      const call = state.calls.get(key);
+      if (call === undefined) return undefined;
+      if (kind === 'hedge') return hedge(state, call, setting);
+      if (call.awaited.length > 0) return timeOut(state, call, setting);
+      const failure = call.isAmbiguous ? unknown : refused;
+      return retry(state, call, setting) ?? close(state, call, failure);
     },
   };
 }

@@ -1,74 +1,76 @@
 /**
- * When a call is tried again, and when it is not: pure functions that a service can use as they are. Times are in ticks of its
- * own clock, and chance is a number that it brings. One layer of a call tree retries: the last one that calls another service.
+ * The retry policy as pure functions, for use as a library: timeouts, backoff and the retry budget. Durations are in ticks, and the
+ * caller supplies randomness. Only one layer of a call tree should retry: the last one before the server.
  */
 
 export interface Policy {
-  /** How long one try may take. A layer with `Infinity` gives its only try all the time that there is: it does not retry. */
+  /** The timeout of one attempt. With `Infinity`, the only attempt gets all the remaining time, so the layer never retries. */
   readonly tryTicks: number;
-  /** What a message and its answer take, as a rule at most. The next service is told so much less. */
+  /** The longest expected round trip. The callee's deadline is this much shorter than the attempt's timeout. */
   readonly wayTicks: number;
-  /** The pause before the first retry is shorter than this. The limit doubles with each one, ... */
+  /** The first backoff is shorter than this. The limit doubles with each attempt. */
   readonly pauseTicks: number;
-  /** ... up to this. */
+  /** The cap of that limit. */
   readonly pauseTicksMax: number;
-  /** A retry costs what so many calls save: with 10, retries are a tenth of the load at most. 0: there is no budget. */
+  /** The tokens that a retry or a hedge costs. Each call deposits one, so 10 allows 10 % extra load. 0 disables the budget. */
   readonly retryCost: number;
-  /** What can be saved. After a calm time so many retries can come at once as this pays for. */
+  /** The capacity of the token bucket, which limits a burst of retries. */
   readonly budgetMax: number;
 }
 
-/** How a try has ended that brought no answer. `refused`: it was not done, and never will be. `after`: the server's wish. */
-export type Ended =
+/** How an attempt failed. `refused`: it was not executed and never will be; `after` is the server's Retry-After. */
+export type Failure =
   | { readonly type: 'refused'; readonly after: number }
   | { readonly type: 'unknown' };
 
-/** What a caller remembers of a call. */
-export interface Attempted {
-  /** It does no harm to do it twice. */
+interface Progress {
+  /** Whether the call is idempotent. */
   readonly again: boolean;
-  readonly tries: number;
-  /** The ticks that are left for more tries. */
+  readonly attempts: number;
+  /** The ticks that remain for further attempts. */
   readonly left: number;
 }
 
-interface Share {
-  readonly tryTicks: number;
-  /** The deadline that the next service is told: it drops the call so early that we hear of it while we still wait. */
-  readonly toldTicks: number;
+interface AttemptTimes {
+  readonly timeoutTicks: number;
+  /** The callee's deadline. It is early enough for a refusal to arrive before the timeout. */
+  readonly calleeTicks: number;
+  /** What remains after the timeout. */
   readonly left: number;
 }
 
-/** The time of one try. Undefined: there is none. */
-export function shareOf(left: number, { tryTicks: most, wayTicks }: Policy): Share | undefined {
-  const tryTicks = Math.min(most, left);
-  const toldTicks = tryTicks - wayTicks;
-  return toldTicks > 0 ? { tryTicks, toldTicks, left: left - tryTicks } : undefined;
+/** Divides the remaining time for one attempt. Returns undefined if too little remains. */
+export function attemptTimes(left: number, policy: Policy): AttemptTimes | undefined {
+  const timeoutTicks = Math.min(policy.tryTicks, left);
+  const calleeTicks = timeoutTicks - policy.wayTicks;
+  return calleeTicks > 0 ? { timeoutTicks, calleeTicks, left: left - timeoutTicks } : undefined;
 }
 
 /**
- * The pause before the next try; undefined: there must be none. `chance` is from 0 up to 1. All pauses are equally likely ("full
- * jitter"), so that those who failed together do not come back together.
+ * Capped exponential backoff with full jitter, on top of the server's Retry-After. `random` is in [0, 1). Returns undefined if a
+ * retry is unsafe, or if no time would remain for it.
  */
-export function pauseBefore(
-  { again, tries, left }: Attempted,
-  ended: Ended,
+export function backoffAfter(
+  { again, attempts, left }: Progress,
+  failure: Failure,
   policy: Policy,
-  chance: number,
+  random: number,
 ): number | undefined {
-  if (ended.type === 'unknown' && !again) return undefined;
-  const longest = Math.min(policy.pauseTicksMax, policy.pauseTicks * 2 ** (tries - 1));
-  const wish = ended.type === 'refused' ? ended.after : 0;
-  const ticks = wish + Math.floor(chance * longest);
-  return shareOf(left - ticks, policy) && ticks;
+  if (failure.type === 'unknown' && !again) return undefined;
+  // The exponent is capped, because 0 times Infinity is not a number.
+  const growth = 2 ** Math.min(attempts - 1, 53);
+  const limit = Math.min(policy.pauseTicksMax, policy.pauseTicks * growth);
+  const retryAfter = failure.type === 'refused' ? failure.after : 0;
+  const ticks = retryAfter + Math.floor(random * limit);
+  return attemptTimes(left - ticks, policy) && ticks;
 }
 
-/** With each call. The budget is empty at first: a service that restarts in an outage must not make it worse. */
-export function save(budget: number, { budgetMax }: Policy): number {
+/** Each call deposits a token. The bucket starts empty, so a restart during an outage cannot add retries. */
+export function deposit(budget: number, { budgetMax }: Policy): number {
   return Math.min(budget + 1, budgetMax);
 }
 
-/** For a retry; undefined: there is not enough. */
-export function spend(budget: number, { retryCost }: Policy): number | undefined {
+/** Pays for a retry or a hedge. Returns undefined if the budget is too low. */
+export function withdraw(budget: number, { retryCost }: Policy): number | undefined {
   return budget >= retryCost ? budget - retryCost : undefined;
 }

@@ -1,6 +1,7 @@
-/** Clients, a chain of fronts, and the servers behind them, configured. */
+/** The protocol: clients, a chain of fronts, and the servers behind them. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -11,7 +12,9 @@ import { retryBudgetShapes } from './shapes.ts';
 
 export type RetryBudgetProgram = ClientProgram | FrontProgram | ServerProgram;
 
+/** Throws RangeError for invalid hedging options. */
 export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
+  checkHedging(setting);
   const { clients, fronts, servers } = setting;
   const programs = new Map<NodeId, RetryBudgetProgram>([
     ...clients.map((client) => [client, clientProgram(setting)] as const),
@@ -22,4 +25,16 @@ export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
     ...servers.map((server) => [server, serverProgram(setting)] as const),
   ]);
   return validated(protocolOf('retry-budget', programs, clients), retryBudgetShapes(servers));
+}
+
+function checkHedging({ hedging, servers }: Setting): void {
+  if (hedging === undefined) return;
+  checkPositive({ delayTicks: hedging.delayTicks });
+  for (const group of hedging.replicaGroups) {
+    const members = new Set(group.filter((server) => servers.includes(server)));
+    if (members.size < Math.max(2, group.length))
+      throw new RangeError(
+        `the replica group [${group}] must consist of two or more distinct servers`,
+      );
+  }
 }

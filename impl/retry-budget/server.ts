@@ -1,15 +1,24 @@
 /**
- * A server: a queue of calls, the first of which is worked on. It drops what it cannot do in time. If it did not, an overload
- * would stay when its cause is gone (specs/retry-budget/MetastableQueue.tla).
+ * A server with a bounded FIFO queue, which executes one call at a time. It drops calls that it cannot finish by their deadline.
+ * Otherwise an overload would outlast its cause (specs/retry-budget/MetastableQueue.tla).
  */
 
-import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
+import { cancelTimer, persist, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
-import type { CallEffect, Done, Message, MessageOf, Receipts, Result, Setting } from './message.ts';
+import {
+  type CallEffect,
+  type Done,
+  keyOf,
+  type Message,
+  type MessageOf,
+  type Receipts,
+  respond,
+  type Setting,
+} from './message.ts';
 
 interface Job {
-  /** Its caller's number for it, and the caller: `3 front`. */
+  /** The request's number and sender: `3 front`. */
   readonly key: string;
   readonly body: string;
 }
@@ -22,17 +31,9 @@ export interface Server {
 
 type ServerStep = Step<Server, CallEffect> | undefined;
 
-const keyOf = ({ number, source }: { readonly number: number; readonly source: NodeId }) =>
-  `${number} ${source}`;
-
-function respond({ self: source }: Server, key: string, result: Result): CallEffect {
-  const [number, dest] = timerParts(key);
-  return send({ type: 'Response', source, dest, number: Number(number), result });
-}
-
-/** Its caller may ask again when the calls that are here are done. */
+/** Retry-After is the time that the current queue needs. */
 function refuse(state: Server, key: string, workTicks: number): CallEffect {
-  return respond(state, key, { type: 'refused', after: state.queue.length * workTicks });
+  return respond(state.self, key, { type: 'refused', after: state.queue.length * workTicks });
 }
 
 /** @spec Retries!Accept */
@@ -43,15 +44,15 @@ export function accept(
 ): ServerStep {
   const { queue } = state;
   const key = keyOf(message);
-  const spareTicks = message.left - workTicks;
-  if (queue.length >= queueMax || spareTicks < 0)
+  const slackTicks = message.left - workTicks;
+  if (queue.length >= queueMax || slackTicks < 0)
     return { state, effects: [refuse(state, key, workTicks)] };
   const next = { ...state, queue: [...queue, { key, body: message.body }] };
-  const late = setTimer(`late ${key}`, spareTicks);
+  const late = setTimer(`late ${key}`, slackTicks);
   return { state: next, effects: queue.length > 0 ? [late] : work(next, workTicks) };
 }
 
-/** On the first one. It has begun in time, so it ends in time. */
+/** Starts the first call of the queue. It starts in time, so its deadline needs no timer any more. */
 function work({ queue: [job] }: Server, ticks: number): readonly CallEffect[] {
   if (job === undefined) return [cancelTimer('work')];
   return [cancelTimer(`late ${job.key}`), setTimer('work', ticks)];
@@ -68,13 +69,13 @@ export function finish(before: Server, { workTicks }: Setting): ServerStep {
     state,
     effects: [
       persist({ body }),
-      respond(state, key, { type: 'done', receipt }),
+      respond(state.self, key, { type: 'done', receipt }),
       ...work(state, workTicks),
     ],
   };
 }
 
-/** It cannot be done in time, or its caller has cancelled it.
+/** The call can no longer finish in time, or its caller has cancelled it.
  *  @spec Retries!Drop */
 export function drop(
   before: Server,
@@ -88,13 +89,13 @@ export function drop(
   return { state, effects };
 }
 
-/** Whoever asked still waits, and learns that it was not done. */
-function giveBack(before: Server, key: string, setting: Setting): ServerStep {
+/** The caller is still waiting, and learns that the call was not executed. */
+function dropAndRefuse(before: Server, key: string, setting: Setting): ServerStep {
   const step = drop(before, key, setting);
   return { ...step, effects: [...step.effects, refuse(step.state, key, setting.workTicks)] };
 }
 
-/** From outside: the application cannot do the call that it works on, and has changed nothing. */
+/** The input by which the application fails the current call, without any effect. */
 export interface Fail {
   readonly type: 'fail';
 }
@@ -119,8 +120,8 @@ export function serverProgram(setting: Setting): ServerProgram {
     },
     timeout(state, timer) {
       const [what, key] = timerParts(timer);
-      return what === 'work' ? finish(state, setting) : giveBack(state, key, setting);
+      return what === 'work' ? finish(state, setting) : dropAndRefuse(state, key, setting);
     },
-    input: (state) => state.queue[0] && giveBack(state, state.queue[0].key, setting),
+    input: (state) => state.queue[0] && dropAndRefuse(state, state.queue[0].key, setting),
   };
 }

@@ -1,20 +1,20 @@
 /**
- * What clients rely on: an answer is true, a call that must not be done twice is not, the servers get no more tries than the
- * budget allows, and they work for nobody who has gone.
+ * The condition that clients rely on. Outcomes are accurate, a call that is not idempotent is executed at most once, attempts stay
+ * within the budget, and no call finishes after its client's timeout.
  */
 import type { Applied, Condition, RecordedOperation, World } from 'lockstep/model';
-import type { Call } from '../../impl/retry-budget/message.ts';
-import { doneTooLate } from './deadlines.ts';
-import { doneBy, retryCost, serversIn, triesMadeIn } from './scopes.ts';
+import type { Call, Output, Receipt } from '../../impl/retry-budget/message.ts';
+import { doneTooLate } from './late-work.ts';
+import { attemptsMadeIn, doneBy, lastPolicy, setupOf } from './scopes.ts';
 
 type Wrong = readonly [broken: string, words: string];
 
-export const answered: Condition = {
+export const accurateWithinBudget: Condition = {
   name: 'within the retry budget and deadline',
   judge({ world, steps }) {
     const wrong = [
       ...world.history.flatMap((entry) => wronglyAnswered(world, entry)),
-      ...tooManyTries(world),
+      ...tooManyAttempts(world),
       ...tooLate(steps),
     ][0];
     if (wrong === undefined) return { verdict: 'ok' };
@@ -28,29 +28,32 @@ function wronglyAnswered(
   { process, operation, outcome }: RecordedOperation,
 ): readonly Wrong[] {
   const { to, body, again } = operation as Call;
-  const done = serversIn(world).flatMap((s) => doneBy(world, s));
+  const done = setupOf(world).servers.flatMap((s) => doneBy(world, s));
   const times = done.filter((one) => one.body === body).length;
   if (!again && times > 1)
-    return [['at most once', `${body} of ${process} was done ${times} times`]];
+    return [['at most once', `${body} of ${process} was executed ${times} times`]];
   if (outcome?.type === 'fail' && times > 0)
-    return [['a failure means that it was not done', `${body} of ${process} failed, and was done`]];
+    return [['a failure was not executed', `${body} of ${process} failed, and was executed`]];
   if (outcome?.type !== 'ok') return [];
-  const receipt = outcome.output as number;
-  return doneBy(world, to)[receipt - 1]?.body === body
+  const { receipt, replica = to } = receiptOf(outcome.output as Output);
+  return doneBy(world, replica)[receipt - 1]?.body === body
     ? []
-    : [['an answer means that it was done', `receipt ${receipt} of ${to} is not for ${body}`]];
+    : [['a success was executed', `receipt ${receipt} of ${replica} is not for ${body}`]];
 }
+
+export const receiptOf = (output: Output): Receipt =>
+  typeof output === 'number' ? { receipt: output } : output;
 
 function tooLate(steps: readonly Applied[]): readonly Wrong[] {
   const body = doneTooLate(steps);
   return body === undefined
     ? []
-    : [['no work after the deadline', `${body} was done when its client had gone`]];
+    : [['no work after the deadline', `${body} was executed after its client had timed out`]];
 }
 
-function tooManyTries(world: World): readonly Wrong[] {
-  const [asked, made] = [world.history.length, triesMadeIn(world)];
-  return retryCost * (made - asked) > asked
-    ? [['no more tries than the budget allows', `${asked} calls were tried ${made} times`]]
+function tooManyAttempts(world: World): readonly Wrong[] {
+  const [asked, made] = [world.history.length, attemptsMadeIn(world)];
+  return lastPolicy(setupOf(world)).retryCost * (made - asked) > asked
+    ? [['attempts stay within the budget', `${asked} calls had ${made} attempts`]]
     : [];
 }

@@ -1,8 +1,7 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Automatic mutants that change no behaviour, by the names that `mutants --automatic` prints. */
 export const equivalents: Readonly<Record<string, string>> = {
   "client.ts cancelCall: ...step.effects, send({ type: 'Cancel', source, dest, number }) => send({ type: 'Cancel', source, dest, number }), ...step.effects":
-    'a client that crashes between the two has lost its patience all the same',
-  'front.ts refused: 0 => 1': 'a caller that waits for a tick more does no harm',
-  'front.ts wake: cancel(state, open), ...step.effects => ...step.effects, cancel(state, open)':
-    'a front that crashes between the two has forgotten the call all the same',
+    'if the client crashes between the two, the outcome is unknown either way',
+  'front.ts timeOut: ...cancelAttempts(state, call), ...step.effects => ...step.effects, ...cancelAttempts(state, call)':
+    'a crash between the two is the same as the loss of a message',
 };

@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/retry-budget and specs/retry-budget/Retries.tla meet. A call is known by its body, which the workload
- * uses once. The front writes down each number that it uses, so its disk tells how many tries there were.
+ * The mapping to specs/retry-budget/Retries.tla. A call is identified by its body, which the workload uses once. The last front
+ * writes a record for each attempt, so its disk counts them. A hedge is a `Retry` here.
  */
 import {
   type ActionOf,
@@ -13,15 +13,14 @@ import {
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import type { Call, Message } from '../../impl/retry-budget/message.ts';
 import {
-  callsIn,
+  type Attempt,
+  attemptsAt,
+  attemptsMadeIn,
   doneBy,
   frontOf,
   inFlight,
   operationOf,
-  serversIn,
-  type Try,
-  triesAt,
-  triesMadeIn,
+  setupOf,
 } from './scopes.ts';
 
 const spec = defineSignature({
@@ -45,59 +44,62 @@ export const mapping = spec.mapping({
   abstraction: (world) => {
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
       new Map(names.map((name) => [name, value(name)]));
-    const [calls, servers] = [callsIn(world), serversIn(world)];
+    const [calls, servers] = [setupOf(world).calls, setupOf(world).servers];
     const done = servers.flatMap((s) => doneBy(world, s));
     return {
       to: ofEach(calls, (c) => (operationOf(world, c)?.operation as Call)?.to ?? 'nobody'),
       phase: ofEach(calls, (c) => phaseOf(world, c)),
       budget: ofEach(servers, (s) => frontOf(world)?.budgets.get(s) ?? 0),
-      made: triesMadeIn(world),
+      made: attemptsMadeIn(world),
       sent: new Set(sentIn(world)),
-      working: new Set(servers.flatMap((s) => triesAt(world, s))),
+      working: new Set(servers.flatMap((s) => attemptsAt(world, s))),
       done: ofEach(calls, (c) => done.filter(({ body }) => body === c).length),
-      told: ofEach(calls, (c) => toldOf(world, c)),
+      told: ofEach(calls, (c) => outcomeOf(world, c)),
     };
   },
 
   actions: {
     call: ({ event, after }) => {
       const { body, to } = event.operation as Call;
-      // The client has crashed before it could send it.
+      // The client crashed before it could send the request.
       const isLost = phaseOf(after, body) === 'closed';
       return [['Ask', body, to], ...(isLost ? [['Close', body] as const] : [])];
     },
-    deliver: (context) => taken(context, context.event.message as Message),
-    timer: (context) => taken(context),
+    deliver: (context) => actionsOf(context, context.event.message as Message),
+    timer: (context) => actionsOf(context),
     crash(context) {
       const { node, before, after, effects } = context;
       if (node === 'front') return ['CrashFront'];
-      if (serversIn(after).includes(node)) return dropped(context);
-      return effects.some(({ kind }) => kind === 'complete') ? stutter : answered(before, after);
+      if (setupOf(after).servers.includes(node)) return dropped(context);
+      const isDone = node === 'edge' || effects.some(({ kind }) => kind === 'complete');
+      return isDone ? stutter : upstreamActions(before, after);
     },
-    input: (context) => taken(context),
+    input: (context) => actionsOf(context),
     restart: stutter,
     drop({ event }) {
       const message = event.message as Message;
       if (message.type !== 'Request') return stutter;
-      return message.source === 'front' ? ['Drop', ...tryOf(message)] : ['Close', message.body];
+      return message.source === 'front' ? ['Drop', ...attemptOf(message)] : ['Close', message.body];
     },
   },
 });
 
-function taken(context: MappingContext, message?: Message): readonly Action[] {
+function actionsOf(context: MappingContext, message?: Message): readonly Action[] {
   const { node, before, after } = context;
-  if (node === 'front') return passed(context);
-  return serversIn(after).includes(node) ? worked(context, message) : answered(before, after);
+  if (node === 'front') return frontActions(context);
+  return setupOf(after).servers.includes(node)
+    ? serverActions(context, message)
+    : upstreamActions(before, after);
 }
 
-/** The front makes a try, or a call is closed. */
-function passed({ event, before, after }: MappingContext): readonly Action[] {
-  const number = triesMadeIn(after);
+/** The front sends an attempt, or closes a call. */
+function frontActions({ event, before, after }: MappingContext): readonly Action[] {
+  const number = attemptsMadeIn(after);
   const isUp = frontOf(after) !== undefined;
-  return callsIn(after).flatMap((c): readonly Action[] => {
+  return setupOf(after).calls.flatMap((c): readonly Action[] => {
     const was = phaseOf(before, c);
-    if (number > triesMadeIn(before) && c === subjectOf(event, before)) {
-      // It may have crashed before it could send it.
+    if (number > attemptsMadeIn(before) && c === subjectOf(event, before)) {
+      // The front may crash before it sends the attempt.
       const isSent = sentIn(after).some(([, one]) => one === number);
       const made = [was === 'asked' ? 'Begin' : 'Retry', c] as const;
       return isSent ? [made] : [made, ['Drop', c, number]];
@@ -114,52 +116,57 @@ function subjectOf(event: Event, before: World): string | undefined {
   return frontOf(before)?.calls.get(timerParts(event.timer)[1])?.body;
 }
 
-function worked(context: MappingContext, message?: Message): readonly Action[] {
+function serverActions(context: MappingContext, message?: Message): readonly Action[] {
   const { node: s, before, after, effects } = context;
-  const [first] = triesAt(before, s);
+  const [first] = attemptsAt(before, s);
   if (first !== undefined && effects.some(({ kind }) => kind === 'persist'))
     return [['Finish', ...first]];
-  if (message === undefined || !isTry(message)) return dropped(context);
-  const isTaken = triesAt(after, s).length > triesAt(before, s).length;
-  return [[isTaken ? 'Accept' : 'Drop', ...tryOf(message)]];
+  if (message === undefined || !isAttempt(message)) return dropped(context);
+  const isAccepted = attemptsAt(after, s).length > attemptsAt(before, s).length;
+  return [[isAccepted ? 'Accept' : 'Drop', ...attemptOf(message)]];
 }
 
-/** What a server has no longer, and has not done. */
+/** The attempts that left a server's queue without being executed. */
 function dropped({ node: s, before, after, effects }: MappingContext): readonly Action[] {
-  const left = triesAt(after, s).map(([, number]) => number);
-  return triesAt(before, s)
+  const left = attemptsAt(after, s).map(([, number]) => number);
+  return attemptsAt(before, s)
     .slice(effects.some(({ kind }) => kind === 'persist') ? 1 : 0)
     .filter(([, number]) => !left.includes(number))
     .map((one) => ['Drop', ...one]);
 }
 
-/** The last call of a client, if its end is known. */
-function answered(before: World, after: World): readonly Action[] {
-  return callsIn(after)
-    .filter((c) => toldOf(before, c) !== toldOf(after, c))
-    .map((c) => ['Tell', c, toldOf(after, c)]);
+/** A client completes its call, or the call ends at a front before the last one. */
+function upstreamActions(before: World, after: World): readonly Action[] {
+  return after.history.flatMap(({ operation }): readonly Action[] => {
+    const { body: c } = operation as Call;
+    const outcome = outcomeOf(after, c);
+    if (outcomeOf(before, c) !== outcome) return [['Tell', c, outcome]];
+    return isAsked(before, c) && !isAsked(after, c) ? [['Close', c]] : [];
+  });
 }
 
 type Request = Extract<Message, { type: 'Request' }>;
 
-const isTry = (message: Message): message is Request =>
+const isAttempt = (message: Message): message is Request =>
   message.type === 'Request' && message.source === 'front';
-const tryOf = ({ body, number }: Request): Try => [body, number];
+const attemptOf = ({ body, number }: Request): Attempt => [body, number];
 
-const sentIn = (world: World): readonly Try[] =>
-  inFlight(world).flatMap((message) => (isTry(message) ? [tryOf(message)] : []));
+const sentIn = (world: World): readonly Attempt[] =>
+  inFlight(world).flatMap((message) => (isAttempt(message) ? [attemptOf(message)] : []));
 
-function toldOf(world: World, c: string) {
+function outcomeOf(world: World, c: string) {
   const outcome = operationOf(world, c)?.outcome?.type;
   return outcome === undefined ? 'nothing' : { ok: 'ok', fail: 'failed', info: 'unknown' }[outcome];
 }
 
-function phaseOf(world: World, c: string) {
-  if (operationOf(world, c) === undefined) return 'new';
-  const isAsked = inFlight(world).some(
+const isAsked = (world: World, c: string): boolean =>
+  inFlight(world).some(
     (message) => message.type === 'Request' && message.source !== 'front' && message.body === c,
   );
-  if (isAsked) return 'asked';
+
+function phaseOf(world: World, c: string): string {
+  if (operationOf(world, c) === undefined) return 'new';
+  if (isAsked(world, c)) return 'asked';
   const calls = [...(frontOf(world)?.calls.values() ?? [])];
   return calls.some(({ body }) => body === c) ? 'open' : 'closed';
 }

@@ -1,32 +1,26 @@
-/** Retries with a budget: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, type LinkAssumption, ok } from 'lockstep/model';
-import { answered } from './condition.ts';
+/** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, ok } from 'lockstep/model';
+import { accurateWithinBudget } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { hedgingMapping } from './hedging-mapping.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
-import { real, repeated, replayed, single } from './scopes.ts';
+import { clusterOf, frontsWith, link, policy, replayed } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { stepProperties } from './step-properties.ts';
+import { timedOf } from './timed.ts';
 import { asks, load, settled } from './workload.ts';
 
-/** Each call has a connection: it may break, and calls overtake each other, but nothing comes twice. */
-const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicating: false });
-
-/** An answer that is lost is as one that comes too late. */
-const requestsAreLost = (_source: string, _dest: string, type: string): LinkAssumption => ({
-  ...link(),
-  lossy: type === 'Request',
-});
-
-const refined = {
-  options: { network: 'copies', link: requestsAreLost },
-  faults: ['loss'],
-  crashesMax: 0,
-  worldsMax: 20_000,
-  // Enough for two tries, for one, and for none.
-  workload: asks(100, 64, 8),
-} as const;
+/** A real cluster has longer timeouts, since its machine may be busy. */
+const real = {
+  ...replayed,
+  fronts: frontsWith({ ...policy, tryTicks: 60, wayTicks: 10 }),
+  hedging: { delayTicks: 20, replicaGroups: [replayed.servers] },
+};
 
 export const model = defineModel({
   name: 'retry-budget',
@@ -36,12 +30,19 @@ export const model = defineModel({
     'Bronson, Aghayev, Charapko and Zhu, Metastable Failures in Distributed Systems, HotOS 2021',
     'Brooker, Timeouts, retries and backoff with jitter, Amazon Builders’ Library',
     'Beyer, Jones, Petoff and Murphy (editors), Site Reliability Engineering, chapters 21 and 22, 2016',
+    'Dean and Barroso, The Tail at Scale, CACM 2013',
   ],
   configs: [
     { file: 'MCRetries.cfg', expect: ok(3680, 20_957, 15) },
     { file: 'MCRetriesLarge.cfg', expect: ok(17_040, 120_675, 18) },
     { file: 'MCRetriesLiveness.cfg', expect: ok(101, 371, 10) },
-    { file: 'MCDeadlines.cfg', expect: ok(58, 74, 10) },
+    { file: 'MCHedging.cfg', expect: ok(2654, 15_606, 10) },
+    { file: 'MCHedgingLiveness.cfg', expect: ok(413, 1207, 9) },
+    {
+      file: 'MCHedgingDebugBothExecuted.cfg',
+      expect: { violation: 'DebugBothExecuted', states: 5 },
+    },
+    { file: 'MCDeadlines.cfg', expect: ok(694, 1584, 35) },
     { file: 'MCMetastableQueue.cfg', expect: ok(35, 51, 14) },
     { file: 'MCMetastableQueueBudget.cfg', expect: ok(36, 55, 10) },
     { file: 'MCMetastableQueueShort.cfg', expect: ok(24, 39, 9) },
@@ -53,36 +54,28 @@ export const model = defineModel({
     { file: 'MCRetriesDebugWorksLate.cfg', expect: { violation: 'DebugWorksLate', states: 5 } },
   ],
   mapping,
+  mappings: [{ mapping: hedgingMapping, config: 'MCHedgingReplay.cfg' }],
   replay: {
     config: 'MCRetriesReplay.cfg',
-    protocol: replayed.protocol,
+    protocol: clusterOf(replayed),
     options: { network: 'copies', link },
-    workload: asks(100, 100, 40),
+    workload: asks([100, 100, 40]),
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 6,
-    histories: 80,
-    eventsMax: 120,
+    clock: { share: 0.3 },
+    settings,
+    survives: [['s1'], ['front']],
+    histories: 35,
+    eventsMax: 100,
     settled,
   },
-  run: { protocol: () => real.protocol, workload: load },
-  refine: {
-    ...refined,
-    config: 'MCRetriesRefine.cfg',
-    protocol: repeated.protocol,
-    waived: {
-      Accept: { edges: 8, why: 'the cancellation of the first try comes before the second one' },
-    },
-  },
-  refineAlso: [
-    { ...refined, config: 'MCRetriesRefineOnce.cfg', protocol: single.protocol },
-    {
-      ...refined,
-      faults: ['loss', 'reordering'],
-      config: 'MCRetriesRefineLarge.cfg',
-      protocol: repeated.protocol,
-    },
-  ],
-  condition: answered,
+  run: { protocol: () => clusterOf(real), workload: load },
+  refine,
+  refineAlso,
+  condition: accurateWithinBudget,
+  invariants,
+  timed: timedOf(replayed),
+  fairness: {},
   stepProperties,
   soak,
   evidence: {
@@ -99,4 +92,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

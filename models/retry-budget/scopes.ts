@@ -1,76 +1,73 @@
-/** The services that are looked at, and what their nodes have on their disks and in their memory. */
-import type { NodeId, Protocol, World } from 'lockstep/model';
+/** The clusters in which retries are checked, and readers of their state. */
+import type { LinkAssumption, NodeId, Protocol, World } from 'lockstep/model';
 import type { FrontState } from '../../impl/retry-budget/front.ts';
 import type { Call, Done, Message, Setting } from '../../impl/retry-budget/message.ts';
 import type { Policy } from '../../impl/retry-budget/policy.ts';
 import { retryBudget } from '../../impl/retry-budget/retry-budget.ts';
 import type { Server } from '../../impl/retry-budget/server.ts';
+import { cached } from '../lib/cached.ts';
 
-/** In the histories that clients are judged by. */
-export const retryCost = 2;
-export const wayTicks = 4;
+/** The last front is always named `front`. */
+export interface Setup extends Setting {
+  /** The bodies of the calls, as `Once` and `Again` in the configuration. */
+  readonly calls: readonly string[];
+  /** The workload leaves no time for a retry, and the configuration of Hedging.tla says so. */
+  readonly hasNoRetries?: true;
+}
 
-const policy: Policy = {
+export const policy: Policy = {
   tryTicks: 30,
-  wayTicks,
+  wayTicks: 4,
   pauseTicks: 4,
   pauseTicksMax: 16,
-  retryCost,
+  retryCost: 2,
   budgetMax: 4,
 };
 
-const usual = {
+/** One front with this policy, and optionally one before it that only forwards. */
+export function frontsWith(last: Policy, hasEdge = false): Setting['fronts'] {
+  const front = { node: 'front', policy: last };
+  const edge = { node: 'edge', policy: { ...last, tryTicks: Number.POSITIVE_INFINITY } };
+  return hasEdge ? [edge, front] : [front];
+}
+
+const numbered = (kind: string, count: number): readonly string[] =>
+  Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
+
+export const unhedged: Setup = {
+  clients: ['alice', 'bob', 'carol', 'dave'],
+  fronts: frontsWith(policy),
+  servers: ['s1', 's2'],
   workTicks: 5,
   queueMax: 2,
   callsMax: 3,
   seed: 7,
-  /** So the disk of the front tells how many tries it has made. */
+  // The front then writes a record for each attempt, which the mapping counts.
   numbersAtOnce: 1,
+  calls: [...numbered('o', 12), ...numbered('a', 18)],
 };
 
-interface Scope {
-  readonly protocol: Protocol;
-  /** As `Once` and `Again` in the .cfg of the scope. */
-  readonly calls: readonly string[];
+export const replayed: Setup = {
+  ...unhedged,
+  hedging: { delayTicks: 12, replicaGroups: [unhedged.servers] },
+};
+
+export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
+  return { ...retryBudget(setup), setup };
 }
 
-const numbered = (kind: string, count: number) =>
-  Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
+export const setupOf = ({ protocol }: World): Setup =>
+  (protocol as { setup?: Setup }).setup ?? replayed;
 
-function scope(
-  parties: Pick<Setting, 'clients' | 'servers'>,
-  calls: { readonly once: number; readonly again: number },
-  change: Partial<Policy> = {},
-): Scope {
-  const fronts: Setting['fronts'] = [{ node: 'front', policy: { ...policy, ...change } }];
-  return {
-    protocol: retryBudget({ ...usual, ...parties, fronts }),
-    calls: [...numbered('o', calls.once), ...numbered('a', calls.again)],
-  };
-}
+export const policyAt = ({ fronts }: Setting, node: NodeId): Policy | undefined =>
+  fronts.find((front) => front.node === node)?.policy;
 
-const parties = { clients: ['alice', 'bob', 'carol', 'dave'], servers: ['s1', 's2'] };
-export const replayed = scope(parties, { once: 12, again: 18 });
-/** On machines that have other things to do, too. */
-const slow = { tryTicks: 60, wayTicks: 10 };
-export const real = scope(parties, { once: 0, again: 0 }, slow);
-/** Each call saves a retry, and there is time for two tries. */
-const quick = { retryCost: 1, budgetMax: 1, tryTicks: 60, pauseTicks: 0 };
-export const repeated = scope(
-  { clients: ['alice'], servers: ['s1'] },
-  { once: 0, again: 1 },
-  quick,
-);
-export const single = scope({ clients: ['alice'], servers: ['s1'] }, { once: 1, again: 0 }, quick);
+export const lastPolicy = (setting: Setting): Policy => policyAt(setting, 'front') as Policy;
 
-export function callsIn({ protocol }: World): readonly string[] {
-  return ([repeated, single].find((one) => one.protocol === protocol) ?? replayed).calls;
-}
+/** Each call has its own connection, so messages may be lost or reordered, but not duplicated. */
+export const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicating: false });
 
-export const serversIn = ({ protocol }: World): readonly NodeId[] =>
-  protocol.nodes.filter((node) => /^s\d/.test(node));
-
-/** Undefined while it is down. */
+/** Both are undefined while the node is down. */
 export const frontOf = ({ nodes }: World) => nodes.get('front')?.state as FrontState | undefined;
 export const serverOf = ({ nodes }: World, s: NodeId) => nodes.get(s)?.state as Server | undefined;
 
@@ -78,16 +75,18 @@ export function doneBy({ nodes }: World, s: NodeId): readonly Done[] {
   return (nodes.get(s)?.records ?? []) as readonly Done[];
 }
 
-/** The front writes down each number that it uses. */
-export const triesMadeIn = ({ nodes }: World) => nodes.get('front')?.records.length ?? 0;
+export const attemptsMadeIn = ({ nodes }: World): number => nodes.get('front')?.records.length ?? 0;
 
-export const operationOf = ({ history }: World, body: string) =>
-  history.find(({ operation }) => (operation as Call).body === body);
+const byBody = cached(
+  (history: World['history']) => new Map(history.map((one) => [(one.operation as Call).body, one])),
+);
+
+export const operationOf = ({ history }: World, body: string) => byBody(history).get(body);
 
 export const inFlight = ({ network }: World) => network.inFlight as readonly Message[];
 
-export type Try = readonly [body: string, number: number];
+export type Attempt = readonly [body: string, number: number];
 
-/** A server's key of a call is `3 front`. */
-export const triesAt = (world: World, s: NodeId): readonly Try[] =>
+/** The attempts in a server's queue. Their keys look like `3 front`. */
+export const attemptsAt = (world: World, s: NodeId): readonly Attempt[] =>
   (serverOf(world, s)?.queue ?? []).map(({ key, body }) => [body, Number.parseInt(key, 10)]);

@@ -3,55 +3,72 @@ import {
   type Condition,
   defineSoak,
   type NodeId,
-  nodeInvariant,
   nodeNames,
   type TimedProperty,
-  within,
 } from 'lockstep/model';
-import type { FrontState } from '../../impl/retry-budget/front.ts';
-import type { Call } from '../../impl/retry-budget/message.ts';
-import { retryBudget } from '../../impl/retry-budget/retry-budget.ts';
-import type { Server } from '../../impl/retry-budget/server.ts';
+import type { Call, Message, Output } from '../../impl/retry-budget/message.ts';
+import { observing } from '../lib/observing.ts';
+import { messageReaders } from '../lib/step-io.ts';
+import { receiptOf } from './condition.ts';
+import { clusterOf, frontsWith, policy, type Setup } from './scopes.ts';
+import { timedOf } from './timed.ts';
 import { fail } from './workload.ts';
 
+const { sent } = messageReaders<Message>();
 const servers = ['s1', 's2'];
 const [workTicks, deadlineTicks, pauseTicks, budgetMax] = [5, 100, 20, 10];
 const fewClients = 3;
-const callsMax = 12;
 /** Three hops there and back, and a queue with one call of each client. */
 const callTicks = 6 + fewClients * workTicks;
+/** The envelope, the deadline and a short body. */
+const messageBytes = 100;
 
-const isFront = (_state: unknown, node: NodeId): boolean => node === 'front' || node === 'edge';
-
-/** A front sends a first attempt when a call arrives, and a retry when a timer fires. */
-function withinBudget(retryCost: number): TimedProperty {
+function setupFor({ clients, queueMax, retryCost, hasEdge, isHedged }: Setting): Setup {
   return {
-    name: 'retries stay within each server’s budget, and only the last layer retries',
-    observe() {
-      const budgets = new Map<NodeId, number>();
-      return {
-        advance: () => undefined,
-        step({ node, event, effects }) {
-          const sent = effects.flatMap((one) => (one.kind === 'send' ? [one.message] : []));
-          const dest = sent.find(({ type }) => type === 'Request')?.dest;
-          if (dest === undefined) return undefined;
-          const isRetry = event.type === 'timer';
-          if (node !== 'front') return isRetry ? `${node} retries` : undefined;
-          const budget = Math.min((budgets.get(dest) ?? 0) + (isRetry ? -retryCost : 1), budgetMax);
-          budgets.set(dest, budget);
-          return budget < 0 ? 'the calls before this retry have not paid for it' : undefined;
-        },
-      };
-    },
+    clients: nodeNames('c', clients),
+    fronts: frontsWith({ ...policy, wayTicks: 2, retryCost, budgetMax }, hasEdge),
+    servers,
+    workTicks,
+    queueMax,
+    callsMax: 12,
+    seed: 7,
+    // Without overload or faults, no attempt takes this long.
+    ...(isHedged && { hedging: { delayTicks: callTicks - 3, replicaGroups: [servers] } }),
+    calls: [],
   };
 }
+
+/** A front sends a first attempt when a call arrives, and a retry or hedge when a timer fires. */
+function withinBudget(retryCost: number): TimedProperty {
+  return observing('retries and hedges stay within the budget, in the last layer only', () => {
+    const budgets = new Map<NodeId, number>();
+    return (step) => {
+      const [request] = sent(step, 'Request');
+      if (request === undefined) return undefined;
+      const isExtra = step.event.type === 'timer';
+      if (step.node !== 'front') return !isExtra || `${step.node} retries`;
+      const budget = (budgets.get(request.to) ?? 0) + (isExtra ? -retryCost : 1);
+      budgets.set(request.to, Math.min(budget, budgetMax));
+      return budget >= 0 || 'earlier calls have not paid for this attempt';
+    };
+  });
+}
+
+/** A request and a response on each of three hops, and a margin for the calls that are open at the end of a phase. */
+const messagesPerCall = 6.5;
+/** The most messages of a call: three on each hop, and on the last one also for its share of retries and hedges. */
+const messagesPerCallMax = ({ retryCost }: Setting): number => 9 + 3 / retryCost;
+/** During a fault of one server, every second call succeeds. */
+const messagesWithFault = (setting: Setting): number => 2 * messagesPerCallMax(setting);
 
 const distinctReceipts: Condition = {
   name: 'a receipt of its own for each call',
   judge({ world: { history } }) {
-    const receipts = history.flatMap(({ operation, outcome }) =>
-      outcome?.type === 'ok' ? [`${outcome.output} of ${(operation as Call).to}`] : [],
-    );
+    const receipts = history.flatMap(({ operation, outcome }) => {
+      if (outcome?.type !== 'ok') return [];
+      const { receipt, replica = (operation as Call).to } = receiptOf(outcome.output as Output);
+      return [`${receipt} of ${replica}`];
+    });
     if (new Set(receipts).size === receipts.length) return { verdict: 'ok' };
     const repeated = receipts.find((receipt, at) => receipts.indexOf(receipt) < at);
     return {
@@ -62,16 +79,17 @@ const distinctReceipts: Condition = {
   },
 };
 
-const unlessOverloaded =
-  (bound: number) =>
-  ({ clients }: Setting) =>
-    clients === fewClients ? bound : { waived: 'under overload any call may be refused' };
+const unlessOverloaded = (bound: number | ((setting: Setting) => number)) => (setting: Setting) => {
+  if (setting.clients > fewClients) return { waived: 'under overload any call may be refused' };
+  return typeof bound === 'number' ? bound : bound(setting);
+};
 
 interface Setting {
   readonly clients: number;
   readonly queueMax: number;
   readonly retryCost: number;
   readonly hasEdge: boolean;
+  readonly isHedged: boolean;
 }
 
 export const soak = defineSoak<Setting>({
@@ -81,28 +99,9 @@ export const soak = defineSoak<Setting>({
       queueMax: fc.constantFrom(fewClients, 50),
       retryCost: fc.constantFrom(1, 2, budgetMax),
       hasEdge: fc.boolean(),
+      isHedged: fc.boolean(),
     }),
-  cluster({ clients, queueMax, retryCost, hasEdge }) {
-    const policy = {
-      tryTicks: 30,
-      wayTicks: 2,
-      pauseTicks: 4,
-      pauseTicksMax: 16,
-      retryCost,
-      budgetMax,
-    };
-    const front = { node: 'front', policy };
-    const edge = { node: 'edge', policy: { ...policy, tryTicks: Number.POSITIVE_INFINITY } };
-    return retryBudget({
-      clients: nodeNames('c', clients),
-      fronts: hasEdge ? [edge, front] : [front],
-      servers,
-      workTicks,
-      queueMax,
-      callsMax,
-      seed: 7,
-    });
-  },
+  cluster: (drawn) => clusterOf(setupFor(drawn)),
   servers,
   load({ calls, random, sequence }): Call {
     const left = random.pick([40, deadlineTicks]);
@@ -119,27 +118,7 @@ export const soak = defineSoak<Setting>({
   ticks: 4 * deadlineTicks,
   runs: 7,
   condition: distinctReceipts,
-  invariants: ({ queueMax }) => [
-    nodeInvariant<FrontState>(
-      'open calls are bounded',
-      isFront,
-      ({ calls }) => calls.size <= callsMax,
-    ),
-    nodeInvariant<Server>(
-      'the queue is bounded',
-      (_, node) => servers.includes(node),
-      ({ queue }) => queue.length <= queueMax,
-    ),
-  ],
-  timed: ({ retryCost }) => [
-    withinBudget(retryCost),
-    // The body of a call starts with its deadline.
-    within<FrontState>('a front ends a call by its deadline', {
-      appliesTo: isFront,
-      pending: ({ calls }) => [...calls.values()].map(({ body }) => body),
-      ticks: (_, body) => Number.parseInt(body, 10),
-    }),
-  ],
+  timed: (drawn) => [withinBudget(drawn.retryCost), ...timedOf(setupFor(drawn))],
   bounds: {
     // The open call ends by its deadline, and the next one succeeds.
     recoveryTicks: deadlineTicks + pauseTicks + callTicks,
@@ -147,8 +126,17 @@ export const soak = defineSoak<Setting>({
     failoverTicks: deadlineTicks + pauseTicks + 2 * callTicks,
     starvationTicks: unlessOverloaded(callTicks),
     errorRate: unlessOverloaded(0),
-    // A request and a response on each of three hops, and the calls that are open at the end of the phase.
-    messagesPerOperation: unlessOverloaded(6.5),
+    // Every second call, and the calls at the ends of the phase.
+    errorRateWithFault: unlessOverloaded(0.5 + 0.15),
+    messagesPerOperation: unlessOverloaded(messagesPerCall),
+    bytesPerOperation: unlessOverloaded(messagesPerCall * messageBytes),
+    messagesPerOperationWithFault: unlessOverloaded(messagesWithFault),
+    bytesPerOperationWithFault: unlessOverloaded(
+      (setting) => messagesWithFault(setting) * messageBytes,
+    ),
+    // Each client makes at most one call in its shortest pause after a failure.
+    messagesPerTickInOutage: (setting) =>
+      (setting.clients * messagesPerCallMax(setting)) / (pauseTicks / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 500 },

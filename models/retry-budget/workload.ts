@@ -1,4 +1,4 @@
-/** What clients ask for, and what must be left when everything has come to rest. */
+/** The clients' calls, and what must hold when a run has come to rest. */
 import {
   call,
   type Event,
@@ -10,49 +10,65 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
+import type { FrontState } from '../../impl/retry-budget/front.ts';
 import type { Call } from '../../impl/retry-budget/message.ts';
 import type { Fail } from '../../impl/retry-budget/server.ts';
-import { callsIn, frontOf, operationOf, serverOf, serversIn } from './scopes.ts';
+import { operationOf, serverOf, setupOf } from './scopes.ts';
 
-/** `a1` may be done again, and `o1` must not. */
+/** `a1` is idempotent, and `o1` must be executed at most once. */
 export const ask = (client: NodeId, body: string, { to = 's1', left = 100 } = {}): Event =>
   call(client, { to, body, again: body.startsWith('a'), left } satisfies Call);
 
 export const fail = (server: NodeId): Event => input(server, { type: 'fail' } satisfies Fail);
 
-/** Free clients ask any server for what nobody has asked for yet, and have so much time. Servers fail now and then. */
-export const asks =
-  (...times: readonly number[]) =>
+/** Free clients make a new call to any server, with one of these deadlines. A busy server may fail its call. */
+export const everyCall =
+  (deadlines: readonly number[]) =>
   (world: World): readonly Event[] => {
-    const open = callsIn(world).filter((body) => operationOf(world, body) === undefined);
-    const next = ['o', 'a'].flatMap((kind) => open.find((body) => body.startsWith(kind)) ?? []);
-    const calls = freeClients(world).flatMap((client) =>
+    const { calls, servers } = setupOf(world);
+    const next = ['o', 'a'].flatMap(
+      (kind) => calls.find((body) => body.startsWith(kind) && !operationOf(world, body)) ?? [],
+    );
+    const offered = freeClients(world).flatMap((client) =>
       next.flatMap((body) =>
-        serversIn(world).flatMap((to) => times.map((left) => ask(client, body, { to, left }))),
+        servers.flatMap((to) => deadlines.map((left) => ask(client, body, { to, left }))),
       ),
     );
-    return [...calls, ...busyIn(world).map(fail)];
+    return [...offered, ...busyIn(world).map(fail)];
   };
 
-const busyIn = (world: World) =>
-  serversIn(world).filter((s) => (serverOf(world, s)?.queue.length ?? 0) > 0);
+/** For random histories: the deadlines take turns, and now and then a call names a server that does not exist. */
+export const asks =
+  (deadlines: readonly number[]) =>
+  (world: World): readonly Event[] => {
+    const { length } = world.history;
+    const events = everyCall([deadlines[world.time % deadlines.length] as number])(world);
+    const strays = length % 8 === 7 ? freeClients(world) : [];
+    return [...events, ...strays.map((client) => ask(client, `x${length}`, { to: 'constructor' }))];
+  };
 
-/** Calls without end, for a cluster that runs for real: their number makes each body one of its own. */
+const busyIn = (world: World): readonly NodeId[] =>
+  setupOf(world).servers.filter((s) => (serverOf(world, s)?.queue.length ?? 0) > 0);
+
+/** Endless calls with distinct bodies, for a real cluster. */
 export function load(world: World): readonly Event[] {
   const { length } = world.history;
   return freeClients(world).flatMap((client) =>
-    serversIn(world).flatMap((s) =>
+    setupOf(world).servers.flatMap((s) =>
       ['o', 'a'].map((kind) => ask(client, `${kind}${length}`, { to: s, left: 200 })),
     ),
   );
 }
 
-/** When the faults have stopped, every client has its answer, and nobody remembers a call. */
+/** After the faults, every call has ended and no node holds one. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
-  if (open !== undefined) return `${open.process} waits for an answer: EveryCallEndsProp`;
-  if ((frontOf(world)?.calls.size ?? 0) > 0) return 'the front remembers a call: BoundedMemory';
+  if (open !== undefined) return `${open.process} still waits for an answer: EveryCallEndsProp`;
+  for (const { node } of setupOf(world).fronts) {
+    const state = world.nodes.get(node)?.state as FrontState | undefined;
+    if ((state?.calls.size ?? 0) > 0) return `${node} holds a call that has ended`;
+  }
   const [busy] = busyIn(world);
-  if (busy !== undefined) return `${busy} works for nobody: CancelReleasesDownstreamProp`;
+  if (busy !== undefined) return `${busy} holds an abandoned call: CancelReleasesDownstreamProp`;
   return idleTimer(run);
 }

@@ -91,7 +91,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
     'fault-isolation':
       'A poison tenant takes down only its own shuffle shard, a failed cell only its own tenants, and a migrating tenant stays linearizable.',
     'retry-budget':
-      'Retries add only a bounded share of load, and no server works on a request past its deadline.',
+      'Retries and hedges add only a bounded share of load, and no server works on a request past its deadline.',
     'circuit-breaker':
       'An open circuit rejects calls, a half-open one limits its probes, and healthy shards are unaffected.',
     'overload-control':

@@ -1,13 +1,13 @@
 ---------------------------- MODULE MCDeadlines ----------------------------
 (***************************************************************************)
-(* For the models in MCDeadlines*.cfg: bugs.                               *)
+(* The faulty definitions that MCDeadlinesBroken*.cfg substitute.          *)
 (***************************************************************************)
 EXTENDS Deadlines
 
-\* Each service has a time-out of its own, which somebody chose once.
-ToldTheUsual == Patience
+\* The last front ignores its caller's deadline.
+FixedTimeout(i, left) == IF i = Last THEN AttemptTimeout ELSE left
 
-\* Each service passes on what it has itself.
-ToldEverything == left
+\* Each service passes on its whole timeout.
+NoMargin(timeout) == timeout
 
 =============================================================================

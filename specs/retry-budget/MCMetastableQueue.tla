@@ -1,13 +1,13 @@
 ------------------------- MODULE MCMetastableQueue -------------------------
 (***************************************************************************)
-(* For the models in MCMetastableQueue*.cfg: other ways out, and bugs.     *)
+(* Variants and bugs for MCMetastableQueue*.cfg.                           *)
 (***************************************************************************)
 EXTENDS MetastableQueue
 
-\* The server does not know who still waits.
+\* The server ignores deadlines.
 KeptAll(requests) == requests
 
-\* The budget for retries is spent: in an outage that takes no time.
+\* The retry budget is empty, as it soon is in an outage.
 NoneRetried(timeouts) == 0
 
 =============================================================================

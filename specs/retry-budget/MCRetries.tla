@@ -1,22 +1,22 @@
 ----------------------------- MODULE MCRetries -----------------------------
 (***************************************************************************)
-(* For the models in MCRetries*.cfg: what is left out of a model, and the  *)
-(* bugs that MCRetriesBroken*.cfg put in the place of a definition.        *)
+(* Bounds for MCRetries*.cfg, and the faulty definitions that the Broken   *)
+(* configurations substitute.                                              *)
 (***************************************************************************)
 EXTENDS RetriesProperties
 
 Never == FALSE /\ UNCHANGED vars
 
 ----------------------------------------------------------------------------
-\* The front tries again for as long as anybody waits.
+\* The front retries without checking the budget.
 RetryWithoutBudget(c) ==
     /\ phase[c] = "open"
-    /\ c \in Again \/ Undone(c)
+    /\ c \in Again \/ NotExecuted(c)
     /\ budget' = [budget EXCEPT ![to[c]] = @ - RetryCost]
     /\ UNCHANGED phase
     /\ Send(c)
 
-\* Silence is taken for a failure.
+\* A call that is not idempotent is retried after a timeout.
 RetryAnything(c) ==
     /\ phase[c] = "open"
     /\ budget[to[c]] >= RetryCost
@@ -24,7 +24,7 @@ RetryAnything(c) ==
     /\ UNCHANGED phase
     /\ Send(c)
 
-\* Clients try again, too.
+\* Clients retry too.
 AskOften(c, s) ==
     /\ phase[c] \in {"new", "closed"}
     /\ told[c] = "nothing"
@@ -33,14 +33,14 @@ AskOften(c, s) ==
     /\ phase' = [phase EXCEPT ![c] = "asked"]
     /\ UNCHANGED <<budget, made, sent, working, done, told>>
 
-\* A front begins with a full budget, each time.
+\* A front restarts with a full budget.
 CrashAndSave ==
     /\ phase' = [c \in Call |-> IF phase[c] = "open" THEN "closed"
                                                      ELSE phase[c]]
     /\ budget' = [s \in Server |-> MaxBudget]
     /\ UNCHANGED <<to, made, sent, working, done, told>>
 
-\* A client that has heard nothing says that the call has failed.
+\* A timeout is reported as a definite failure.
 TellTooSoon(c, answer) ==
     /\ phase[c] # "new"
     /\ told[c] = "nothing"
@@ -48,7 +48,7 @@ TellTooSoon(c, answer) ==
     /\ told' = [told EXCEPT ![c] = answer]
     /\ UNCHANGED <<to, phase, budget, made, sent, working, done>>
 
-\* Nobody tells the server, and it does not look at deadlines.
+\* The server gets no cancellation, and ignores deadlines.
 DropIfAwaited(c, n) ==
     /\ phase[c] = "open"
     /\ <<c, n>> \in sent \cup working

@@ -1,93 +1,92 @@
 -------------------------- MODULE MetastableQueue --------------------------
 (***************************************************************************)
-(* An overload that stays after its cause is gone.  A server can do more   *)
-(* than its clients ask for.  Then there is trouble: a spike of requests,  *)
-(* or a server that stands still.  It ends, but by then the queue is so    *)
-(* long that each request is served after its client has lost patience     *)
-(* and asked again.  So the server is busy with work that nobody waits     *)
-(* for, and gets the same work once more.  Bronson et al., "Metastable     *)
-(* Failures in Distributed Systems", HotOS 2021.                           *)
+(* A metastable failure: an overload that outlasts its trigger. The server *)
+(* has spare capacity, until a spike or a standstill fills its queue. From *)
+(* then on it serves each request after its client has timed out and       *)
+(* retried. So it does only useless work, and that work causes more.       *)
+(* Bronson et al., "Metastable Failures in Distributed Systems", HotOS     *)
+(* 2021.                                                                   *)
 (*                                                                         *)
-(* The way out is in Kept: a request whose time is over leaves the queue.  *)
-(* A step is a tick of the clock.  Nothing else is left to chance but when *)
-(* the trouble begins and ends.                                            *)
+(* The remedy is in Kept: a request leaves the queue at its deadline. A    *)
+(* step is a tick. Only the start and the end of the trigger are           *)
+(* nondeterministic.                                                       *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
-    Capacity,  \* the server does so many requests in a tick
-    Base,      \* clients make so many new ones ...
-    Spike,     \* ... or so many while there is a spike
-    Patience,  \* a client waits for so many ticks, and then asks again
-    MaxQueue   \* there is no room for more
+    Capacity,   \* the requests that the server serves in a tick
+    Base,       \* the new requests in a tick
+    Spike,      \* the same during a spike
+    Timeout,    \* the ticks after which a client retries
+    MaxQueue    \* the capacity of the queue
 
 ASSUME Base < Capacity
 
 VARIABLES
-    queue,   \* how long each request has waited, the oldest one first
-    trouble  \* "not yet", "spike", "standstill", or "over"
+    queue,      \* the age of each request, oldest first
+    trigger     \* "not yet", "spike", "standstill", or "over"
 
-vars == <<queue, trouble>>
+vars == <<queue, trigger>>
 
 TypeOK ==
-    /\ queue \in Seq(0..Patience)
+    /\ queue \in Seq(0..Timeout)
     /\ Len(queue) <= MaxQueue
-    /\ trouble \in {"not yet", "spike", "standstill", "over"}
+    /\ trigger \in {"not yet", "spike", "standstill", "over"}
 
 Init ==
     /\ queue = <<>>
-    /\ trouble = "not yet"
+    /\ trigger = "not yet"
 
 Min(a, b) == IF a < b THEN a ELSE b
 
-New == IF trouble = "spike" THEN Spike ELSE Base
-Served == IF trouble = "standstill" THEN 0 ELSE Min(Capacity, Len(queue))
+New == IF trigger = "spike" THEN Spike ELSE Base
+Served == IF trigger = "standstill" THEN 0 ELSE Min(Capacity, Len(queue))
 
-\* The requests that stay in the queue.  The time of some is over.
+\* The requests that stay in the queue: those before their deadline.
 Kept(requests) ==
-    LET InTime(waited) == waited < Patience
+    LET InTime(waited) == waited < Timeout
     IN  SelectSeq(requests, InTime)
 
-\* So many of these are tried again.
+\* How many of the requests that time out are retried.
 Retried(timeouts) == timeouts
 
 ----------------------------------------------------------------------------
 Tick ==
     LET Left == SubSeq(queue, Served + 1, Len(queue))
-        Older == [i \in DOMAIN Left |-> Min(Left[i] + 1, Patience)]
-        Timeouts == {i \in DOMAIN Left : Left[i] = Patience - 1}
-        Come == [i \in 1..(New + Retried(Cardinality(Timeouts))) |-> 0]
-        All == Kept(Older) \o Come
+        Older == [i \in DOMAIN Left |-> Min(Left[i] + 1, Timeout)]
+        Timeouts == {i \in DOMAIN Left : Left[i] = Timeout - 1}
+        Arrivals == [i \in 1..(New + Retried(Cardinality(Timeouts))) |-> 0]
+        All == Kept(Older) \o Arrivals
     IN  /\ queue' = SubSeq(All, 1, Min(Len(All), MaxQueue))
-        /\ UNCHANGED trouble
+        /\ UNCHANGED trigger
 
-TroubleBegins(cause) ==
-    /\ trouble = "not yet"
-    /\ trouble' = cause
+TriggerBegins(cause) ==
+    /\ trigger = "not yet"
+    /\ trigger' = cause
     /\ UNCHANGED queue
 
-TroubleEnds ==
-    /\ trouble \in {"spike", "standstill"}
-    /\ trouble' = "over"
+TriggerEnds ==
+    /\ trigger \in {"spike", "standstill"}
+    /\ trigger' = "over"
     /\ UNCHANGED queue
 
 Next ==
     \/ Tick
-    \/ \E cause \in {"spike", "standstill"} : TroubleBegins(cause)
-    \/ TroubleEnds
+    \/ \E cause \in {"spike", "standstill"} : TriggerBegins(cause)
+    \/ TriggerEnds
 
-Fairness == WF_vars(Tick) /\ WF_vars(TroubleEnds)
+Fairness == WF_vars(Tick) /\ WF_vars(TriggerEnds)
 
 Spec == Init /\ [][Next]_vars /\ Fairness
 
 ----------------------------------------------------------------------------
-\* When the trouble is over, the queue is soon as short as it was before.
+\* After the trigger ends, the queue eventually stays as short as before.
 RecoversProp == <>[](Len(queue) <= Base)
 
-\* The server does nothing for a client that waits no more.
-NoWorkAfterDeadlineInv == \A i \in DOMAIN queue : queue[i] < Patience
+\* The queue holds no request whose client has timed out.
+NoWorkAfterDeadlineInv == \A i \in DOMAIN queue : queue[i] < Timeout
 
-\* Expected to fail: there can be an overload.
+\* Expected to fail: the queue can fill up.
 DebugOverload == Len(queue) < MaxQueue
 
 =============================================================================

@@ -1,37 +1,35 @@
 ------------------------------ MODULE Retries ------------------------------
 (***************************************************************************)
-(* Clients call a front service, and it asks a server for each of them.    *)
-(* If the server refuses or says nothing, the front may try again.  Each   *)
-(* call saves a little for that, and a retry costs more than one call      *)
-(* saves: so in an outage there are few of them.  Clients do not try       *)
-(* again: retries at two layers multiply.  Google, "Site Reliability       *)
-(* Engineering", chapters 21 and 22; Brooker, "Timeouts, retries and       *)
-(* backoff with jitter", Amazon Builders' Library.                         *)
+(* Retries with a budget. Clients call a front, which calls a server. If   *)
+(* the server refuses or does not respond, the front may retry. Each call  *)
+(* deposits a token in a bucket and a retry costs several, so retries add  *)
+(* only a bounded share of load. Clients do not retry, because retries at  *)
+(* two layers multiply. Google, "Site Reliability Engineering", chapters   *)
+(* 21 and 22.                                                              *)
 (*                                                                         *)
-(* There are no clocks.  A client loses patience, and a deadline passes,   *)
-(* at any moment; Deadlines.tla has the times.  Messages may be lost or    *)
-(* late, and none arrives twice.                                           *)
+(* There is no clock: a timeout may fire at any time. Deadlines.tla has    *)
+(* the durations. Messages may be lost or late, but are never duplicated.  *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
     Server,
-    Once,       \* calls that must not be done twice
-    Again,      \* calls that may be
-    RetryCost,  \* a retry costs what so many calls save
+    Once,       \* calls that must not be executed twice
+    Again,      \* idempotent calls
+    RetryCost,  \* the tokens that a retry costs
     MaxBudget
 
 Call == Once \cup Again
 
 VARIABLES
-    to,       \* to[c]: the server that the call is for, or "nobody"
-    phase,    \* phase[c]: "new", "asked", "open" at the front, or "closed"
-    budget,   \* budget[s]: what the front has saved for retries at s
-    made,     \* so many tries were made; they are numbered
-    sent,     \* <<c, n>>: try n, for call c, is on its way to the server
-    working,  \* <<c, n>>: the server has it
-    done,     \* done[c]: how often it was done
-    told      \* told[c]: what the client knows
+    to,         \* to[c]: the server of call c, or "nobody"
+    phase,      \* phase[c]: "new", "asked", "open" at the front, or "closed"
+    budget,     \* budget[s]: the front's tokens for calls to server s
+    made,       \* the number of attempts so far
+    sent,       \* <<c, n>>: attempt n, of call c, is in flight
+    working,    \* <<c, n>>: the attempt is in the server's queue
+    done,       \* done[c]: how often c was executed
+    told        \* told[c]: the outcome that its client has
 
 vars == <<to, phase, budget, made, sent, working, done, told>>
 
@@ -57,28 +55,29 @@ Init ==
 
 Min(a, b) == IF a < b THEN a ELSE b
 
-\* Nobody will do it any more, unless it is tried again.
-Undone(c) ==
+\* The call was not executed, and will not be without a retry.
+NotExecuted(c) ==
     /\ done[c] = 0
-    /\ \A try \in sent \cup working : try[1] # c
+    /\ \A a \in sent \cup working : a[1] # c
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* A client.                                                               *)
 (***************************************************************************)
+\* The client sends its call.
 Ask(c, s) ==
     /\ phase[c] = "new"
     /\ to' = [to EXCEPT ![c] = s]
     /\ phase' = [phase EXCEPT ![c] = "asked"]
     /\ UNCHANGED <<budget, made, sent, working, done, told>>
 
-\* "unknown": no answer came in time.
+\* The call completes. "unknown" means that it timed out.
 Tell(c, answer) ==
     /\ phase[c] # "new"
     /\ told[c] = "nothing"
     /\ answer # "unknown" => phase[c] = "closed"
     /\ answer = "ok" => done[c] > 0
-    /\ answer = "failed" => Undone(c)
+    /\ answer = "failed" => NotExecuted(c)
     /\ told' = [told EXCEPT ![c] = answer]
     /\ UNCHANGED <<to, phase, budget, made, sent, working, done>>
 
@@ -91,31 +90,30 @@ Send(c) ==
     /\ sent' = sent \cup {<<c, made + 1>>}
     /\ UNCHANGED <<to, working, done, told>>
 
-\* The first try.  It saves something for retries.
+\* The first attempt, which deposits a token.
 Begin(c) ==
     /\ phase[c] = "asked"
     /\ phase' = [phase EXCEPT ![c] = "open"]
     /\ budget' = [budget EXCEPT ![to[c]] = Min(@ + 1, MaxBudget)]
     /\ Send(c)
 
-\* If nobody knows whether the last try was done, the call must allow it.
+\* A retry or a hedge. If an earlier attempt may have been executed, or still
+\* may be, the call must be idempotent.
 Retry(c) ==
     /\ phase[c] = "open"
-    /\ c \in Again \/ Undone(c)
+    /\ c \in Again \/ NotExecuted(c)
     /\ budget[to[c]] >= RetryCost
     /\ budget' = [budget EXCEPT ![to[c]] = @ - RetryCost]
     /\ UNCHANGED phase
     /\ Send(c)
 
-\* It was answered, its time is over, or its client no longer waits.  Or it
-\* never got here.
+\* The call is answered, expires or is cancelled, or its request is lost.
 Close(c) ==
     /\ phase[c] \in {"asked", "open"}
     /\ phase' = [phase EXCEPT ![c] = "closed"]
     /\ UNCHANGED <<to, budget, made, sent, working, done, told>>
 
-\* It has nothing saved when it comes back: many fronts that restart in an
-\* outage must not make it worse.
+\* The buckets restart empty, so restarts in an outage add no retries.
 CrashFront ==
     /\ phase' = [c \in Call |-> IF phase[c] = "open" THEN "closed"
                                                      ELSE phase[c]]
@@ -126,20 +124,22 @@ CrashFront ==
 (***************************************************************************)
 (* A server.                                                               *)
 (***************************************************************************)
+\* The attempt enters the queue.
 Accept(c, n) ==
     /\ <<c, n>> \in sent
     /\ sent' = sent \ {<<c, n>>}
     /\ working' = working \cup {<<c, n>>}
     /\ UNCHANGED <<to, phase, budget, made, done, told>>
 
+\* The server executes the attempt.
 Finish(c, n) ==
     /\ <<c, n>> \in working
     /\ working' = working \ {<<c, n>>}
     /\ done' = [done EXCEPT ![c] = @ + 1]
     /\ UNCHANGED <<to, phase, budget, made, sent, told>>
 
-\* The queue is full, the deadline has passed, or the front has cancelled it.
-\* Or it is lost, on its way or in a crash.
+\* The queue is full, the deadline has passed, or the attempt is cancelled or
+\* lost.
 Drop(c, n) ==
     /\ <<c, n>> \in sent \cup working
     /\ sent' = sent \ {<<c, n>>}

@@ -1,30 +1,30 @@
 ------------------------- MODULE RetriesProperties -------------------------
 (***************************************************************************)
-(* What Retries.tla promises.  Nothing here takes a step.                  *)
+(* The properties of Retries.tla, and the fairness that they need.         *)
 (***************************************************************************)
 EXTENDS Retries
 
 Asked == {c \in Call : to[c] # "nobody"}
 
-\* To its clients the service is one server that never fails.
+\* Clients see one server that never fails.
 OneServer == INSTANCE OneServer WITH asked <- Asked
 RefinesOneServer == OneServer!Spec
 
-\* It is done at most once, or it may still be: never both.
+\* A call that is not idempotent has at most one execution or live attempt.
 NoRetryOfNonIdempotentInv ==
     \A c \in Once :
-        done[c] + Cardinality({try \in sent \cup working : try[1] = c}) <= 1
+        done[c] + Cardinality({a \in sent \cup working : a[1] = c}) <= 1
 
+\* A bucket is never overdrawn.
 BudgetNeverNegativeInv == \A s \in Server : budget[s] >= 0
 
-\* For each call there is one try, and 1 / RetryCost of a retry.
+\* Each call causes one attempt, and 1 / RetryCost of a retry.
 AmplificationInv ==
     RetryCost * (made - Cardinality(Asked)) <= Cardinality(Asked)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Liveness.  Clients lose patience, and they say so.  The server may be   *)
-(* as slow as it likes: it need not finish anything.                       *)
+(* Liveness. Clients time out and cancel their calls. The server may hang. *)
 (***************************************************************************)
 Cancel(c) == told[c] # "nothing" /\ Close(c)
 Release(c) == phase[c] = "closed" /\ \E n \in 1..made : Drop(c, n)
@@ -36,18 +36,19 @@ FairSpec ==
         /\ WF_vars(Cancel(c))
         /\ WF_vars(Release(c))
 
+\* Every call eventually has an outcome.
 EveryCallEndsProp == \A c \in Call : c \in Asked ~> told[c] # "nothing"
 
-\* When a client no longer waits, nobody works for it for long.
+\* After a client stops waiting, the server eventually drops its call.
 CancelReleasesDownstreamProp ==
     \A c \in Call :
-        told[c] # "nothing" ~> \A try \in sent \cup working : try[1] # c
+        told[c] # "nothing" ~> \A a \in sent \cup working : a[1] # c
 
 ----------------------------------------------------------------------------
-\* Expected to fail: a call that may be repeated can be done twice ...
+\* Expected to fail: an idempotent call can be executed twice.
 DebugDoneTwice == \A c \in Call : done[c] <= 1
 
-\* ... and a server can work for a client that has lost patience.
-DebugWorksLate == \A try \in working : told[try[1]] = "nothing"
+\* Expected to fail: a server can work for a client that has timed out.
+DebugWorksLate == \A a \in working : told[a[1]] = "nothing"
 
 =============================================================================

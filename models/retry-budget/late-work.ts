@@ -1,12 +1,12 @@
 /**
- * Does a server work for a client that has timed out? In a generated run timers fire at any time, and then it may. So it is
- * asked whether that could have been with steady clocks and messages that take as long as they should.
+ * Finds calls that were executed after their client had timed out. In a history without a clock any timer may fire at any time, so
+ * such a call counts only if the run is possible with steady clocks and timely messages.
  */
 import { type Applied, type Bound, type Clocks, couldBeSteady } from 'lockstep/model';
 import type { Call, Done, Message } from '../../impl/retry-budget/message.ts';
-import { wayTicks } from './scopes.ts';
+import { lastPolicy, setupOf } from './scopes.ts';
 
-/** A client is not too quick, and nobody else too slow. */
+/** A client's timer never fires early, and no other timer fires late. */
 const clocks: Clocks = {
   slowness: 1,
   tells: (_node, timer) => (timer === 'patience' ? 'least' : 'most'),
@@ -37,11 +37,11 @@ const nameOf = ({ type, source, dest, number }: Message) => `${type} ${number} $
 /** A message and its answer take `wayTicks` together. */
 function messagesIn(steps: readonly Applied[]): readonly Bound[] {
   const sent = new Map<string, number>();
-  return steps.flatMap(({ event, effects }, to): readonly Bound[] => {
+  return steps.flatMap(({ event, effects, before }, to): readonly Bound[] => {
     for (const effect of effects)
       if (effect.kind === 'send') sent.set(nameOf(effect.message as Message), to);
     if (event.type !== 'deliver') return [];
     const from = sent.get(nameOf(event.message as Message)) ?? to;
-    return [{ from, to, ticks: wayTicks / 2, least: false }];
+    return [{ from, to, ticks: lastPolicy(setupOf(before)).wayTicks / 2, least: false }];
   });
 }

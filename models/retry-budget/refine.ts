@@ -1,0 +1,68 @@
+/** The small scopes in which code and specifications are compared exhaustively. */
+import type { LinkAssumption, RefineScopeDefinition } from 'lockstep/model';
+import { chain, chainEvents } from './deadline-chain.ts';
+import { deadlinesMapping } from './deadlines-mapping.ts';
+import { hedgingMapping } from './hedging-mapping.ts';
+import { clusterOf, frontsWith, link, policy, replayed, type Setup, unhedged } from './scopes.ts';
+import { everyCall } from './workload.ts';
+
+/** One call, which pays for one retry or hedge. */
+const small: Setup = {
+  ...unhedged,
+  clients: ['alice'],
+  servers: ['s1'],
+  fronts: frontsWith({ ...policy, retryCost: 1, budgetMax: 1, tryTicks: 60, pauseTicks: 0 }),
+  calls: ['a1'],
+};
+
+/** A lost response has the same effect as a late one. */
+const losesRequests = (_source: string, _dest: string, type: string): LinkAssumption => ({
+  ...link(),
+  lossy: type === 'Request',
+});
+
+const shared = {
+  options: { network: 'copies', link: losesRequests },
+  protocol: clusterOf(small),
+  faults: ['loss'],
+  crashesMax: 0,
+  worldsMax: 20_000,
+  // Enough time for two attempts, for one, and for none.
+  workload: everyCall([100, 64, 8]),
+} as const;
+
+export const refine: RefineScopeDefinition = {
+  ...shared,
+  config: 'MCRetriesRefine.cfg',
+  waived: {
+    Accept: {
+      edges: 8,
+      why: 'without reordering, the first attempt is cancelled before the second arrives; MCRetriesRefineLarge covers these edges',
+    },
+  },
+};
+
+export const refineAlso: readonly RefineScopeDefinition[] = [
+  {
+    ...shared,
+    config: 'MCRetriesRefineOnce.cfg',
+    protocol: clusterOf({ ...small, calls: ['o1'] }),
+  },
+  { ...shared, config: 'MCRetriesRefineLarge.cfg', faults: ['loss', 'reordering'] },
+  {
+    ...shared,
+    config: 'MCHedgingRefine.cfg',
+    mapping: hedgingMapping,
+    protocol: clusterOf({ ...replayed, ...small, servers: replayed.servers, hasNoRetries: true }),
+    workload: everyCall([64]),
+    faults: [],
+  },
+  {
+    ...shared,
+    config: 'MCDeadlines.cfg',
+    mapping: deadlinesMapping,
+    protocol: chain,
+    workload: () => chainEvents,
+    faults: [],
+  },
+];

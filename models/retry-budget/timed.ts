@@ -1,0 +1,87 @@
+/** Deadlines, service times, hedging delays and jitter, checked on a clock. */
+import { notBefore, type TimedProperty, within } from 'lockstep/model';
+import { timerParts } from '../../impl/lib/timer-name.ts';
+import type { FrontState } from '../../impl/retry-budget/front.ts';
+import { keyOf, type Message, type Setting } from '../../impl/retry-budget/message.ts';
+import type { Server } from '../../impl/retry-budget/server.ts';
+import { observing } from '../lib/observing.ts';
+import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { lastPolicy, policyAt } from './scopes.ts';
+
+const { received, sent } = messageReaders<Message>();
+const epsilon = 1e-6;
+
+/** With messages that take at most half of `wayTicks`, this bound at each hop gives the client's deadline end to end. */
+function meetsDeadlines(setting: Setting): TimedProperty {
+  return observing(
+    'a service responds by its deadline, and gives its callee an earlier one',
+    () => {
+      const deadlines = new Map<string, number>();
+      return (step) => {
+        const { at, node, event } = step;
+        const request = received(step, 'Request');
+        if (request) deadlines.set(`${node} ${keyOf(request)}`, at + Math.max(0, request.left));
+        const [message] = sent(step, 'Request', 'Response');
+        if (message === undefined || event.type === 'call') return undefined;
+        const cause =
+          event.type === 'timer' ? timerParts(event.timer)[1] : request && keyOf(request);
+        const key = message.type === 'Response' ? `${message.number} ${message.dest}` : cause;
+        const margin = policyAt(setting, node)?.wayTicks ?? 0;
+        const end = message.type === 'Request' ? at + message.left + margin : at;
+        const deadline = deadlines.get(`${node} ${key}`) ?? 0;
+        return (
+          end <= deadline + epsilon || `${node} works on ${key} until ${end}, after ${deadline}`
+        );
+      };
+    },
+  );
+}
+
+/** With at least two possible values, 40 equal backoffs in a row do not occur by chance. */
+function backoffsDiffer(setting: Setting): TimedProperty {
+  return observing('calls that fail together do not retry together', () => {
+    let [last, repeats] = [-1, 0];
+    return (step) => {
+      const { node, event, effects, after } = step;
+      if (node !== 'front' || event.type !== 'timer' || lastPolicy(setting).pauseTicks < 2)
+        return undefined;
+      const call = (after as FrontState | undefined)?.calls.get(timerParts(event.timer)[1]);
+      const timer = effects.find((one) => one.kind === 'setTimer');
+      if (call?.attempts.length !== 1 || timer === undefined) return undefined;
+      [last, repeats] = [timer.ticks, timer.ticks === last ? repeats + 1 : 1];
+      return repeats < 40 || `${repeats} calls in a row back off for ${last} ticks`;
+    };
+  });
+}
+
+const plannedHedges = (state: FrontState | undefined): readonly string[] =>
+  [...(state?.calls.values() ?? [])].filter((call) => call.plannedHedge).map(({ key }) => key);
+
+export function timedOf(setting: Setting): readonly TimedProperty[] {
+  const { servers, workTicks, hedging } = setting;
+  const current = {
+    appliesTo: (_: Server, node: string) => servers.includes(node),
+    pending: ({ queue }: Server) => queue[0]?.key,
+    ticks: workTicks,
+  };
+  const planned = {
+    appliesTo: (_: FrontState, node: string) => node === 'front',
+    pending: plannedHedges,
+    ticks: hedging?.delayTicks ?? 0,
+  };
+  return [
+    meetsDeadlines(setting),
+    backoffsDiffer(setting),
+    within<Server>('a server finishes a call within its service time', current),
+    notBefore<Server>('a server does not finish a call before its service time', {
+      ...current,
+      forbids: (step) => isTimer(step, 'work') && step.before?.queue[0]?.key,
+    }),
+    within<FrontState>('a slow attempt is hedged after the hedging delay', planned),
+    notBefore<FrontState>('an attempt is not hedged before the hedging delay', {
+      ...planned,
+      forbids: ({ event }) =>
+        event.type === 'timer' && event.timer.startsWith('hedge ') && timerParts(event.timer)[1],
+    }),
+  ];
+}

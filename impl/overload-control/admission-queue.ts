@@ -1,64 +1,74 @@
 /**
- * The line at the door. It is short, and nobody waits in it for long. One order decides everything: the first is handed on next,
- * and the last is refused when there are too many.
+ * The load shedder's bounded queue, with priorities, a limit on queueing time and adaptive LIFO. One order decides everything: its
+ * first request is admitted next, and its last is shed when the queue overflows. Time is counted in beats of a periodic timer.
  */
 
-export interface Waiting {
+export interface Queued {
   readonly urgent: boolean;
-  /** In beats. */
+  /** The time in the queue, in beats. */
   readonly age: number;
 }
 
-export interface Line<One extends Waiting> {
-  /** The oldest first. */
-  readonly waiting: readonly One[];
-  /** For so many beats the line has not been empty; it is not counted beyond `longWait`. */
+export interface AdmissionQueue<Entry extends Queued> {
+  /** Oldest first. */
+  readonly waiting: readonly Entry[];
+  /** The beats since the queue was last empty, up to `longWait`. At that value it is a standing queue. */
   readonly standing: number;
 }
 
-export interface LineLimits {
+export interface QueueLimits {
+  /** The capacity of the queue. */
   readonly lineMax: number;
-  /** So many beats a request may wait. A line that has not been empty for as long will not go away by itself, ... */
+  /** The longest queueing time, in beats. A queue that has not been empty for this long indicates overload. */
   readonly longWait: number;
-  /** ... and then a request may wait for so many. */
+  /** The longest queueing time in a standing queue. */
   readonly shortWait: number;
 }
 
-export const emptyLine = { waiting: [], standing: 0 } as const;
+interface Shed<Entry extends Queued> {
+  readonly queue: AdmissionQueue<Entry>;
+  readonly refused: readonly Entry[];
+}
 
-/**
- * Urgent ones first. Among equals it is the oldest, as everybody expects. Under pressure it is the newest: the clients of the old
- * ones have given up, or are about to.
- */
-export function inTurn<One extends Waiting>(
-  { waiting, standing }: Line<One>,
-  { longWait }: LineLimits,
-): readonly One[] {
+export const emptyQueue = { waiting: [], standing: 0 } as const;
+
+/** Urgent requests come first. Within a class the order is FIFO, but LIFO in a standing queue, whose oldest clients are about to time out. */
+export function serviceOrder<Entry extends Queued>(
+  { waiting, standing }: AdmissionQueue<Entry>,
+  { longWait }: QueueLimits,
+): readonly Entry[] {
   const order = standing < longWait ? waiting : waiting.toReversed();
   return [...order.filter(({ urgent }) => urgent), ...order.filter(({ urgent }) => !urgent)];
 }
 
-/** Somebody may have to go for it, or it is refused itself. */
-export function join<One extends Waiting>(line: Line<One>, one: One, limits: LineLimits) {
-  const longer = { ...line, waiting: [...line.waiting, one] };
-  if (longer.waiting.length <= limits.lineMax) return { line: longer, refused: [] };
-  const refused = inTurn(longer, limits).slice(-1);
-  return { line: without(longer, refused), refused };
+/** Adds a request. If the queue overflows, the last one in the service order is refused, which may be the new one. */
+export function enqueue<Entry extends Queued>(
+  queue: AdmissionQueue<Entry>,
+  entry: Entry,
+  limits: QueueLimits,
+): Shed<Entry> {
+  const longer = { ...queue, waiting: [...queue.waiting, entry] };
+  if (longer.waiting.length <= limits.lineMax) return { queue: longer, refused: [] };
+  const refused = serviceOrder(longer, limits).slice(-1);
+  return { queue: without(longer, refused), refused };
 }
 
-export function without<One extends Waiting>(
-  { waiting, standing }: Line<One>,
-  gone: readonly One[],
-): Line<One> {
-  const left = waiting.filter((one) => !gone.includes(one));
+export function without<Entry extends Queued>(
+  { waiting, standing }: AdmissionQueue<Entry>,
+  removed: readonly Entry[],
+): AdmissionQueue<Entry> {
+  const left = waiting.filter((entry) => !removed.includes(entry));
   return { waiting: left, standing: left.length > 0 ? standing : 0 };
 }
 
-/** Time passes. Those that are late are refused: it is too late to begin with them. */
-export function age<One extends Waiting>(before: Line<One>, { longWait, shortWait }: LineLimits) {
+/** One beat passes. Requests that have waited too long are refused. */
+export function advance<Entry extends Queued>(
+  before: AdmissionQueue<Entry>,
+  { longWait, shortWait }: QueueLimits,
+): Shed<Entry> {
   const standing = Math.min(before.standing + 1, longWait);
   const waitMax = standing < longWait ? longWait : shortWait;
-  const waiting = before.waiting.map((one) => ({ ...one, age: one.age + 1 }));
-  const refused = waiting.filter((one) => one.age >= waitMax);
-  return { line: without({ waiting, standing }, refused), refused };
+  const waiting = before.waiting.map((entry) => ({ ...entry, age: entry.age + 1 }));
+  const refused = waiting.filter((entry) => entry.age >= waitMax);
+  return { queue: without({ waiting, standing }, refused), refused };
 }

@@ -1,51 +1,51 @@
 /**
- * Credits: whoever has one may send a piece of work. A stage gives them to the one ahead of it, as many as it has room for. Credits get
- * lost: in a crash of either end, or with a connection. So a stage that has had none for some time begins anew, with another number,
- * their life. Credits with an old number are void, and the next stage gives others.
+ * Credit-based flow control between a sender and the next stage. Each request costs a credit, and the receiver grants as many as it
+ * has free capacity. Crashes and broken connections lose credits, so a sender that has had none for a while starts a new epoch.
+ * Credits of older epochs are void, and the receiver grants new ones.
  */
 
-/** What one end has of them; or what the other end has given, and not seen again. */
+/** The credits that a sender holds, or those that a receiver has granted and not yet got back with a request. */
 export interface Credits {
+  /** The epoch. */
   readonly life: number;
   readonly count: number;
 }
 
-/** To begin anew does no harm, also where no credit was lost.
+/** A receiver's credits before the first `Hello`. */
+export const noCredits: Credits = { life: 0, count: 0 };
+
+/** The sender starts a new epoch. This is safe even if no credit was lost.
  *  @spec Backpressure!Renew */
 export function renew(life: number): Credits {
   return { life: life + 1, count: 0 };
 }
 
-/** Void ones change nothing.
+/** The sender receives credits, and ignores those of another epoch.
  *  @spec Backpressure!Earn */
-export function earn(mine: Credits, { life, count }: Credits): Credits {
-  return life === mine.life ? { life, count: mine.count + count } : mine;
+export function earn(held: Credits, { life, count }: Credits): Credits {
+  return life === held.life ? { life, count: held.count + count } : held;
 }
 
-/** Undefined: there are none.
+/** Returns undefined if the sender has no credit.
  *  @spec Backpressure!Spend */
 export function spend({ life, count }: Credits): Credits | undefined {
   return count > 0 ? { life, count: count - 1 } : undefined;
 }
 
-/** The stage ahead begins anew.
+/** The receiver learns of a new epoch, in which it has granted nothing yet.
  *  @spec Backpressure!Greet */
 export function greet(life: number): Credits {
   return { life, count: 0 };
 }
 
-/** As many as there is room for, beside those that were given before. Undefined: none, or nobody is there to take them.
+/** The further credits that `capacity` allows. Returns undefined if there are none, or if no epoch is known.
  *  @spec Backpressure!Grant */
-export function grant({ life, count }: Credits, room: number): Credits | undefined {
-  return life > 0 && room > count ? { life, count: room - count } : undefined;
+export function grant({ life, count }: Credits, capacity: number): Credits | undefined {
+  return life > 0 && capacity > count ? { life, count: capacity - count } : undefined;
 }
 
-/** Work comes with a credit. After a crash it may come with one that is forgotten here: there is room for it, since the crash has
- *  made some.
+/** A request returns a credit. After a crash the receiver may not know that credit, but the crash has freed its capacity.
  *  @spec Backpressure!Take */
 export function take({ life, count }: Credits): Credits {
   return { life, count: Math.max(0, count - 1) };
 }
-
-/** What a stage has given before it is greeted. */
-export const noCredits: Credits = { life: 0, count: 0 };

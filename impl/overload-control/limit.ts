@@ -1,34 +1,34 @@
 /**
- * How many requests should a stage have at the same time? With too few it is idle now and then, with too many they wait for each
- * other. Nobody knows the number, and it changes. So it is learned from latency, as TCP learns its window from losses: one more
- * while all is well, half as many when it is not (Chiu and Jain, 1989).
+ * An adaptive concurrency limit. If it is too low a stage idles, and if it is too high requests queue inside it. The limit follows
+ * latency by additive increase and multiplicative decrease (AIMD; Chiu and Jain, 1989), as TCP's window follows loss.
  */
 
-export interface Learned {
+export interface ConcurrencyLimit {
   readonly limit: number;
-  /**
-   * So many requests in a row were fast enough. Below zero: so many are still here from before the last cut. They are slow, and
-   * tell nothing new.
-   */
-  readonly calm: number;
+  /** The fast requests since the limit last changed. */
+  readonly fast: number;
+  /** The requests that remain from before the last decrease. Their latency says nothing about the new limit. */
+  readonly stale: number;
 }
 
 export interface LearningLimits {
-  /** So many beats a request should take at a stage. */
+  /** The target latency of a stage, in beats. */
   readonly targetBeats: number;
   readonly limitMax: number;
 }
 
-/** A request has taken so many beats, and leaves so many others behind. */
-export function learn(
-  { limit, calm }: Learned,
+/** Adjusts the limit for a request that took `beats`, and leaves `others` in the stage. */
+export function adjust(
+  current: ConcurrencyLimit,
   { beats, others }: { readonly beats: number; readonly others: number },
   { targetBeats, limitMax }: LearningLimits,
-): Learned {
-  if (calm < 0) return { limit, calm: calm + 1 };
-  if (beats > targetBeats) return { limit: Math.max(1, Math.floor(limit / 2)), calm: -others };
-  // The requests of a quiet night are fast, too. They do not show that there is room for many.
-  if (2 * (others + 1) < limit) return { limit, calm };
-  if (calm + 1 < limit) return { limit, calm: calm + 1 };
-  return { limit: Math.min(limit + 1, limitMax), calm: 0 };
+): ConcurrencyLimit {
+  const { limit, fast, stale } = current;
+  if (stale > 0) return { ...current, stale: stale - 1 };
+  if (beats > targetBeats)
+    return { limit: Math.max(1, Math.floor(limit / 2)), fast: 0, stale: others };
+  // Low latency at low utilization does not show that a higher limit is safe.
+  if (2 * (others + 1) < limit) return current;
+  if (fast + 1 < limit) return { ...current, fast: fast + 1 };
+  return { ...current, limit: Math.min(limit + 1, limitMax), fast: 0 };
 }

@@ -1,12 +1,19 @@
 /**
- * The door of the service. Clients cannot be told to wait, so this is where requests are refused: before any work is done for them,
- * and with one message. What is handed on is forgotten here; the last stage answers.
+ * The load shedder at the entrance of the service. Clients do not obey backpressure, so excess requests are refused here, before any
+ * work is done for them. It keeps no state for an admitted request: the last stage replies.
  */
 
 import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';
 import { send } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
-import { age, emptyLine, inTurn, join, type Line, without } from './admission-queue.ts';
+import {
+  type AdmissionQueue,
+  advance,
+  emptyQueue,
+  enqueue,
+  serviceOrder,
+  without,
+} from './admission-queue.ts';
 import { type Credits, earn, renew, spend } from './credits.ts';
 import {
   hello,
@@ -16,97 +23,117 @@ import {
   type OverloadEffect,
   type Setting,
 } from './message.ts';
-import { timersFor, type Use } from './timers.ts';
+import { type TimerRule, timersFor } from './timers.ts';
 
-export interface Door {
+export interface LoadShedder {
   readonly self: NodeId;
-  readonly line: Line<Job>;
-  /** What the first stage has room for. */
+  readonly queue: AdmissionQueue<Job>;
+  /** The credits for the first stage. */
   readonly credits: Credits;
 }
 
-type DoorStep = Step<Door, OverloadEffect>;
+type ShedderStep = Step<LoadShedder, OverloadEffect>;
 
 /** @spec LoadShedding!Arrive */
-export function arrive(before: Door, message: MessageOf<'Call'>, setting: Setting): DoorStep {
+export function arrive(
+  before: LoadShedder,
+  message: MessageOf<'Call'>,
+  setting: Setting,
+): ShedderStep {
   const { source: client, number, body, urgent } = message;
-  const { line, refused } = join(before.line, { client, number, body, urgent, age: 0 }, setting);
-  return goOn(before, { ...before, line }, { refused }, setting);
+  const { queue, refused } = enqueue(
+    before.queue,
+    { client, number, body, urgent, age: 0 },
+    setting,
+  );
+  return dispatch(before, { ...before, queue }, { refused }, setting);
 }
 
 /** @spec LoadShedding!Tick */
-export function tick(before: Door, setting: Setting): DoorStep {
-  const { line, refused } = age(before.line, setting);
-  return goOn(before, { ...before, line }, { refused, fired: 'beat' }, setting);
+export function tick(before: LoadShedder, setting: Setting): ShedderStep {
+  const { queue, refused } = advance(before.queue, setting);
+  return dispatch(before, { ...before, queue }, { refused, fired: 'beat' }, setting);
 }
 
 /** @spec LoadShedding!HandOn */
-export function handOn(state: Door, setting: Setting): DoorStep | undefined {
-  const [next] = inTurn(state.line, setting);
+export function handOn(state: LoadShedder, setting: Setting): ShedderStep | undefined {
+  const [next] = serviceOrder(state.queue, setting);
   const credits = spend(state.credits);
   if (next === undefined || credits === undefined) return undefined;
-  // The stage learns from its own latency, so the time at the door is no part of it.
+  // The stage's limit must follow its own latency, without the queueing time.
   const job = { ...next, age: 0 };
   const dest = setting.stages[0].name;
   return {
-    state: { ...state, line: without(state.line, [next]), credits },
+    state: { ...state, queue: without(state.queue, [next]), credits },
     effects: [send({ type: 'Work', source: state.self, dest, job })],
   };
 }
 
 interface Cause {
   readonly refused?: readonly Job[];
-  /** The timer that this step comes from. */
+  /** The timer that caused this step. */
   readonly fired?: string;
 }
 
-/** Refusals first; then all that there is room for. */
-function goOn(before: Door, now: Door, { refused = [], ...cause }: Cause, setting: Setting) {
+/** Sends the refusals, and then admits requests while there are credits. */
+function dispatch(
+  before: LoadShedder,
+  now: LoadShedder,
+  { refused = [], ...cause }: Cause,
+  setting: Setting,
+): ShedderStep {
   const effects = refused.map((job) => refuse(before, job, setting));
   let state = now;
   for (let step = handOn(state, setting); step !== undefined; step = handOn(state, setting)) {
     state = step.state;
     effects.push(...step.effects);
   }
-  const timers = timersFor(usesOf(setting), { before, now: state, ...cause });
+  const timers = timersFor(timerRules(setting), { before, now: state, ...cause });
   return { state, effects: [...effects, ...timers] };
 }
 
-const usesOf = ({ beatTicks, renewTicks }: Setting): readonly Use<Door>[] => [
-  { timer: 'beat', ticks: beatTicks, isNeeded: ({ line }) => line.waiting.length > 0 },
+const timerRules = ({ beatTicks, renewTicks }: Setting): readonly TimerRule<LoadShedder>[] => [
+  { timer: 'beat', ticks: beatTicks, isNeeded: ({ queue }) => queue.waiting.length > 0 },
   { timer: 'renew', ticks: renewTicks, isNeeded: ({ credits }) => credits.count === 0 },
 ];
 
-/** The longer there has been a line, the longer it will be there. */
+/** The longer the queue has stood, the later the client should come back. */
 function refuse(
-  { self, line }: Door,
+  { self, queue }: LoadShedder,
   { client, number }: Job,
   { beatTicks }: Setting,
 ): OverloadEffect {
-  const result = { type: 'refused', comeBackTicks: (line.standing + 1) * beatTicks } as const;
+  const result = { type: 'refused', comeBackTicks: (queue.standing + 1) * beatTicks } as const;
   return send({ type: 'Reply', source: self, dest: client, number, result });
 }
 
-export type DoorProgram = Program<Door, Message, BlockTaken, never, never, OverloadEffect>;
+export type ShedderProgram = Program<
+  LoadShedder,
+  Message,
+  BlockTaken,
+  never,
+  never,
+  OverloadEffect
+>;
 
-export function doorProgram(setting: Setting): DoorProgram {
+export function shedderProgram(setting: Setting): ShedderProgram {
   const first = setting.stages[0].name;
   return {
     start(self, records) {
       const credits = renew(lastNumber(records));
-      const now = { self, line: emptyLine, credits };
-      const timers = timersFor(usesOf(setting), { now });
+      const now = { self, queue: emptyQueue, credits };
+      const timers = timersFor(timerRules(setting), { now });
       return { state: now, effects: [...hello(self, first, credits), ...timers] };
     },
     receive(state, message) {
       if (message.type === 'Call') return arrive(state, message, setting);
       if (message.type !== 'Credit') return undefined;
-      return goOn(state, { ...state, credits: earn(state.credits, message) }, {}, setting);
+      return dispatch(state, { ...state, credits: earn(state.credits, message) }, {}, setting);
     },
     timeout(before, fired) {
       if (fired === 'beat') return tick(before, setting);
       const credits = renew(before.credits.life);
-      const { state, effects } = goOn(before, { ...before, credits }, { fired }, setting);
+      const { state, effects } = dispatch(before, { ...before, credits }, { fired }, setting);
       return { state, effects: [...hello(before.self, first, credits), ...effects] };
     },
   };

@@ -1,23 +1,23 @@
 /**
- * What clients, the door and the stages behind it say to each other. A client's request and its answer may be lost, or
- * overtake others. Stages talk over connections: in order, but a connection that breaks loses what was under way.
+ * The messages and options of overload control. A client's request and its reply may be lost or reordered. Stages use FIFO
+ * connections, which lose the messages in flight when they break.
  */
 
 import { type BlockTaken, takeBlock } from '../lib/client/request-numbers.ts';
 import { send } from '../lib/effects.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
-import type { LineLimits } from './admission-queue.ts';
+import type { QueueLimits } from './admission-queue.ts';
 import type { Credits } from './credits.ts';
 import type { LearningLimits } from './limit.ts';
 
 export interface Request {
-  /** Any text; nobody here reads it. */
+  /** The payload. Any text. */
   readonly body: string;
-  /** It goes first, and is refused last. */
+  /** An urgent request is admitted first and shed last. */
   readonly urgent: boolean;
 }
 
-/** Whose request it is: no client uses a number twice. */
+/** Identifies a request. A client never reuses a number. */
 export interface Caller {
   readonly client: NodeId;
   readonly number: number;
@@ -25,13 +25,13 @@ export interface Caller {
 
 /** A request in the service. */
 export interface Job extends Request, Caller {
-  /** In beats, since it came to where it is: the line at the door, or a stage. */
+  /** The beats since it entered its current queue or stage. */
   readonly age: number;
 }
 
 /**
- * `refused`: it was not done, and never will be. The client may ask again after `comeBackTicks`. Others are told the same number, so it
- * should add a pause of its own, drawn at random.
+ * A refused request was not executed, and never will be. `comeBackTicks` is a Retry-After. Other clients get the same value, so
+ * each should add jitter.
  */
 export type Result =
   | { readonly type: 'done' }
@@ -40,15 +40,15 @@ export type Result =
 export type Message =
   | (Envelope & Request & { readonly type: 'Call'; readonly number: number })
   | (Envelope & { readonly type: 'Reply'; readonly number: number; readonly result: Result })
-  /** From the door to the first stage, and from each stage to the next one. */
+  /** From the load shedder to the first stage, and from each stage to the next one. */
   | (Envelope & { readonly type: 'Work'; readonly job: Job })
   | (Envelope & Credits & { readonly type: 'Credit' })
-  /** To the next stage: from now on credits have this number, and the sender has none. */
+  /** Starts the epoch `life`, in which the sender has no credits yet. */
   | (Envelope & { readonly type: 'Hello'; readonly life: number });
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
-/** What the last stage has done: it stands for the application's database. */
+/** The last stage's record of a request. It stands for the application's write. */
 export interface Done extends Caller {
   readonly type: 'done';
   readonly body: string;
@@ -58,30 +58,31 @@ export type OverloadEffect = Effect<Message, BlockTaken | Done, 'done'>;
 
 interface StagePlan {
   readonly name: NodeId;
-  /** So long it works on each request. */
+  /** The service time of a request. */
   readonly workTicks: number;
 }
 
-export interface Setting extends LineLimits {
+export interface Setting extends QueueLimits {
   readonly clients: readonly NodeId[];
+  /** The load shedder's node. */
   readonly door: NodeId;
   /** In the order in which a request passes them. */
   readonly stages: readonly [StagePlan, ...StagePlan[]];
-  /** How much work a stage has at first. Without `learning` this is what it always has. */
+  /** A stage's initial concurrency limit. Without `learning` it never changes. */
   readonly limit: number;
   readonly learning?: LearningLimits;
-  /** The unit in which waiting is measured. */
+  /** The length of a beat, the unit of queueing time and latency. */
   readonly beatTicks: number;
   /**
-   * A stage without credits begins anew after so many ticks: some may have been lost. Without it no message
-   * may be lost, and no node restart.
+   * A sender that has had no credits for this long starts a new epoch. Without it, a lost message or a restart
+   * can stall the service.
    */
   readonly renewTicks?: number;
-  /** So long a client waits for its answer. */
+  /** The clients' timeout. */
   readonly patienceTicks: number;
 }
 
-/** The sender begins with these credits. Their number is never used again, also after a crash. */
+/** Announces an epoch. Its number is reserved on disk, so it is not reused after a crash. */
 export function hello(source: NodeId, dest: NodeId, { life }: Credits): readonly OverloadEffect[] {
   return [...takeBlock(life), send({ type: 'Hello', source, dest, life })];
 }

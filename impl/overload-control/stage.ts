@@ -1,14 +1,13 @@
 /**
- * A stage works on one request after another. Then it hands it on to the next stage or, if it is the last one, answers the client.
- * It refuses nothing, since it has given a credit for each request that comes. While the next stage gives none, it keeps what it
- * has, and so it gives none either.
+ * A stage works on one request at a time, and forwards it to the next stage. The last stage replies to the client. A stage never
+ * refuses, because it has granted a credit for each request. Without credits it keeps its finished jobs, and so grants none either.
  */
 
 import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';
 import { persist, send } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import { type Credits, earn, grant, greet, noCredits, renew, spend, take } from './credits.ts';
-import { type Learned, type LearningLimits, learn } from './limit.ts';
+import { adjust, type ConcurrencyLimit, type LearningLimits } from './limit.ts';
 import {
   type Done,
   hello,
@@ -17,25 +16,25 @@ import {
   type MessageOf,
   type OverloadEffect,
 } from './message.ts';
-import { timersFor, type Use } from './timers.ts';
+import { type TimerRule, timersFor } from './timers.ts';
 
 export interface Stage {
   readonly self: NodeId;
   /** The oldest first. */
   readonly jobs: readonly Job[];
-  /** So many of them are ready, and wait for the next stage. */
+  /** The number of finished jobs, which wait for a credit. */
   readonly ready: number;
-  readonly learned: Learned;
-  /** What the stage ahead has, as far as this one knows. */
-  readonly given: Credits;
-  /** What the next stage has room for. */
+  readonly concurrency: ConcurrencyLimit;
+  /** The credits that were granted to the previous node, and have not come back. */
+  readonly granted: Credits;
+  /** The credits for the next stage. */
   readonly credits: Credits;
 }
 
 export interface StageSetting {
-  /** The stage ahead of it, or the door. */
+  /** The previous stage, or the load shedder. */
   readonly previous: NodeId;
-  /** Undefined: it is the last one. */
+  /** Undefined for the last stage. */
   readonly next: NodeId | undefined;
   readonly workTicks: number;
   readonly beatTicks: number;
@@ -47,36 +46,36 @@ export interface StageSetting {
 type StageStep = Step<Stage, OverloadEffect>;
 
 function accept(before: Stage, { job }: MessageOf<'Work'>, setting: StageSetting): StageStep {
-  const given = take(before.given);
-  return goOn(before, { ...before, given, jobs: [...before.jobs, job] }, setting);
+  const granted = take(before.granted);
+  return drain(before, { ...before, granted, jobs: [...before.jobs, job] }, setting);
 }
 
 /** @spec LoadShedding!Finish
  *  @spec Backpressure!Finish */
 export function finish(before: Stage, setting: StageSetting): StageStep {
-  return goOn(before, { ...before, ready: before.ready + 1 }, setting, 'work');
+  return drain(before, { ...before, ready: before.ready + 1 }, setting, 'work');
 }
 
-function grow(before: Stage, setting: StageSetting): StageStep {
+function beat(before: Stage, setting: StageSetting): StageStep {
   const jobs = before.jobs.map((job) => ({ ...job, age: job.age + 1 }));
-  return goOn(before, { ...before, jobs }, setting, 'beat');
+  return drain(before, { ...before, jobs }, setting, 'beat');
 }
 
-/** What is ready leaves, and there is room for more. `fired`: the timer that is no longer set. */
-function goOn(before: Stage, now: Stage, setting: StageSetting, fired?: string): StageStep {
+/** Forwards the finished jobs, and grants the free capacity. `fired` is the timer that caused the step. */
+function drain(before: Stage, now: Stage, setting: StageSetting, fired?: string): StageStep {
   const effects: OverloadEffect[] = [];
   let state = now;
-  for (let step = leave(state, setting); step !== undefined; step = leave(state, setting)) {
+  for (let step = forward(state, setting); step !== undefined; step = forward(state, setting)) {
     state = step.state;
     effects.push(...step.effects);
   }
-  const room = state.learned.limit - state.jobs.length;
-  const more = grant(state.given, room);
+  const capacity = state.concurrency.limit - state.jobs.length;
+  const more = grant(state.granted, capacity);
   if (more !== undefined) {
-    state = { ...state, given: { ...more, count: room } };
+    state = { ...state, granted: { ...more, count: capacity } };
     effects.push(send({ type: 'Credit', source: state.self, dest: setting.previous, ...more }));
   }
-  const timers = timersFor(usesOf(setting), {
+  const timers = timersFor(timerRules(setting), {
     before,
     now: state,
     ...(fired === undefined ? {} : { fired }),
@@ -84,33 +83,33 @@ function goOn(before: Stage, now: Stage, setting: StageSetting, fired?: string):
   return { state, effects: [...effects, ...timers] };
 }
 
-function leave(state: Stage, { next: dest, learning }: StageSetting): StageStep | undefined {
+function forward(state: Stage, { next: dest, learning }: StageSetting): StageStep | undefined {
   const [job, ...jobs] = state.jobs;
   if (job === undefined || state.ready === 0) return undefined;
   const credits = dest === undefined ? noCredits : spend(state.credits);
   if (credits === undefined) return undefined;
   const { self: source, ready } = state;
-  const learned =
+  const concurrency =
     learning === undefined
-      ? state.learned
-      : learn(state.learned, { beats: job.age, others: jobs.length }, learning);
+      ? state.concurrency
+      : adjust(state.concurrency, { beats: job.age, others: jobs.length }, learning);
   return {
-    state: { ...state, jobs, ready: ready - 1, learned, credits },
+    state: { ...state, jobs, ready: ready - 1, concurrency, credits },
     effects:
       dest === undefined
-        ? answer(source, job)
+        ? complete(source, job)
         : [send({ type: 'Work', source, dest, job: { ...job, age: 0 } })],
   };
 }
 
-function answer(source: NodeId, { client, number, body }: Job): readonly OverloadEffect[] {
+function complete(source: NodeId, { client, number, body }: Job): readonly OverloadEffect[] {
   return [
     persist({ type: 'done', client, number, body }),
     send({ type: 'Reply', source, dest: client, number, result: { type: 'done' } }),
   ];
 }
 
-const usesOf = (setting: StageSetting): readonly Use<Stage>[] => [
+const timerRules = (setting: StageSetting): readonly TimerRule<Stage>[] => [
   {
     timer: 'work',
     ticks: setting.workTicks,
@@ -132,7 +131,7 @@ export type StageProgram = Program<Stage, Message, BlockTaken | Done, never, nev
 
 export function stageProgram(setting: StageSetting): StageProgram {
   const { next, limit } = setting;
-  /** The last stage has nobody to greet. */
+  /** The last stage needs no credits. */
   const greeting = (self: NodeId, credits: Credits) =>
     next === undefined ? [] : hello(self, next, credits);
   return {
@@ -140,9 +139,9 @@ export function stageProgram(setting: StageSetting): StageProgram {
     start(self, records) {
       const blocks = records.filter((record) => record === 'block of numbers');
       const credits = renew(lastNumber(blocks));
-      const learned = { limit, calm: 0 };
-      const now = { self, jobs: [], ready: 0, learned, given: noCredits, credits };
-      const timers = timersFor(usesOf(setting), { now });
+      const concurrency = { limit, fast: 0, stale: 0 };
+      const now = { self, jobs: [], ready: 0, concurrency, granted: noCredits, credits };
+      const timers = timersFor(timerRules(setting), { now });
       return { state: now, effects: [...greeting(self, credits), ...timers] };
     },
     // The records of requests stand for an application's writes. The stage itself needs none of them.
@@ -152,18 +151,18 @@ export function stageProgram(setting: StageSetting): StageProgram {
         case 'Work':
           return accept(state, message, setting);
         case 'Hello':
-          return goOn(state, { ...state, given: greet(message.life) }, setting);
+          return drain(state, { ...state, granted: greet(message.life) }, setting);
         case 'Credit':
-          return goOn(state, { ...state, credits: earn(state.credits, message) }, setting);
+          return drain(state, { ...state, credits: earn(state.credits, message) }, setting);
         default:
           return undefined;
       }
     },
     timeout(before, timer) {
       if (timer === 'work') return finish(before, setting);
-      if (timer === 'beat') return grow(before, setting);
+      if (timer === 'beat') return beat(before, setting);
       const credits = renew(before.credits.life);
-      const { state, effects } = goOn(before, { ...before, credits }, setting, timer);
+      const { state, effects } = drain(before, { ...before, credits }, setting, timer);
       return { state, effects: [...greeting(before.self, credits), ...effects] };
     },
   };

@@ -1,27 +1,27 @@
-/** What can be seen at the load shedder from outside: who comes, who is handed on, and who is sent away. */
+/** The load shedder as its messages show it: which requests arrive, are admitted and are refused. */
 import type { Applied } from 'lockstep/model';
 import type { Message, MessageOf } from '../../impl/overload-control/message.ts';
 
 type Call = MessageOf<'Call'>;
 
-interface Moment {
-  /** Behind this step, in the order in which they came. */
+interface AdmissionStep {
+  /** The queue after the step, oldest first. */
   readonly waiting: readonly Call[];
-  readonly handedOn: readonly Call[];
+  readonly admitted: readonly Call[];
   readonly refused: readonly Call[];
-  /** If it was refused, or others were, there was no room. Else they have waited too long. */
-  readonly came: Call | undefined;
+  /** With an arrival, a refusal is an overflow. Without one, it is an expiry. */
+  readonly arrival: Call | undefined;
 }
 
-/** A moment for each step of the load shedder. */
-export function atTheDoor(steps: readonly Applied[]): readonly Moment[] {
-  const moments: Moment[] = [];
+/** One entry for each step of the load shedder. */
+export function admissionSteps(steps: readonly Applied[]): readonly AdmissionStep[] {
+  const found: AdmissionStep[] = [];
   let waiting: readonly Call[] = [];
   for (const { event, node, effects, after } of steps) {
     if (node !== 'door') continue;
     const message = event.type === 'deliver' ? (event.message as Message) : undefined;
-    const came = message?.type === 'Call' ? message : undefined;
-    if (came !== undefined) waiting = [...waiting, came];
+    const arrival = message?.type === 'Call' ? message : undefined;
+    if (arrival !== undefined) waiting = [...waiting, arrival];
     const sent = effects.flatMap((effect) =>
       effect.kind === 'send' ? [effect.message as Message] : [],
     );
@@ -31,11 +31,11 @@ export function atTheDoor(steps: readonly Applied[]): readonly Moment[] {
         if (one.type === 'Reply') return one.dest === source && one.number === number;
         return one.job.client === source && one.job.number === number;
       });
-    const handedOn = waiting.filter((one) => isOut(one, 'Work'));
+    const admitted = waiting.filter((one) => isOut(one, 'Work'));
     const refused = waiting.filter((one) => isOut(one, 'Reply'));
     const isUp = after.nodes.get('door')?.up === true;
-    waiting = isUp ? waiting.filter((one) => ![...handedOn, ...refused].includes(one)) : [];
-    moments.push({ waiting, handedOn, refused, came });
+    waiting = isUp ? waiting.filter((one) => ![...admitted, ...refused].includes(one)) : [];
+    found.push({ waiting, admitted, refused, arrival });
   }
-  return moments;
+  return found;
 }

@@ -1,6 +1,6 @@
 /**
- * What clients rely on. A request is done at most once, an answer is true, and it comes in time: steady clocks and a quick network
- * leave nobody waiting, however many ask. At the load shedder urgent requests go first and are refused last, and the queue is short.
+ * The condition that clients rely on. A request is executed at most once, and its outcome is accurate. With steady clocks and a
+ * timely network no client times out, whatever the load. Urgent requests are admitted first and shed last, and the queue is bounded.
  */
 import {
   type Applied,
@@ -14,16 +14,16 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
-import { atTheDoor } from './admissions.ts';
-import { doneIn, lineMax } from './scopes.ts';
+import { admissionSteps } from './admissions.ts';
+import { doneIn, setupOf } from './scopes.ts';
 
-export const answered: Condition = {
+export const timelyAndAccurate: Condition = {
   name: 'at most once, timely, and shed by priority',
   judge({ world, steps }): ConditionVerdict {
     const wrong =
       world.history
-        .map((entry) => lie(world, entry) ?? delay(steps, entry))
-        .find((one) => one !== undefined) ?? disorder(steps);
+        .map((entry) => inaccurate(world, entry) ?? delay(steps, entry))
+        .find((one) => one !== undefined) ?? misordered(steps, setupOf(world).lineMax);
     if (wrong === undefined) return { verdict: 'ok' };
     const [broken, words] = wrong;
     return { verdict: 'violation', broken, words };
@@ -32,14 +32,14 @@ export const answered: Condition = {
 
 type Wrong = readonly [broken: string, words: string] | undefined;
 
-function lie(world: World, { process, operation, outcome }: RecordedOperation): Wrong {
+function inaccurate(world: World, { process, operation, outcome }: RecordedOperation): Wrong {
   const { body } = operation as Request;
   const times = doneIn(world).filter((one) => one.client === process && one.body === body).length;
   if (times > 1) return ['at most once', `${body} of ${process} was done ${times} times`];
   if (outcome?.type === 'ok' && times === 0)
-    return ['an answer means that it was done', `${body} of ${process} was answered, and not done`];
+    return ['a success was executed', `${body} of ${process} was answered, and not done`];
   if (outcome?.type === 'fail' && times > 0)
-    return ['what is refused is not done', `${body} of ${process} was refused, and done`];
+    return ['a refusal was not executed', `${body} of ${process} was refused, and done`];
   return undefined;
 }
 
@@ -57,7 +57,7 @@ const clocks: Clocks = {
 };
 const travelTicks = 1;
 
-/** Of a cluster that runs for real there are no steps, and nobody knows how long anything took. */
+/** A timeout without a fault or a slow step. A real cluster has no steps, so this is not checked there. */
 function delay(steps: readonly Applied[], entry: RecordedOperation): Wrong {
   const { process, operation, invoke, outcome } = entry;
   if (outcome?.type !== 'info') return undefined;
@@ -65,9 +65,9 @@ function delay(steps: readonly Applied[], entry: RecordedOperation): Wrong {
   const end = since.findIndex(({ event, node }) => event.type === 'timer' && node === process);
   const waited = since.slice(0, end + 1);
   if (waited.length === 0 || waited.some(isFault)) return undefined;
-  if (!couldBeSteady(waited, clocks, journeys(waited))) return undefined;
+  if (!couldBeSteady(waited, clocks, messageDelays(waited))) return undefined;
   return [
-    'an answer in time',
+    'a timely reply',
     `${(operation as Request).body} of ${process} has no answer, and nothing was slow`,
   ];
 }
@@ -77,7 +77,7 @@ function isFault({ event }: Applied): boolean {
 }
 
 /** No message is in flight for long, from when it was sent, or from the first of these steps, to when it has arrived. */
-function journeys(steps: readonly Applied[]): readonly Bound[] {
+function messageDelays(steps: readonly Applied[]): readonly Bound[] {
   const bounds: Bound[] = [];
   let sent = (steps[0]?.before.network.inFlight ?? []).map((message) => ({ message, from: 0 }));
   for (const [to, { event, effects }] of steps.entries()) {
@@ -92,16 +92,16 @@ function journeys(steps: readonly Applied[]): readonly Bound[] {
   return bounds;
 }
 
-function disorder(steps: readonly Applied[]): Wrong {
-  for (const { waiting, handedOn, refused, came } of atTheDoor(steps)) {
+function misordered(steps: readonly Applied[], lineMax: number): Wrong {
+  for (const { waiting, admitted, refused, arrival } of admissionSteps(steps)) {
     const [urgent, other] = [true, false].map((is) => waiting.find((one) => one.urgent === is));
-    if (waiting.length > lineMax) return ['a short line', `${waiting.length} requests wait`];
-    const overtaken = handedOn.find((one) => !one.urgent);
+    if (waiting.length > lineMax) return ['a bounded queue', `${waiting.length} requests wait`];
+    const overtaken = admitted.find((one) => !one.urgent);
     if (urgent !== undefined && overtaken !== undefined)
       return ['urgent ones go first', `${overtaken.body} goes before ${urgent.body}`];
-    const shed = came && refused.find((one) => one.urgent);
+    const shed = arrival && refused.find((one) => one.urgent);
     if (other !== undefined && shed !== undefined)
-      return ['urgent ones are refused last', `${shed.body} has to go, and ${other.body} stays`];
+      return ['urgent ones are refused last', `${shed.body} is shed, and ${other.body} stays`];
   }
   return undefined;
 }

@@ -1,10 +1,10 @@
 /**
- * Where the world of impl/overload-control and specs/overload-control/LoadShedding.tla meet. A request is known by its body, which
- * the workload uses once. It is inside from when the door has sent it on until the last stage has written it down.
+ * The mapping to specs/overload-control/LoadShedding.tla. A request is identified by its body, which the workload uses once. It is
+ * `inside` from its admission until the last stage has written its record.
  */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import type { Done, Message, Request } from '../../impl/overload-control/message.ts';
-import { doneIn, doorOf, requestsOf, stageOf, stagesIn, underWay } from './scopes.ts';
+import { doneIn, inFlight, setupOf, shedderOf, stageOf, stagesIn } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'LoadShedding',
@@ -25,14 +25,14 @@ type Action = ActionOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const line = doorOf(world)?.line;
+    const line = shedderOf(world)?.queue;
     const ofEach = (value: (world: World, r: string) => string) =>
-      new Map(requestsOf(world).map((r) => [r, value(world, r)]));
+      new Map(setupOf(world).requests.map((r) => [r, value(world, r)]));
     return {
       place: ofEach(placeOf),
       line: (line?.waiting ?? []).map(({ body, age }) => ({ request: body, waited: age })),
       standing: line?.standing ?? 0,
-      told: ofEach(toldOf),
+      told: ofEach(outcomeOf),
     };
   },
 
@@ -42,32 +42,32 @@ export const mapping = spec.mapping({
       const isLost = placeOf(after, body) === 'lost';
       return [['Ask', body], ...(isLost ? [['Lose', body] as const] : [])];
     },
-    deliver: taken,
-    timer: taken,
+    deliver: stepActions,
+    timer: stepActions,
     crash(context) {
-      const isDoor = context.node === 'door';
-      return [...(isDoor ? [['CrashDoor'] as const] : []), ...ended(context)];
+      const isShedder = context.node === 'door';
+      return [...(isShedder ? [['CrashDoor'] as const] : []), ...endActions(context)];
     },
-    restart: taken,
-    drop: ended,
+    restart: stepActions,
+    drop: endActions,
   },
 });
 
-/** If the node crashes at it, the rest is said by the rule for crashes. */
-function taken(context: MappingContext): readonly Action[] {
+/** If a crash interrupts the step, the rule for crashes adds the rest. */
+function stepActions(context: MappingContext): readonly Action[] {
   const isUp = context.after.nodes.get(context.node)?.up === true;
-  return [...done(context), ...(isUp ? ended(context) : [])];
+  return [...effectActions(context), ...(isUp ? endActions(context) : [])];
 }
 
-/** What the door and the last stage did, by what they have said and written down. */
-function done({ node, event, before, after, effects }: MappingContext): readonly Action[] {
+/** The actions of the load shedder and the last stage, as their messages and records show them. */
+function effectActions({ node, event, before, after, effects }: MappingContext): readonly Action[] {
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
-  // A door that dies before it has said anything has lost the request.
+  // If the load shedder crashes before any effect, the request counts as lost.
   const isBeat = event.type === 'timer' && node === 'door' && event.timer === 'beat';
-  const isHeard = effects.length > 0 || after.nodes.get(node)?.up === true;
+  const isReceived = effects.length > 0 || after.nodes.get(node)?.up === true;
   return [
     ...(isBeat ? [['Tick'] as const] : []),
-    ...(message?.type === 'Call' && isHeard ? [['Arrive', message.body] as const] : []),
+    ...(message?.type === 'Call' && isReceived ? [['Arrive', message.body] as const] : []),
     ...effects.flatMap((effect): readonly Action[] => {
       if (effect.kind === 'persist' && (effect.record as Done).type === 'done')
         return [['Finish', (effect.record as Done).body]];
@@ -75,7 +75,7 @@ function done({ node, event, before, after, effects }: MappingContext): readonly
         effect.kind === 'send' && node === 'door' ? (effect.message as Message) : undefined;
       if (sent?.type === 'Work') return [['HandOn', sent.job.body]];
       if (sent?.type !== 'Reply' || !isBeat) return [];
-      const late = doorOf(before)?.line.waiting.find(
+      const late = shedderOf(before)?.queue.waiting.find(
         ({ client, number }) => client === sent.dest && number === sent.number,
       );
       return late === undefined ? [] : [['DropLate', late.body]];
@@ -83,34 +83,34 @@ function done({ node, event, before, after, effects }: MappingContext): readonly
   ];
 }
 
-/** Requests that are lost, but for those in a line that is lost as a whole; and clients that know how their request has ended. */
-function ended({ node, before, after, effects }: MappingContext): readonly Action[] {
+/** Requests that are lost, other than with the whole queue, and calls that complete. */
+function endActions({ node, before, after, effects }: MappingContext): readonly Action[] {
   const isHandedOn = (r: string) =>
     effects.some((effect) => {
       const sent = effect.kind === 'send' ? (effect.message as Message) : undefined;
       return node === 'door' && sent?.type === 'Work' && sent.job.body === r;
     });
-  // It came to the door before the crash, and the line was lost with it.
-  const wasInLine = node === 'door' && effects.length > 0;
-  return requestsOf(after).flatMap((r) => {
+  // The request arrived before the crash, and was lost with the queue.
+  const wasQueued = node === 'door' && effects.length > 0;
+  return setupOf(after).requests.flatMap((r) => {
     const place = placeOf(before, r);
-    const isOut = place === 'inside' || (place === 'way' && !wasInLine) || isHandedOn(r);
-    const answer = toldOf(after, r);
+    const isOut = place === 'inside' || (place === 'way' && !wasQueued) || isHandedOn(r);
+    const answer = outcomeOf(after, r);
     return [
       ...(isOut && placeOf(after, r) === 'lost' ? [['Lose', r] as const] : []),
-      ...(toldOf(before, r) === answer ? [] : [['Tell', r, answer] as const]),
+      ...(outcomeOf(before, r) === answer ? [] : [['Tell', r, answer] as const]),
     ];
   });
 }
 
 function placeOf(world: World, r: string): string {
-  const said = world.network.everSent as readonly Message[];
-  const call = said.find((message) => message.type === 'Call' && message.body === r);
+  const messages = world.network.everSent as readonly Message[];
+  const call = messages.find((message) => message.type === 'Call' && message.body === r);
   if (call?.type !== 'Call')
     return world.history.some(({ operation }) => (operation as Request).body === r)
       ? 'lost'
       : 'client';
-  const isRefused = said.some(
+  const isRefused = messages.some(
     (message) =>
       message.type === 'Reply' &&
       message.result.type === 'refused' &&
@@ -120,20 +120,20 @@ function placeOf(world: World, r: string): string {
   if (isRefused) return 'refused';
   if (doneIn(world).some(({ body }) => body === r)) return 'done';
   if (
-    underWay(world).some(({ type, ...one }) => type === 'Call' && 'body' in one && one.body === r)
+    inFlight(world).some(({ type, ...one }) => type === 'Call' && 'body' in one && one.body === r)
   )
     return 'way';
-  if (doorOf(world)?.line.waiting.some(({ body }) => body === r)) return 'line';
+  if (shedderOf(world)?.queue.waiting.some(({ body }) => body === r)) return 'line';
   return insideOf(world).includes(r) ? 'inside' : 'lost';
 }
 
 function insideOf(world: World): readonly string[] {
-  const sent = underWay(world).flatMap((message) => (message.type === 'Work' ? [message.job] : []));
+  const sent = inFlight(world).flatMap((message) => (message.type === 'Work' ? [message.job] : []));
   const jobs = stagesIn(world).flatMap((s) => stageOf(world, s)?.jobs ?? []);
   return [...sent, ...jobs].map(({ body }) => body);
 }
 
-function toldOf({ history }: World, r: string): string {
+function outcomeOf({ history }: World, r: string): string {
   const entry = history.find(({ operation }) => (operation as Request).body === r);
   if (entry?.outcome === undefined) return 'nothing';
   return { ok: 'ok', fail: 'failed', info: 'unknown' }[entry.outcome.type];

@@ -1,19 +1,31 @@
-/** Overload control: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Overload control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
-import { answered } from './condition.ts';
+import { backpressureMapping } from './backpressure-mapping.ts';
+import { timelyAndAccurate } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
-import { alike, crashing, crowded, handing, link, replayed, running } from './scopes.ts';
+import { clusterOf, link, replayed, type Setup, stagesWith } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { asking, askingOnce, load, settled } from './workload.ts';
+import { timedOf } from './timed.ts';
+import { load, settled, workload } from './workload.ts';
 
-const refined = {
-  options: { network: 'copies', link },
-  workload: askingOnce,
-  worldsMax: 20_000,
-} as const;
+/** The sizes of a real cluster. */
+const real: Setup = {
+  ...replayed,
+  stages: stagesWith([1, 1]),
+  patienceTicks: 200,
+  lineMax: 20,
+  longWait: 10,
+  beatTicks: 5,
+  renewTicks: 50,
+  learning: { targetBeats: 3, limitMax: 50 },
+};
 
 export const model = defineModel({
   name: 'overload-control',
@@ -29,10 +41,10 @@ export const model = defineModel({
     { file: 'MCLoadSheddingLarge.cfg', expect: ok(47_644, 294_145, 22) },
     { file: 'MCLoadSheddingLiveness.cfg', expect: ok(421, 1638, 12) },
     { file: 'MCLoadSheddingCalm.cfg', expect: ok(1032, 3265, 16) },
-    { file: 'MCBackpressure.cfg', expect: ok(426, 1537, 15) },
-    { file: 'MCBackpressureLarge.cfg', expect: ok(11_819, 67_590, 32) },
-    { file: 'MCBackpressureLiveness.cfg', expect: ok(642, 1582, 28) },
-    { file: 'MCBackpressureLivenessLarge.cfg', expect: ok(14_910, 48_786, 39) },
+    { file: 'MCBackpressure.cfg', expect: ok(857, 3087, 14) },
+    { file: 'MCBackpressureLarge.cfg', expect: ok(22_875, 130_096, 27) },
+    { file: 'MCBackpressureLiveness.cfg', expect: ok(1075, 2620, 27) },
+    { file: 'MCBackpressureLivenessLarge.cfg', expect: ok(17_967, 58_536, 40) },
     { file: 'MCGoodput.cfg', expect: ok(4664, 13_993, 13) },
     {
       file: 'MCLoadSheddingDebugOldestFirst.cfg',
@@ -41,49 +53,27 @@ export const model = defineModel({
     { file: 'MCLoadSheddingDebugInVain.cfg', expect: { violation: 'DebugInVain', states: 5 } },
   ],
   mapping,
+  mappings: [{ mapping: backpressureMapping, config: 'MCBackpressureReplay.cfg' }],
   replay: {
     config: 'MCLoadSheddingReplay.cfg',
-    protocol: replayed.protocol,
+    protocol: clusterOf(replayed),
     options: { network: 'copies', link },
-    workload: asking,
+    workload,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
     crashesMax: 4,
-    histories: 150,
+    clock: { share: 0.3 },
+    settings,
+    histories: 50,
     eventsMax: 120,
     settled,
   },
-  run: { protocol: running, workload: load },
-  refine: {
-    ...refined,
-    config: 'MCLoadSheddingRefine.cfg',
-    protocol: crowded.protocol,
-    faults: ['reordering'],
-    crashesMax: 0,
-  },
-  refineAlso: [
-    {
-      ...refined,
-      config: 'MCLoadSheddingRefineAlike.cfg',
-      protocol: alike.protocol,
-      faults: [],
-      crashesMax: 0,
-    },
-    {
-      ...refined,
-      config: 'MCLoadSheddingRefineCrash.cfg',
-      protocol: crashing.protocol,
-      faults: ['loss', 'crash', 'crash in the middle of a step'],
-      crashesMax: 1,
-    },
-    {
-      ...refined,
-      config: 'MCLoadSheddingRefineStagesLarge.cfg',
-      protocol: handing.protocol,
-      faults: [],
-      crashesMax: 0,
-    },
-  ],
-  condition: answered,
+  run: { protocol: () => clusterOf(real), workload: load },
+  refine,
+  refineAlso,
+  condition: timelyAndAccurate,
+  stepProperties,
+  timed: timedOf(replayed),
+  fairness: {},
   soak,
   evidence: {
     operations: 45,
@@ -93,4 +83,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

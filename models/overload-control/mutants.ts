@@ -1,60 +1,78 @@
-/** Bugs with a history: the ways in which a service that is asked for too much does nothing at all. */
+/** Known and plausible bugs with which an overloaded service does no useful work. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const credits = 'impl/overload-control/credits.ts';
-const door = 'impl/overload-control/load-shedder.ts';
+const shedder = 'impl/overload-control/load-shedder.ts';
 const limit = 'impl/overload-control/limit.ts';
-const line = 'impl/overload-control/admission-queue.ts';
+const queue = 'impl/overload-control/admission-queue.ts';
 const stage = 'impl/overload-control/stage.ts';
+
+const wechat = 'Zhou et al., Overload control for scaling WeChat microservices, SoCC 2018';
+const priority = 'a full queue sheds the lowest priority, and admits the highest first';
+const standing = 'a standing queue drops its oldest request, and serves the newest first';
+const crashed = 'a stage crashes, and its credits are renewed';
+const adaptive = 'the concurrency limit grows only while it is used, and halves on a slow request';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'there is always room for one more in the line',
-    source: 'SRE book, chapter 22: a queue without a bound, in which all requests are late',
-    code: [patch(line, 'join', 'longer.waiting.length <= limits.lineMax', 'true')],
-    shownBy: 'the line is full: an urgent request gets in, and the last of the others has to go',
+    name: 'the queue is unbounded',
+    source: 'Site Reliability Engineering, chapter 22',
+    harm: 'Under overload the queue grows with the load, and clients wait instead of being refused at once.',
+    code: [patch(queue, 'enqueue', 'longer.waiting.length <= limits.lineMax', 'true')],
+    shownBy: priority,
     spec: brokenSpec('MCLoadSheddingBrokenUnbounded.cfg', 'QueueBoundedInv'),
   },
   {
-    name: 'the oldest request goes first under overload, too',
-    source: 'Maurer, Fail at scale, 2015: only requests are served whose clients have given up',
+    name: 'a standing queue stays FIFO',
+    source: 'Maurer, Fail at scale, 2015',
+    harm: 'The service works on the requests whose clients are about to time out.',
     code: [
-      patch(line, 'inTurn', 'standing < longWait ? waiting : waiting.toReversed()', 'waiting'),
+      patch(
+        queue,
+        'serviceOrder',
+        'standing < longWait ? waiting : waiting.toReversed()',
+        'waiting',
+      ),
     ],
-    shownBy: 'the line does not go away: the oldest request is refused, and the newest goes first',
+    shownBy: standing,
     spec: brokenSpec('MCGoodputBrokenOldestFirst.cfg', 'GoodputFloorInv'),
   },
   {
-    name: 'the newest request goes first for ever',
-    source: 'a line that is turned round for good is unfair for good',
-    code: [patch(line, 'without', 'left.length > 0 ? standing : 0', 'standing')],
-    shownBy: 'the line is gone, and the oldest request goes first again',
+    name: 'the queue never leaves LIFO mode',
+    source: 'a missing reset',
+    harm: 'Long after the overload, early requests are still overtaken and dropped.',
+    code: [patch(queue, 'without', 'left.length > 0 ? standing : 0', 'standing')],
+    shownBy: standing,
     spec: brokenSpec('MCLoadSheddingBrokenStaysTurned.cfg', 'LeavesLifoProp'),
   },
   {
-    name: 'a request may wait for as long as it takes',
-    source: 'work that is done for clients that have given up',
-    code: [patch(line, 'age', 'one.age >= waitMax', 'false')],
-    shownBy: 'a request has waited too long, and is refused before any work is done for it',
+    name: 'queueing time is unbounded',
+    source: 'Nichols and Jacobson, Controlling queue delay, 2012',
+    harm: 'A client times out without a refusal, and its request is executed afterwards.',
+    code: [patch(queue, 'advance', 'entry.age >= waitMax', 'false')],
+    shownBy: standing,
     spec: brokenSpec('MCLoadSheddingBrokenEndless.cfg', 'WaitBoundedInv'),
   },
   {
-    name: 'all requests are alike when one has to go',
-    source: 'Zhou et al., SoCC 2018: an operation of many calls fails if any of them is refused',
-    code: [patch(line, 'join', 'inTurn(longer, limits).slice(-1)', 'longer.waiting.slice(-1)')],
-    shownBy: 'the line is full: an urgent request gets in, and the last of the others has to go',
+    name: 'shedding ignores priority',
+    source: wechat,
+    harm: 'An urgent request is refused while less important ones stay in the queue.',
+    code: [patch(queue, 'enqueue', 'serviceOrder(longer, limits)', 'longer.waiting')],
+    shownBy: priority,
     spec: brokenSpec('MCLoadSheddingBrokenAllAlike.cfg', 'LowestShedFirstProp'),
   },
   {
-    name: 'all requests are alike when one is handed on',
-    source: 'Zhou et al., SoCC 2018: an operation of many calls is as slow as the slowest',
-    code: [patch(door, 'handOn', 'inTurn(state.line, setting)', 'state.line.waiting')],
-    shownBy: 'there is room again, and the urgent request goes first',
+    name: 'admission ignores priority',
+    source: wechat,
+    harm: 'An urgent request waits behind less important ones.',
+    code: [patch(shedder, 'handOn', 'serviceOrder(state.queue, setting)', 'state.queue.waiting')],
+    shownBy: priority,
     spec: brokenSpec('MCLoadSheddingBrokenOvertaken.cfg', 'NoPriorityInversionProp'),
   },
   {
-    name: 'the door hands on whatever comes, and the queue is behind it',
-    source: 'requests that are refused after work was done for them, or never',
+    name: 'requests are forwarded without a credit',
+    source: 'a missing guard',
+    harm: 'An unbounded queue grows inside the slowest stage, and every client times out.',
     code: [
       patch(
         credits,
@@ -63,56 +81,62 @@ export const mutants: readonly Mutant[] = [
         '{ life, count }',
       ),
     ],
-    shownBy: 'the second stage stands still: the first one takes no more, and the door refuses',
+    shownBy: 'a stalled stage pushes back to the load shedder',
     spec: brokenSpec('MCLoadSheddingBrokenAnyway.cfg', 'LimitRespectedInv'),
   },
   {
-    name: 'a request that is late is refused when the work for it is done',
-    source: 'a check at the end: refusals cost as much as answers',
+    name: 'a late request is shed after the work for it is done',
+    source: 'Yanacek, Using load shedding to avoid overload, Amazon Builders’ Library',
+    harm: 'A refusal costs as much as a success, so shedding frees no capacity.',
     code: [
       patch(
         stage,
-        'leave',
-        '? answer(source, job)',
+        'forward',
+        '? complete(source, job)',
         `? job.age > 0
           ? [send({ type: 'Reply', source, dest: job.client, number: job.number, result: { type: 'refused', comeBackTicks: 1 } })]
-          : answer(source, job)`,
+          : complete(source, job)`,
       ),
     ],
+    shownBy: adaptive,
   },
   {
-    name: 'the limit learns from the wait at the door',
-    source: 'a death spiral: the longer the line, the less is done, and the longer the line',
-    code: [patch(door, 'handOn', '{ ...next, age: 0 }', 'next')],
-    shownBy:
-      'requests wait for long at the door, and the stage does not take that for its own latency',
+    name: 'the concurrency limit counts queueing time as latency',
+    source: 'a feedback loop',
+    harm: 'A long queue lowers the limit, which makes the queue longer, until goodput collapses.',
+    code: [patch(shedder, 'handOn', '{ ...next, age: 0 }', 'next')],
+    shownBy: standing,
     spec: brokenSpec('MCGoodputBrokenSpiral.cfg', 'GoodputFloorInv'),
   },
   {
-    name: 'a stage that has little to do learns to take many',
-    source: 'the first burst after a quiet night is let in as a whole, and all of it is late',
-    code: [patch(limit, 'learn', '2 * (others + 1) < limit', 'false')],
-    shownBy: 'a quiet night: all requests are fast, and no stage learns from them to take many',
+    name: 'the concurrency limit grows while it is unused',
+    source: 'RFC 9002, section 7.8',
+    harm: 'The first burst after a quiet period is admitted as a whole, and all of it is late.',
+    code: [patch(limit, 'adjust', '2 * (others + 1) < limit', 'false')],
+    shownBy: adaptive,
   },
   {
-    name: 'the credits for work that was lost in a crash are not given anew',
-    source: 'a service that stands still, and nothing is wrong with it',
-    code: [patch(door, 'usesOf', 'credits.count === 0', 'false')],
-    shownBy: 'a stage dies with its work, and takes other work when it is back',
+    name: 'lost credits are never renewed',
+    source: 'a resource leak in a crash',
+    harm: 'After one crash the service refuses every request, although all its nodes are healthy.',
+    code: [patch(shedder, 'timerRules', 'credits.count === 0', 'false')],
+    shownBy: crashed,
     spec: brokenSpec('MCBackpressureBrokenLeak.cfg', 'NoDeadlockOfStagesProp'),
   },
   {
-    name: 'a stage believes that the one ahead still has its credits',
-    source: 'a service that stands still, and nothing is wrong with it',
+    name: 'a new epoch starts with a credit outstanding',
+    source: 'a missing reset',
+    harm: 'The stage waits for a request that its sender has no credit for, and the service stalls.',
     code: [patch(credits, 'greet', '{ life, count: 0 }', '{ life, count: 1 }')],
-    shownBy: 'the door dies, and what is inside is answered all the same',
+    shownBy: crashed,
     spec: brokenSpec('MCBackpressureBrokenOnce.cfg', 'NoDeadlockOfStagesProp'),
   },
   {
-    name: 'credits are good for ever',
-    source: 'credits that are counted twice: a stage is sent more than it has room for',
-    code: [patch(credits, 'earn', 'life === mine.life', 'life >= 0')],
-    shownBy: 'the door restarts, and the credits of before come late: they are void',
+    name: 'credits of an old epoch are accepted',
+    source: 'a stale message',
+    harm: 'A stage gets more requests than it has capacity for.',
+    code: [patch(credits, 'earn', 'life === held.life', 'life >= 0')],
+    shownBy: 'credits of an old epoch are ignored',
     spec: brokenSpec('MCBackpressureBrokenOldCredits.cfg', 'RoomInv'),
   },
 ];

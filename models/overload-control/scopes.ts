@@ -1,118 +1,71 @@
-/** The services that are looked at, and what there is in them. */
+/** The clusters in which overload control is checked, and readers of their state. The load shedder's node is named `door`. */
 import type { LinkAssumption, NodeId, Protocol, World } from 'lockstep/model';
-import type { Door } from '../../impl/overload-control/load-shedder.ts';
+import type { LoadShedder } from '../../impl/overload-control/load-shedder.ts';
 import type { Done, Message, Setting } from '../../impl/overload-control/message.ts';
 import { overloadControl } from '../../impl/overload-control/overload-control.ts';
 import type { Stage } from '../../impl/overload-control/stage.ts';
 
-/** Stages have connections. Each request of a client has one of its own, which may break. */
-export function link(source: NodeId, dest: NodeId): LinkAssumption {
-  return isInside(source) && isInside(dest)
-    ? { order: 'fifo', lossy: true, duplicating: false }
-    : { order: 'any', lossy: true, duplicating: false };
-}
-
-const isInside = (node: NodeId) => /^(door|s\d)$/.test(node);
-
-interface Scope {
-  readonly protocol: Protocol;
-  /** As `Urgent` and `Other` in the .cfg of the scope: `u1` is urgent, `o1` is not. */
+export interface Setup extends Setting {
+  /** The bodies of the requests, as `Urgent` and `Other` in the configuration: `u1` is urgent, and `o1` is not. */
   readonly requests: readonly string[];
 }
 
-const names = (kind: string, count: number) =>
+const isInside = (node: NodeId): boolean => /^(door|s\d)$/.test(node);
+
+/** Stages are linked by connections. Each request of a client has a connection of its own. */
+export function link(source: NodeId, dest: NodeId): LinkAssumption {
+  const order = isInside(source) && isInside(dest) ? 'fifo' : 'any';
+  return { order, lossy: true, duplicating: false };
+}
+
+const names = (kind: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
 
-export const lineMax = 2;
+/** The stages `s1`, `s2` and so on, with these service times. */
+export const stagesWith = (workTicks: readonly number[]): Setting['stages'] =>
+  workTicks.map((ticks, index) => ({ name: `s${index + 1}`, workTicks: ticks })) as never;
 
-/** Clients wait for longer than a request can be in the line and at the stages. */
-const usual = {
+/** A fixed limit, and no renewal of credits. */
+export const smallest: Setup = {
+  clients: ['alice', 'bob'],
   door: 'door',
-  lineMax,
+  stages: stagesWith([4]),
+  lineMax: 2,
   longWait: 2,
   shortWait: 2,
   beatTicks: 10,
   limit: 1,
   patienceTicks: 100,
+  requests: ['o1', 'o2'],
 };
 
-type Plan = Setting['stages'][0];
+export const replayed: Setup = {
+  ...smallest,
+  clients: ['alice', 'bob', 'carol', 'dave', 'erin'],
+  stages: stagesWith([4, 4]),
+  longWait: 3,
+  renewTicks: 40,
+  learning: { targetBeats: 1, limitMax: 4 },
+  requests: [...names('u', 8), ...names('o', 12)],
+};
 
-function scope(
-  clients: readonly NodeId[],
-  sizes: { readonly stages: number; readonly urgent: number; readonly other: number },
-  setting: Partial<Setting> = {},
-): Scope {
-  const [first, ...others] = ['s1', 's2'].map((name) => ({ name, workTicks: 4 }));
-  const stages = [first as Plan, ...others.slice(0, sizes.stages - 1)] as const;
-  return {
-    protocol: overloadControl({ ...usual, clients, stages, ...setting }),
-    requests: [...names('u', sizes.urgent), ...names('o', sizes.other)],
-  };
+export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
+  return { ...overloadControl(setup), setup };
 }
 
-export const replayed = scope(
-  ['alice', 'bob', 'carol', 'dave', 'erin'],
-  { stages: 2, urgent: 8, other: 12 },
-  { longWait: 3, renewTicks: 40, learning: { targetBeats: 1, limitMax: 4 } },
-);
-/** Of a size that one would use. */
-export const running = (): Protocol =>
-  overloadControl({
-    clients: replayed.protocol.clients,
-    door: 'door',
-    patienceTicks: 200,
-    stages: [
-      { name: 's1', workTicks: 1 },
-      { name: 's2', workTicks: 1 },
-    ],
-    lineMax: 20,
-    longWait: 10,
-    shortWait: 2,
-    beatTicks: 5,
-    renewTicks: 50,
-    limit: 1,
-    learning: { targetBeats: 3, limitMax: 50 },
-  });
+export const setupOf = ({ protocol }: World): Setup =>
+  (protocol as { setup?: Setup }).setup ?? replayed;
 
-/** Clients that never give up. What they do then changes nothing at the load shedder, and makes many more worlds. */
-function patient({ protocol, requests }: Scope): Scope {
-  const program = (node: NodeId): ReturnType<Protocol['program']> => {
-    const honest = protocol.program(node);
-    if (!protocol.clients.includes(node)) return honest;
-    return {
-      ...honest,
-      call(state, operation) {
-        const step = honest.call?.(state, operation);
-        return step && { ...step, effects: step.effects.filter(({ kind }) => kind !== 'setTimer') };
-      },
-    };
-  };
-  return { protocol: { ...protocol, program }, requests };
-}
-
-const pair = ['alice', 'bob'];
-export const crowded = patient(scope(pair, { stages: 1, urgent: 1, other: 1 }, { lineMax: 1 }));
-export const alike = patient(scope(pair, { stages: 1, urgent: 0, other: 2 }));
-export const crashing = scope(['alice'], { stages: 1, urgent: 0, other: 1 });
-export const handing = patient(scope(pair, { stages: 2, urgent: 0, other: 2 }));
-
-export function requestsOf({ protocol }: World): readonly string[] {
-  const scopes = [crowded, alike, crashing, handing];
-  return (scopes.find((one) => one.protocol === protocol) ?? replayed).requests;
-}
-
-/** Undefined while it is down. */
-export const doorOf = ({ nodes }: World) => nodes.get('door')?.state as Door | undefined;
+/** Both are undefined while the node is down. */
+export const shedderOf = ({ nodes }: World) => nodes.get('door')?.state as LoadShedder | undefined;
 export const stageOf = ({ nodes }: World, s: NodeId) => nodes.get(s)?.state as Stage | undefined;
 
-export function stagesIn({ protocol: { nodes } }: World): readonly NodeId[] {
-  return nodes.filter((node) => /^s\d/.test(node));
-}
+export const stagesIn = (world: World): readonly NodeId[] =>
+  setupOf(world).stages.map(({ name }) => name);
 
 export function doneIn(world: World): readonly Done[] {
   const records = stagesIn(world).flatMap((s) => world.nodes.get(s)?.records ?? []);
   return records.filter((record): record is Done => (record as Done).type === 'done');
 }
 
-export const underWay = ({ network }: World) => network.inFlight as readonly Message[];
+export const inFlight = ({ network }: World) => network.inFlight as readonly Message[];

@@ -1,9 +1,9 @@
 /** The soak of overload control: up to several times as many clients as the stages can serve. */
-import { defineSoak, type NodeId, nodeInvariant, nodeNames, within } from 'lockstep/model';
-import type { Door } from '../../impl/overload-control/load-shedder.ts';
+import { defineSoak, type NodeId, nodeNames } from 'lockstep/model';
 import type { Request } from '../../impl/overload-control/message.ts';
-import { overloadControl } from '../../impl/overload-control/overload-control.ts';
-import type { Stage } from '../../impl/overload-control/stage.ts';
+import { invariantsOf } from './properties.ts';
+import { clusterOf, type Setup, stagesWith } from './scopes.ts';
+import { timedOf } from './timed.ts';
 
 const [beatTicks, renewTicks, longWait, limitMax] = [5, 40, 4, 4];
 /** The work at the slower stage. */
@@ -14,11 +14,37 @@ const patienceTicks = longWait * beatTicks + 2 * renewTicks + 2 * limitMax * (wo
 const periodTicks = workTicks + 2;
 const windowTicks = 100;
 
-const isShedder = (_state: unknown, node: NodeId): boolean => node === 'door';
+/** The envelope, and a job with a short body. */
+const messageBytes = 100;
+
+interface Drawn extends Pick<Setup, 'lineMax' | 'shortWait' | 'limit'> {
+  readonly clients: number;
+  readonly isLearning: boolean;
+  readonly isFirstSlower: boolean;
+}
+
+function setupFor({ clients, isLearning, isFirstSlower, ...limits }: Drawn): Setup {
+  return {
+    ...limits,
+    ...(isLearning && { learning: { targetBeats: 2, limitMax } }),
+    clients: nodeNames('c', clients),
+    door: 'door',
+    stages: stagesWith(isFirstSlower ? [workTicks, 1] : [1, workTicks]),
+    longWait,
+    beatTicks,
+    renewTicks,
+    patienceTicks,
+    requests: [],
+  };
+}
+
+/** Six messages for a served request, and two for each refusal in its period. */
+const messagesPerSuccess = ({ clients }: Drawn): number =>
+  6 + (2 * clients * periodTicks) / beatTicks;
 
 export const soak = defineSoak({
   draw: (fc) =>
-    fc.record({
+    fc.record<Drawn>({
       clients: fc.constantFrom(5, 16),
       lineMax: fc.constantFrom(1, 2, 20),
       shortWait: fc.constantFrom(1, 2),
@@ -31,21 +57,7 @@ export const soak = defineSoak({
     calledInCalm: new Set<NodeId>(),
     timedOut: new Set<NodeId>(),
   }),
-  cluster: ({ clients, isLearning, isFirstSlower, ...limits }) =>
-    overloadControl({
-      ...limits,
-      ...(isLearning && { learning: { targetBeats: 2, limitMax } }),
-      clients: nodeNames('c', clients),
-      door: 'door',
-      stages: [
-        { name: 's1', workTicks: isFirstSlower ? workTicks : 1 },
-        { name: 's2', workTicks: isFirstSlower ? 1 : workTicks },
-      ],
-      longWait,
-      beatTicks,
-      renewTicks,
-      patienceTicks,
-    }),
+  cluster: (drawn) => clusterOf(setupFor(drawn)),
   load({ client, last, memory, phase, random, sequence }): Request {
     if (last?.outcome?.type === 'info' && phase === 'calm' && memory.calledInCalm.has(client))
       memory.timedOut.add(client);
@@ -68,25 +80,8 @@ export const soak = defineSoak({
   // A recovery lasts a quarter of a phase, and must outlast the clients' timeouts from before it.
   ticks: 4 * patienceTicks,
   runs: 5,
-  invariants: ({ lineMax }) => [
-    nodeInvariant<Door>(
-      'the queue is bounded',
-      isShedder,
-      ({ line }) => line.waiting.length <= lineMax,
-    ),
-    nodeInvariant<Stage>(
-      'the concurrency limit stays in its range',
-      (_, node) => /^s\d/.test(node),
-      ({ learned: { limit } }) => limit >= 1 && limit <= limitMax,
-    ),
-  ],
-  timed: [
-    within<Door>('a queued request is admitted or refused within the longest wait', {
-      appliesTo: isShedder,
-      pending: ({ line }) => line.waiting.map(({ body }) => body),
-      ticks: longWait * beatTicks,
-    }),
-  ],
+  invariants: (drawn) => invariantsOf(setupFor(drawn)),
+  timed: (drawn) => timedOf(setupFor(drawn)),
   checks: [
     {
       name: 'without faults every request is served or refused before its client times out',
@@ -114,8 +109,10 @@ export const soak = defineSoak({
       waived: 'a load shedder is not fair: it may refuse the same client every time',
     },
     errorRate: { waived: 'refusals are the purpose; a check bounds the goodput instead' },
-    // Six for a served request, and two for each refusal in its period.
-    messagesPerOperation: ({ clients }) => 6 + (2 * clients * periodTicks) / beatTicks,
+    messagesPerOperation: messagesPerSuccess,
+    bytesPerOperation: (drawn) => messagesPerSuccess(drawn) * messageBytes,
+    // Each client is refused at most once in a beat, and each of two senders renews once in its period.
+    messagesPerTickInOutage: ({ clients }) => (2 * clients) / beatTicks + 4 / renewTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: { factor: 1.5, slackBytes: 500 },

@@ -1,38 +1,36 @@
-/** What clients ask for, and how the service must come to rest. */
+/** The clients' requests, and what must hold when a run has come to rest. */
 import {
-  type Applied,
   call,
   type Event,
-  type FinishedRun,
   freeClients,
   type NodeId,
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Message, Request } from '../../impl/overload-control/message.ts';
-import { doorOf, requestsOf, stageOf, stagesIn } from './scopes.ts';
+import type { Request } from '../../impl/overload-control/message.ts';
+import { setupOf, shedderOf, stageOf, stagesIn } from './scopes.ts';
 
-/** `u1` is urgent, `o1` is not. */
+/** `u1` is urgent, and `o1` is not. */
 export const request = (client: NodeId, body: string): Event =>
   call(client, { body, urgent: body.startsWith('u') } satisfies Request);
 
-/** Free clients ask for what nobody has asked for yet. */
-export function asking(world: World): readonly Event[] {
-  const asked = world.history.map(({ operation }) => (operation as Request).body);
-  const left = requestsOf(world).filter((body) => !asked.includes(body));
+/** Free clients send a new request of either priority. */
+export function workload(world: World): readonly Event[] {
+  const used = world.history.map(({ operation }) => (operation as Request).body);
+  const left = setupOf(world).requests.filter((body) => !used.includes(body));
   const next = ['u', 'o'].flatMap((kind) => left.find((body) => body.startsWith(kind)) ?? []);
   return freeClients(world).flatMap((client) => next.map((body) => request(client, body)));
 }
 
-/** Each client has a request of its own: the first one `u1`, say, and the second one `o1`. */
-export function askingOnce(world: World): readonly Event[] {
-  const { clients } = world.protocol;
+/** The first client sends the first request, and so on. */
+export function oneRequestEach(world: World): readonly Event[] {
+  const { clients, requests } = setupOf(world);
   return freeClients(world, 1).map((client) =>
-    request(client, requestsOf(world)[clients.indexOf(client)] as string),
+    request(client, requests[clients.indexOf(client)] as string),
   );
 }
 
-/** Requests without end, for a cluster that runs for real: their number makes each body one of its own. */
+/** Endless requests with distinct bodies, for a real cluster. */
 export function load(world: World): readonly Event[] {
   const { length } = world.history;
   return freeClients(world).flatMap((client) =>
@@ -40,43 +38,15 @@ export function load(world: World): readonly Event[] {
   );
 }
 
-/** When the faults have stopped: everybody is answered, no work is left, and each stage can be sent some. */
-export function settled(world: World, run: FinishedRun): string | undefined {
+/** After the faults, every request has ended and every sender has a credit. */
+export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
-  if (open !== undefined) return `${open.process} waits for an answer`;
-  const senders = [doorOf(world), ...stagesIn(world).map((s) => stageOf(world, s))];
+  if (open !== undefined) return `${open.process} still waits for an answer`;
+  const senders = [shedderOf(world), ...stagesIn(world).map((s) => stageOf(world, s))];
   for (const [index, s] of stagesIn(world).entries()) {
-    const [stage, credits] = [stageOf(world, s), senders[index]?.credits];
-    if (stage === undefined || stage.jobs.length > 0) return `${s} has not done its work`;
-    if (credits === undefined || credits.count === 0)
-      return `nobody may send ${s} any work: NoDeadlockOfStagesProp`;
-    const { life, count } = stage.given;
-    if (credits.life === life && credits.count > count)
-      return `${s} has not given that many credits: CreditConservationInv`;
+    if (stageOf(world, s)?.jobs.length !== 0) return `${s} has unfinished jobs`;
+    if ((senders[index]?.credits.count ?? 0) === 0)
+      return `the sender of ${s} has no credit: NoDeadlockOfStagesProp`;
   }
-  return run.steps.map(uselessEffect).find((words) => words !== undefined);
-}
-
-/** A beat that is set anew whenever something happens never comes while there is much to do. And credits are not taken back. */
-function uselessEffect({ event, node, before, effects }: Applied): string | undefined {
-  const fired = event.type === 'timer' ? event.timer : undefined;
-  const [door, stage] = [doorOf(before), stageOf(before, node)];
-  const [jobs, credits] =
-    node === 'door' ? [door?.line.waiting, door?.credits] : [stage?.jobs, stage?.credits];
-  const isIdle = fired === 'renew' ? (credits?.count ?? 0) > 0 : jobs?.length === 0;
-  if (fired !== undefined && isIdle)
-    return `the timer ${fired} of ${node} fired for nothing: NoIdleTimer`;
-  const isEmpty = effects.some((effect) => {
-    const sent = effect.kind === 'send' ? (effect.message as Message) : undefined;
-    return sent?.type === 'Credit' && sent.count < 1;
-  });
-  if (isEmpty) return `${node} gives no credits, and says so: CreditConservationInv`;
-  const isSet = (timer: string) =>
-    timer !== fired && before.nodes.get(node)?.timers.has(timer) === true;
-  const wrong = effects.find(
-    (effect) =>
-      (effect.kind === 'setTimer' && isSet(effect.timer)) ||
-      (effect.kind === 'cancelTimer' && !isSet(effect.timer)),
-  );
-  return wrong && `${node} has set or cancelled a timer for nothing: NoIdleTimer`;
+  return undefined;
 }

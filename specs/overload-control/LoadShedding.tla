@@ -1,36 +1,36 @@
 ---------------------------- MODULE LoadShedding ----------------------------
 (***************************************************************************)
-(* A service that is asked for more than it can do.  A few requests are    *)
-(* inside at the same time, a few wait in a line at the door, and the rest *)
-(* is refused there, before any work is done for it.                       *)
+(* Admission control for an overloaded service. A limited number of        *)
+(* requests are inside, a few wait in a bounded queue, and the rest is     *)
+(* shed before any work is done for it.                                    *)
 (*                                                                         *)
-(* Maurer, "Fail at Scale", 2015: under pressure the newest request goes   *)
-(* first, and none waits long.  Zhou et al., "Overload Control for Scaling *)
-(* WeChat Microservices", 2018: what matters least is refused first.       *)
+(* Maurer, "Fail at Scale", 2015: a standing queue is served LIFO, with a  *)
+(* short wait. Zhou et al., "Overload Control for Scaling WeChat           *)
+(* Microservices", 2018: the lowest priority is shed first.                *)
 (*                                                                         *)
-(* What happens inside is not modelled.  Backpressure.tla says how the     *)
-(* limit is kept, and Goodput.tla what all this is good for.               *)
+(* The inside is not modelled. Backpressure.tla shows how the limit is     *)
+(* enforced, and Goodput.tla what is gained.                               *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
-    Urgent,    \* requests that go first, ...
-    Other,     \* ... and those that come after them
-    Limit,     \* so many are inside at the same time
-    LineMax,   \* so many wait at the door
-    LongWait,  \* a request waits for so many ticks at most, ...
-    ShortWait  \* ... or so many, if the line has not been empty for LongWait
+    Urgent,     \* the requests of high priority
+    Other,      \* the requests of low priority
+    Limit,      \* the concurrency limit
+    MaxQueue,   \* the capacity of the queue
+    LongWait,   \* the longest queueing time, in ticks
+    ShortWait   \* the same in a standing queue
 
 \* The first tick may come as soon as the request has.
-ASSUME Limit > 0 /\ LineMax > 0 /\ ShortWait \in 2..LongWait
+ASSUME Limit > 0 /\ MaxQueue > 0 /\ ShortWait \in 2..LongWait
 
 Request == Urgent \cup Other
 
 VARIABLES
-    place,     \* place[r]: where the request is, or how it has ended
-    line,      \* what waits at the door, and for how long, the oldest first
-    standing,  \* for so many ticks the line has not been empty
-    told       \* told[r]: what the client knows
+    place,      \* place[r]: where r is ("way" is in flight), or its end
+    line,       \* the queued requests with their ages, oldest first
+    standing,   \* the ticks since the queue was last empty
+    told        \* told[r]: the outcome that the client has
 
 vars == <<place, line, standing, told>>
 
@@ -52,16 +52,16 @@ Init ==
 
 Inside == {r \in Request : place[r] = "inside"}
 
-Pressure == standing = LongWait
-WaitMax == IF Pressure THEN ShortWait ELSE LongWait
+IsStanding == standing = LongWait
+WaitMax == IF IsStanding THEN ShortWait ELSE LongWait
 
-\* The oldest goes first.  Under pressure it is the newest, since its client is
-\* the most likely one to wait still.
+\* The service order: by priority, and then FIFO. A standing queue is LIFO,
+\* because its newest client is the most likely to be still waiting.
 Before(queue, i, j) ==
     LET a == queue[i].request
         b == queue[j].request
     IN  IF a \in Urgent <=> b \in Urgent
-        THEN IF Pressure THEN i > j ELSE i < j
+        THEN IF IsStanding THEN i > j ELSE i < j
         ELSE a \in Urgent
 
 First(queue) ==
@@ -74,21 +74,23 @@ Last(queue) ==
 Without(queue, i) ==
     SubSeq(queue, 1, i - 1) \o SubSeq(queue, i + 1, Len(queue))
 
-IsFull == Len(line) = LineMax
+IsFull == Len(line) = MaxQueue
 IsLate(i) == line[i].waited >= WaitMax
 
-\* When one more request has left the line.
-StandingThen == IF Len(line) = 1 THEN 0 ELSE standing
+\* The value of `standing' after a request has left the queue.
+StandingAfter == IF Len(line) = 1 THEN 0 ELSE standing
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* Clients.                                                                *)
 (***************************************************************************)
+\* A client sends its request.
 Ask(r) ==
     /\ place[r] = "client"
     /\ place' = [place EXCEPT ![r] = "way"]
     /\ UNCHANGED <<line, standing, told>>
 
+\* The request completes at its client.
 Tell(r, answer) ==
     /\ place[r] # "client"
     /\ told[r] = "nothing"
@@ -99,9 +101,9 @@ Tell(r, answer) ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The door.                                                               *)
+(* The load shedder.                                                       *)
 (***************************************************************************)
-\* If the line is too long then, whoever would be the last to go is refused.
+\* A request joins the queue. An overflow sheds the last in the service order.
 Arrive(r) ==
     LET longer == Append(line, [request |-> r, waited |-> 0])
         last == Last(longer)
@@ -112,6 +114,7 @@ Arrive(r) ==
                         ELSE IF q = r THEN "line" ELSE place[q]]
         /\ UNCHANGED <<standing, told>>
 
+\* The first request in the service order is admitted.
 HandOn(r) ==
     /\ line # <<>>
     /\ r = line[First(line)].request
@@ -119,41 +122,44 @@ HandOn(r) ==
     /\ Cardinality(Inside) < Limit
     /\ line' = Without(line, First(line))
     /\ place' = [place EXCEPT ![r] = "inside"]
-    /\ standing' = StandingThen
+    /\ standing' = StandingAfter
     /\ UNCHANGED told
 
-\* Whatever is late has to be dropped before the next tick.
+\* Time passes, once all expired requests have been dropped.
 Tick ==
     /\ line # <<>>
     /\ \A i \in DOMAIN line : ~IsLate(i)
     /\ line' = [i \in DOMAIN line |-> [line[i] EXCEPT !.waited = @ + 1]]
-    /\ standing' = IF Pressure THEN standing ELSE standing + 1
+    /\ standing' = IF IsStanding THEN standing ELSE standing + 1
     /\ UNCHANGED <<place, told>>
 
+\* A request that has waited too long is refused.
 DropLate(r) ==
     /\ \E i \in DOMAIN line :
         /\ line[i].request = r
         /\ IsLate(i)
         /\ line' = Without(line, i)
     /\ place' = [place EXCEPT ![r] = "refused"]
-    /\ standing' = StandingThen
+    /\ standing' = StandingAfter
     /\ UNCHANGED told
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Inside, and what goes wrong: the network loses a request, what it was   *)
-(* handed on to crashes, or the door does.                                 *)
+(* The inside of the service, and faults.                                  *)
 (***************************************************************************)
+\* The service executes the request.
 Finish(r) ==
     /\ place[r] = "inside"
     /\ place' = [place EXCEPT ![r] = "done"]
     /\ UNCHANGED <<line, standing, told>>
 
+\* The network or a crash of a stage loses the request.
 Lose(r) ==
     /\ place[r] \in {"way", "inside"}
     /\ place' = [place EXCEPT ![r] = "lost"]
     /\ UNCHANGED <<line, standing, told>>
 
+\* The load shedder crashes, and loses its queue.
 CrashDoor ==
     /\ place' = [r \in Request |->
                     IF place[r] = "line" THEN "lost" ELSE place[r]]
@@ -182,9 +188,9 @@ FairSpec == Spec /\ Fairness
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* What is promised.                                                       *)
+(* Properties.                                                             *)
 (***************************************************************************)
-\* A request is done at most once, and a refused one never will be.
+\* A request is executed at most once, and a refused one never is.
 OneServer == INSTANCE OneServer WITH
     Once <- Request,
     Again <- {},
@@ -192,35 +198,34 @@ OneServer == INSTANCE OneServer WITH
     done <- [r \in Request |-> IF place[r] = "done" THEN 1 ELSE 0]
 RefinesOneServer == OneServer!Spec
 
-QueueBoundedInv == Len(line) <= LineMax
+QueueBoundedInv == Len(line) <= MaxQueue
 
 LimitRespectedInv == Cardinality(Inside) <= Limit
 
 WaitBoundedInv == \A i \in DOMAIN line : line[i].waited <= LongWait
 
-\* No request is handed on while a more urgent one waits ...
+\* No request is admitted while a more urgent one waits.
 NoPriorityInversionProp ==
     [][\A o \in Other : place[o] = "line" /\ place'[o] = "inside" =>
         \A u \in Urgent : place[u] # "line"]_vars
 
-\* ... and none keeps its place while a more urgent one is refused for want of
-\* room.
+\* No request stays queued while an overflow sheds a more urgent one.
 LowestShedFirstProp ==
     [][\A r \in Request : place[r] = "way" /\ place'[r] # "way" =>
         \A u \in Urgent : place[u] # "refused" /\ place'[u] = "refused" =>
             \A o \in Other : place'[o] # "line"]_vars
 
-\* When the pressure is over, the oldest goes first again.
-LeavesLifoProp == Pressure ~> ~Pressure
+\* The queue eventually returns to FIFO.
+LeavesLifoProp == IsStanding ~> ~IsStanding
 
-\* Nobody waits at the door for ever.
+\* No request stays queued for ever.
 LineMovesProp == \A r \in Request : place[r] = "line" ~> place[r] # "line"
 
 ----------------------------------------------------------------------------
-\* Expected to fail: there is a time when the newest goes first ...
-DebugOldestFirst == ~(Pressure /\ Len(line) > 1)
+\* Expected to fail: the queue can turn LIFO.
+DebugOldestFirst == ~(IsStanding /\ Len(line) > 1)
 
-\* ... and work is done for a client that has given up.
+\* Expected to fail: work can be done for a client that has timed out.
 DebugInVain == \A r \in Inside : told[r] # "unknown"
 
 =============================================================================

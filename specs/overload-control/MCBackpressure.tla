@@ -1,7 +1,7 @@
 --------------------------- MODULE MCBackpressure ---------------------------
 (***************************************************************************)
-(* For the models in MCBackpressure*.cfg: bounds, and the bugs that the    *)
-(* MCBackpressureBroken*.cfg put in the place of a definition.             *)
+(* Bounds for MCBackpressure*.cfg, and the faulty definitions that the     *)
+(* Broken configurations substitute.                                       *)
 (***************************************************************************)
 EXTENDS Backpressure
 
@@ -9,33 +9,33 @@ CONSTANT MaxLife
 
 FewLives == \A s \in Stage : credits[s].life <= MaxLife
 
-\* For liveness.  A stage waits until all answers have come that will come.  So
-\* few numbers are in use at the same time, and they can go round.
+\* For liveness: the sender's timeout is long enough for all replies. Then few
+\* epochs are in use at a time, so their numbers can wrap around.
 RenewLate(s) ==
-    /\ credits[s].count = 0
+    /\ s - 1 \in alive /\ credits[s].count = 0
     /\ down[s] = <<>> /\ up[s] = <<>>
-    /\ ~ENABLED Grant(s)
-    /\ credits' = [credits EXCEPT ![s] = None(After(@.life))]
-    /\ down' = [down EXCEPT ![s] = Append(@, Hello(After(credits[s].life)))]
-    /\ UNCHANGED <<work, given, up, faults>>
+    /\ ~ENABLED Grant(s, 1)
+    /\ NewEpoch(s)
+    /\ UNCHANGED <<alive, work, given, up, faults>>
 Round(life) == (life % MaxLife) + 1
 
+\* For random histories: any number of faults, and epochs that are reserved on
+\* disk in blocks of a million.
+Uncounted == UNCHANGED faults
+EndOfBlock(life) == ((life + 999999) \div 1000000) * 1000000
+
 ----------------------------------------------------------------------------
-\* The credits that were lost are not given anew.
+\* Lost credits are never renewed.
 RenewNever(s) == FALSE /\ UNCHANGED vars
 
-\* Credits are good for ever.
-EarnAll(s) ==
-    /\ up[s] # <<>>
-    /\ credits' = [credits EXCEPT ![s].count = @ + 1]
-    /\ up' = [up EXCEPT ![s] = Tail(@)]
-    /\ UNCHANGED <<work, given, down, faults>>
+\* Credits of an old epoch are accepted.
+AnyEpoch(s, granted) == TRUE
 
-\* A stage takes it that the one ahead has its credits still.
+\* The receiver does not write off the credits of the old epoch.
 GreetOnce(s) ==
     /\ down[s] # <<>> /\ Head(down[s]).type = "Hello"
     /\ given' = [given EXCEPT ![s].life = Head(down[s]).life]
     /\ down' = [down EXCEPT ![s] = Tail(@)]
-    /\ UNCHANGED <<work, credits, up, faults>>
+    /\ UNCHANGED <<alive, work, credits, up, faults>>
 
 =============================================================================

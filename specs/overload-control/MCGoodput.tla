@@ -1,15 +1,14 @@
 ----------------------------- MODULE MCGoodput -----------------------------
 (***************************************************************************)
-(* The bugs that the MCGoodputBroken*.cfg put in the place of a            *)
-(* definition.                                                             *)
+(* The faulty definitions that MCGoodputBroken*.cfg substitute.            *)
 (***************************************************************************)
 EXTENDS Goodput
 
-\* The limit takes the wait at the door for latency of its own.  The longer the
-\* line, the fewer requests are inside, and the longer the line.
+\* The limit counts queueing time as latency. A long queue lowers the limit,
+\* which makes the queue longer.
 LatencyWithWait(waited) == waited + TicksInside
 
-\* The oldest request always goes first.
+\* The queue stays FIFO.
 Never == FALSE
 
 =============================================================================

@@ -1,8 +1,7 @@
 --------------------------- MODULE MCLoadShedding ---------------------------
 (***************************************************************************)
-(* For the models in MCLoadShedding*.cfg: symmetry, what is left out of a  *)
-(* model, and the bugs that the MCLoadSheddingBroken*.cfg put in the place *)
-(* of a definition.                                                        *)
+(* Symmetry and bounds for MCLoadShedding*.cfg, and the faulty definitions *)
+(* that the Broken configurations substitute.                              *)
 (***************************************************************************)
 EXTENDS LoadShedding, TLC
 
@@ -11,34 +10,34 @@ Symmetric == Permutations(Urgent) \cup Permutations(Other)
 Never == FALSE /\ UNCHANGED vars
 NeverOf(r) == Never
 
-\* Clients that do not give up.
+\* Clients without a timeout.
 AnswerInTime == {"ok", "failed"}
 
-\* Where no time passes, there is always room inside before the next tick: the
-\* load is below what the service can do.  Then the others are served, too.
+\* Without ticks, capacity always frees up before a request expires, as it does
+\* under low load. Then requests of low priority are served too.
 LowClassEventuallyServedProp ==
     \A r \in Other : place[r] = "line" ~> place[r] = "done"
 
 ----------------------------------------------------------------------------
-\* All requests are alike.
-BeforeByAge(queue, i, j) == IF Pressure THEN i > j ELSE i < j
+\* Priority is ignored.
+BeforeByAge(queue, i, j) == IF IsStanding THEN i > j ELSE i < j
 
-\* There is always room for one more in the line.
+\* The queue is unbounded.
 NeverFull == FALSE
 
-\* A request may wait for as long as it takes.
+\* Queueing time exceeds its bound.
 Endless == LongWait + 2
 
-\* The line that has once turned round stays so.
+\* The queue never leaves LIFO mode.
 StandingOn == standing
 
-\* All that waits is handed on, and waits there.
+\* Requests are admitted beyond the limit.
 HandOnAnyway(r) ==
     /\ line # <<>>
     /\ r = line[First(line)].request
     /\ line' = Without(line, First(line))
     /\ place' = [place EXCEPT ![r] = "inside"]
-    /\ standing' = StandingThen
+    /\ standing' = StandingAfter
     /\ UNCHANGED told
 
 =============================================================================

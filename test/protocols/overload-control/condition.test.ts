@@ -1,4 +1,4 @@
-/** The condition that judges the clients: it must refuse what overload does to a service, and nothing else. */
+/** The clients' condition rejects wrong histories, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
 import type { Condition, FinishedRun } from '../../../harness/conformance/condition.ts';
 import { arrive, crash, lose, played, timer, work } from '../../../harness/conformance/moves.ts';
@@ -9,8 +9,8 @@ import type { NodeWorld, World } from '../../../harness/simulation/world.ts';
 import type { Message } from '../../../impl/overload-control/message.ts';
 import { overloadControl } from '../../../impl/overload-control/overload-control.ts';
 import type { Outcome, Protocol } from '../../../impl/protocol.ts';
-import { atTheDoor } from '../../../models/overload-control/admissions.ts';
-import { answered } from '../../../models/overload-control/condition.ts';
+import { admissionSteps } from '../../../models/overload-control/admissions.ts';
+import { timelyAndAccurate } from '../../../models/overload-control/condition.ts';
 import { model } from '../../../models/overload-control/model.ts';
 import { doneIn, link, replayed } from '../../../models/overload-control/scopes.ts';
 import { request } from '../../../models/overload-control/workload.ts';
@@ -20,7 +20,7 @@ const inside = work('door', 's1', 's2');
 
 function run(
   moves: readonly (Event | Move)[],
-  protocol: Protocol = replayed.protocol,
+  protocol: Protocol = model.replay.protocol,
 ): FinishedRun {
   const result = played(createWorld(protocol, { link }), moves);
   if (typeof result === 'string') throw new Error(result);
@@ -28,7 +28,7 @@ function run(
 }
 
 const brokenIn = (finished: FinishedRun) => {
-  const verdict = answered.judge(finished);
+  const verdict = timelyAndAccurate.judge(finished);
   return verdict.verdict === 'violation' ? verdict.broken : verdict.verdict;
 };
 
@@ -43,41 +43,41 @@ const served = run([
   ...arrive('Reply'),
 ]);
 
-test('answers are true: one that comes means that the request was done, and once', () => {
+test('a success means exactly one execution, and a refusal none', () => {
   const [done] = doneIn(served.world);
   const written = (...records: readonly unknown[]): World => {
     const node = served.world.nodes.get('s2') as NodeWorld;
     const nodes = new Map(served.world.nodes).set('s2', { ...node, records });
     return { ...served.world, nodes };
   };
-  const told = (outcome: Outcome): World => ({
+  const withOutcome = (outcome: Outcome): World => ({
     ...served.world,
     history: served.world.history.map((entry) => ({ ...entry, outcome })),
   });
   expect(brokenIn(served)).toBe('ok');
   expect(brokenIn({ ...served, world: written(done, done) })).toBe('at most once');
-  expect(brokenIn({ ...served, world: written() })).toBe('an answer means that it was done');
-  const refused = told({ type: 'fail', reason: '' });
-  expect(brokenIn({ ...served, world: refused })).toBe('what is refused is not done');
+  expect(brokenIn({ ...served, world: written() })).toBe('a success was executed');
+  const refused = withOutcome({ type: 'fail', reason: '' });
+  expect(brokenIn({ ...served, world: refused })).toBe('a refusal was not executed');
 });
 
-/** The same service, and the door says nothing. */
+/** The same service with a load shedder that ignores all messages. */
 const silent: Protocol = {
-  ...replayed.protocol,
+  ...model.replay.protocol,
   program(node) {
-    const program = replayed.protocol.program(node);
+    const program = model.replay.protocol.program(node);
     return node === 'door' ? { ...program, receive: () => undefined } : program;
   },
 };
 
-test('a client that loses patience has been forgotten, unless something was slow or lost', () => {
+test('a timeout is a violation, unless something was slow or lost', () => {
   const givesUp = [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'patience')];
-  expect(brokenIn(run(givesUp, silent))).toBe('an answer in time');
+  expect(brokenIn(run(givesUp, silent))).toBe('a timely reply');
   expect(brokenIn(run(givesUp))).toBe('ok');
   expect(brokenIn(run(givesUp.toSpliced(3, 0, crash('s1')), silent))).toBe('ok');
 });
 
-test('a request is not called forgotten while it waits for a stage whose credit timer is overdue', () => {
+test('a timeout is accepted while the renewal of credits is overdue', () => {
   const waits = run([
     ...lose('Hello s2'),
     inside,
@@ -98,11 +98,11 @@ test('the verdict is the same for a run whose messages are copies', () => {
     silent,
   );
   const copied = steps.map((step) => ({ ...step, event: structuredClone(step.event) }));
-  expect(brokenIn({ world, steps: copied })).toBe('an answer in time');
+  expect(brokenIn({ world, steps: copied })).toBe('a timely reply');
 });
 
-const comes = (client: string, body: string) => [request(client, body), ...arrive('Call')];
-const busy = [inside, ...comes('erin', 'o1'), inside];
+const arrives = (client: string, body: string) => [request(client, body), ...arrive('Call')];
+const busy = [inside, ...arrives('erin', 'o1'), inside];
 
 /** The same run, if the urgent requests had been the others. */
 const reversed = ({ world, steps }: FinishedRun): FinishedRun => ({
@@ -115,47 +115,35 @@ const reversed = ({ world, steps }: FinishedRun): FinishedRun => ({
   }),
 });
 
-test('the door keeps order: urgent requests go first, and are refused last', () => {
-  const both = [...busy, ...comes('alice', 'o2'), ...comes('bob', 'u1')];
+test('urgent requests must be admitted first and shed last', () => {
+  const both = [...busy, ...arrives('alice', 'o2'), ...arrives('bob', 'u1')];
   // The first stage is slow, so it takes one request at a time.
   const slow = [timer('s1', 'beat'), timer('s1', 'beat'), timer('s1', 'work')];
   const goes = run([...both, ...slow, inside]);
-  const full = run([...both, ...comes('carol', 'u2')]);
+  const full = run([...both, ...arrives('carol', 'u2')]);
   expect([goes, full].map(brokenIn)).toEqual(['ok', 'ok']);
   expect(brokenIn(reversed(goes))).toBe('urgent ones go first');
   expect(brokenIn(reversed(full))).toBe('urgent ones are refused last');
 });
 
-test('the line is short', () => {
-  const stages = [{ name: 's1', workTicks: 4 }] as const;
-  const { clients } = replayed.protocol;
-  const long = overloadControl({
-    clients,
-    door: 'door',
-    stages,
-    limit: 1,
-    beatTicks: 10,
-    patienceTicks: 100,
-    lineMax: 3,
-    longWait: 3,
-    shortWait: 2,
-  });
-  const three = [...comes('alice', 'o1'), ...comes('bob', 'o2'), ...comes('carol', 'o3')];
-  expect(brokenIn(run(three, long))).toBe('a short line');
+test('a queue above its bound is a violation', () => {
+  const long = overloadControl({ ...replayed, lineMax: 3 });
+  const three = [...arrives('alice', 'o1'), ...arrives('bob', 'o2'), ...arrives('carol', 'o3')];
+  expect(brokenIn(run(three, long))).toBe('a bounded queue');
 });
 
-/** As with a queue that keeps what it has taken. */
+/** The next stronger condition. */
 const kept: Condition = {
-  name: 'kept in the line until it is served',
+  name: 'kept in the queue until it is served',
   judge({ steps }) {
-    const isSentAway = atTheDoor(steps).some(({ refused, came }) =>
-      refused.some((one) => one !== came),
+    const isSentAway = admissionSteps(steps).some(({ refused, arrival }) =>
+      refused.some((one) => one !== arrival),
     );
     if (!isSentAway) return { verdict: 'ok' };
-    return { verdict: 'violation', broken: 'kept in the line until it is served', words: '' };
+    return { verdict: 'violation', broken: 'kept in the queue until it is served', words: '' };
   },
 };
 
 test('the next stronger condition fails in a generated history: a request can be refused when it has waited', () => {
-  expect(brokenByChance(model.replay, kept)).toBe('kept in the line until it is served');
+  expect(brokenByChance(model.replay, kept)).toBe('kept in the queue until it is served');
 });

@@ -1,0 +1,52 @@
+/** The small scopes in which the code and LoadShedding.tla are compared exhaustively. */
+import type { NodeId, Protocol, RefineScopeDefinition } from 'lockstep/model';
+import { clusterOf, link, type Setup, smallest, stagesWith } from './scopes.ts';
+import { oneRequestEach } from './workload.ts';
+
+/** A client's timeout changes nothing at the load shedder, and multiplies the number of worlds. */
+function withoutTimeouts(change: Partial<Setup>): Protocol {
+  const protocol = clusterOf({ ...smallest, ...change });
+  const program = (node: NodeId): ReturnType<Protocol['program']> => {
+    const inner = protocol.program(node);
+    if (!protocol.clients.includes(node)) return inner;
+    return {
+      ...inner,
+      call(state, operation) {
+        const step = inner.call?.(state, operation);
+        return step && { ...step, effects: step.effects.filter(({ kind }) => kind !== 'setTimer') };
+      },
+    };
+  };
+  return { ...protocol, program };
+}
+
+const shared = {
+  options: { network: 'copies', link },
+  workload: oneRequestEach,
+  worldsMax: 20_000,
+  faults: [],
+  crashesMax: 0,
+} as const;
+
+export const refine: RefineScopeDefinition = {
+  ...shared,
+  config: 'MCLoadSheddingRefine.cfg',
+  protocol: withoutTimeouts({ lineMax: 1, requests: ['u1', 'o1'] }),
+  faults: ['reordering'],
+};
+
+export const refineAlso: readonly RefineScopeDefinition[] = [
+  { ...shared, config: 'MCLoadSheddingRefineAlike.cfg', protocol: withoutTimeouts({}) },
+  {
+    ...shared,
+    config: 'MCLoadSheddingRefineCrash.cfg',
+    protocol: clusterOf({ ...smallest, clients: ['alice'], requests: ['o1'] }),
+    faults: ['loss', 'crash', 'crash in the middle of a step'],
+    crashesMax: 1,
+  },
+  {
+    ...shared,
+    config: 'MCLoadSheddingRefineStagesLarge.cfg',
+    protocol: withoutTimeouts({ stages: stagesWith([4, 4]) }),
+  },
+];

@@ -1,4 +1,4 @@
-/** What a limiter answers to whoever wants to pass. */
+/** The outcomes of a request to a limiter. */
 import { complete } from '../lib/effects.ts';
 import type { Step } from '../protocol.ts';
 import type { Answer, LimitEffect, Take } from './message.ts';
@@ -7,7 +7,7 @@ export function answer(output: Answer): LimitEffect {
   return complete({ type: 'ok', output });
 }
 
-/** For a request that makes no sense, or a key for which there is no place. */
+/** Fails a request with an invalid amount, or with a new key when the table is full. Returns undefined for any other. */
 export function refuse<State>(
   state: State,
   { key, tokens }: Take,

@@ -1,10 +1,9 @@
 /**
- * The arithmetic of token buckets. A bucket is one number: the time at which it will be full again (GCRA, ITU-T I.371). One that
- * is full need not be stored. All numbers are whole, so nothing drifts: a tick has `rate.tokens` parts, and a token takes
- * `rate.ticks` of them.
+ * The arithmetic of token buckets. A bucket is one number, the time at which it will be full again (GCRA, ITU-T I.371), and a full
+ * one need not be stored. Integers prevent drift: a tick has `rate.tokens` parts, and a token costs `rate.ticks` parts.
  */
 
-/** So many tokens in so many ticks, and at most `burst` at once. */
+/** `tokens` in every `ticks`, and at most `burst` at once. */
 export interface Rate {
   readonly tokens: number;
   readonly ticks: number;
@@ -18,13 +17,13 @@ export function isFull(fullAt: number, now: number, { tokens }: Rate): boolean {
   return fullAt <= now * tokens;
 }
 
-/** The whole tokens that are in it now. */
+/** The whole tokens in the bucket. */
 export function tokensIn(fullAt: number, now: number, { tokens, ticks, burst }: Rate): number {
   const missing = Math.max(0, fullAt - now * tokens);
   return burst - Math.ceil(missing / ticks);
 }
 
-/** When it will be full if so many tokens are taken now. */
+/** When the bucket will be full after `taken` tokens are removed now. */
 export function fullAfter(
   fullAt: number,
   now: number,

@@ -1,11 +1,11 @@
-/** Time for those that remember something until it is over: a clock that stands still when nothing is left. */
+/** A tick counter for tables whose entries expire. It stops while the table is empty, so an idle node has no timer. */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { setTimer } from '../lib/effects.ts';
 import type { LimitEffect } from './message.ts';
 
 export const tick: readonly LimitEffect[] = [setTimer('tick', 1)];
 
-/** One tick later: what is left, and whether the clock goes on. */
+/** Advances the clock, and removes the expired entries. */
 export function nextTick<T>(
   before: number,
   entries: ReadonlyMap<string, T>,

@@ -1,11 +1,10 @@
 /**
- * A limiter, inside a server that wants to know which requests may pass. It answers at once and never waits for the store: it
- * has a share of the tokens of each key, and the store replaces what it has spent. A key that is not in `spent` has its whole
- * share.
+ * A limiter that shares a limit with others. It never waits for the store: it spends a share of each key's tokens, and the store
+ * refills what it reports. A key that is not in `spent` has its whole share.
  */
 
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { withAppended, withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import { answer, refuse } from './answer.ts';
@@ -13,14 +12,14 @@ import type { LimitEffect, Message, Setting, Take } from './message.ts';
 
 export interface Limiter {
   readonly self: NodeId;
-  /** Of its last report. */
+  /** The number of the last report. */
   readonly number: number;
-  /** In insertion order, which is the order of the keys in a report. */
+  /** The tokens that are missing from each key's share. A report lists the keys in this order. */
   readonly spent: ReadonlyMap<string, number>;
   /** The last report, until it is answered. */
   readonly open: Message | undefined;
-  /** What it has let pass on its own account since the store last failed to answer; absent while the store answers. */
-  readonly own: ReadonlyMap<string, number> | undefined;
+  /** The tokens used of each key's fallback quota in this period. Undefined while the store answers. */
+  readonly fallback: ReadonlyMap<string, number> | undefined;
 }
 
 type LimiterStep = Step<Limiter, LimitEffect>;
@@ -34,7 +33,7 @@ export function take(
   const spent = (state.spent.get(key) ?? 0) + tokens;
   if (spent > share) return undefined;
   return {
-    state: { ...state, spent: new Map(state.spent).set(key, spent) },
+    state: { ...state, spent: withAppended(state.spent, key, spent) },
     effects: [answer('passed'), ...(state.spent.size === 0 ? [reportLater(reportTicks)] : [])],
   };
 }
@@ -45,11 +44,11 @@ export function takeAlone(
   { key, tokens }: Take,
   { alone }: Setting,
 ): LimiterStep | undefined {
-  if (state.own === undefined) return undefined;
-  const own = (state.own.get(key) ?? 0) + tokens;
-  if (own > alone) return undefined;
+  if (state.fallback === undefined) return undefined;
+  const used = (state.fallback.get(key) ?? 0) + tokens;
+  if (used > alone) return undefined;
   return {
-    state: { ...state, own: withEntry(state.own, key, own) },
+    state: { ...state, fallback: withEntry(state.fallback, key, used) },
     effects: [answer('passed')],
   };
 }
@@ -67,12 +66,12 @@ export function report(state: Limiter, setting: Setting): LimiterStep | undefine
 }
 
 /**
- * The store is away, or slow. The report keeps its number, so that it counts once.
+ * The report is unanswered, so a new fallback quota begins. The report is repeated with the same number, and counts once.
  * @spec SharedLimit!FailOpen
  */
 export function failOpen(state: Limiter, setting: Setting): LimiterStep | undefined {
   if (state.open === undefined) return undefined;
-  return { state: { ...state, own: new Map() }, effects: sendReport(state.open, setting) };
+  return { state: { ...state, fallback: new Map() }, effects: sendReport(state.open, setting) };
 }
 
 function sendReport(message: Message, { reportTicks }: Setting): readonly LimitEffect[] {
@@ -89,7 +88,7 @@ export function refill(state: Limiter, { number, tokens }: Message): LimiterStep
     else spent.set(key, left);
   }
   return {
-    state: { ...state, spent, open: undefined, own: undefined },
+    state: { ...state, spent, open: undefined, fallback: undefined },
     effects: spent.size === 0 ? [cancelTimer('report')] : [],
   };
 }
@@ -108,7 +107,7 @@ export function limiterProgram(setting: Setting): LimiterProgram {
         number: lastNumber(records, setting.numbersAtOnce),
         spent: new Map(),
         open: undefined,
-        own: undefined,
+        fallback: undefined,
       },
       effects: [],
     }),

@@ -1,6 +1,6 @@
 /**
- * A limiter on its own: for one process, or for a gate that all requests pass. It asks nobody, and its limit is exact. After a
- * crash it begins anew.
+ * A limiter on one node, for a single process or a gateway that sees all requests. It sends no messages. After a crash, every key
+ * has its whole allowance.
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Program } from '../protocol.ts';
@@ -11,7 +11,7 @@ import type { Answer, LimitEffect, Setting, Take } from './message.ts';
 import { isOver, take as takeFromWindow, unused } from './sliding-window.ts';
 import { take as takeFromBucket, ticksUntil } from './token-bucket.ts';
 
-/** What is counted for each key, and how. A key without a count is not remembered. */
+/** A limiting algorithm with its state for one key. `isOver` says that the state can be forgotten. */
 interface Algorithm<Count> {
   readonly most: number;
   take(count: Count | undefined, now: number, wanted: number): Count | undefined;

@@ -1,35 +1,35 @@
-/** What limiters and their store say to each other. One report is about all keys of a limiter. */
+/** The operations, messages, records and options of rate limiters. One report covers all keys of a limiter. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { Rate } from './bucket.ts';
 
-/** May so many requests pass? `key` says whose they are, in any text: a customer, an address, a route. */
+/** Asks whether a request of this cost may pass. `key` is any text, such as a customer, an address or a route. */
 export interface Take {
   readonly type: 'take';
   readonly key: string;
   readonly tokens: number;
 }
 
-/** `wait`: it may pass after so many ticks, if nobody else comes. */
+/** `wait` is the Retry-After in ticks, if the key makes no other request. */
 export type Answer = 'passed' | 'denied' | { readonly wait: number };
 
-/** For each key, in pairs, since any text may be a key. */
+/** Amounts by key. These are pairs, because any text may be a key. */
 export type Tokens = readonly (readonly [key: string, tokens: number])[];
 
-/** `Report`: what a limiter has spent. `Refill`: how much of that the store replaces. */
+/** A `Report` says what a limiter has spent, and its `Refill` how much of that the store replaces. */
 export interface Message extends Envelope {
   readonly type: 'Report' | 'Refill';
   readonly number: number;
   readonly tokens: Tokens;
 }
 
-/** What the store has counted, and when. */
+/** The store's record of a report, with its time. */
 export interface Counted {
   readonly now: number;
-  /** When the buckets will be full that were changed. */
+  /** The buckets that changed. */
   readonly buckets: readonly (readonly [key: string, fullAt: number])[];
-  /** The answers, for reports that come again. */
+  /** The replies, for repeated reports. */
   readonly refills: readonly Message[];
 }
 
@@ -37,20 +37,20 @@ export type LimitEffect = Effect<Message, Counted | BlockTaken, Answer>;
 
 export interface Setting {
   readonly store: NodeId;
-  /** They share the limit. */
+  /** The limiters that share the limit. */
   readonly limiters: readonly NodeId[];
-  /** Limiters that share nothing, and how each of them counts. */
+  /** Limiters with a limit of their own, and their algorithms. */
   readonly locals: readonly (readonly [limiter: NodeId, by: 'bucket' | 'window'])[];
-  /** Of each key, for all limiters that share it together. */
+  /** The limit of each key, for all sharing limiters together. */
   readonly rate: Rate;
-  /** So many tokens of each key a limiter lets pass without the store. */
+  /** The tokens of each key that a limiter may spend without the store. */
   readonly share: number;
-  /** So many more it lets pass whenever `reportTicks` are over without an answer; 0: none. */
+  /** The fallback quota: further tokens for each `reportTicks` without a reply. 0 fails closed. */
   readonly alone: number;
   readonly reportTicks: number;
-  /** A limiter remembers no more keys than this. Those whose share is whole need no place. */
+  /** The size of a limiter's table. A key with its whole share needs no entry. */
   readonly keysMax: number;
-  /** After so many reports a limiter says nothing more; for small worlds. */
+  /** A bound on the number of reports, for exhaustive searches. */
   readonly reportsMax?: number;
   /** See impl/lib/client/request-numbers.ts. */
   readonly numbersAtOnce?: number;

@@ -1,7 +1,8 @@
-/** Rate limits: limiters that share one, with its store, and limiters that have one of their own. */
+/** The protocol: limiters that share a limit, their store, and limiters with a limit of their own. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type LimiterProgram, limiterProgram } from './limiter.ts';
@@ -12,7 +13,7 @@ import { type StoreProgram, storeProgram } from './store.ts';
 
 export type RateProgram = LimiterProgram | LocalProgram | StoreProgram;
 
-/** Throws RangeError where the setting makes no sense. */
+/** Throws RangeError for invalid options. */
 export function rateLimiter(setting: Setting): Protocol<RateProgram> {
   checkSetting(setting);
   const { store, limiters, locals } = setting;
@@ -36,5 +37,7 @@ export function rateLimiter(setting: Setting): Protocol<RateProgram> {
 function checkSetting(setting: Setting): void {
   const values: readonly unknown[] = [setting, setting.rate].flatMap(Object.values);
   if (values.some((one) => typeof one === 'number' && !(Number.isSafeInteger(one) && one >= 0)))
-    throw new RangeError('a limit consists of whole numbers');
+    throw new RangeError('the options of a rate limiter must be non-negative integers');
+  const { rate, reportTicks } = setting;
+  checkPositive({ 'rate.tokens': rate.tokens, 'rate.ticks': rate.ticks, reportTicks });
 }

@@ -1,11 +1,11 @@
 /**
- * A rate limit on one node with two counters for each key: what passed in this window, and in the one before. Of the one before,
- * that part counts which a window that ends now would still see if its requests had come evenly. They do not, so within the
- * length of a window nearly twice the limit can pass. Never more passes than through a token bucket of the same size.
+ * A sliding window counter: for each key, what passed in this window and in the previous one. The previous count is weighted by
+ * its overlap with a window that ends now, as if its requests had been even. So nearly twice the limit can pass within one window
+ * length, but never more than through a token bucket of the same size.
  */
 import type { Rate } from './bucket.ts';
 
-/** So many tokens in each window of so many ticks. */
+/** `tokens` in each window of `ticks`. */
 type Limit = Pick<Rate, 'tokens' | 'ticks'>;
 
 export interface Windows {
@@ -15,23 +15,24 @@ export interface Windows {
   readonly current: number;
 }
 
-/** Of a key that is not stored. */
+/** The counters of a key that is not stored. */
 export const unused: Windows = { window: 0, before: 0, current: 0 };
 
-function windowsAt(windows: Windows, now: number, { ticks }: Limit): Windows {
+/** The counters as of `now`. */
+export function windowsAt(windows: Windows, now: number, { ticks }: Limit): Windows {
   const window = Math.floor(now / ticks);
   if (window === windows.window) return windows;
   return { window, before: window === windows.window + 1 ? windows.current : 0, current: 0 };
 }
 
-/** Nothing is left to count: the key need not be stored. */
+/** Whether both counters are zero, so that the key can be forgotten. */
 export function isOver(windows: Windows, now: number, limit: Limit): boolean {
   const { before, current } = windowsAt(windows, now, limit);
   return before + current === 0;
 }
 
 /**
- * The new counters if so many tokens may pass now; undefined: they may not.
+ * The counters after `wanted` tokens pass, or undefined if they may not.
  * @spec SlidingWindow!Take
  */
 export function take(
@@ -42,7 +43,7 @@ export function take(
 ): Windows | undefined {
   const { window, before, current } = windowsAt(windows, now, limit);
   const { tokens, ticks } = limit;
-  // Whole numbers: everything is counted `ticks` times.
+  // Both sides are multiplied by `ticks`, to stay in integers.
   const left = before * (ticks - (now % ticks));
   if (left + (current + wanted) * ticks > tokens * ticks) return undefined;
   return { window, before, current: current + wanted };

@@ -1,6 +1,6 @@
 /**
- * The store: one bucket for each key, for all limiters together. It counts the ticks while some bucket is not full, and goes on
- * at the time of its last record after a crash. So a crash costs time, and never gives tokens.
+ * The store has one bucket for each key, for all limiters together. It counts ticks while some bucket is not full. After a crash
+ * its clock resumes from the last record, so a crash never adds tokens.
  */
 import { isNewRequest, type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
@@ -16,16 +16,16 @@ export interface Store {
   readonly now: number;
   /** When each bucket will be full. */
   readonly buckets: ReadonlyMap<string, number>;
-  /** What each limiter was answered last. */
+  /** The last reply to each limiter. */
   readonly refills: RequestTable<Message>;
 }
 
 type StoreStep = Step<Store, LimitEffect>;
 
-const first: Store = { now: 0, buckets: new Map(), refills: new Map() };
+const empty: Store = { now: 0, buckets: new Map(), refills: new Map() };
 
 /**
- * The count and its time are one record: a counter without an end would block its key for ever.
+ * Charges a new report to the buckets. Count and expiry are one record, so no crash can leave a counter that never expires.
  * @spec SharedLimit!Count
  */
 export function count(state: Store, report: Message, rate: Rate): StoreStep | undefined {
@@ -43,12 +43,12 @@ export function count(state: Store, report: Message, rate: Rate): StoreStep | un
   const refill: Message = { type: 'Refill', source, dest, number, tokens };
   const record: Counted = { now, buckets, refills: [refill] };
   return {
-    state: change(state, record),
+    state: applyRecord(state, record),
     effects: [persist(record), send(refill), ...(state.buckets.size === 0 ? tick : [])],
   };
 }
 
-/** The report has come twice, or its answer was lost. */
+/** The report is a duplicate, or its reply was lost. */
 function answerAgain(state: Store, { source, number }: Message): StoreStep | undefined {
   const message = state.refills.get(source);
   if (message?.number !== number) return undefined;
@@ -63,8 +63,8 @@ export function fill(state: Store, rate: Rate): StoreStep {
   return { state: { ...state, now, buckets: left }, effects };
 }
 
-/** What a record means: also how the state is found again after a crash. */
-function change(state: Store, { now, buckets, refills }: Counted): Store {
+/** Applies a record, when it is written and in recovery. */
+function applyRecord(state: Store, { now, buckets, refills }: Counted): Store {
   return {
     now,
     buckets: buckets.reduce(
@@ -78,21 +78,22 @@ function change(state: Store, { now, buckets, refills }: Counted): Store {
   };
 }
 
+function recover(records: readonly Counted[], rate: Rate): Store {
+  const { now, buckets, refills } = records.reduce(applyRecord, empty);
+  const used = [...buckets].filter(([, fullAt]) => !isFull(fullAt, now, rate));
+  return { now, buckets: sortedMap(used), refills };
+}
+
 export type StoreProgram = Program<Store, Message, Counted, never, never, LimitEffect>;
 
 export function storeProgram({ rate }: Setting): StoreProgram {
-  const found = (records: readonly Counted[]): Store => {
-    const { now, buckets, refills } = records.reduce(change, first);
-    const used = [...buckets].filter(([, fullAt]) => !isFull(fullAt, now, rate));
-    return { now, buckets: sortedMap(used), refills };
-  };
   return {
     start(_self, records) {
-      const state = found(records);
+      const state = recover(records, rate);
       return { state, effects: state.buckets.size === 0 ? [] : tick };
     },
     compacted(_self, records) {
-      const { now, buckets, refills } = found(records);
+      const { now, buckets, refills } = recover(records, rate);
       return [{ now, buckets: [...buckets], refills: [...refills.values()] }];
     },
     receive: (state, message) => count(state, message, rate) ?? answerAgain(state, message),

@@ -1,12 +1,11 @@
 /**
- * A rate limit on one node, exact. For each key the caller keeps one number, and may forget it as soon as `isFull` (bucket.ts)
- * says so. `now` is in whole ticks of any length, and never goes back: take the time since the process started, and not that of
- * the wall.
+ * An exact token bucket, for use as a library. The caller keeps one number for each key, and may forget it once `isFull`
+ * (bucket.ts). `now` is in whole ticks, and must come from a monotonic clock.
  */
 import { fullAfter, type Rate, tokensIn } from './bucket.ts';
 
 /**
- * The new number if so many tokens may pass now; undefined: they may not, and the number stays as it is.
+ * The bucket after `wanted` tokens pass, or undefined if they may not.
  * @spec TokenBucket!Take
  */
 export function take(fullAt: number, now: number, wanted: number, rate: Rate): number | undefined {
@@ -14,10 +13,7 @@ export function take(fullAt: number, now: number, wanted: number, rate: Rate): n
   return fullAfter(fullAt, now, wanted, rate);
 }
 
-/**
- * For those that may not pass: the ticks until they may, if nobody else comes; for the field `Retry-After`. `wanted` is at most a
- * burst.
- */
+/** The Retry-After of a denied request, in ticks. `wanted` must not exceed the burst. */
 export function ticksUntil(fullAt: number, now: number, wanted: number, rate: Rate): number {
   const { tokens, ticks, burst } = rate;
   const over = fullAfter(fullAt, now, wanted, rate) - (now * tokens + burst * ticks);

@@ -1,9 +1,9 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Automatic mutants that change no behaviour in a valid setting, by the names that `mutants --automatic` prints. */
 
-const noOrder = 'in which order nodes are listed is nothing that the protocol knows';
+const noOrder = 'the order of the nodes has no meaning';
 const goodSettings =
-  'every world has a setting that makes sense; test/protocols/rate-limiter/rate-limiter.test.ts has others';
-const smallWorlds = 'reports end only in worlds that are looked through, so that these are finite';
+  'only valid settings are generated; test/protocols/rate-limiter/rate-limiter.test.ts has invalid ones';
+const smallWorlds = 'the bound on reports only makes the scopes of refine finite';
 
 export const equivalents: Readonly<Record<string, string>> = {
   'limiter.ts report: setting.reportsMax ?? number => number': smallWorlds,
@@ -17,5 +17,5 @@ export const equivalents: Readonly<Record<string, string>> = {
   'rate-limiter.ts rateLimiter: [store, storeProgram(setting)], ...limiters.map((limiter) => [limiter, limiterProgram(sett...bcc70a18 => ...limiters.map((limiter) => [limiter, limiterProgram(setting)] as const), [store, storePr...738df9be':
     noOrder,
   'rate-limiter.ts rateLimiter: checkSetting(setting); => ;': goodSettings,
-  'sliding-window.ts unused: 0 => 1': 'both counters are 0, whichever window they are of',
+  'sliding-window.ts unused: 0 => 1': 'both counters are 0, so the window does not matter',
 };

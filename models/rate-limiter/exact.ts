@@ -1,6 +1,6 @@
 /**
- * Limiters that share nothing are exact: each answer must be that of a judge who remembers all that has passed. Time is what
- * their own clock says.
+ * Checks each answer of a local limiter against a definition that keeps the whole log. Time is the count of the limiter's own
+ * ticks.
  */
 import { type Applied, keyOf } from 'lockstep/model';
 import type { Rate } from '../../impl/rate-limiter/bucket.ts';
@@ -10,13 +10,13 @@ interface Passed extends Take {
   readonly at: number;
 }
 
-/** What passed from one tick to another, with both. */
+/** The tokens that passed between two ticks, inclusive. */
 function between(passed: readonly Passed[], from: number, to: number): number {
   const within = passed.filter(({ at }) => from <= at && at <= to);
   return within.reduce((sum, { tokens }) => sum + tokens, 0);
 }
 
-/** `RateLimit!HasRoom`: no interval that ends now would have more than a burst and what its length brings. */
+/** `RateLimit!HasRoom`: no interval that ends now would exceed the burst plus the rate times its length. */
 function hasRoom(passed: readonly Passed[], now: number, wanted: number, rate: Rate): boolean {
   const { tokens, ticks, burst } = rate;
   return Array.from({ length: now + 1 }, (_, start) => start).every(
@@ -25,15 +25,15 @@ function hasRoom(passed: readonly Passed[], now: number, wanted: number, rate: R
   );
 }
 
-function bucketSays(passed: readonly Passed[], now: number, wanted: number, rate: Rate): Answer {
-  // An empty bucket is full after so many ticks. More than a burst never passes, and is refused before anybody waits.
+function bucketAnswer(passed: readonly Passed[], now: number, wanted: number, rate: Rate): Answer {
+  // An empty bucket is full after this time. A request for more than a burst fails, so no wait is longer.
   const longest = Math.ceil((rate.burst * rate.ticks) / rate.tokens);
   const waits = Array.from({ length: longest + 1 }, (_, wait) => wait);
   const wait = waits.find((ticks) => hasRoom(passed, now + ticks, wanted, rate)) ?? longest;
   return wait === 0 ? 'passed' : { wait };
 }
 
-function windowSays(passed: readonly Passed[], now: number, wanted: number, rate: Rate): Answer {
+function windowAnswer(passed: readonly Passed[], now: number, wanted: number, rate: Rate): Answer {
   const { tokens, ticks } = rate;
   const start = now - (now % ticks);
   const left = between(passed, start - ticks, start - 1) * (ticks - (now - start));
@@ -41,13 +41,13 @@ function windowSays(passed: readonly Passed[], now: number, wanted: number, rate
   return all <= tokens * ticks ? 'passed' : 'denied';
 }
 
-/** The first answer that is wrong. */
+/** The first wrong answer. */
 export function notExact(
   steps: readonly Applied[],
   { locals, rate }: Pick<Setting, 'locals' | 'rate'>,
 ): { readonly broken: string; readonly words: string } | undefined {
   for (const [local, by] of locals) {
-    const says = by === 'bucket' ? bucketSays : windowSays;
+    const answerOf = by === 'bucket' ? bucketAnswer : windowAnswer;
     let [now, passed]: [number, readonly Passed[]] = [0, []];
     for (const { node, event, after, effects } of steps) {
       if (node !== local) continue;
@@ -57,7 +57,7 @@ export function notExact(
       if (event.type !== 'call' || answer === undefined) continue;
       const wanted = event.operation as Take;
       const ofKey = passed.filter(({ key }) => key === wanted.key);
-      const right = keyOf(says(ofKey, now, wanted.tokens, rate));
+      const right = keyOf(answerOf(ofKey, now, wanted.tokens, rate));
       if (keyOf(answer) !== right) {
         const words = `${node} answers ${keyOf(answer)} to ${keyOf(wanted)}, and not ${right}`;
         return { broken: 'exact', words };
@@ -68,7 +68,7 @@ export function notExact(
   return undefined;
 }
 
-/** What a call was answered; undefined: it was refused. */
+/** The answer to a call, or undefined if the call failed. */
 export function answerIn(effects: Applied['effects']): Answer | undefined {
   const end = effects.find(({ kind }) => kind === 'complete');
   const isAnswer = end?.kind === 'complete' && end.outcome.type === 'ok';

@@ -1,6 +1,4 @@
-/**
- * Maps worlds of impl/rate-limiter to states of specs/rate-limiter/SharedLimit.tla. The specification looks at one key, `watched`.
- */
+/** The mapping to specs/rate-limiter/SharedLimit.tla, which describes the first key of the workload. */
 import {
   defineSignature,
   type Event,
@@ -9,19 +7,8 @@ import {
   stutter,
   type World,
 } from 'lockstep/model';
-import type { Limiter } from '../../impl/rate-limiter/limiter.ts';
 import type { Counted, Message, Take, Tokens } from '../../impl/rate-limiter/message.ts';
-import type { Store } from '../../impl/rate-limiter/store.ts';
-
-export const watched = 'alice';
-
-/** In all worlds that are mapped: two tokens in three ticks. */
-export const limits = { rate: { tokens: 2, ticks: 3 }, alone: 1 } as const;
-
-export const locals = [
-  ['bucket', 'bucket'],
-  ['window', 'window'],
-] as const;
+import { limiterIn, setupOf, storeIn } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'SharedLimit',
@@ -38,38 +25,30 @@ const spec = defineSignature({
     Restart: [],
   },
 });
-/** TokenBucket.tla and SlidingWindow.tla have these; test/protocols/rate-limiter/one-node.test.ts compares them with the code. */
-export const ofOneNode = {
-  actions: { Take: ['n'], Tick: [] },
-  rules: {
-    input: ({ event }: { readonly event: { readonly input: unknown } }) =>
-      ['Take', event.input] as const,
-    timer: () => ['Tick'] as const,
-  },
-} as const;
 
 type Mapped = MappedOf<typeof spec>;
 type Delivery = MappingContext<Extract<Event, { type: 'deliver' }>>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const limiters = world.protocol.clients.filter(isShared);
+    const { limiters, alone } = setupOf(world);
+    const watched = watchedIn(world);
     const ofEach = <T>(value: (limiter: string) => T) =>
       new Map(limiters.map((limiter) => [limiter, value(limiter)]));
     return {
       spent: ofEach((limiter) => limiterIn(world, limiter)?.spent.get(watched) ?? 0),
       own: ofEach((limiter) => {
-        const own = limiterIn(world, limiter)?.own;
-        return own === undefined ? 0 : limits.alone - (own.get(watched) ?? 0);
+        const own = limiterIn(world, limiter)?.fallback;
+        return own === undefined ? 0 : alone - (own.get(watched) ?? 0);
       }),
       waiting: new Set(limiters.filter((limiter) => limiterIn(world, limiter)?.open)),
       reports: ofEach((limiter) =>
-        uncounted(world, limiter).map(({ tokens }) => ofWatched(tokens)),
+        uncounted(world, limiter).map(({ tokens }) => ofKey(watched, tokens)),
       ),
       refill: ofEach((limiter) => {
         const last = answerTo(world, limiter);
         const isAwaited = last && limiterIn(world, limiter)?.open?.number === last.number;
-        return isAwaited ? ofWatched(last.tokens) : 0;
+        return isAwaited ? ofKey(watched, last.tokens) : 0;
       }),
       missing: missingIn(world),
       disk: onDisk(world),
@@ -78,26 +57,25 @@ export const mapping = spec.mapping({
 
   actions: {
     call: ({ node, event, before, after }) => {
-      if (!isShared(node)) return stutter;
+      if (!isShared(before, node)) return stutter;
       const { key, tokens } = event.operation as Take;
       const [old, next] = [limiterIn(before, node), limiterIn(after, node)];
-      // What a limiter has spent in the moment of its crash is forgotten with all the rest.
-      if (key !== watched || old === next || next === undefined) return stutter;
-      return [old?.own === next.own ? 'Take' : 'TakeAlone', node, tokens];
+      // Tokens that are spent in a step with a crash are lost with the rest of the state.
+      if (key !== watchedIn(before) || old === next || next === undefined) return stutter;
+      return [old?.fallback === next.fallback ? 'Take' : 'TakeAlone', node, tokens];
     },
     deliver: delivered,
     timer: ({ node, before, effects }) => {
       if (node === 'store') return missingIn(before) > 0 ? ['Fill'] : stutter;
-      // A limiter that shares nothing sends nothing.
+      // A local limiter sends nothing.
       if (!effects.some(({ kind }) => kind === 'send')) return stutter;
       return [limiterIn(before, node)?.open === undefined ? 'Report' : 'FailOpen', node];
     },
-    crash: ({ node }) => {
+    crash: ({ node, before }) => {
       if (node === 'store') return ['Restart'];
-      return isShared(node) ? ['Crash', node] : stutter;
+      return isShared(before, node) ? ['Crash', node] : stutter;
     },
     restart: stutter,
-    // In the specification a message can arrive at any time or never.
   },
 });
 
@@ -110,21 +88,10 @@ function delivered({ node, event, before, effects }: Delivery): Mapped {
   return ['Count', source, numbers.indexOf(number) + 1];
 }
 
-/** The specification knows nothing of limiters that have a limit of their own. */
-export function isShared(limiter: string): boolean {
-  return !locals.some(([local]) => local === limiter);
-}
+const isShared = (world: World, node: string): boolean => setupOf(world).limiters.includes(node);
+const watchedIn = (world: World): string => setupOf(world).keys[0] as string;
 
-/** Undefined while it is down. */
-export function limiterIn({ nodes }: World, limiter: string): Limiter | undefined {
-  return nodes.get(limiter)?.state as Limiter | undefined;
-}
-
-export function storeIn({ nodes }: World): Store | undefined {
-  return nodes.get('store')?.state as Store | undefined;
-}
-
-function ofWatched(tokens: Tokens): number {
+function ofKey(watched: string, tokens: Tokens): number {
   return tokens.find(([key]) => key === watched)?.[1] ?? 0;
 }
 
@@ -146,19 +113,19 @@ function uncounted(world: World, limiter: string): readonly Message[] {
   );
 }
 
-function missingAt(fullAt: number, now: number): number {
-  return Math.max(0, fullAt - now * limits.rate.tokens);
+function missingAt(world: World, fullAt: number, now: number): number {
+  return Math.max(0, fullAt - now * setupOf(world).rate.tokens);
 }
 
 function missingIn(world: World): number {
   const store = storeIn(world);
   return store === undefined
     ? onDisk(world)
-    : missingAt(store.buckets.get(watched) ?? 0, store.now);
+    : missingAt(world, store.buckets.get(watchedIn(world)) ?? 0, store.now);
 }
 
 function onDisk(world: World): number {
   const records = recordsOf(world);
   const buckets = new Map(records.flatMap((record) => record.buckets));
-  return missingAt(buckets.get(watched) ?? 0, records.at(-1)?.now ?? 0);
+  return missingAt(world, buckets.get(watchedIn(world)) ?? 0, records.at(-1)?.now ?? 0);
 }

@@ -1,40 +1,19 @@
-/** Rate limits: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Rate limits: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
-import type { Setting } from '../../impl/rate-limiter/message.ts';
-import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
 import { withinBound } from './bound.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { listenWith } from './listen.ts';
-import { limits, locals, mapping } from './mapping.ts';
+import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
+import { clusterOf, replayed } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, often, settled } from './workload.ts';
-
-export const setting: Setting = {
-  store: 'store',
-  limiters: ['l1', 'l2', 'l3'],
-  locals,
-  ...limits,
-  rate: { ...limits.rate, burst: 3 },
-  share: 2,
-  keysMax: 2,
-  reportTicks: 10,
-  numbersAtOnce: 2,
-};
-
-/** One limiter, whose share is one token. */
-const small = (reportsMax: number) =>
-  rateLimiter({
-    ...setting,
-    limiters: ['l1'],
-    locals: [],
-    share: 1,
-    rate: { ...limits.rate, burst: 1 },
-    reportsMax,
-    numbersAtOnce: 1,
-  });
-const refined = { options: { network: 'set' }, worldsMax: 60_000 } as const;
+import { timedOf } from './timed.ts';
+import { settled, workload } from './workload.ts';
 
 export const model = defineModel({
   name: 'rate-limiter',
@@ -65,36 +44,25 @@ export const model = defineModel({
   mapping,
   replay: {
     config: 'MCSharedLimitReplay.cfg',
-    protocol: rateLimiter(setting),
+    protocol: clusterOf(replayed),
     options: { network: 'copies' },
-    workload: anything,
+    workload,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 120,
+    clock: { share: 0.3 },
+    settings,
+    survives: [['l1']],
+    histories: 45,
     eventsMax: 120,
     settled,
   },
-  run: { listen: listenWith(setting) },
-  refine: {
-    ...refined,
-    config: 'MCSharedLimitRefine.cfg',
-    protocol: small(3),
-    workload: often(3),
-    faults: [],
-    crashesMax: 0,
-  },
-  refineAlso: [
-    {
-      ...refined,
-      config: 'MCSharedLimitRefineCrash.cfg',
-      protocol: small(3),
-      workload: often(3),
-      faults: ['crash', 'crash in the middle of a step'],
-      crashesMax: 1,
-      crashable: ['store'],
-    },
-  ],
-  condition: withinBound(setting),
+  run: { listen: listenWith(replayed) },
+  refine,
+  refineAlso,
+  condition: withinBound(replayed),
+  stepProperties,
+  timed: timedOf(replayed),
+  fairness: {},
   soak,
   evidence: {
     operations: 600,
@@ -111,4 +79,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,84 +1,89 @@
-/** Bugs with a history: limits that let a crowd through, and limits that block for ever. */
+/** Known and plausible bugs of rate limiters: too much passes, or a key is blocked. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const bucket = 'impl/rate-limiter/bucket.ts';
 const limiter = 'impl/rate-limiter/limiter.ts';
 const store = 'impl/rate-limiter/store.ts';
+const slidingWindow = 'impl/rate-limiter/sliding-window.ts';
 
-function inTime(why: string): NonNullable<Mutant['spec']> {
-  return { config: `MCSharedLimitInTimeBroken${why}.cfg`, killedBy: 'RefinesRateLimit' };
-}
+const plain = 'a limiter spends its share, and the store refills it as far as the bucket allows';
+const repeated = 'a repeated report and a duplicated refill each count once';
+
+const exceedsLimit = (why: string) =>
+  brokenSpec(`MCSharedLimitInTimeBroken${why}.cfg`, 'RefinesRateLimit');
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'the counter is written first, and its expiry in the next record',
-    source: 'Redis, INCR, pattern rate limiter: a crash before EXPIRE blocks the key for ever',
+    name: 'the counter and its expiry are written separately',
+    source: 'the Redis documentation of INCR, pattern "rate limiter"',
+    harm: "After a crash between the two writes, all of a customer's requests are denied for ever.",
     code: [
       patch(
         store,
         'count',
         'persist(record)',
-        "{ kind: 'persist', record: { ...record, buckets: tokens.map(([key]) => [key, 1e9]) } }, persist(record)",
+        'persist({ ...record, buckets: tokens.map(([key]) => [key, 1e9]) }), persist(record)',
       ),
     ],
-    shownBy: 'the store dies as soon as it has counted, and nobody is blocked for ever',
+    shownBy: 'the store crashes after its first write, and the key is not blocked',
     spec: brokenSpec('MCSharedLimitBrokenNoExpiry.cfg', 'UnblockedProp'),
   },
   {
-    name: 'the clock of the store begins anew after a crash',
-    source: 'times of a clock that was set back: keys are blocked until it has caught up',
-    code: [
-      patch(
-        store,
-        'storeProgram',
-        'return { now, buckets: sortedMap(used)',
-        'return { now: 0, buckets: sortedMap(used)',
-      ),
-    ],
-    shownBy: 'the store comes back, and its clock goes on where it was',
+    name: "the store's clock restarts at zero after a crash",
+    source: 'a clock that jumps back',
+    harm: 'Active keys are blocked until the clock has caught up.',
+    code: [patch(store, 'recover', 'return { now, buckets', 'return { now: 0, buckets')],
+    shownBy: "the store's clock continues after a restart",
     spec: brokenSpec('MCTokenBucketBrokenWallClock.cfg', 'NoPermanentBlockInv'),
   },
   {
-    name: 'a window forgets the one before',
-    source: 'fixed windows: twice the limit passes at their border',
+    name: 'the window is fixed instead of sliding',
+    source:
+      'Cloudflare, How we built rate limiting capable of scaling to millions of domains, 2017',
+    harm: 'Twice the limit passes at the boundary of two windows.',
+    code: [patch(slidingWindow, 'take', 'before * (ticks - (now % ticks))', '0')],
+    shownBy: 'a sliding window still counts the previous window, less with each tick',
     spec: brokenSpec('MCSlidingWindowBrokenFixed.cfg', 'RefinesRateLimit'),
   },
   {
-    name: 'a token is worth whole ticks, rounded down',
-    source: 'rates that are no whole number: what is lost in rounding passes',
+    name: 'the cost of a token is rounded down to whole ticks',
+    source: 'a rounding error that accumulates',
+    harm: 'A customer gets a higher rate than was configured.',
     code: [
       patch(bucket, 'fullAfter', 'taken * ticks', 'taken * Math.floor(ticks / tokens) * tokens'),
     ],
-    shownBy:
-      'Alice spends a share, and the store refills it from her bucket as far as there is enough',
+    shownBy: plain,
     spec: brokenSpec('MCTokenBucketBrokenRounded.cfg', 'RefinesRateLimit'),
   },
   {
-    name: 'a report that is repeated counts twice',
-    source: 'a batch that is sent again after a timeout, and is added again',
+    name: 'a repeated report is counted twice',
+    source: 'a retried batch without deduplication',
+    harm: 'A customer is charged twice, and is throttled below its quota.',
     code: [patch(store, 'count', 'dest, number))', 'dest, number + 1))')],
-    shownBy: 'a report is repeated because its answer was lost, and counts once',
+    shownBy: repeated,
   },
   {
-    name: 'an answer that arrives twice refills twice',
+    name: 'a duplicated refill is applied twice',
     source: 'at-least-once delivery',
+    harm: 'Requests pass for which the shared bucket has not paid.',
     code: [patch(limiter, 'refill', 'if (state.open?.number !== number) return undefined;', '')],
-    shownBy: 'an answer arrives twice, and refills the share once',
-    spec: inTime('Twice'),
+    shownBy: repeated,
+    spec: exceedsLimit('Twice'),
   },
   {
-    name: 'a limiter takes a report that was counted for a share that is whole',
-    source: 'limiters that count together, and do not look at the sum',
+    name: 'a limiter refills its whole share, whatever the store grants',
+    source: 'an ignored reply',
+    harm: 'Each limiter enforces only its own share, so the total grows with the number of limiters.',
     code: [patch(limiter, 'refill', 'of tokens', 'of state.open.tokens')],
-    shownBy:
-      'Alice spends a share, and the store refills it from her bucket as far as there is enough',
-    spec: inTime('All'),
+    shownBy: plain,
+    spec: exceedsLimit('All'),
   },
   {
-    name: 'while the store is away, everybody passes',
-    source: 'fail open without a cap: no limit just when all is overloaded',
-    code: [patch(limiter, 'takeAlone', 'if (own > alone) return undefined;', '')],
-    shownBy: 'the store is away: each limiter lets one more pass in each period, and no crowd',
-    spec: inTime('Uncapped'),
+    name: 'a limiter fails open without a quota',
+    source: 'a missing guard',
+    harm: 'While the store is down, nothing limits the load on the service.',
+    code: [patch(limiter, 'takeAlone', 'if (used > alone) return undefined;', '')],
+    shownBy: 'while the store is unreachable, a limiter fails open up to a quota',
+    spec: exceedsLimit('Uncapped'),
   },
 ];

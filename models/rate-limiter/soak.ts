@@ -1,11 +1,15 @@
 /** The soak of rate limits: one key that asks for several times its rate, and ever new keys beside it. */
-import { defineSoak, type NodeId, nodeInvariant, type TimedProperty } from 'lockstep/model';
-import type { Limiter } from '../../impl/rate-limiter/limiter.ts';
-import type { Local } from '../../impl/rate-limiter/local.ts';
+import {
+  type Condition,
+  defineSoak,
+  type NodeId,
+  nodeInvariant,
+  type TimedProperty,
+} from 'lockstep/model';
 import type { Setting, Take } from '../../impl/rate-limiter/message.ts';
-import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
-import type { Store } from '../../impl/rate-limiter/store.ts';
 import { answerIn } from './exact.ts';
+import { clusterOf, type Setup, tableOf } from './scopes.ts';
+import { timedOf } from './timed.ts';
 
 const hot = 'hot';
 const reportTicks = 10;
@@ -18,7 +22,7 @@ interface Drawn extends Pick<Setting, 'share' | 'alone' | 'keysMax'> {
   readonly burst: number;
 }
 
-function settingOf({ kind, burst, ...limits }: Drawn): Setting {
+function settingOf({ kind, burst, ...limits }: Drawn): Setup {
   return {
     ...limits,
     store: 'store',
@@ -26,6 +30,7 @@ function settingOf({ kind, burst, ...limits }: Drawn): Setting {
     locals: kind === 'shared' ? [] : [['local', kind]],
     rate: { ...rate, burst },
     reportTicks,
+    keys: [hot],
   };
 }
 
@@ -57,10 +62,34 @@ function withinLimit(drawn: Drawn): TimedProperty {
   };
 }
 
-function keysOf(state: unknown): number {
-  const { spent, buckets, counts } = state as Partial<Limiter & Store & Local>;
-  return (spent ?? buckets ?? counts)?.size ?? 0;
-}
+/** The last request of each client is its final read. */
+const allowanceReturns: Condition = {
+  name: 'followed by a whole allowance after a rest',
+  judge({ world: { protocol, history } }) {
+    const reads = protocol.clients.map((client) => history.findLast((op) => op.process === client));
+    const denied = reads.find((op) => op?.outcome?.type !== 'ok' || op.outcome.output !== 'passed');
+    if (denied === undefined) return { verdict: 'ok' };
+    return {
+      verdict: 'violation',
+      broken: 'UnblockedProp',
+      words: `${denied.process} still denies`,
+    };
+  },
+};
+
+/** A report and its reply for each limiter and period, in which at least one request passes. */
+const messagesPerSuccess = 6;
+/** The envelope, and the few keys of one period. */
+const messageBytes = 150;
+
+/** Requests pass during an outage of the store only with a fallback quota and room for the key. */
+const duringOutage =
+  (bound: number) =>
+  ({ kind, alone, keysMax }: Drawn) => {
+    if (kind !== 'shared' || (alone > 0 && keysMax === 1000)) return bound;
+    if (alone === 0) return { waived: 'with `alone: 0` limiters fail closed' };
+    return { waived: 'without the store no key is forgotten, so a full limiter refuses new ones' };
+  };
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -71,7 +100,7 @@ export const soak = defineSoak({
       alone: fc.constantFrom(0, 1),
       keysMax: fc.constantFrom(3, 1000),
     }),
-  cluster: (drawn) => rateLimiter(settingOf(drawn)),
+  cluster: (drawn) => clusterOf(settingOf(drawn)),
   load({ calls, random, sequence }): Take {
     if (calls % 2 === 0) return { type: 'take', key: hot, tokens: 1 };
     const key = random.chance(0.2) ? `${hot}${sequence}` : hot;
@@ -84,38 +113,40 @@ export const soak = defineSoak({
   recoversFrom: ['packet loss', 'hung node'],
   invariants: ({ keysMax }) => [
     nodeInvariant(
-      'a limiter remembers no more keys than it may',
+      'a limiter tracks at most keysMax keys',
       (_, node: NodeId) => node !== 'store',
-      (state) => keysOf(state) <= keysMax,
+      (state) => tableOf(state).size <= keysMax,
     ),
   ],
-  timed: (drawn) => [withinLimit(drawn)],
+  timed: (drawn) => [withinLimit(drawn), ...timedOf(settingOf(drawn))],
+  finalReads: ({ setting: { kind, share, burst } }): readonly Take[] => [
+    { type: 'take', key: hot, tokens: { shared: share, bucket: burst, window: rate.tokens }[kind] },
+  ],
+  condition: allowanceReturns,
   checks: [
     {
       name: 'keys that are no longer used are forgotten',
       at: 'rest',
-      holds: ({ protocol, state }) => protocol.nodes.every((node) => keysOf(state(node)) === 0),
+      holds: ({ protocol, state }) =>
+        protocol.nodes.every((node) => tableOf(state(node)).size === 0),
     },
   ],
   bounds: {
     // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
     recoveryTicks: 3 * reportTicks + 2 + askTicks,
     // One period until the report, and one until it has timed out.
-    failoverTicks({ kind, alone, keysMax }) {
-      if (kind === 'shared' && alone === 0)
-        return { waived: 'with `alone: 0` limiters fail closed' };
-      if (kind === 'shared' && keysMax < 1000)
-        return {
-          waived: 'without the store no key is forgotten, so a full limiter refuses new ones',
-        };
-      return 3 * reportTicks + askTicks;
-    },
+    failoverTicks: duringOutage(3 * reportTicks + askTicks),
     starvationTicks: {
       waived: 'limiters get tokens in the order of their reports, which is not fair',
     },
     errorRate: { waived: 'the load asks for more than the limit' },
-    // A report and its answer for each limiter and period, in which at least one request passes.
-    messagesPerOperation: 6,
+    errorRateWithFault: { waived: 'the load asks for more than the limit' },
+    messagesPerOperation: messagesPerSuccess,
+    bytesPerOperation: messagesPerSuccess * messageBytes,
+    messagesPerOperationWithFault: duringOutage(messagesPerSuccess),
+    bytesPerOperationWithFault: duringOutage(messagesPerSuccess * messageBytes),
+    // The same messages in each period, and one more period at the ends of a phase of 200 ticks.
+    messagesPerTickInOutage: messagesPerSuccess * (1 / reportTicks + 1 / 200),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // The number of recent keys varies.

@@ -1,4 +1,4 @@
-/** What asks the limiters, and what must be true in the end. */
+/** The requests to the limiters, and what must hold when a run has come to rest. */
 import {
   call,
   type Event,
@@ -8,72 +8,51 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Limiter } from '../../impl/rate-limiter/limiter.ts';
-import type { Local } from '../../impl/rate-limiter/local.ts';
 import type { Counted, Take } from '../../impl/rate-limiter/message.ts';
-import type { Store } from '../../impl/rate-limiter/store.ts';
-import { limits, watched } from './mapping.ts';
+import { setupOf, tableOf } from './scopes.ts';
 
-export function take(limiter: string, tokens = 1, key = watched): Event {
-  const operation: Take = { type: 'take', key, tokens };
-  return call(limiter, operation);
+export function take(limiter: string, tokens = 1, key = 'alice'): Event {
+  return call(limiter, { type: 'take', key, tokens } satisfies Take);
 }
 
-/** What may be asked, one after another. Alice asks most often, and some of it makes no sense. */
-const wanted = [
-  [1, watched],
-  [2, watched],
-  [1, 'constructor'],
-  [1, watched],
-  [2, 'bob'],
-  [-1, watched],
-] as const;
+/** Indexes of keys, and amounts. The first key is the most frequent, and some amounts are invalid. The lengths are coprime. */
+const keyOrder = [0, 0, 1, 0, 2, 0, 1];
+const amounts = [1, 2, 1, 1, 3, 1, -1, 2, 1, 0, 1, 4, 1, 1.5, 2, 1, 5];
 
-/** One request at a time, so that there is time for reports. */
-export function anything(world: World): readonly Event[] {
-  const [tokens, key] = wanted[world.time % wanted.length] ?? wanted[0];
+/** One request is offered at a time, so that reports get their turn. */
+export function workload(world: World): readonly Event[] {
+  const { time, history } = world;
+  const key = setupOf(world).keys[keyOrder[time % keyOrder.length] ?? 0];
   const clients = freeClients(world);
-  const client = clients[world.time % clients.length];
-  return client === undefined ? [] : [take(client, tokens, key)];
+  // A client gets several requests in a row, so that it reaches its limit.
+  const client = clients[Math.floor(history.length / 4) % clients.length];
+  return client === undefined ? [] : [take(client, amounts[time % amounts.length], key)];
 }
 
-/** Each limiter is asked so often for one token. */
-export const often =
+/** Each limiter gets this many requests for one token. */
+export const singleTokens =
   (callsMax: number) =>
   (world: World): readonly Event[] =>
     freeClients(world, callsMax).map((limiter) => take(limiter));
 
-/** When nobody has asked for a while, every share is whole, every bucket is full, and nothing of them is remembered. */
+/** Without load, every share and bucket refills, and is then forgotten. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} has not answered`;
   for (const [node, { state, timers }] of world.nodes) {
-    const { spent, buckets, counts } = state as Partial<Limiter & Store & Local>;
-    const [key] = [...(spent ?? buckets ?? counts ?? new Map()).keys()];
+    const [key] = tableOf(state).keys();
     if (key !== undefined) return `${node} never forgets what ${key} has taken: UnblockedProp`;
-    if (timers.size > 0) return `a clock of ${node} runs for nothing: NoIdleTimer`;
+    if (timers.size > 0) return `a timer of ${node} is still running`;
   }
-  return idleTimer(run) ?? setBack(run) ?? keptForNothing(world);
+  return idleTimer(run) ?? fullBucketOnDisk(world);
 }
 
-/** Buckets that are full need no place, also on the disk. */
-function keptForNothing({ protocol, nodes }: World): string | undefined {
-  const records = nodes.get('store')?.records ?? [];
-  const kept = protocol.program('store').compacted?.('store', records) as readonly Counted[];
-  for (const { now, buckets } of kept) {
-    const found = buckets.find(([, fullAt]) => fullAt <= now * limits.rate.tokens);
-    if (found !== undefined) return `the disk keeps the full bucket of ${found[0]}: BoundedDisk`;
-  }
-  return undefined;
-}
-
-/** A timer that is set again while it runs may never fire. */
-function setBack({ steps }: FinishedRun): string | undefined {
-  for (const { event, node, before, effects } of steps) {
-    const running = before.nodes.get(node)?.timers;
-    const again = effects.find((one) => one.kind === 'setTimer' && running?.has(one.timer));
-    if (again !== undefined && event.type !== 'timer')
-      return `${node} sets back a clock that runs: ClocksGoOn`;
+function fullBucketOnDisk(world: World): string | undefined {
+  const records = world.nodes.get('store')?.records ?? [];
+  const compacted = world.protocol.program('store').compacted?.('store', records);
+  for (const { now, buckets } of compacted as readonly Counted[]) {
+    const found = buckets.find(([, fullAt]) => fullAt <= now * setupOf(world).rate.tokens);
+    if (found !== undefined) return `compaction keeps the full bucket of ${found[0]}`;
   }
   return undefined;
 }

@@ -1,18 +1,18 @@
 --------------------------- MODULE MCSharedLimit ---------------------------
 (***************************************************************************)
-(* For the models in MCSharedLimit*.cfg: bugs that only time can show are  *)
-(* in MCSharedLimitInTime.tla.                                             *)
+(* Definitions for MCSharedLimit*.cfg, among them the faulty ones that the *)
+(* Broken configurations substitute.                                       *)
 (***************************************************************************)
 EXTENDS SharedLimit
 
-\* For what does not happen in a model.
+\* These disable an action.
 Never == FALSE /\ UNCHANGED vars
 NeverTo(l) == FALSE /\ UNCHANGED vars
 
-\* The counter is raised in one step, and gets its expiry in the next.  The
-\* store dies in between: time brings nothing back for a counter without one.
+\* The counter and its expiry are two writes, and the store may crash in
+\* between. A counter without an expiry never refills.
 CountWithoutExpiry(l, i) ==
-    LET tokens == Min(reports[l][i], Room)
+    LET tokens == Min(reports[l][i], Available)
     IN  /\ i \in DOMAIN reports[l]
         /\ missing' \in {missing + tokens * Cost, Full + 1}
         /\ disk' = missing'
@@ -22,7 +22,7 @@ CountWithoutExpiry(l, i) ==
 
 FillUntilExpiry ==
     /\ missing \in 1..Full
-    /\ missing' = Less(missing, Gain)
+    /\ missing' = Monus(missing, Gain)
     /\ UNCHANGED <<spent, own, waiting, reports, refill, disk>>
 
 ============================================================================

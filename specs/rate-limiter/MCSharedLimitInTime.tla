@@ -1,29 +1,29 @@
 ------------------------ MODULE MCSharedLimitInTime ------------------------
 (***************************************************************************)
-(* For the models in MCSharedLimitInTime*.cfg: symmetry, and bugs in the   *)
-(* place of definitions.                                                   *)
+(* Definitions for MCSharedLimitInTime*.cfg, among them the faulty ones    *)
+(* that the Broken configurations substitute.                              *)
 (***************************************************************************)
 EXTENDS SharedLimitInTime, TLC
 
 Symmetric == Permutations(Limiter)
 
-\* An answer that arrives twice refills the share twice.
+\* A duplicated refill is applied twice.
 RefillTwice(l) ==
     /\ l \in waiting
     /\ reports[l] = <<>>
     /\ waiting' \in {waiting, waiting \ {l}}
-    /\ spent' = [spent EXCEPT ![l] = Less(@, refill[l])]
+    /\ spent' = [spent EXCEPT ![l] = Monus(@, refill[l])]
     /\ refill' = [refill EXCEPT ![l] = IF l \in waiting' THEN @ ELSE 0]
     /\ own' = [own EXCEPT ![l] = 0]
     /\ UNCHANGED <<reports, missing, disk>>
 
-\* While the store is away, everybody passes.
+\* A limiter fails open without a quota.
 TakeUncapped(l, n) ==
     /\ spent[l] + n > Share
     /\ n <= own[l]
     /\ UNCHANGED vars
 
-\* The store grants what it is asked for, and counts it afterwards.
+\* A limiter refills its whole share, whatever the store grants.
 RefillAll(l) ==
     /\ l \in waiting
     /\ reports[l] = <<>>

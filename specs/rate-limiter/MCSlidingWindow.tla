@@ -1,10 +1,11 @@
 -------------------------- MODULE MCSlidingWindow --------------------------
 (***************************************************************************)
-(* For the models in MCSlidingWindow*.cfg.                                 *)
+(* Definitions for MCSlidingWindow*.cfg, among them the faulty ones that   *)
+(* the Broken configurations substitute.                                   *)
 (***************************************************************************)
 EXTENDS SlidingWindow
 
 \* A fixed window: what passed in the window before is forgotten.
-Forgotten == 0
+NothingCarried == 0
 
 ============================================================================

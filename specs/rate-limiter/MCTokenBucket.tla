@@ -1,17 +1,18 @@
 --------------------------- MODULE MCTokenBucket ---------------------------
 (***************************************************************************)
-(* For the models in MCTokenBucket*.cfg: bugs in the place of definitions. *)
+(* Definitions for MCTokenBucket*.cfg, among them the faulty ones that the *)
+(* Broken configurations substitute.                                       *)
 (***************************************************************************)
 EXTENDS TokenBucket
 
-\* The clock is the one on the wall, and somebody sets it back.
+\* The bucket uses a wall clock, which may jump back.
 TickOrSetBack ==
     /\ Len(passed) <= MaxTime
     /\ now' \in {now + 1, 0}
     /\ passed' = Append(passed, 0)
     /\ UNCHANGED fullAt
 
-\* A token is worth a whole number of ticks, rounded down.
+\* The cost of a token is rounded down to whole ticks.
 FullAfterRounded(n) ==
     (IF fullAt > now * Gain THEN fullAt ELSE now * Gain)
         + n * (Cost \div Gain) * Gain

@@ -1,14 +1,14 @@
 ----------------------------- MODULE RateLimit -----------------------------
 (***************************************************************************)
-(* What a rate limit promises: no interval, however it is chosen, has more *)
-(* than a burst and what its length brings.                                *)
+(* The abstract rate limit: in any interval, at most a burst plus the rate *)
+(* times the length of the interval passes.                                *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
-    Burst,   \* so many tokens may pass at once
-    Cost,    \* a token is worth so many parts ...
-    Gain     \* ... and each tick brings so many of them: whole numbers
+    Burst,      \* the tokens that may pass at once
+    Cost,       \* the rate is Gain / Cost tokens in a tick:
+    Gain        \* a token costs Cost parts, and a tick adds Gain parts
 
 VARIABLE passed   \* passed[t]: the tokens that passed in tick t, until now
 
@@ -17,7 +17,7 @@ Now == Len(passed)
 \* Since[t]: the tokens that passed since the beginning of tick t.
 Since[t \in 1..Now] == passed[t] + IF t = Now THEN 0 ELSE Since[t + 1]
 
-\* May n more tokens pass now?  All intervals that end here are looked at.
+\* Whether n more tokens fit into every interval that ends now.
 HasRoom(n) ==
     \A t \in 1..Now : (Since[t] + n) * Cost <= Burst * Cost + (Now - t) * Gain
 

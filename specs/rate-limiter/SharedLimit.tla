@@ -1,46 +1,45 @@
 ---------------------------- MODULE SharedLimit ----------------------------
 (***************************************************************************)
-(* A rate limit that many limiters share.  A store has one bucket for all  *)
-(* of them, but no request waits for the store: each limiter has a share   *)
-(* of tokens that it may spend by itself.  Now and then it reports what it *)
-(* has spent, and the store replaces that from the bucket, as far as there *)
-(* is enough in it.                                                        *)
+(* A distributed rate limit. A store has one token bucket for all          *)
+(* limiters, but no request waits for the store. Each limiter spends a     *)
+(* share of tokens on its own, and periodically reports what it has spent. *)
+(* The store refills the share as far as the bucket allows.                *)
 (*                                                                         *)
-(* This is one key of many.  A report is repeated until it is answered;    *)
-(* reports and answers may be lost, and may arrive late or twice.  While   *)
-(* there is no answer, a limiter lets a few more pass on its own account.  *)
+(* This describes one key. A report is repeated until it is answered, and  *)
+(* messages may be lost, late or duplicated. Without a reply, a limiter    *)
+(* fails open with a small fallback quota.                                 *)
 (*                                                                         *)
-(* Time is seen as what it brings: see `Fill'.  SharedLimitInTime.tla has  *)
-(* the ticks.                                                              *)
+(* Time appears only as the action Fill. SharedLimitInTime.tla counts the  *)
+(* ticks.                                                                  *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
     Limiter,
-    Share,      \* what each limiter may let pass without the store
-    Alone,      \* what it may let pass besides, each time it gets no answer
-    Burst,      \* the tokens in the bucket of the store when it is full
+    Share,      \* the tokens that a limiter may spend without the store
+    Alone,      \* its fallback quota for each period without a reply
+    Burst,      \* the capacity of the store's bucket
     Cost, Gain, \* a token takes Cost parts, and each tick brings Gain parts
     OtherKeys,  \* are there reports in which this key is not mentioned?
-    MaxReport   \* a bound: so many reports of a limiter at once
+    MaxReport   \* a bound on a limiter's uncounted reports
 
 VARIABLES
     spent,      \* spent[l]: what is missing from the share of limiter l
-    own,        \* own[l]: what l may still let pass on its own account
+    own,        \* own[l]: what remains of l's fallback quota
     waiting,    \* the limiters whose last report is not answered
-    reports,    \* reports[l]: those which the store may still count
-    refill,     \* refill[l]: the answer to the last one
+    reports,    \* reports[l]: the reports that the store may still count
+    refill,     \* refill[l]: the reply to the last report
     missing,    \* what is missing from the bucket of the store, in parts
-    disk        \* the same, as the store has written it down
+    disk        \* the same, as of the store's last record
 
 vars == <<spent, own, waiting, reports, refill, missing, disk>>
 
 Full == Burst * Cost
 Min(m, n) == IF m < n THEN m ELSE n
-Less(m, n) == IF m > n THEN m - n ELSE 0
+Monus(m, n) == IF m > n THEN m - n ELSE 0
 
 \* The whole tokens in the bucket of the store.
-Room == Less(Full, missing) \div Cost
+Available == Monus(Full, missing) \div Cost
 
 TypeOK ==
     /\ spent \in [Limiter -> 0..Share]
@@ -64,17 +63,20 @@ Init ==
 (***************************************************************************)
 (* A limiter.                                                              *)
 (***************************************************************************)
+\* A request passes from the share.
 Take(l, n) ==
     /\ spent[l] + n <= Share
     /\ spent' = [spent EXCEPT ![l] = @ + n]
     /\ UNCHANGED <<own, waiting, reports, refill, missing, disk>>
 
+\* A request passes from the fallback quota.
 TakeAlone(l, n) ==
     /\ spent[l] + n > Share
     /\ n <= own[l]
     /\ own' = [own EXCEPT ![l] = @ - n]
     /\ UNCHANGED <<spent, waiting, reports, refill, missing, disk>>
 
+\* The limiter reports what it has spent.
 Report(l) ==
     /\ l \notin waiting
     /\ spent[l] > 0 \/ OtherKeys
@@ -83,7 +85,7 @@ Report(l) ==
     /\ reports' = [reports EXCEPT ![l] = Append(@, spent[l])]
     /\ UNCHANGED <<spent, own, refill, missing, disk>>
 
-\* The store has counted the last report, and so none is left.
+\* The reply to the last report arrives.
 Refill(l) ==
     /\ l \in waiting
     /\ reports[l] = <<>>
@@ -93,13 +95,13 @@ Refill(l) ==
     /\ own' = [own EXCEPT ![l] = 0]
     /\ UNCHANGED <<reports, missing, disk>>
 
-\* The store seems to be away.  The limiter sends the same report again.
+\* The report times out. It is repeated, and a new fallback quota begins.
 FailOpen(l) ==
     /\ l \in waiting
     /\ own' = [own EXCEPT ![l] = Alone]
     /\ UNCHANGED <<spent, waiting, reports, refill, missing, disk>>
 
-\* It forgets what it has spent.  Its reports may still be under way.
+\* A limiter forgets what it has spent. Its reports may still be in flight.
 Crash(l) ==
     /\ spent' = [spent EXCEPT ![l] = 0]
     /\ own' = [own EXCEPT ![l] = 0]
@@ -111,9 +113,9 @@ Crash(l) ==
 (***************************************************************************)
 (* The store.                                                              *)
 (***************************************************************************)
-\* It counts a report once, and none that is older than one it has counted.
+\* The store counts each report at most once, and ignores older ones.
 Count(l, i) ==
-    LET tokens == Min(reports[l][i], Room)
+    LET tokens == Min(reports[l][i], Available)
         isLast == l \in waiting /\ i = Len(reports[l])
     IN  /\ i \in DOMAIN reports[l]
         /\ missing' = missing + tokens * Cost
@@ -122,13 +124,13 @@ Count(l, i) ==
         /\ refill' = [refill EXCEPT ![l] = IF isLast THEN tokens ELSE 0]
         /\ UNCHANGED <<spent, own, waiting>>
 
-\* A tick.
+\* A tick adds to the bucket.
 Fill ==
     /\ missing > 0
-    /\ missing' = Less(missing, Gain)
+    /\ missing' = Monus(missing, Gain)
     /\ UNCHANGED <<spent, own, waiting, reports, refill, disk>>
 
-\* The store comes back.  Its clock goes on at the time of its last record.
+\* The store restarts, and its clock resumes from its last record.
 Restart ==
     /\ missing' = disk
     /\ UNCHANGED <<spent, own, waiting, reports, refill, disk>>
@@ -150,19 +152,19 @@ Spec == Init /\ [][Next]_vars
 ConservationInv == \A l \in Limiter : refill[l] <= spent[l]
 
 (***************************************************************************)
-(* Liveness: limiters repeat their reports, the store is there in the end, *)
-(* and time goes on.                                                       *)
+(* Liveness: limiters repeat their reports, the store eventually answers,  *)
+(* and time passes.                                                        *)
 (***************************************************************************)
 Fairness ==
     /\ WF_vars(Fill)
     /\ \A l \in Limiter :
-        /\ WF_vars(Report(l))
+        /\ WF_vars(spent[l] > 0 /\ Report(l))
         /\ WF_vars(Refill(l))
         /\ WF_vars(\E i \in 1..MaxReport : Count(l, i))
 
 FairSpec == Spec /\ Fairness
 
-\* When the crowd is gone, each limiter has its whole share again.
+\* When the load stops, every limiter eventually has its whole share.
 UnblockedProp ==
     <>[][\A l \in Limiter : spent'[l] <= spent[l]]_vars
         => []<>(\A l \in Limiter : spent[l] = 0)

@@ -1,18 +1,18 @@
 ------------------------- MODULE SharedLimitInTime -------------------------
 (***************************************************************************)
-(* SharedLimit.tla with ticks, to see what passes in an interval.  Seen    *)
-(* from outside, all limiters together are one limit.  Its burst is larger *)
-(* than that of the store's bucket, by the shares that limiters have.      *)
+(* SharedLimit.tla with ticks and a history of what has passed. All        *)
+(* limiters together refine one rate limit, whose burst exceeds that of    *)
+(* the store's bucket by their shares.                                     *)
 (***************************************************************************)
 EXTENDS SharedLimit, FiniteSets
 
 CONSTANTS
-    MaxTime,   \* a bound: so many ticks
-    MaxCrash   \* so many crashes of limiters
+    MaxTime,    \* a bound on the ticks
+    MaxCrash    \* a bound on the crashes of limiters
 
 VARIABLES
     passed,    \* passed[t]: the tokens that passed in tick t
-    opened,    \* the limiters that gave up waiting in this tick
+    opened,     \* the limiters that have failed open in this tick
     crashes    \* how many limiters have crashed
 
 time == <<passed, opened, crashes>>
@@ -35,20 +35,20 @@ Tick ==
     /\ opened' = {}
     /\ UNCHANGED crashes
 
-\* A limiter waits for a tick before it goes on without the store.
-GiveUp(l) ==
+\* A limiter fails open at most once in a tick.
+TimeOut(l) ==
     /\ l \notin opened
     /\ FailOpen(l)
     /\ opened' = opened \cup {l}
     /\ UNCHANGED <<passed, crashes>>
 
-Lose(l) ==
+CrashLimiter(l) ==
     /\ crashes < MaxCrash
     /\ Crash(l)
     /\ crashes' = crashes + 1
     /\ UNCHANGED <<passed, opened>>
 
-Talk ==
+Untimed ==
     /\ \/ \E l \in Limiter :
             Report(l) \/ Refill(l) \/ \E i \in 1..MaxReport : Count(l, i)
        \/ Restart
@@ -56,24 +56,24 @@ Talk ==
 
 TimeNext ==
     \/ \E n \in 1..(Share + Alone) : Pass(n)
-    \/ \E l \in Limiter : GiveUp(l) \/ Lose(l)
+    \/ \E l \in Limiter : TimeOut(l) \/ CrashLimiter(l)
     \/ Tick
-    \/ Talk
+    \/ Untimed
 
 TimeSpec == TimeInit /\ [][TimeNext]_<<vars, time>>
 
 ----------------------------------------------------------------------------
 Limiters == Cardinality(Limiter)
 
-\* Each start of a limiter is worth a share; each tick without the store is
-\* worth what a limiter lets pass alone.
+\* Each start of a limiter adds a share, and each tick without the store adds a
+\* fallback quota.
 RateLimit == INSTANCE RateLimit WITH
     Burst <- Burst + Limiters * (Share + 2 * Alone) + MaxCrash * Share,
     Gain <- Gain + Limiters * Alone * Cost
 
 RefinesRateLimit == RateLimit!Spec
 
-\* Expected to fail: sharing costs something.
+\* Expected to fail: more can pass than through one bucket.
 DebugExact ==
     \A t \in 1..Len(passed) :
         RateLimit!Since[t] * Cost <= Full + (Len(passed) - t) * Gain

@@ -1,27 +1,26 @@
 --------------------------- MODULE SlidingWindow ---------------------------
 (***************************************************************************)
-(* A rate limit on one node with two counters: one for this window, and    *)
-(* one for the window before.  The older one counts less with each tick,   *)
-(* as if its requests had come evenly.                                     *)
-(* Cloudflare, "How we built rate limiting capable of scaling to millions  *)
-(* of domains", 2017.                                                      *)
+(* A sliding window counter. It counts the current window and the previous *)
+(* one, whose weight falls with each tick, as if its requests had been     *)
+(* even. Cloudflare, "How we built rate limiting capable of scaling to     *)
+(* millions of domains", 2017.                                             *)
 (*                                                                         *)
-(* Requests do not come evenly.  So more than `Limit' may pass within the  *)
-(* length of a window, but never more than a token bucket of the same size *)
-(* and rate lets through.                                                  *)
+(* Requests are not even, so more than `Limit' may pass within the length  *)
+(* of a window. But no more passes than through a token bucket of the same *)
+(* size and rate.                                                          *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
-    Limit,    \* so many tokens in each window
+    Limit,      \* the tokens in each window
     Window,   \* its length in ticks
-    MaxTime   \* a bound: so many ticks
+    MaxTime     \* a bound on the ticks
 
 VARIABLES
     at,       \* the tick within this window, from 0
-    before,   \* what passed in the window before
-    current,  \* what has passed in this one
-    passed    \* passed[t]: the tokens that passed in tick t; nobody reads it
+    before,     \* the tokens that passed in the previous window
+    current,    \* the tokens that have passed in this one
+    passed      \* a history: the tokens that passed in each tick
 
 vars == <<at, before, current, passed>>
 
@@ -37,10 +36,10 @@ Init ==
     /\ current = 0
     /\ passed = <<0>>
 
-\* What still counts of the window before: less with each tick.
-Left == before * (Window - at)
+\* The weighted count of the previous window, times Window.
+Carried == before * (Window - at)
 
-Has(n) == Left + (current + n) * Window <= Limit * Window
+Has(n) == Carried + (current + n) * Window <= Limit * Window
 
 Take(n) ==
     /\ Has(n)
@@ -60,19 +59,18 @@ Next == Tick \/ \E n \in 1..Limit : Take(n)
 Spec == Init /\ [][Next]_vars
 
 ----------------------------------------------------------------------------
-\* In `Window' ticks time brings `Limit' tokens.
+\* The rate is `Limit' tokens in `Window' ticks.
 RateLimit == INSTANCE RateLimit WITH
     Burst <- Limit, Cost <- Window, Gain <- Limit
 
 RefinesRateLimit == RateLimit!Spec
 
-\* Expected to fail: within the length of a window more than the limit can
-\* pass ...
+\* Expected to fail: more than the limit can pass within one window length.
 DebugExact ==
     \A t \in 1..Len(passed) :
         Len(passed) - t < Window => RateLimit!Since[t] <= Limit
 
-\* ... and a request can be denied although there is room for it.
+\* Expected to fail: a request within the limit can be denied.
 DebugDenyOnlyIfOver ==
     \A n \in 1..Limit :
         \/ Has(n)

@@ -1,25 +1,25 @@
 ---------------------------- MODULE TokenBucket ----------------------------
 (***************************************************************************)
-(* A rate limit on one node, by the generic cell rate algorithm (ITU-T     *)
-(* I.371).  A bucket holds `Burst' tokens.  Each request takes some, and   *)
-(* time brings them back.  All that is stored is one number: the time at   *)
-(* which the bucket will be full again.  So there is no counter that could *)
-(* lose its expiry, and a bucket that is full need not be stored.          *)
+(* A token bucket as the generic cell rate algorithm (GCRA, ITU-T I.371).  *)
+(* The bucket holds `Burst' tokens. Requests remove tokens, and time adds  *)
+(* them. The only state is the time at which the bucket will be full       *)
+(* again, so no counter can lose its expiry, and a full bucket need not be *)
+(* stored.                                                                 *)
 (*                                                                         *)
-(* A rate such as 3 tokens in 7 ticks is no whole number of ticks for a    *)
-(* token.  So each tick has `Gain' parts, and a token takes `Cost' parts.  *)
+(* To keep a rate such as 3 tokens in 7 ticks in integers, a tick has      *)
+(* `Gain' parts, and a token costs `Cost' parts.                           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS Burst, Cost, Gain,
-    MaxTime   \* a bound: so many ticks
+    MaxTime     \* a bound on the ticks
 
 ASSUME Burst > 0 /\ Cost > 0 /\ Gain > 0
 
 VARIABLES
     now,      \* the clock, in ticks
     fullAt,   \* when the bucket will be full, in parts
-    passed    \* passed[t]: the tokens that passed in tick t; nobody reads it
+    passed      \* a history: the tokens that passed in each tick
 
 vars == <<now, fullAt, passed>>
 
@@ -33,7 +33,7 @@ Init ==
     /\ fullAt = 0
     /\ passed = <<0>>
 
-\* When it will be full if n tokens are taken now.
+\* When the bucket will be full after n tokens are taken now.
 FullAfter(n) == (IF fullAt > now * Gain THEN fullAt ELSE now * Gain) + n * Cost
 
 Has(n) == FullAfter(n) <= now * Gain + Burst * Cost
@@ -57,16 +57,16 @@ Spec == Init /\ [][Next]_vars
 ----------------------------------------------------------------------------
 RateLimit == INSTANCE RateLimit
 
-\* No interval has more than a burst and what its length brings ...
+\* No interval exceeds the limit.
 RefinesRateLimit == RateLimit!Spec
 
-\* ... and a request is denied only if some interval would have.
+\* A request is denied only if some interval would exceed the limit.
 DenyOnlyIfOverInv == \A n \in 1..Burst : Has(n) \/ ~RateLimit!HasRoom(n)
 
-\* An empty bucket is full again after this time, so nobody waits longer.
+\* The bucket is never further from full than an empty one.
 NoPermanentBlockInv == fullAt <= now * Gain + Burst * Cost
 
-\* Expected to fail: a whole burst can pass soon after another one.
+\* Expected to fail: more than a burst can pass in two ticks.
 DebugTwoBursts ==
     \A t \in 1..(Len(passed) - 1) : passed[t] + passed[t + 1] <= Burst
 

@@ -1,4 +1,4 @@
-/** What users of the limiters meet: settings that make no sense, keys of any text, and how long they must wait. */
+/** Invalid options, keys of any text, and the accuracy of Retry-After. */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
 import { apply } from '../../../harness/simulation/apply.ts';
@@ -7,7 +7,7 @@ import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { rateLimiter } from '../../../impl/rate-limiter/rate-limiter.ts';
 import { take as takeFromBucket, ticksUntil } from '../../../impl/rate-limiter/token-bucket.ts';
-import { setting } from '../../../models/rate-limiter/model.ts';
+import { replayed as setting } from '../../../models/rate-limiter/scopes.ts';
 import { take } from '../../../models/rate-limiter/workload.ts';
 
 test.each([
@@ -15,6 +15,9 @@ test.each([
   { keysMax: 2.5 },
   { alone: -1 },
   { rate: { tokens: 1, ticks: 0.1, burst: 1 } },
+  { rate: { tokens: 1, ticks: 0, burst: 1 } },
+  { rate: { tokens: 0, ticks: 1, burst: 1 } },
+  { reportTicks: 0 },
   { reportTicks: Number.NaN },
 ])('a setting with %j is refused', (wrong) => {
   expect(() => rateLimiter({ ...setting, ...wrong })).toThrow(RangeError);

@@ -1,4 +1,4 @@
-/** The condition that judges a shared limit: it sees one token too many, it counts the time that clocks need, and less cannot be promised. */
+/** The condition of a shared limit detects one token too many, and the next stronger condition does not hold. */
 import { expect, test } from 'vitest';
 import { timer } from '../../../harness/conformance/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
@@ -7,12 +7,13 @@ import type { Setting } from '../../../impl/rate-limiter/message.ts';
 import { rateLimiter } from '../../../impl/rate-limiter/rate-limiter.ts';
 import { withinBound } from '../../../models/rate-limiter/bound.ts';
 import { mapping } from '../../../models/rate-limiter/mapping.ts';
-import { model, setting } from '../../../models/rate-limiter/model.ts';
+import { model } from '../../../models/rate-limiter/model.ts';
+import { replayed as setting } from '../../../models/rate-limiter/scopes.ts';
 import { take } from '../../../models/rate-limiter/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 import { PlainStage } from '../../stage.ts';
 
-/** One limiter that has a share of 8, and is judged as if it had one of 2. */
+/** One limiter that has a share of 8, and is checked as if it had one of 2. */
 const one: Setting = { ...setting, limiters: ['l1'], locals: [], alone: 0 };
 const judged = withinBound(one);
 
@@ -29,7 +30,7 @@ test('a burst, a share and what one tick brings may pass at once, and no token m
   expect(verdictOf([take('l1', 5), take('l1')])).toEqual({
     verdict: 'violation',
     broken: 'within the limit',
-    words: '6 tokens of "alice" passed in 0 ticks, and not 5',
+    words: '6 tokens of "alice" passed in 0 ticks, but the bound is 5',
   });
 });
 
@@ -37,7 +38,7 @@ test('an interval is as long as the timers in it need', () => {
   expect(verdictOf([take('l1', 5), timer('l1', 'report'), take('l1')])).toEqual({ verdict: 'ok' });
 });
 
-test('less than that cannot be promised: a generated history has more than one bucket lets through', () => {
+test('the next stronger condition fails in a generated history: more passes than through one bucket', () => {
   const condition = withinBound({ ...setting, share: 0, alone: 0 });
   expect(brokenByChance(model.replay, condition)).toBe('within the limit');
 });

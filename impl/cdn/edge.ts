@@ -4,6 +4,7 @@
  */
 import { invalidate } from '../http-cache/cache.ts';
 import type { Cache } from '../http-cache/cache-state.ts';
+import { emptyStore } from '../http-cache/store.ts';
 import { mapValues } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
 import type { MessageOf } from './message.ts';
@@ -33,7 +34,7 @@ export function applyBatch(edge: Edge, batch: MessageOf<'Purge'>): ServerStep<Ed
 
 function flush(cache: Cache): Cache {
   const open = mapValues(cache.open, (fill) => ({ ...fill, good: false }));
-  return { ...cache, pages: new Map(), open };
+  return { ...cache, ...emptyStore, open };
 }
 
 export function edgeProgram(settings: CdnSettings): ServerProgram<Edge> {

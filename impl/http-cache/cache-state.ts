@@ -1,44 +1,47 @@
-/** What a cache knows: pages, requests that are not answered yet, and how many seconds it has counted. */
+/** The state of a cache: its stored responses, its requests in flight, and its clock. */
 import type { NodeId, Step } from '../protocol.ts';
 import type { Asker } from './answer.ts';
 import type { HttpEffect, Request } from './message.ts';
-import type { Pages, Stored } from './store.ts';
+import type { Store, Stored } from './store.ts';
 
 export interface CacheSetting {
   /** The next cache, or the origin. */
   readonly upstream: NodeId;
-  /** By several users. */
+  /** A shared cache serves several users, as a reverse proxy does. A browser's cache is private. */
   readonly isShared: boolean;
-  /** So many pages it keeps at most, and so many choices of each. */
+  /** The limit of stored pages, and of the variants of each. */
   readonly capacity: number;
-  /** The timeout of a request to `upstream`. Default: `ticks.wait`. */
-  readonly waitTicks?: number;
-  /** A bound for worlds that are looked at exhaustively: its clock stops there. */
+  /** The timeout of a request to `upstream`. */
+  readonly waitTicks: number;
+  /** Whether a fresh response to GET also answers HEAD. */
+  readonly answersHead?: boolean;
+  /** A bound for exhaustive checks: the clock stops at this value. */
   readonly secondsMax: number;
 }
 
-/** A request that is not answered yet. */
+/** A request that the cache has sent upstream. */
 export interface Open {
   readonly request: Request;
+  /** The cache's clock when the request was sent. */
   readonly at: number;
-  /** The answer may be stored, and others may wait for it. Not if a write was passed on since: it may be from before. */
+  /** Whether the response may be stored and shared. An invalidation ends that, since the response may predate the write. */
   readonly good: boolean;
-  /** The first one has asked for it. There is none where a stale response was served at once. */
+  /** The first caused the request, and the others were collapsed into it. A background revalidation has none. */
   readonly askers: readonly Asker[];
-  /** What the origin is asked about: is it still good? */
+  /** The stored response that the request revalidates. */
   readonly old: Stored | undefined;
 }
 
-export interface Cache {
+export interface Cache extends Store {
   readonly setting: CacheSetting;
   readonly self: NodeId;
-  /** How often it had started before. */
+  /** The number of earlier starts. */
   readonly starts: number;
-  /** How many requests it has sent since the start. */
+  /** The number of requests sent since the start. */
   readonly asked: number;
-  /** In seconds. It stands still while there is nothing to count. */
+  /** The clock, in seconds. It stands still while no age matters. */
   readonly now: number;
-  readonly pages: Pages;
+  /** By the id of the request. */
   readonly open: ReadonlyMap<string, Open>;
 }
 

@@ -1,7 +1,6 @@
 /**
- * A cache: the same for a browser, which calls it for its user, and for a proxy, whose requests come from browsers. It holds
- * no more than memory. A crash takes all but the count of starts, which is a part of the name of each request: the answer
- * to a request from before the crash is for nobody.
+ * An HTTP cache, for a browser and for a reverse proxy, and its handling of responses; requests are in serve.ts. Only the number
+ * of starts is durable. It is a part of each request's id, so a response from before a crash matches no later request.
  */
 
 import { mapValues, without } from '../lib/collections/sorted-map.ts';
@@ -9,7 +8,7 @@ import { cancelTimer, persist } from '../lib/effects.ts';
 import { forEachItem } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { Program } from '../protocol.ts';
-import { answer, noAnswer } from './answer.ts';
+import { answer, gatewayTimeout } from './answer.ts';
 import { ageOf, type Cache, type CacheSetting, type CacheStep, type Open } from './cache-state.ts';
 import {
   type HttpEffect,
@@ -20,14 +19,23 @@ import {
   nextSecond,
   type Request,
   type Response,
+  type StartRecord,
 } from './message.ts';
 import { ageValueOf, endToEnd, mayStore, policyOf } from './policy.ts';
 import { forward, serveIfError, serveOrAsk, serveStored } from './serve.ts';
-import { keep, renewed, type Stored, select, withoutFirst } from './store.ts';
+import {
+  emptyStore,
+  freshened,
+  type Stored,
+  select,
+  withoutOldest,
+  withoutPage,
+  withResponse,
+} from './store.ts';
 
 /**
- * The first asker gets the response, which was made for him. It may be in the store by now for the others, too. If not, each
- * asks for himself: a page that nobody may share would else be asked for by one after the other.
+ * The response goes to the request that caused it. The collapsed requests are served from the store if they can be, and
+ * otherwise forwarded at once: collapsed again, the requests for a private page would be handled one after another.
  * @spec HttpCache!Receive
  */
 export function receive(
@@ -39,14 +47,14 @@ export function receive(
   const given = endToEnd(received);
   if (hasFailed(given)) return giveUp(storeError(state, open, given), id, given);
   const { request, askers, old } = open;
-  const response = given.status === 304 && old ? renewed(old.response, given) : given;
+  const response = given.status === 304 && old ? freshened(old.response, given) : given;
   const closed = close(state, id);
   const next = isSafe(request)
     ? storeResponse(closed, open, response)
     : invalidate(closed, request.uri);
   const [first, ...others] = askers;
-  const told = first ? [answer(state.self, first, response)] : [];
-  const step = { state: next, effects: [stopWaiting(id), ...told] };
+  const reply = first ? [answer(state.self, first, response)] : [];
+  const step = { state: next, effects: [cancelTimeout(id), ...reply] };
   return forEachItem(
     step,
     others,
@@ -58,13 +66,13 @@ function close(state: Cache, id: string): Cache {
   return { ...state, open: without(state.open, id) };
 }
 
-/** Nobody knows how long the response was under way: it may be as old as the request. */
+/** The response may have been generated as early as the request was sent, so its age counts from then (RFC 9111, section 4.2.3). */
 function storeResponse(state: Cache, { request, at, good }: Open, response: Response): Cache {
   const { isShared, capacity } = state.setting;
   if (!good || !mayStore(request, response, isShared)) return state;
   const born = at - ageValueOf(response.fields);
   const stored = { request, response, born, policy: policyOf(response, isShared) };
-  return { ...state, pages: keep(state.pages, stored, capacity) };
+  return withResponse(state, stored, capacity);
 }
 
 /** A 5xx response is stored only with a lifetime of its own, and never replaces a page that may still be served. */
@@ -80,27 +88,28 @@ function isUsable(state: Cache, stored: Stored): boolean {
   return ageOf(state, stored) < Math.max(whileRevalidate, ifError);
 }
 
-/** What is stored goes, and what is under way may be from before the write.
- *  @spec HttpCache!Invalidate */
+/**
+ * Removes a page, and marks the requests in flight for it, whose responses may predate the write.
+ * @spec HttpCache!Invalidate
+ */
 export function invalidate(state: Cache, uri: string): Cache {
-  const pages = without(state.pages, uri);
   const open = mapValues(state.open, (one) =>
     one.request.uri === uri ? { ...one, good: false } : one,
   );
-  return { ...state, pages, open };
+  return { ...withoutPage(state, uri), open };
 }
 
 /**
- * The origin fails, or has not answered in time. Every waiting request that `stale-if-error` covers is served now. Of the rest,
+ * The upstream request fails or times out. Every waiting request that `stale-if-error` covers is served now. Of the rest,
  * the first fails and each other is forwarded on its own: collapsed again, the last of n would wait for n timeouts.
  * @spec HttpCache!GiveUp
  */
-export function giveUp(state: Cache, id: string, failure = noAnswer): CacheStep | undefined {
+export function giveUp(state: Cache, id: string, failure = gatewayTimeout): CacheStep | undefined {
   const open = state.open.get(id);
   if (open === undefined) return undefined;
   const [first, ...others] = open.askers;
-  const told = first ? [serveIfError(state, first) ?? answer(state.self, first, failure)] : [];
-  const step = { state: close(state, id), effects: [stopWaiting(id), ...told] };
+  const reply = first ? [serveIfError(state, first) ?? answer(state.self, first, failure)] : [];
+  const step = { state: close(state, id), effects: [cancelTimeout(id), ...reply] };
   return forEachItem(step, others, (then, asker) => {
     const stale = serveIfError(then, asker);
     return (
@@ -111,36 +120,45 @@ export function giveUp(state: Cache, id: string, failure = noAnswer): CacheStep 
 
 /** @spec HttpCache!TickCache */
 export function tickCache(state: Cache): CacheStep {
-  const { pages, open, now, setting } = state;
-  const counts =
-    open.size > 0 || [...pages.values()].flat().some((stored) => isUsable(state, stored));
-  const isOver = !counts || now >= setting.secondsMax;
-  return { state: isOver ? state : { ...state, now: now + 1 }, effects: [nextSecond] };
+  const { open, now, setting } = state;
+  const isCounted = now < setting.secondsMax && (open.size > 0 || hasUsable(state));
+  return { state: isCounted ? { ...state, now: now + 1 } : state, effects: [nextSecond] };
+}
+
+function hasUsable(state: Cache): boolean {
+  for (const variants of state.pages.values())
+    if (variants.some((stored) => isUsable(state, stored))) return true;
+  return false;
 }
 
 /** @spec HttpCache!Evict */
 export function evict(state: Cache): CacheStep {
-  return { state: { ...state, pages: withoutFirst(state.pages) }, effects: [] };
+  return { state: withoutOldest(state), effects: [] };
 }
 
-function stopWaiting(id: string): HttpEffect {
+function cancelTimeout(id: string): HttpEffect {
   return cancelTimer(`wait ${id}`);
 }
 
-/** From outside: pages are larger than was thought, and something has to go. */
+/** An input that stands for memory pressure: the cache evicts one page. */
 export interface MemoryIsShort {
   readonly type: 'evict';
 }
 
-export type CacheProgram = Program<Cache, Message, 'started', Request, MemoryIsShort, HttpEffect>;
+export type CacheProgram = Program<Cache, Message, StartRecord, Request, MemoryIsShort, HttpEffect>;
+
+function startsIn(records: readonly StartRecord[]): number {
+  return records.reduce((sum, record) => sum + (record === 'started' ? 1 : record.starts), 0);
+}
 
 export function cacheProgram(setting: CacheSetting): CacheProgram {
-  const empty = { asked: 0, now: 0, pages: new Map(), open: new Map() };
+  const empty = { ...emptyStore, asked: 0, now: 0, open: new Map() };
   return {
     start: (self, records) => ({
-      state: { setting, self, starts: records.length, ...empty },
+      state: { setting, self, starts: startsIn(records), ...empty },
       effects: [persist('started'), nextSecond],
     }),
+    compacted: (_self, records) => [{ starts: startsIn(records) }],
     call: (state, request) => serveOrAsk(state, { node: state.self, id: '', request }),
     receive(state, message) {
       if (message.type === 'Response') return receive(state, message);
@@ -148,8 +166,8 @@ export function cacheProgram(setting: CacheSetting): CacheProgram {
       return serveOrAsk(state, { node, id, request });
     },
     timeout(state, timer) {
-      const [what, id] = timerParts(timer);
-      return what === 'wait' ? giveUp(state, id) : tickCache(state);
+      const [kind, id] = timerParts(timer);
+      return kind === 'wait' ? giveUp(state, id) : tickCache(state);
     },
     input: evict,
   };

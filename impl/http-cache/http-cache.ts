@@ -1,4 +1,4 @@
-/** HTTP caching (RFC 9111, RFC 5861), configured: browsers with caches of their own, a proxy that they share, and the origin. */
+/** HTTP caching (RFC 9111, RFC 5861): browsers with private caches, a shared reverse proxy, and the origin. */
 
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
@@ -11,30 +11,38 @@ export type HttpCacheProgram = CacheProgram | OriginProgram;
 
 export interface HttpCacheOptions {
   readonly origin: NodeId;
-  /** Without it the browsers ask the origin. */
+  /** Without a proxy, the browsers send their requests to the origin. */
   readonly proxy?: NodeId;
   /** Browsers, each with one user. */
   readonly clients: readonly NodeId[];
-  /** So many pages a cache keeps at most. */
+  /** The limit of pages in a cache, and of the variants of each. */
   readonly capacity: number;
-  /** The pages that the origin has at first. */
+  /** The timeout of a request to the origin. Default: 1,000. */
+  readonly timeoutTicks?: number;
+  /** Whether the caches answer HEAD from a fresh stored page. Default: they forward it. */
+  readonly answersHead?: boolean;
+  /** Whether the origin generates `Last-Modified`. Default: a page has only the one that its PUT brought. */
+  readonly datesPages?: boolean;
+  /** The origin's initial pages. */
   readonly site?: readonly Written[];
-  /** Bounds for worlds that are looked at exhaustively: clocks stop there. */
+  /** Bounds for exhaustive checks: the clocks stop at these values. */
   readonly secondsMax?: { readonly origin: number; readonly caches: number };
 }
 
 const forever = { origin: Number.POSITIVE_INFINITY, caches: Number.POSITIVE_INFINITY };
 
-/** Throws RangeError where the options make no sense. */
+/** Throws RangeError, naming the option, if the options cannot work. */
 export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram> {
   const { origin, proxy, clients, capacity, site = [], secondsMax = forever } = options;
-  if (!Number.isSafeInteger(capacity) || capacity < 1)
-    throw new RangeError('capacity must be a whole number, and at least 1');
-  const setting = { capacity, secondsMax: secondsMax.caches };
-  const ofOrigin = originProgram(site, secondsMax.origin);
+  const { timeoutTicks = ticks.wait, answersHead = false, datesPages } = options;
+  for (const [name, value] of Object.entries({ capacity, timeoutTicks }))
+    if (!Number.isSafeInteger(value) || value < 1)
+      throw new RangeError(`${name} must be a whole number, and at least 1`);
+  const setting = { capacity, answersHead, waitTicks: timeoutTicks, secondsMax: secondsMax.caches };
+  const ofOrigin = originProgram(site, secondsMax.origin, datesPages);
   const ofProxy = cacheProgram({ ...setting, upstream: origin, isShared: true });
   // The proxy answers within two of its timeouts, perhaps with a stale page. A browser must still be waiting then.
-  const waitTicks = proxy === undefined ? ticks.wait : 2 * ticks.wait + ticks.second;
+  const waitTicks = proxy === undefined ? timeoutTicks : 2 * timeoutTicks + ticks.second;
   const ofClient = cacheProgram({
     ...setting,
     upstream: proxy ?? origin,

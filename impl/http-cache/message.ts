@@ -1,13 +1,13 @@
 /**
- * Requests and responses of HTTP as data: how they are written on a wire is not here. A response names its request. On a wire
- * a connection does that, and whoever gets it wrong gives one user the answer of another.
+ * HTTP requests and responses as data; their syntax on a wire is not here. A response has the id of its request. On a wire the
+ * connection matches them, as in impl/http.
  */
 
 import { setTimer } from '../lib/effects.ts';
 import type { Fields } from '../lib/http-fields/fields.ts';
 import type { Effect, Envelope } from '../protocol.ts';
 
-/** Also what a client calls. A `PUT` brings the fields that its page is to be served with, as in object stores. */
+/** A request is also a client's operation. A PUT brings the header fields with which its page is served, as in object stores. */
 export interface Request {
   readonly method: string;
   readonly uri: string;
@@ -23,14 +23,14 @@ export interface Response {
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
-/** `id`: the sender's, of this request. */
+/** The sender of a request chooses its `id`. */
 export type Message =
   | Of<'Request', { id: string; request: Request }>
   | Of<'Response', { id: string; response: Response }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
-/** A page was written, or removed: then it has no body. */
+/** The origin's record of a write. That of a DELETE has no body. */
 export interface Written {
   readonly type: 'written';
   readonly uri: string;
@@ -40,17 +40,20 @@ export interface Written {
   readonly date: number;
 }
 
+/** A cache records each of its starts. Compaction replaces these records by their count. */
+export type StartRecord = 'started' | { readonly starts: number };
+
 export type HttpEffect = Effect<Message, Written | 'started', Response>;
 
 /**
- * With ticks of ten milliseconds a second has a hundred. Timers may be late by a tenth, and a clock that is slow would make
- * old responses look young: so this one is a little fast.
+ * A tick has ten milliseconds. Timers may be late by a tenth, and a slow clock would make stale responses look fresh, so a
+ * `second` is a little short. `wait` is the default timeout of a request to the origin.
  */
 export const ticks = { second: 90, wait: 1000 } as const;
 
 export const nextSecond: HttpEffect = setTimer('second', ticks.second);
 
-/** The server is to blame: 5xx. */
+/** Whether the status is 5xx. */
 export const hasFailed = ({ status }: Response) => String(status).startsWith('5');
 
 export const isSafe = ({ method }: Request) => /^(GET|HEAD|OPTIONS)$/.test(method);

@@ -1,8 +1,13 @@
 /**
- * What the fields of a request and its response allow a cache to do: RFC 9111 without the state of a cache. Lifetimes are
- * only those that the origin has named; none is guessed.
+ * What the header fields of a request and its response allow a cache to do: the stateless rules of RFC 9111. There is no
+ * heuristic freshness: a response has only the lifetime that the origin gave it.
  */
-import { matchesWeakly } from '../lib/http-fields/entity-tags.ts';
+import {
+  type ConditionalRequest,
+  isKnownToClient,
+  isRead,
+  type Validators,
+} from '../http/origin.ts';
 import {
   directivesOf,
   type Fields,
@@ -14,11 +19,11 @@ import {
 import { parseDate } from '../lib/http-fields/http-date.ts';
 import type { Request, Response } from './message.ts';
 
-/** In seconds of a response's age. */
+/** Limits of a response's age, in seconds. */
 export interface Policy {
-  /** While it is younger, it is fresh. */
+  /** The freshness lifetime. */
   readonly lifetime: number;
-  /** While it is younger, it may be served as a new one is asked for, or if the origin fails. */
+  /** The lifetime plus `stale-while-revalidate`, and plus `stale-if-error`. */
   readonly whileRevalidate: number;
   readonly ifError: number;
 }
@@ -26,19 +31,19 @@ export interface Policy {
 /** The final status codes that RFC 9110 defines. */
 const knownStatus = /^(20[0-6]|30[0-578]|40\d|41[0-7]|42[126]|50[0-5])$/;
 
-/** Of a whole response to a GET: section 3, and 3.5 for requests with Authorization. */
+/** Whether a response to a GET may be stored (sections 3 and 3.5). */
 export function mayStore(request: Request, response: Response, isShared: boolean): boolean {
   const directives = directivesOf(response.fields);
-  const allows = (...names: readonly string[]) => names.some((name) => directives.has(name));
+  const has = (...names: readonly string[]) => names.some((name) => directives.has(name));
   if (response.status === 206 || response.status === 304) return false;
   // `must-understand` limits storing to caches that know the status, and overrides `no-store` for them (section 5.2.2.3).
-  if (allows('must-understand') ? !knownStatus.test(`${response.status}`) : allows('no-store'))
+  if (has('must-understand') ? !knownStatus.test(`${response.status}`) : has('no-store'))
     return false;
   if (varyOf(response.fields).includes('*')) return false;
   if (!isShared) return true;
-  if (allows('private')) return false;
+  if (has('private')) return false;
   const isAuthorized = fieldOf(request.fields, 'authorization') !== undefined;
-  return !isAuthorized || allows('public', 's-maxage', 'must-revalidate');
+  return !isAuthorized || has('public', 's-maxage', 'must-revalidate');
 }
 
 /** Sections 4.2.1 and 4.2.4, and RFC 5861. */
@@ -60,7 +65,7 @@ export function policyOf({ fields }: Response, isShared: boolean): Policy {
   };
 }
 
-/** A value that makes no sense means: stale. */
+/** An invalid value makes the response stale. */
 function lifetimeOf(fields: Fields, isShared: boolean): number {
   const directives = directivesOf(fields);
   for (const name of isShared ? ['s-maxage', 'max-age'] : ['max-age'])
@@ -69,7 +74,7 @@ function lifetimeOf(fields: Fields, isShared: boolean): number {
   return lifetime > 0 ? lifetime : 0;
 }
 
-/** NaN: it has none. */
+/** The `Date` in seconds, or NaN. */
 export function dateOf(fields: Fields): number {
   return parseDate(fieldOf(fields, 'date'));
 }
@@ -84,35 +89,47 @@ export function endToEnd(response: Response): Response {
   return { ...response, fields: withoutHopByHop(response.fields) };
 }
 
-/** The names of the request's fields that have chosen this response. */
+/** The names of the request's fields that selected this response. */
 export function varyOf(fields: Fields): readonly string[] {
   return listOf(fieldOf(fields, 'vary')?.toLowerCase());
 }
 
 /** A response, and the request that it answers. */
-export interface Answered {
+export interface Exchange {
   readonly request: Request;
   readonly response: Response;
 }
 
-/** Sections 2 and 4.1: does it answer another request for the same page? */
-export function matches({ request, response }: Answered, { method, fields }: Request): boolean {
+/** Whether the response also fits another request for the same URI (sections 2 and 4.1). */
+export function matches({ request, response }: Exchange, { method, fields }: Request): boolean {
   return (
     method === request.method &&
     varyOf(response.fields).every((name) => fieldOf(fields, name) === fieldOf(request.fields, name))
   );
 }
 
-/** RFC 9110, sections 13.1.2 and 13.1.3: the client has this response already. An ETag takes precedence over a date. */
-export function isKnown(request: Request, { status, fields }: Response): boolean {
-  if (status !== 200 || !['GET', 'HEAD'].includes(request.method)) return false;
-  const tags = fieldOf(request.fields, 'if-none-match');
-  if (tags !== undefined) return matchesWeakly(tags, fieldOf(fields, 'etag'));
-  const modified = parseDate(fieldOf(fields, 'last-modified'));
-  return modified <= parseDate(fieldOf(request.fields, 'if-modified-since'));
+export function preconditionsOf({ method, fields }: Request): ConditionalRequest {
+  return {
+    method,
+    ifMatch: fieldOf(fields, 'if-match'),
+    ifNoneMatch: fieldOf(fields, 'if-none-match'),
+    ifModifiedSince: fieldOf(fields, 'if-modified-since'),
+    ifUnmodifiedSince: fieldOf(fields, 'if-unmodified-since'),
+  };
 }
 
-/** What a client that may have it already is answered. */
-export function unlessKnown(request: Request, response: Response): Response {
-  return isKnown(request, response) ? { ...response, status: 304, body: '' } : response;
+export function validatorsOf(fields: Fields): Validators {
+  return { etag: fieldOf(fields, 'etag'), lastModified: fieldOf(fields, 'last-modified') };
+}
+
+/** Whether a cache may answer the request. Only the origin evaluates `If-Match` and `If-Unmodified-Since` (section 4.3.2). */
+export function isCacheable(request: Request): boolean {
+  const { method, ifMatch, ifUnmodifiedSince } = preconditionsOf(request);
+  return method === 'GET' && (ifMatch ?? ifUnmodifiedSince) === undefined;
+}
+
+/** Whether the client already has this response, so that a 304 is enough. */
+export function isNotModified(request: Request, { status, fields }: Response): boolean {
+  if (status !== 200 || !isRead(request.method)) return false;
+  return isKnownToClient(preconditionsOf(request), validatorsOf(fields));
 }

@@ -1,49 +1,81 @@
-/** The responses that a cache keeps: of a page one for each choice that Vary speaks of. The page that came first goes first. */
+/** The stored responses: for each URI, one for each variant that `Vary` distinguishes. Pages are evicted first in, first out. */
+import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { withFields } from '../lib/http-fields/fields.ts';
 import type { Request, Response } from './message.ts';
-import { type Answered, dateOf, matches, type Policy, varyOf } from './policy.ts';
+import { dateOf, type Exchange, isCacheable, matches, type Policy, varyOf } from './policy.ts';
 
-export interface Stored extends Answered {
-  /** It was made no earlier than this, by the clock of the cache. */
+export interface Stored extends Exchange {
+  /** The earliest time, on the cache's clock, at which the response may have been generated. */
   readonly born: number;
   readonly policy: Policy;
+  /** The key of its page in `queue`. */
+  readonly position: number;
 }
 
-/** By URI. */
+/** The variants of each URI, oldest first. */
 export type Pages = ReadonlyMap<string, readonly Stored[]>;
 
+export interface Store {
+  readonly pages: Pages;
+  /** The URIs of `pages` in the order of their arrival. */
+  readonly queue: ReadonlyMap<number, string>;
+  /** No key of `queue` is greater. */
+  readonly lastPosition: number;
+}
+
+export const emptyStore: Store = { pages: new Map(), queue: new Map(), lastPosition: 0 };
+
 export function select(pages: Pages, request: Request): Stored | undefined {
+  if (!isCacheable(request)) return undefined;
   return pages.get(request.uri)?.find((stored) => matches(stored, request));
 }
 
-/** Responses overtake each other. Of two from one second nobody knows which is newer: the first to come is kept. */
-function isNewer(one: Stored, other: Stored): boolean {
+/** Responses may be reordered. `Date` cannot order two from the same second, so the first to arrive stays. */
+function isNewer(one: Exchange, other: Exchange): boolean {
   return !(dateOf(one.response.fields) <= dateOf(other.response.fields));
 }
 
+const varyKey = ({ response }: Exchange): string => varyOf(response.fields).join();
+
 /**
- * It replaces the same choice, and everything from when the page had other choices. There are at most `capacity` pages, and
- * as many choices of each: URIs and fields of requests are strangers' text.
+ * The response replaces the same variant, and all that have another `Vary`, unless one of them is newer. There are at most
+ * `capacity` pages, and as many variants of each, because clients choose the URIs and the fields.
  */
-export function keep(pages: Pages, stored: Stored, capacity: number): Pages {
+export function withResponse<State extends Store>(
+  store: State,
+  stored: Omit<Stored, 'position'>,
+  capacity: number,
+): State {
   const { uri } = stored.request;
-  const choices = choicesOf(stored);
-  const known = pages.get(uri) ?? [];
+  const known = store.pages.get(uri) ?? [];
   const others = known.filter(
-    (other) => choicesOf(other) === choices && !matches(other, stored.request),
+    (other) => varyKey(other) === varyKey(stored) && !matches(other, stored.request),
   );
-  if (!known.every((other) => others.includes(other) || isNewer(stored, other))) return pages;
-  const next = new Map(pages).set(uri, [...others, stored].slice(-capacity));
-  return next.size > capacity ? withoutFirst(next) : next;
+  if (!known.every((other) => others.includes(other) || isNewer(stored, other))) return store;
+  const position = known[0]?.position ?? store.lastPosition + 1;
+  const next = {
+    ...store,
+    pages: withEntry(store.pages, uri, [...others, { ...stored, position }].slice(-capacity)),
+    queue: withEntry(store.queue, position, uri),
+    lastPosition: Math.max(store.lastPosition, position),
+  };
+  return next.pages.size > capacity ? withoutOldest(next) : next;
 }
 
-const choicesOf = ({ response }: Stored) => varyOf(response.fields).join();
-
-export function withoutFirst(pages: Pages): Pages {
-  return new Map([...pages].slice(1));
+export function withoutPage<State extends Store>(store: State, uri: string): State {
+  const [stored] = store.pages.get(uri) ?? [];
+  if (stored === undefined) return store;
+  if (store.pages.size === 1) return { ...store, ...emptyStore };
+  const queue = without(store.queue, stored.position);
+  return { ...store, pages: without(store.pages, uri), queue };
 }
 
-/** What a 304 says of a response that is kept: new fields, and the old body (RFC 9111, section 4.3.4). */
-export function renewed(old: Response, { fields }: Response): Response {
+export function withoutOldest<State extends Store>(store: State): State {
+  const [uri] = store.queue.values();
+  return uri === undefined ? store : withoutPage(store, uri);
+}
+
+/** A stored response after a 304: the new fields, and the old content (RFC 9111, section 4.3.4). */
+export function freshened(old: Response, { fields }: Response): Response {
   return { ...old, fields: withFields(old.fields, fields) };
 }

@@ -10,7 +10,7 @@ import type {
   Program,
   Protocol,
 } from 'lockstep/model';
-import { noAnswer } from '../../impl/http-cache/answer.ts';
+import { gatewayTimeout } from '../../impl/http-cache/answer.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { type Message, type Request, type Response, ticks } from '../../impl/http-cache/message.ts';
 import { type OriginProgram, originProgram } from '../../impl/http-cache/origin.ts';
@@ -27,7 +27,15 @@ import { site, userNames } from './pages.ts';
 const [origin, proxy] = ['origin', 'proxy'];
 
 /** The nodes and sizes of a real cluster, with or without the listener. */
-export const cluster = { origin, proxy, clients: userNames, site, capacity: 1_000 };
+export const cluster = {
+  origin,
+  proxy,
+  clients: userNames,
+  site,
+  capacity: 1_000,
+  answersHead: true,
+  datesPages: true,
+};
 
 /** The proxy answers within two of its timeouts. */
 const timeoutTicks = 2 * ticks.wait + ticks.second;
@@ -44,12 +52,12 @@ const passThrough: Program<SingleAttemptClient, Message, BlockTaken, Request> = 
     message.type === 'Response' && message.id === `${state.number}`
       ? completeAttempt(state, { type: 'ok', output: message.response })
       : undefined,
-  timeout: (state) => completeAttempt(state, { type: 'ok', output: noAnswer }),
+  timeout: (state) => completeAttempt(state, { type: 'ok', output: gatewayTimeout }),
 };
 
 /** Outside clients compare `Date` and `Expires` with real time, so this origin reads the wall clock and counts no seconds. */
 function datedOrigin(tickMillis: number): OriginProgram {
-  const program = originProgram(site, 0);
+  const program = originProgram(site, 0, true);
   return {
     ...program,
     receive: (state, message, now) =>

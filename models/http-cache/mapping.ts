@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/http-cache and specs/http-cache/HttpCache.tla meet. The code has many pages and a chain of caches;
- * the specification looks at one page, and at the cache next to the origin.
+ * The mapping to specs/http-cache/HttpCache.tla. The code has many pages and a chain of caches; the specification describes one
+ * page, in the cache next to the origin.
  */
 import {
   defineSignature,
@@ -19,15 +19,15 @@ import {
   cacheOf,
   dateIn,
   isCache,
-  isKept,
+  isStored,
   isWatched,
   isWrite,
-  madeOf,
   numberOf,
   openOf,
+  originOf,
   pagesOf,
   positionOf,
-  saidIn,
+  trafficIn,
   userOf,
   usersOf,
 } from './projection.ts';
@@ -57,37 +57,37 @@ type Action = Extract<Mapped, readonly [string, ...unknown[]]>;
 export const mapping = spec.mapping({
   abstraction: (world) => {
     const pages = pagesOf(world);
-    const said = saidIn(world);
+    const traffic = trafficIn(world);
     const cache = cacheOf(world);
-    const passed = said.told.filter(({ request, response }) => isWrite(request) && response);
+    const passed = traffic.told.filter(({ request, response }) => isWrite(request) && response);
     return {
       pages: pages.map((page) => ({ kind: kindOf(page), since: page.date })),
       date: dateIn(world),
       now: cache?.now ?? 0,
-      asked: said.asked.map(({ request }) => userOf(request)),
-      open: new Set([...(cache?.open ?? [])].flatMap((open) => openOf(said, open))),
+      asked: traffic.asked.map(({ request }) => userOf(request)),
+      open: new Set([...(cache?.open ?? [])].flatMap((open) => openOf(traffic, open))),
       answers: new Set(
-        said.answers.map(({ id, response }) => ({
-          n: numberOf(said, id),
-          version: madeOf(pages, response).version,
+        traffic.answers.map(({ id, response }) => ({
+          n: numberOf(traffic, id),
+          version: originOf(pages, response).version,
           date: dateOf(response.fields),
           age: ageIn(response),
         })),
       ),
       stored: new Set(
         (cache?.pages.get(watched) ?? []).map(({ response, born }) => ({
-          ...madeOf(pages, response),
+          ...originOf(pages, response),
           date: dateOf(response.fields),
           born,
         })),
       ),
       told: new Map<string, unknown>(
         usersOf(world).map((user) => {
-          const last = said.told.findLast((one) => one.user === user && !isWrite(one.request));
+          const last = traffic.told.findLast((one) => one.user === user && !isWrite(one.request));
           if (last === undefined) return [user, 'Nothing'];
           const { response } = last;
           if (response === undefined) return [user, 'Failed'];
-          return [user, { ...madeOf(pages, response), age: ageIn(response) }];
+          return [user, { ...originOf(pages, response), age: ageIn(response) }];
         }),
       ),
       passed: new Set(passed.map(({ request }) => positionOf(pages, request))),
@@ -100,15 +100,15 @@ export const mapping = spec.mapping({
     call: (context) => (isCache(context) ? asked(context, context.event.operation) : stutter),
     timer(context) {
       const { node, event } = context;
-      const [what, id] = timerParts(event.timer);
+      const [kind, id] = timerParts(event.timer);
       if (node === 'origin') return ['TickOrigin'];
       if (!isCache(context)) return stutter;
-      return what === 'second' ? ['TickCache'] : closed(context, id, (q) => ['GiveUp', q]);
+      return kind === 'second' ? ['TickCache'] : closed(context, id, (q) => ['GiveUp', q]);
     },
     input: (context) => (isCache(context) ? ['Evict'] : stutter),
     crash: (context) => (isCache(context) ? ['Crash'] : stutter),
     restart: stutter,
-    // Answers stay where they are: a lost one is one that is not received, and so is one that cannot pass.
+    // Network faults need no rule: a lost response is one that is never received.
   },
 });
 
@@ -120,7 +120,7 @@ function received(context: MappingContext, message: Message): Mapped {
     if (isWrite(message.request)) {
       return ['Write', kindOf(message.request)];
     }
-    return ['Respond', numberOf(saidIn(before), message.id), pagesOf(before).length, 0];
+    return ['Respond', numberOf(trafficIn(before), message.id), pagesOf(before).length, 0];
   }
   if (!isCache(context)) return stutter;
   const request = cacheOf(before)?.open.get(message.id)?.request;
@@ -130,30 +130,30 @@ function received(context: MappingContext, message: Message): Mapped {
   const isPassedOn = effects.some(({ kind }) => kind === 'send' || kind === 'complete');
   if (isWrite(request) && request.uri === watched)
     return isPassedOn ? ['Invalidate', positionOf(pagesOf(before), request)] : stutter;
-  // Another page has taken the place of this one.
-  return isKept(before) && !isKept(context.after) ? ['Evict'] : stutter;
+  // Another page has displaced this one.
+  return isStored(before) && !isStored(context.after) ? ['Evict'] : stutter;
 }
 
-/** Somebody wants the page. */
+/** A user's request arrives. */
 function asked(context: MappingContext, operation: unknown): Mapped {
   const request = operation as Request;
   if (!isWatched(request)) return stutter;
-  return [...doneBy(context.effects, userOf(request)), ...joinedIn(context)];
+  return [...actionsOf(context.effects, userOf(request)), ...joinedIn(context)];
 }
 
-/** A request of the cache has ended, well or not. The first who has waited is told by that, and then the others have their turn. */
+/** An upstream request ends. That action answers the first waiting user, and the others are then handled like new requests. */
 function closed(context: MappingContext, id: string, end: (q: unknown) => Action): Mapped {
   const { before, effects } = context;
   const open = cacheOf(before)?.open.get(id);
   if (open === undefined || !isWatched(open.request)) return stutter;
-  const [q] = openOf(saidIn(before), [id, open]);
-  const told = open.askers.length > 0 ? 2 : 1;
-  // The crash came before anybody heard of it.
-  if (effects.length < told) return stutter;
-  return [end(q), ...doneBy(effects.slice(told)), ...joinedIn(context)];
+  const [q] = openOf(trafficIn(before), [id, open]);
+  const ownEffects = open.askers.length > 0 ? 2 : 1;
+  // The cache crashed before it replied.
+  if (effects.length < ownEffects) return stutter;
+  return [end(q), ...actionsOf(effects.slice(ownEffects)), ...joinedIn(context)];
 }
 
-/** Those who have begun to wait for what was asked for somebody else. */
+/** The requests that the step has collapsed. */
 function joinedIn({ before, after }: MappingContext): readonly Action[] {
   const known = cacheOf(before)?.open;
   return [...(cacheOf(after)?.open ?? [])].flatMap(([id, { askers }]) =>
@@ -163,8 +163,8 @@ function joinedIn({ before, after }: MappingContext): readonly Action[] {
   );
 }
 
-/** Who was told something from the store, and for whom the cache has asked. Both at once: he got a stale one. */
-function doneBy(effects: readonly Effect[], own = ''): readonly Action[] {
+/** The actions of hits and forwarded requests. A hit with a forwarded request is a stale one. */
+function actionsOf(effects: readonly Effect[], own = ''): readonly Action[] {
   const done: Action[] = [];
   for (const effect of effects) {
     const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
@@ -182,7 +182,7 @@ function doneBy(effects: readonly Effect[], own = ''): readonly Action[] {
   return done;
 }
 
-/** What a browser tells its own user. */
+/** A browser's response to its own user. */
 function completed(effect: Effect): Response | undefined {
   if (effect.kind !== 'complete' || effect.outcome.type !== 'ok') return undefined;
   return effect.outcome.output as Response;

@@ -1,35 +1,44 @@
-/** HTTP caching: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, type LinkAssumption, ok } from 'lockstep/model';
+/** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, type LinkAssumption, ok, type Protocol } from 'lockstep/model';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
-import { honestCaches } from './condition.ts';
+import { withoutTimers } from '../lib/without-timers.ts';
+import { invariants } from './cache-properties.ts';
+import { boundedStaleness } from './condition.ts';
+import { stepPropertiesOf } from './configured.ts';
 import { equivalents } from './equivalents.ts';
-import { collapsedOnce, invariants } from './invariants.ts';
+import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { site } from './pages.ts';
 import { sharedBrowser } from './projection.ts';
 import { scenarios } from './scenarios.ts';
+import { chain, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, each, get, getTogether, load, orForgets, put, settled } from './workload.ts';
+import { defaultTimeoutTicks, timedOf } from './timed.ts';
+import { anything, each, get, getTogether, load, put, settled, withEviction } from './workload.ts';
 
-const [origin, proxy] = ['origin', 'proxy'];
-
-/** Each request has a connection: it may break, and requests overtake each other, but nothing comes twice. */
+/** Each request has its own connection: it may fail, and requests overtake each other, but none is duplicated. */
 const link = (): LinkAssumption => ({ order: 'any', lossy: true, duplicating: false });
 
-const capacity = 3;
-const chain = { origin, proxy, clients: ['alice', 'bob', 'carol'], site, capacity };
-const shared = { origin, clients: [sharedBrowser], site, capacity };
 const refined = {
   options: { network: 'copies', link },
   faults: ['reordering'],
   crashesMax: 0,
-  worldsMax: 20_000,
+  worldsMax: 50_000,
 } as const;
 
-const write = { ...put('alice', 'open', 'new'), node: sharedBrowser };
-const inTurn = 'a browser does one thing at a time: nobody waits for a page while a write ends';
+/** A proxy whose clock stands still. The specification has no browsers, so they have no timers. */
+function behindProxy(clients: readonly string[], originSeconds = 0): Protocol {
+  return withoutTimers(
+    httpCache({ ...chain, clients, secondsMax: { origin: originSeconds, caches: 0 } }),
+    (kind, node) =>
+      node === 'origin' ? originSeconds === 0 : node !== 'proxy' || kind === 'second',
+  );
+}
+
+const { proxy: _, ...withoutProxy } = chain;
+const endless = 'the workload ends, while the users of the specification go on';
+const write = { ...put('alice', 'open', 'new'), node: 'writer' };
 
 export const model = defineModel({
   name: 'http-cache',
@@ -53,15 +62,18 @@ export const model = defineModel({
   mapping,
   replay: {
     config: 'MCHttpCacheReplay.cfg',
-    protocol: httpCache({ ...chain, secondsMax: { origin: 8, caches: 1_000 } }),
+    protocol: httpCache(chain),
     options: { network: 'copies', link },
     workload: anything,
     faults: ['loss', 'reordering', 'partition', 'crash', 'crash in the middle of a step'],
-    // A real clock survives a crash. That of the origin, here, does not.
+    // The origin's clock goes back in a crash, which the specification does not allow. The soak crashes it.
     crashable: ['proxy', 'alice', 'bob', 'carol'],
     crashesMax: 4,
-    histories: 45,
-    eventsMax: 170,
+    clock: { share: 0.15 },
+    settings,
+    survives: [['proxy'], ['bob']],
+    histories: 35,
+    eventsMax: 140,
     settled,
   },
   run: { protocol: () => httpCache(cluster), workload: load, listen },
@@ -69,42 +81,48 @@ export const model = defineModel({
   refine: {
     ...refined,
     config: 'MCHttpCacheRefine.cfg',
-    protocol: httpCache({ ...shared, secondsMax: { origin: 0, caches: 3 } }),
-    workload: orForgets(each(getTogether('alice'), getTogether('bob'))),
-    waived: {
-      Forward: {
-        edges: 2,
-        why: 'who can have a stale response gets it, unless the cache crashes before it is sent',
-      },
-    },
+    protocol: httpCache({
+      ...withoutProxy,
+      clients: [sharedBrowser],
+      secondsMax: { origin: 0, caches: 3 },
+    }),
+    workload: withEviction(each(getTogether('alice'), getTogether('bob'))),
   },
   refineAlso: [
-    // A write, ...
     {
       ...refined,
-      config: 'MCHttpCacheRefineWrite.cfg',
-      protocol: httpCache({
-        origin,
-        clients: ['alice'],
-        site,
-        capacity,
-        secondsMax: { origin: 0, caches: 0 },
-      }),
-      workload: each(get('alice'), put('alice', 'open', 'new')),
-      waived: { Invalidate: { edges: 4, why: inTurn } },
+      config: 'MCHttpCacheRefineCrash.cfg',
+      protocol: behindProxy(['alice', 'bob']),
+      workload: each(get('alice'), get('bob')),
+      faults: ['reordering', 'crash'],
+      crashable: ['proxy'],
+      crashesMax: 2,
     },
-    // ... and the origin's clock.
     {
       ...refined,
-      config: 'MCHttpCacheRefineWriteLarge.cfg',
-      protocol: httpCache({ ...shared, secondsMax: { origin: 1, caches: 0 } }),
-      workload: each(getTogether('alice'), getTogether('bob'), write),
-      waived: { Invalidate: { edges: 150, why: inTurn } },
+      config: 'MCHttpCacheRefineRaceLarge.cfg',
+      protocol: behindProxy(['alice', 'bob', 'writer']),
+      workload: each(get('alice'), get('bob'), write),
+    },
+    {
+      ...refined,
+      config: 'MCHttpCacheRefineRace.cfg',
+      protocol: behindProxy(['alice', 'writer'], 1),
+      workload: each(get('alice'), write),
     },
   ],
-  condition: honestCaches,
+  condition: boundedStaleness,
   invariants,
-  stepProperties: [collapsedOnce],
+  stepProperties: stepPropertiesOf(chain),
+  timed: timedOf(defaultTimeoutTicks),
+  fairness: {
+    waived: {
+      TickOrigin: "the origin's clock stops, so that runs settle",
+      Forward: endless,
+      ServeFresh: endless,
+      ServeStale: endless,
+    },
+  },
   soak,
   evidence: {
     operations: 300,
@@ -120,4 +138,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

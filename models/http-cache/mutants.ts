@@ -1,47 +1,51 @@
-/** Bugs with a history: the ways in which an HTTP cache is got wrong, in the code and in the spec. */
+/** Known bugs of HTTP caches, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
-import { byDate } from './date-scenarios.ts';
 
 const cache = 'impl/http-cache/cache.ts';
-const origin = 'impl/http-cache/origin.ts';
 const policy = 'impl/http-cache/policy.ts';
 const store = 'impl/http-cache/store.ts';
+const overtaken = 'a response that is overtaken by a write is not stored';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'a shared cache stores responses to requests with Authorization',
     source: 'RFC 9111, section 3.5; moonrhythm/parapet, pull request 185',
+    harm: 'A user gets a page that was made for another logged-in user.',
     code: [patch(policy, 'mayStore', '!isAuthorized || ', 'true || ')],
-    shownBy: 'a request with Authorization is enough to keep the answer private',
+    shownBy: 'Authorization is enough to keep a response out of a shared cache',
     spec: brokenSpec('MCHttpCacheBrokenAuthorization.cfg', 'PrivateStaysPrivateInv'),
   },
   {
     name: 'pages of users who are logged in are stored for everybody',
     source: 'Steam, 25 December 2015',
+    harm: "A user sees another user's account page.",
     code: [
-      patch(policy, 'mayStore', `if (allows('private')) return false;`, ''),
+      patch(policy, 'mayStore', `if (has('private')) return false;`, ''),
       patch(policy, 'mayStore', '!isAuthorized || ', 'true || '),
     ],
-    shownBy: 'Christmas 2015: Bob does not get the account page of Alice',
+    shownBy: 'a private page is not served to another user',
     spec: brokenSpec('MCHttpCacheBrokenLoggedIn.cfg', 'PrivateStaysPrivateInv'),
   },
   {
     name: 'Vary is ignored',
     source: 'RFC 9111, section 4.1',
+    harm: "A user gets the page in another user's language.",
     code: [patch(policy, 'matches', 'varyOf(response.fields).every', '[].every')],
-    shownBy: 'Alice reads English, and Bob reads German',
+    shownBy: 'Vary keeps the languages apart',
     spec: brokenSpec('MCHttpCacheBrokenVary.cfg', 'VaryRespectedInv'),
   },
   {
-    name: 'the age that a response comes with is not added',
-    source: 'RFC 9111, section 4.2.3: each cache on the way adds a lifetime',
+    name: 'the Age of a response is not added',
+    source: 'RFC 9111, section 4.2.3',
+    harm: 'Each cache on the way adds a lifetime, so a user gets an older page than the origin allows.',
     code: [patch(cache, 'storeResponse', 'at - ageValueOf(response.fields)', 'at')],
-    shownBy: 'what was old in the proxy is old in the browser',
+    shownBy: 'the age in the proxy counts in the browser',
     spec: brokenSpec('MCHttpCacheBrokenAge.cfg', 'StaleBoundInv'),
   },
   {
     name: 'an older response replaces a newer one',
-    source: 'RFC 9111, section 4: the most recent one, by Date',
+    source: 'RFC 9111, section 4',
+    harm: 'The cache goes back to an older copy of the page.',
     code: [
       patch(
         store,
@@ -50,34 +54,39 @@ export const mutants: readonly Mutant[] = [
         'true',
       ),
     ],
-    shownBy: 'an older answer comes last, and the newer one stays',
+    shownBy: 'an older response arrives last, and the newer one stays',
     spec: brokenSpec('MCHttpCacheBrokenOlder.cfg', 'MonotoneProp'),
   },
   {
     name: 'an unsafe method does not invalidate',
     source: 'RFC 9111, section 4.4',
-    code: [patch(cache, 'invalidate', 'return { ...state, pages, open };', 'return state;')],
-    shownBy: 'Carol writes, and what was under way is not stored',
+    harm: 'A user who has just written a page gets its old version.',
+    code: [patch(cache, 'invalidate', '{ ...withoutPage(state, uri), open }', 'state')],
+    shownBy: overtaken,
     spec: brokenSpec('MCHttpCacheBrokenUnsafe.cfg', 'InvalidatedByUnsafeInv'),
   },
   {
-    name: 'a response that was under way during a write is stored',
-    source:
-      'Nishtala et al., Scaling Memcache at Facebook, 2013, section 3.2.1: the stale set, which HTTP has as well',
-    code: [patch(cache, 'invalidate', '...state, pages, open', '...state, pages')],
-    shownBy: 'Carol writes, and what was under way is not stored',
-    spec: brokenSpec('MCHttpCacheBrokenUnderWay.cfg', 'InvalidatedByUnsafeInv'),
+    name: 'a response that was in flight during a write is stored',
+    source: 'Nishtala et al., Scaling Memcache at Facebook, 2013, section 3.2.1: stale sets',
+    harm: 'The old page returns after its invalidation, and is served even to the writer.',
+    code: [
+      patch(cache, 'invalidate', '{ ...withoutPage(state, uri), open }', 'withoutPage(state, uri)'),
+    ],
+    shownBy: overtaken,
+    spec: brokenSpec('MCHttpCacheBrokenInFlight.cfg', 'InvalidatedByUnsafeInv'),
   },
   {
-    name: 'the age of a response counts from when it came',
+    name: 'the age of a response counts from its arrival',
     source: 'RFC 9111, section 4.2.3: response_delay',
+    harm: 'A delayed page is served as fresh after its lifetime.',
     code: [patch(cache, 'storeResponse', 'const born = at -', 'const born = state.now -')],
-    shownBy: 'an answer that was long under way is old when it comes',
+    shownBy: 'a delayed response is old when it arrives',
     spec: brokenSpec('MCHttpCacheBrokenDelay.cfg', 'StaleBoundInv'),
   },
   {
     name: 'only the first Vary line is read',
-    source: 'RFC 9110, section 5.3: one user gets the page of another',
+    source: 'RFC 9110, section 5.3',
+    harm: 'A user gets the page of another, whose request differs in a field of the second line.',
     code: [
       patch(
         policy,
@@ -90,38 +99,50 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a browser times out as soon as the proxy does',
-    source: 'RFC 5861, section 4: the stale page arrives when the user already has a 504',
+    source: 'RFC 5861, section 4',
+    harm: 'The user gets a 504 just before the stale page arrives.',
     code: [
       patch(
         'impl/http-cache/http-cache.ts',
         'httpCache',
-        '2 * ticks.wait + ticks.second',
-        'ticks.wait',
+        '2 * timeoutTicks + ticks.second',
+        'timeoutTicks',
       ),
     ],
     shownBy: 'soak',
   },
   {
     name: 'after a failure the waiting requests are collapsed again',
-    source: 'request serialization, as Varnish calls it: the last of n users waits for n timeouts',
+    source: 'request serialization, as Varnish calls it',
+    harm: 'The last of n users waits for n timeouts.',
     code: [patch(cache, 'giveUp', 'forward(then, asker)', 'serveOrAsk(then, asker)')],
     shownBy: 'a collapsed request times out, and each waiting user is forwarded',
   },
   {
     name: 'stale-if-error serves only the first waiting request',
-    source: 'RFC 5861, section 4: the other users wait for another timeout',
+    source: 'RFC 5861, section 4',
+    harm: 'The other users wait for another timeout, although the cache could serve them.',
     code: [patch(cache, 'giveUp', 'serveIfError(then, asker)', 'undefined')],
+    shownBy: 'stale-if-error serves all waiting users while the origin is down',
+  },
+  {
+    name: 'the origin ignores preconditions',
+    source: 'RFC 9110, section 13.1.1',
+    harm: 'A conditional write overwrites a change that its client has never seen.',
+    code: [patch('impl/http-cache/origin.ts', 'handle', 'preconditionsOf(request)', 'request')],
     shownBy: 'soak',
   },
   {
-    name: 'the origin ignores the preconditions of a write',
-    source: 'RFC 9110, section 13.1.1: a lost update',
-    code: [patch(origin, 'originProgram', '!mayWrite(state, message.request)', 'false')],
+    name: 'a cache answers a GET with If-Match itself',
+    source: 'RFC 9111, section 4.3.2',
+    harm: 'A client that resumes a download gets a part of another version instead of a 412.',
+    code: [patch(policy, 'isCacheable', 'ifMatch ?? ifUnmodifiedSince', 'ifUnmodifiedSince')],
     shownBy: 'soak',
   },
   {
     name: 'an Age with several members is read as 0',
-    source: 'RFC 9111, section 5.1: a stale page is served as fresh',
+    source: 'RFC 9111, section 5.1',
+    harm: 'A stale page is served as fresh.',
     code: [
       patch(policy, 'ageValueOf', "listOf(fieldOf(fields, 'age'))[0]", "fieldOf(fields, 'age')"),
     ],
@@ -129,7 +150,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'fields that Connection names are stored',
-    source: 'RFC 9111, section 3.1: users get fields that were meant for one connection',
+    source: 'RFC 9111, section 3.1',
+    harm: 'Users get header fields that were meant for one connection.',
     code: [
       patch(
         'impl/lib/http-fields/fields.ts',
@@ -142,13 +164,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'If-Modified-Since is ignored',
-    source: 'RFC 9111, section 4.3.2: a client that has the page downloads it again',
-    code: [patch(policy, 'isKnown', 'return modified <=', 'return false && modified <=')],
-    shownBy: byDate.name,
+    source: 'RFC 9111, section 4.3.2',
+    harm: 'A client that has the page downloads it again.',
+    code: [patch(policy, 'preconditionsOf', "fieldOf(fields, 'if-modified-since')", 'undefined')],
+    shownBy: 'soak',
   },
   {
-    name: 'the obsolete date formats are not read',
-    source: 'RFC 9110, section 5.6.7: a recipient must accept all three',
+    name: 'the obsolete date formats are not parsed',
+    source: 'RFC 9110, section 5.6.7',
+    harm: "An old client's preconditions are ignored, and an old server's pages expire at once.",
     code: [
       patch(
         'impl/lib/http-fields/http-date.ts',
@@ -157,6 +181,15 @@ export const mutants: readonly Mutant[] = [
         'formats.slice(0, 1).find',
       ),
     ],
-    shownBy: byDate.name,
+    shownBy: 'soak',
+  },
+  {
+    name: 'a restarted cache reuses the ids of its requests',
+    source: 'a counter that is not durable',
+    harm: "A user gets the response to another user's request from before the crash.",
+    code: [
+      patch(cache, 'start', 'starts: startsIn(records)', 'starts: Math.min(1, startsIn(records))'),
+    ],
+    shownBy: 'a restarted proxy does not match an old response to a new request',
   },
 ];

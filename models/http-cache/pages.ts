@@ -1,33 +1,33 @@
-/** The page that is watched: what it can look like, and how its users ask for it. */
+/** The page that the specification watches: its kinds, and the requests of its users. */
 
 import type { Request, Written } from '../../impl/http-cache/message.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 
 export const watched = 'x';
 
-/** In seconds: as in the configurations. */
+/** In seconds, as in the configurations. */
 export const lifetime = 1;
 export const grace = 1;
 
 const age = (seconds: number, more: number) =>
   `max-age=${seconds}, stale-while-revalidate=${more}, stale-if-error=${more}`;
 
-/** What the origin says of a page of each kind, and what is in it behind its text. */
+/** For each kind of page: its Cache-Control, its Vary, and the part of its content that depends on the user. */
 export const kinds = {
-  open: { control: 'public, ', vary: undefined, choice: '' },
-  varied: { control: 'public, ', vary: 'Accept-Language', choice: ' in {accept-language}' },
-  private: { control: 'private, ', vary: undefined, choice: ' for {authorization}' },
-  personal: { control: '', vary: undefined, choice: ' for {authorization}' },
-  secret: { control: 'no-store, ', vary: undefined, choice: ' for {authorization}' },
+  open: { control: 'public, ', vary: undefined, personal: '' },
+  varied: { control: 'public, ', vary: 'Accept-Language', personal: ' in {accept-language}' },
+  private: { control: 'private, ', vary: undefined, personal: ' for {authorization}' },
+  personal: { control: '', vary: undefined, personal: ' for {authorization}' },
+  secret: { control: 'no-store, ', vary: undefined, personal: ' for {authorization}' },
 } as const;
 export type Kind = keyof typeof kinds;
 
 export function kindOf({ body = '', fields }: Pick<Written, 'body' | 'fields'>): Kind {
   const names = Object.keys(kinds) as readonly Kind[];
   const isOf = (name: Kind) => {
-    const { control, choice } = kinds[name];
-    const says = fields.some(([, value]) => value.startsWith(`${control}max-age`));
-    return says && (choice === '' ? !body.includes('{') : body.endsWith(choice));
+    const { control, personal } = kinds[name];
+    const hasControl = fields.some(([, value]) => value.startsWith(`${control}max-age`));
+    return hasControl && (personal === '' ? !body.includes('{') : body.endsWith(personal));
   };
   return names.find(isOf) ?? 'secret';
 }
@@ -55,15 +55,15 @@ export interface PageOptions {
 
 function pageOf(kind: Kind, text: string, options: PageOptions) {
   const { uri = watched, seconds = lifetime, more = grace } = options;
-  const { control, vary, choice } = kinds[kind];
+  const { control, vary, personal } = kinds[kind];
   const fields: Fields = [
     ['Cache-Control', `${control}${age(seconds, more)}`],
     ...(vary === undefined ? [] : [['Vary', vary] as const]),
   ];
-  return { uri, fields, body: `${text}${choice}` };
+  return { uri, fields, body: `${text}${personal}` };
 }
 
-/** Each text is written once. */
+/** Every write must have a text of its own. */
 export function putRequest(
   user: string,
   kind: Kind,
@@ -74,7 +74,7 @@ export function putRequest(
   return { method: 'PUT', uri, fields: [...fieldsOf(user), ...fields], body };
 }
 
-/** What is there before anybody writes. */
+/** The origin's initial page. */
 export const site: readonly Written[] = [
   { type: 'written', ...pageOf('open', 'first', {}), date: 0 },
 ];

@@ -1,4 +1,4 @@
-/** What the world tells of the page and of the cache that the specification looks at: the one next to the origin. */
+/** The parts of the world that the specification describes: one page, and the cache next to the origin. */
 import type { MappingContext, World } from 'lockstep/model';
 import type { Cache, Open } from '../../impl/http-cache/cache-state.ts';
 import type {
@@ -13,60 +13,62 @@ import { sha256 } from '../../impl/lib/hash/sha256.ts';
 import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
 import { getRequest, kindOf, site, userNames, watched } from './pages.ts';
 
-/** A proxy, or the only browser where there is none. */
+/** The proxy, or else the only browser. */
 const cacheName = ({ nodes, protocol: { clients } }: World) =>
   nodes.has('proxy') ? 'proxy' : (clients[0] ?? '');
 
-/** Browsers are called like their users. This one has two, one after the other. */
+/** A browser has the name of its user, except this one, which two users share. */
 export const sharedBrowser = 'browser';
 
 export function usersOf({ protocol: { clients } }: World): readonly string[] {
-  return clients.includes(sharedBrowser) ? ['alice', 'bob'] : clients;
+  return clients.includes(sharedBrowser)
+    ? ['alice', 'bob']
+    : clients.filter((client) => userNames.includes(client));
 }
 
 export function isCache({ node, before }: MappingContext): boolean {
   return node === cacheName(before);
 }
 
-/** Undefined while it is down. */
+/** Undefined while the cache is down. */
 export function cacheOf(world: World): Cache | undefined {
   return world.nodes.get(cacheName(world))?.state as Cache | undefined;
 }
 
-/** What the clock of the origin shows. While it is down: what it will go on from. */
+/** The origin's clock, or while it is down, the value from which it will continue. */
 export function dateIn({ nodes }: World): number {
   const origin = nodes.get('origin');
   const last = origin?.records.at(-1) as Written | undefined;
   return (origin?.state as Origin | undefined)?.date ?? last?.date ?? 0;
 }
 
-export const isKept = (world: World) => cacheOf(world)?.pages.has(watched) === true;
+export const isStored = (world: World) => cacheOf(world)?.pages.has(watched) === true;
 
 export const isWrite = ({ method }: Request) => method === 'PUT';
 export const isWatched = ({ method, uri }: Request) => method === 'GET' && uri === watched;
 export const userOf = ({ fields }: Request) => fieldOf(fields, 'authorization') ?? '';
 export const ageIn = ({ fields }: Response) => Number(fieldOf(fields, 'age') ?? 0);
 
-/** What a user was told about the page; without a response: that there is none. */
-interface Told {
+/** A reply to a user. The response is undefined if it was a 5xx. */
+interface Reply {
   readonly user: string;
   readonly request: Request;
   readonly response: Response | undefined;
 }
 
-export interface Said {
+export interface Traffic {
   /** The requests of the cache for the page. */
   readonly asked: readonly MessageOf<'Request'>[];
   readonly answers: readonly MessageOf<'Response'>[];
-  readonly told: readonly Told[];
+  readonly told: readonly Reply[];
 }
 
-export function saidIn(world: World): Said {
+export function trafficIn(world: World): Traffic {
   const name = cacheName(world);
   const messages = world.network.everSent as readonly Message[];
   const requests = new Map<string, MessageOf<'Request'>>();
   const answers: MessageOf<'Response'>[] = [];
-  const told: Told[] = [];
+  const told: Reply[] = [];
   for (const message of messages) {
     if (message.type === 'Request') {
       if (message.request.uri === watched) requests.set(`${message.source} ${message.id}`, message);
@@ -76,17 +78,17 @@ export function saidIn(world: World): Said {
     const request = requests.get(`${dest} ${message.id}`)?.request;
     if (request === undefined) continue;
     if (dest === name && isWatched(request)) answers.push(message);
-    if (source === name) told.push({ user: dest, request, response: good(response) });
+    if (source === name) told.push({ user: dest, request, response: unlessFailed(response) });
   }
   const asked = [...requests.values()].filter(
     ({ source, request }) => source === name && isWatched(request),
   );
-  return { asked, answers, told: name === 'proxy' ? told : toldByBrowser(world) };
+  return { asked, answers, told: name === 'proxy' ? told : repliesOfBrowser(world) };
 }
 
-const good = (response: Response) => (response.status < 500 ? response : undefined);
+const unlessFailed = (response: Response) => (response.status < 500 ? response : undefined);
 
-function toldByBrowser({ history }: World): readonly Told[] {
+function repliesOfBrowser({ history }: World): readonly Reply[] {
   return history.flatMap(({ operation, outcome }) => {
     const request = operation as Request;
     if (request.uri !== watched || outcome === undefined || outcome.type === 'info') return [];
@@ -95,16 +97,16 @@ function toldByBrowser({ history }: World): readonly Told[] {
   });
 }
 
-export function numberOf({ asked }: Said, id: string): number {
+export function numberOf({ asked }: Traffic, id: string): number {
   return asked.findIndex((request) => request.id === id) + 1;
 }
 
-/** As the specification has it; nothing for requests for other pages. */
-export function openOf(said: Said, [id, open]: readonly [string, Open]) {
+/** An open request as the specification has it; nothing if it is for another page. */
+export function openOf(traffic: Traffic, [id, open]: readonly [string, Open]) {
   const { at, good: isGood, askers, request } = open;
   if (!isWatched(request)) return [];
   const users = new Set(askers.map((asker) => userOf(asker.request)));
-  return [{ n: numberOf(said, id), at, good: isGood, for: users }];
+  return [{ n: numberOf(traffic, id), at, good: isGood, for: users }];
 }
 
 /** All versions of the page, in order. */
@@ -126,8 +128,8 @@ function tagOf(body: string, user: string): string {
   return tag;
 }
 
-/** Which version it is, and for whom it was made. */
-export function madeOf(pages: readonly Written[], { fields }: Response) {
+/** The version of a response, and the user for whom it was generated. */
+export function originOf(pages: readonly Written[], { fields }: Response) {
   const tag = fieldOf(fields, 'etag');
   for (const [index, page] of pages.entries()) {
     const user = userNames.find((name) => tagOf(page.body ?? '', name) === tag);

@@ -1,18 +1,16 @@
-/** The soak of HTTP caching: every method, variants, private pages and conditional writes, and an origin that falls silent. */
-import {
-  defineSoak,
-  type Effect,
-  input,
-  type Protocol,
-  type SoakClientView,
-  type SoakView,
-} from 'lockstep/model';
+/** The soak of HTTP caching: variants, private pages, conditional writes and generated requests, and an origin that falls silent. */
+import { defineSoak, input, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
-import { type Message, type Request, type Response, ticks } from '../../impl/http-cache/message.ts';
+import type { Request, Response } from '../../impl/http-cache/message.ts';
+import type { Origin } from '../../impl/http-cache/origin.ts';
 import { type Fields, fieldOf } from '../../impl/lib/http-fields/fields.ts';
-import { collapsedOnce } from './invariants.ts';
-import { answeredInTime, ownPages, preconditions, servedOnFailure } from './soak-checks.ts';
+import { stepPropertiesOf } from './configured.ts';
+import { withGateway } from './gateway.ts';
+import { generated, generatedRequest } from './generated-requests.ts';
+import { siteWith } from './settings.ts';
+import { ownPages } from './soak-condition.ts';
+import { secondTicks, defaultTimeoutTicks as timeoutTicks } from './timed.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];
 const clients = ['alice', 'bob', 'carol', 'dave'];
@@ -30,34 +28,6 @@ const pages: readonly (readonly [text: string, ...fields: Fields])[] = [
   [both, ['Cache-Control', 'max-age=3'], ['Cache-Control', 'Private']],
   [both, ['Cache-Control', 'no-store, max-age=3']],
 ];
-
-/** The fields that a gateway in front of the origin adds to every response. */
-const gatewayFields: Fields = [
-  ['Age', '1, 0'],
-  ['Connection', 'keep-alive, X-Hop'],
-  ['Keep-Alive', 'timeout=5'],
-  ['x-hop', 'gateway'],
-];
-
-function throughGateway(effect: Effect): Effect {
-  const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
-  if (message?.type !== 'Response') return effect;
-  const fields = [...message.response.fields, ...gatewayFields];
-  const passed: Message = { ...message, response: { ...message.response, fields } };
-  return { kind: 'send', message: passed };
-}
-
-function withGateway(protocol: Protocol): Protocol {
-  const direct = protocol.program(origin);
-  const behind: typeof direct = {
-    ...direct,
-    receive(state, message, now) {
-      const step = direct.receive(state, message, now);
-      return step && { ...step, effects: step.effects.map(throughGateway) };
-    },
-  };
-  return { ...protocol, program: (node) => (node === origin ? behind : protocol.program(node)) };
-}
 
 /** Two users share each language, and each has a cookie. */
 const fieldsOf = (user: string): Fields => [
@@ -78,11 +48,16 @@ function storedRequest({ state, random }: SoakClientView): Request | undefined {
 function requestFor(view: SoakClientView): Request | undefined {
   const { client, random, sequence, last } = view;
   if (isOriginSilent(view)) return storedRequest(view);
+  if (random.chance(0.7)) {
+    const uri = generated + random.pick(['a', 'a', 'a', 'ab']);
+    const context = { uri, text: `v${sequence}`, origin: view.state<Origin>(origin) };
+    return generatedRequest((all) => random.pick(all), context);
+  }
   const fields = fieldsOf(client);
   if (random.chance(0.8))
     return { method: random.chance(0.9) ? 'GET' : 'HEAD', uri: random.pick(uris), fields };
   // A write follows up on the user's last request, whose ETag may be out of date.
-  const { uri = 'a' } = (last?.operation ?? {}) as Partial<Request>;
+  const uri = uris.find((one) => one === (last?.operation as Request | undefined)?.uri) ?? 'a';
   const seen = last?.outcome?.type === 'ok' ? (last.outcome.output as Response).fields : [];
   const etag = fieldOf(seen, 'etag') ?? '"none"';
   const tags = random.pick([etag, `W/${etag}`, `"other", ${etag}`, '"other"', '*']);
@@ -95,18 +70,26 @@ function requestFor(view: SoakClientView): Request | undefined {
   return { method: 'PUT', uri, fields: [...fields, ...condition, ...about], body };
 }
 
-const thinkTicksMax = 120;
+const thinkTicksMax = 80;
 /** The way to the origin and back, twice if the response for another user did not fit. */
 const callTicks = 6;
 /** The proxy answers within two timeouts, and the browser waits a little longer than that. */
-const failedTicks = 2 * ticks.wait + ticks.second;
+const failedTicks = 2 * timeoutTicks + secondTicks;
+
+/** An envelope, up to a dozen short header fields, and a short body. */
+const messageBytes = 500;
 
 export const soak = defineSoak({
-  draw: (fc) => fc.record({ capacity: fc.constantFrom(1, 2, 8), hasGateway: fc.boolean() }),
-  cluster({ capacity, hasGateway }) {
-    const protocol = httpCache({ origin, proxy, clients, capacity });
-    return hasGateway ? withGateway(protocol) : protocol;
-  },
+  draw: (fc) =>
+    fc.record({
+      capacity: fc.constantFrom(2, 8, 1, 3),
+      answersHead: fc.constantFrom(true, true, false),
+      datesPages: fc.constantFrom(true, true, false),
+    }),
+  cluster: (setting) =>
+    withGateway(httpCache({ origin, proxy, clients, site: siteWith(`${generated}a`), ...setting })),
+  // Generated requests ask the gateway for errors. Only a timeout is a failure of the service.
+  isSuccess: (outcome) => outcome.type === 'ok' || /^status (?!504)/.test(outcome.reason),
   load: requestFor,
   thinkTicks: [0, thinkTicksMax],
   operatorTicks: 50,
@@ -121,29 +104,33 @@ export const soak = defineSoak({
   survives: [{ kind: 'node isolated', among: [origin] }],
   recoversFrom: [
     { kind: 'node down', among: [proxy] },
-    { kind: 'node down', among: [origin], ticks: 8 * ticks.wait },
-    { kind: 'network outage', ticks: ticks.wait },
+    { kind: 'node down', among: [origin], ticks: 8 * timeoutTicks },
+    { kind: 'network outage', ticks: timeoutTicks },
   ],
-  ticks: ticks.wait,
+  ticks: timeoutTicks,
   runs: 7,
   condition: ownPages,
-  stepProperties: [preconditions, servedOnFailure, collapsedOnce],
-  timed: [answeredInTime],
+  stepProperties: stepPropertiesOf,
   bounds: {
     // The open call fails, and the next one may join a request that was lost.
-    recoveryTicks: failedTicks + thinkTicksMax + ticks.wait + callTicks,
+    recoveryTicks: failedTicks + thinkTicksMax + timeoutTicks + callTicks,
     // The open call fails, and the next one gets the stale page after one timeout.
-    failoverTicks: failedTicks + thinkTicksMax + ticks.wait + callTicks,
+    failoverTicks: failedTicks + thinkTicksMax + timeoutTicks + callTicks,
     // A request may join one that was lost in the phase before.
-    starvationTicks: ticks.wait + callTicks,
+    starvationTicks: timeoutTicks + callTicks,
     errorRate: 0,
     errorRateWithFault: 0,
     // A request and a response on each of the two hops.
     messagesPerOperation: 4,
+    messagesPerOperationWithFault: 4,
+    bytesPerOperation: 4 * messageBytes,
+    bytesPerOperationWithFault: 4 * messageBytes,
+    // A client has one call at a time, and after a failure it thinks. Stale hits at the proxy are the fastest calls.
+    messagesPerTickInOutage: (4 * clients.length) / (thinkTicksMax / 2),
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     // The caches are anywhere between empty and full.
-    stateGrowth: { factor: 1.5, slackBytes: 5000 },
-    diskGrowth: { factor: 1.5, slackBytes: 500 },
+    stateGrowth: { factor: 1.5, slackBytes: 10_000 },
+    diskGrowth: { factor: 1.5, slackBytes: 1000 },
   },
 });

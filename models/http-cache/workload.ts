@@ -1,4 +1,4 @@
-/** The workload of a chain of caches, and how it must come to rest. */
+/** The workloads of a chain of caches, and what must hold at rest. */
 import {
   call,
   callsOf,
@@ -8,8 +8,12 @@ import {
   openOperations,
   type World,
 } from 'lockstep/model';
+import type { Origin } from '../../impl/http-cache/origin.ts';
+import { pickerOf } from '../lib/picker.ts';
+import { generatedRequest } from './generated-requests.ts';
 import { getRequest, type Kind, kinds, type PageOptions, putRequest, watched } from './pages.ts';
-import { isKept, sharedBrowser } from './projection.ts';
+import { isStored, sharedBrowser } from './projection.ts';
+import { settings } from './settings.ts';
 
 type Call = Extract<Event, { type: 'call' }>;
 
@@ -17,12 +21,14 @@ export const get = (user: string, uri = watched) => call(user, getRequest(user, 
 export const put = (user: string, kind: Kind, text: string, options?: PageOptions) =>
   call(user, putRequest(user, kind, text, options)) as Call;
 
-export const memoryIsShort: Event = { type: 'input', node: 'proxy', input: { type: 'evict' } };
+const eviction: Event = { type: 'input', node: 'proxy', input: { type: 'evict' } };
 
-/** A user reads, mostly the page that is watched, and now and then writes it: another kind each time. */
+/** A user mostly reads the watched page, and sometimes writes it, with another kind each time. */
 function callsFor(world: World, user: string): readonly Event[] {
   const made = callsOf(world, user);
-  const names = Object.keys(kinds) as readonly Kind[];
+  // The specification stores a variant for each of the three users.
+  const holdsVariants = (settings.of(world)?.capacity ?? 3) >= 3;
+  const names = (Object.keys(kinds) as Kind[]).filter((one) => holdsVariants || one !== 'varied');
   const kind = names[(world.history.length + made) % names.length] as Kind;
   const others = [
     get(user, 'constructor'),
@@ -38,17 +44,31 @@ function callsFor(world: World, user: string): readonly Event[] {
   ];
 }
 
-/** One user after another, and the memory of the proxy may be short. */
+/** With a setting, most requests are generated ones, for pages with similar names. */
+function generatedCalls(world: World, user: string): readonly Event[] {
+  const { uris, salt } = settings.of(world) ?? {};
+  if (uris === undefined) return [];
+  const pick = pickerOf(world, salt);
+  const origin = world.nodes.get('origin')?.state as Origin | undefined;
+  const text = `${user} ${callsOf(world, user)}`;
+  const uri = pick([...uris, uris[1] as string, uris[1] as string]);
+  return pick([0, 1, 2, 3]) === 0
+    ? []
+    : [call(user, generatedRequest(pick, { uri, text, origin }))];
+}
+
+/** The users take turns, and each ends by reading the watched page. The proxy may evict a page. */
 export function anything(world: World): readonly Event[] {
   const free = freeClients(world, 10);
   const user = free[world.history.length % Math.max(1, free.length)];
-  return [
-    ...(user === undefined ? [] : callsFor(world, user)),
-    ...(isKept(world) ? [memoryIsShort] : []),
-  ];
+  const evictions = isStored(world) ? [eviction] : [];
+  if (user === undefined) return evictions;
+  if (callsOf(world, user) === 9) return [get(user), ...evictions];
+  const generated = generatedCalls(world, user);
+  return generated.length > 0 ? generated : [...callsFor(world, user), ...evictions];
 }
 
-/** All at once, as long as the cluster runs. */
+/** An endless load of all users at once. */
 export const load = (world: World): readonly Event[] =>
   freeClients(world).flatMap((user) => callsFor(world, user));
 
@@ -63,18 +83,18 @@ export function each(...events: readonly Call[]) {
     );
 }
 
-/** And the memory of the browser may be short. */
-export const orForgets =
+/** The workload, and the browser may evict the page at any time. */
+export const withEviction =
   (workload: (world: World) => readonly Event[]) =>
   (world: World): readonly Event[] => [
     ...workload(world),
-    ...(isKept(world) ? [{ ...memoryIsShort, node: sharedBrowser } as Event] : []),
+    ...(isStored(world) ? [{ ...eviction, node: sharedBrowser } as Event] : []),
   ];
 
-/** When the faults have stopped: everybody has an answer, and nobody waits for another one. */
+/** At rest every call has ended, and no upstream request is open. */
 export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
-  if (open !== undefined) return `${open.process} waits for an answer: AnsweredProp`;
+  if (open !== undefined) return `${open.process} waits for a response: AnsweredProp`;
   const waiting = [...world.nodes].find(([, { timers }]) =>
     [...timers.keys()].some((timer) => timer !== 'second'),
   );

@@ -2,6 +2,7 @@
 import { defineModel, ok, type WorldOptions } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
+import { withoutTimers } from '../lib/without-timers.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -10,7 +11,7 @@ import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { resourcesOfEitherKind } from './resources.ts';
 import { scenarios } from './scenarios.ts';
-import { clients, documented, server, withoutTimers } from './scope.ts';
+import { clients, documented, server } from './scope.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
@@ -87,8 +88,7 @@ export const model = defineModel({
       config: 'MCHttpConnectionRefineRace.cfg',
       protocol: withoutTimers(
         http({ clients: ['alice', 'bob'], server, workMax: 2 }),
-        'idle',
-        timeoutTimer,
+        (kind) => kind === 'idle' || kind === timeoutTimer,
       ),
       faults: [],
       crashesMax: 0,
@@ -102,7 +102,7 @@ export const model = defineModel({
       config: 'MCHttpConnectionRefineLifecycle.cfg',
       protocol: withoutTimers(
         http({ clients: ['alice'], server, workMax: 2, hasLifecycle: true }),
-        'idle',
+        (kind) => kind === 'idle',
       ),
       faults: [],
       crashesMax: 0,

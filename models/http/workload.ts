@@ -13,6 +13,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Request, Resource } from '../../impl/http/message.ts';
+import { type Picker, pickerOf } from '../lib/picker.ts';
 import { server, serverIn } from './scope.ts';
 import { pathsOf, settings } from './settings.ts';
 
@@ -26,10 +27,7 @@ export const sendAway = (client: string): Event => input(server, { type: 'send a
 type Preconditions = Omit<Request, 'method' | 'path' | 'body'>;
 
 /** Preconditions that hold or fail narrowly, alone and in the pairs for which RFC 9110 defines a precedence. */
-export function preconditionsFor(
-  resource: Resource | undefined,
-  pick: <T>(all: readonly T[]) => T,
-): Preconditions {
+export function preconditionsFor(resource: Resource | undefined, pick: Picker): Preconditions {
   const { version = 0, modified = 0 } = resource ?? {};
   const [old, current, next] = [-1, 0, 1].map((offset) => `"${Math.max(0, version + offset)}"`);
   const tags = () =>
@@ -57,15 +55,6 @@ export function preconditionsFor(
     () => ({ ifNoneMatch: tags(), ifModifiedSince: date() }),
     () => ({ ifNoneMatch: tags(), ifUnmodifiedSince: date() }),
   ])();
-}
-
-/** A workload has no random numbers, so its choices follow from the progress of the run. */
-function pickerOf({ time, history }: World): <T>(all: readonly T[]) => T {
-  let seed = 1 + time * 131 + history.length * 7919;
-  return (all) => {
-    seed = (seed * 48_271) % 2_147_483_647;
-    return all[(seed >> 4) % all.length] as never;
-  };
 }
 
 function requestsFor(world: World): readonly Request[] {

@@ -1,61 +1,61 @@
 ----------------------------- MODULE HttpCache -----------------------------
 (***************************************************************************)
 (* An HTTP cache between users and an origin server.  RFC 9111: what may   *)
-(* be stored (section 3), age and freshness (4.2), Vary (4.1), validation  *)
-(* (4.3), and invalidation (4.4).  RFC 5861: a stale response is served    *)
-(* while a new one is asked for, or if the origin does not answer.         *)
+(* be stored (section 3), Vary (4.1), age and freshness (4.2), validation  *)
+(* (4.3) and invalidation (4.4).  RFC 5861: a stale response is served     *)
+(* during its revalidation, or if the origin fails.                        *)
 (*                                                                         *)
 (* This is one page of many.  Each version of it has a kind, which says    *)
 (* who may share it:                                                       *)
-(*   "open"      the same for everybody                                    *)
+(*   "open"      the same for all users                                    *)
 (*   "varied"    Vary: Accept-Language, and each user has another language *)
 (*   "private"   made for one user, and marked private                     *)
-(*   "personal"  made for one user, and marked as nothing: the request had *)
-(*               an Authorization, which must be enough                    *)
+(*   "personal"  made for one user, and not marked: the Authorization of   *)
+(*               the request must be enough                                *)
 (*   "secret"    made for one user, and marked no-store                    *)
 (*                                                                         *)
-(* A response that was lost is one that is not received.  Requests and     *)
-(* responses overtake each other, and none arrives twice.                  *)
+(* A lost response is one that is never received.  Messages may be         *)
+(* reordered, but not duplicated.  A 304 counts as the whole response.     *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS
     User,
-    Kind,        \* the kinds of pages that there are
-    Shared,      \* TRUE: a proxy for all users; FALSE: a browser's own cache
+    Kind,        \* the kinds of pages
+    Shared,      \* TRUE: a reverse proxy; FALSE: a browser's private cache
     Lifetime,    \* max-age: a response is fresh while it is younger
-    Grace,       \* for so long after that, a stale one may be served
-    Upstream,    \* ages of responses when they come: other caches had them
+    Grace,       \* stale-while-revalidate and stale-if-error
+    Upstream,    \* the values of Age with which responses may arrive
     MaxVersion,  \* bounds: versions, requests of the cache, and both clocks
     MaxRequest,
     MaxDate,
     MaxNow,
-    Nothing,     \* a user has been told nothing yet,
-    Failed       \* or that the origin does not answer
+    Nothing,     \* a user has had no response yet
+    Failed       \* a user's last response was a 5xx
 
 VARIABLES
     pages,       \* the origin: pages[v] is the kind of version v, and its date
     date,        \* the origin's clock
     now,         \* the cache's clock
-    asked,       \* asked[n]: the user whose request the cache passed on as n
-    open,        \* the cache: its requests that are not answered yet
-    answers,     \* what the origin has answered, or a cache before it
-    stored,      \* the cache: what it keeps
-    told,        \* told[u]: what u was told last
-    passed       \* writes whose success the cache has passed on
+    asked,       \* asked[n]: the user whose request was forwarded as n
+    open,        \* the cache: its upstream requests in flight
+    answers,     \* the responses of the origin, or of an upstream cache
+    stored,      \* the cache: its stored responses
+    told,        \* told[u]: the last response to u
+    passed       \* the writes whose success the cache has forwarded
 
 vars == <<pages, date, now, asked, open, answers, stored, told, passed>>
 
 Version == 1..Len(pages)
 Answer == [n : DOMAIN asked, version : Version, date : Int, age : Upstream]
 
-\* `at': when the cache asked.  `good': no write has been passed on since.
-\* `for': the users who wait; nobody does for what is done in the background.
+\* `at': when the request was sent.  `good': there was no invalidation since.
+\* `for': the waiting users; a background revalidation has none.
 Request ==
     [n : DOMAIN asked, at : 0..now, good : BOOLEAN, for : SUBSET User]
 
-\* `user': for whom it was made, if that makes a difference.  `born': it was
-\* made no earlier than this, by the clock of the cache.
+\* `user': for whom it was made, if that matters.  `born': the earliest time,
+\* on the cache's clock, at which it may have been generated.
 Response ==
     [version : Version, user : User \cup {Nothing}, date : Int, born : Int]
 
@@ -78,7 +78,7 @@ Init ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The cache: what it knows of a response, and what it does.               *)
+(* The cache.                                                              *)
 (***************************************************************************)
 KindOf(r) == pages[r.version].kind
 
@@ -87,65 +87,67 @@ MadeFor(v, u) == IF pages[v].kind = "open" THEN Nothing ELSE u
 MayStore(kind) ==
     IF Shared THEN kind \in {"open", "varied"} ELSE kind # "secret"
 
-\* As far as the cache can see, r answers the requests of u, too.
-Fits(r, u) == KindOf(r) = "varied" => r.user = u
+\* By its Vary, r also matches the requests of u.
+Matches(r, u) == KindOf(r) = "varied" => r.user = u
 
-\* Only one of the two is kept.
-Rivals(r, s) == KindOf(r) = "varied" /\ KindOf(s) = "varied" => r.user = s.user
+\* r and s are the same variant, so only one of them is stored.
+SameVariant(r, s) ==
+    KindOf(r) = "varied" /\ KindOf(s) = "varied" => r.user = s.user
 
-\* Nobody knows how long the response was under way: it may be as old as the
-\* request.
+\* The response may have been generated as early as the request was sent.
 BornOf(q, a) == q.at - a.age
 
-\* Of two responses of one second, the first that comes is kept.
+\* Of two responses from the same second, the first to arrive stays.
 IsNewer(r, s) == s.date < r.date
 
 AgeOf(r) == now - r.born
 IsFresh(r) == AgeOf(r) < Lifetime
 IsUsable(r) == AgeOf(r) < Lifetime + Grace
 
-Tell(u, r) ==
+Serve(u, r) ==
     told' = [told EXCEPT ![u] = [version |-> r.version, user |-> r.user,
                                  age |-> AgeOf(r)]]
 
 \* A bound that models set: how often a user asks.
 MayAsk(u) == TRUE
 
+\* A hit.
 ServeFresh(u, r) ==
     /\ MayAsk(u)
-    /\ r \in stored /\ Fits(r, u) /\ IsFresh(r)
-    /\ Tell(u, r)
+    /\ r \in stored /\ Matches(r, u) /\ IsFresh(r)
+    /\ Serve(u, r)
     /\ UNCHANGED <<pages, date, now, asked, open, answers, stored, passed>>
 
-\* The next request gets its number, and waits for its answer.
+\* The cache sends its next request upstream.
 Ask(u, for) ==
     /\ Len(asked) < MaxRequest
     /\ asked' = Append(asked, u)
     /\ open' = open \cup
         {[n |-> Len(asked'), at |-> now, good |-> TRUE, for |-> for]}
 
+\* A miss.
 Forward(u) ==
     /\ MayAsk(u)
-    /\ \A r \in stored : Fits(r, u) => ~IsFresh(r)
+    /\ \A r \in stored : Matches(r, u) => ~IsFresh(r)
     /\ Ask(u, {u})
     /\ UNCHANGED <<pages, date, now, answers, stored, told, passed>>
 
-\* Somebody else has asked already.  Not if a write was passed on since: the
-\* answer may be from before.
+\* Request collapsing: u waits for the request of another user, unless that
+\* was sent before an invalidation.
 Join(u, q) ==
     /\ MayAsk(u)
-    /\ \A r \in stored : Fits(r, u) => ~IsUsable(r)
+    /\ \A r \in stored : Matches(r, u) => ~IsUsable(r)
     /\ q \in open /\ q.good /\ q.for # {}
     /\ open' = (open \ {q}) \cup {[q EXCEPT !.for = @ \cup {u}]}
     /\ UNCHANGED <<pages, date, now, asked, answers, stored, told, passed>>
 
-\* stale-while-revalidate: u gets the old one, and a new one is asked for,
-\* unless that has been done.
+\* stale-while-revalidate: u gets the stale response, and the cache
+\* revalidates it unless that has begun already.
 ServeStale(u, r) ==
     /\ MayAsk(u)
-    /\ r \in stored /\ Fits(r, u) /\ ~IsFresh(r) /\ IsUsable(r)
-    /\ Tell(u, r)
-    /\ IF \E q \in open : q.good /\ Fits(r, asked[q.n])
+    /\ r \in stored /\ Matches(r, u) /\ ~IsFresh(r) /\ IsUsable(r)
+    /\ Serve(u, r)
+    /\ IF \E q \in open : q.good /\ Matches(r, asked[q.n])
        THEN UNCHANGED <<asked, open>>
        ELSE Ask(u, {})
     /\ UNCHANGED <<pages, date, now, answers, stored, passed>>
@@ -155,11 +157,11 @@ ServeStale(u, r) ==
 Store(q, a) ==
     LET r == [version |-> a.version, user |-> MadeFor(a.version, asked[q.n]),
               date |-> a.date, born |-> BornOf(q, a)]
-        rivals == {s \in stored : Rivals(r, s)}
+        replaced == {s \in stored : SameVariant(r, s)}
     IN  IF /\ q.good
            /\ MayStore(KindOf(r))
-           /\ \A s \in rivals : IsNewer(r, s)
-        THEN (stored \ rivals) \cup {r}
+           /\ \A s \in replaced : IsNewer(r, s)
+        THEN (stored \ replaced) \cup {r}
         ELSE stored
 
 Receive(q, a) ==
@@ -172,18 +174,18 @@ Receive(q, a) ==
                        age |-> a.age]]
     /\ UNCHANGED <<pages, date, now, asked, answers, passed>>
 
-\* stale-if-error: no answer has come in time.
+\* The request times out.  stale-if-error may still serve its user.
 GiveUp(q) ==
     /\ q \in open /\ open' = open \ {q}
     /\ LET u == asked[q.n]
-           old == {r \in stored : Fits(r, u) /\ IsUsable(r)}
+           old == {r \in stored : Matches(r, u) /\ IsUsable(r)}
        IN  IF u \notin q.for THEN UNCHANGED told
            ELSE IF old = {} THEN told' = [told EXCEPT ![u] = Failed]
-           ELSE \E r \in old : Tell(u, r)
+           ELSE \E r \in old : Serve(u, r)
     /\ UNCHANGED <<pages, date, now, asked, answers, stored, passed>>
 
-\* An unsafe method has succeeded.  What is stored goes, and so does what is
-\* under way: it may be from before the write.
+\* An unsafe method has succeeded.  The page is removed, and the responses
+\* in flight will not be stored, since they may predate the write.
 Invalidate(v) ==
     /\ v \in Version \ (passed \cup {1})
     /\ passed' = passed \cup {v}
@@ -200,8 +202,8 @@ Write(kind) ==
     /\ pages' = Append(pages, [kind |-> kind, since |-> date])
     /\ UNCHANGED <<date, now, asked, open, answers, stored, told, passed>>
 
-\* A cache on the way may have had the answer for so long, but not since
-\* before a write that it has passed on itself.
+\* An upstream cache may have stored the response for `age' seconds, but not
+\* across a write that it has forwarded itself.
 Respond(n, v, age) ==
     /\ n \in DOMAIN asked /\ \A a \in answers : a.n # n
     /\ v \in Version
@@ -214,7 +216,7 @@ Respond(n, v, age) ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Time, and faults: memory is short, the cache crashes.                   *)
+(* Time, and faults: eviction and a crash of the cache.                    *)
 (***************************************************************************)
 TickOrigin ==
     /\ date < MaxDate /\ date' = date + 1

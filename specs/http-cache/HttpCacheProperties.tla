@@ -1,20 +1,22 @@
 ------------------------ MODULE HttpCacheProperties ------------------------
 (***************************************************************************)
-(* What the cache of HttpCache.tla promises.  Nothing here takes a step.   *)
+(* The properties of HttpCache.tla.                                        *)
 (***************************************************************************)
 EXTENDS HttpCache
 
-Told == {told[u] : u \in User} \ {Nothing, Failed}
+Served == {told[u] : u \in User} \ {Nothing, Failed}
 
-\* The promise to users: nobody sees what was made for somebody else.
+\* No user gets a page that was made for another.
 PrivateStaysPrivateInv ==
-    \A u \in User : \A r \in {told[u]} \cap Told :
+    \A u \in User : \A r \in {told[u]} \cap Served :
         KindOf(r) \in {"private", "personal", "secret"} => r.user = u
 
+\* No user gets the variant of another.
 VaryRespectedInv ==
-    \A u \in User : \A r \in {told[u]} \cap Told :
+    \A u \in User : \A r \in {told[u]} \cap Served :
         KindOf(r) = "varied" => r.user = u
 
+\* A no-store response is never stored.
 NoStoreHonouredInv == \A r \in stored : KindOf(r) # "secret"
 
 \* A newer response is never replaced by an older one.
@@ -27,8 +29,8 @@ InvalidatedByUnsafeInv == \A r \in stored, v \in passed : r.version >= v
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The promise of bounded staleness counts on clocks: they go at one pace. *)
-(* What they show does not matter.                                         *)
+(* Bounded staleness assumes that both clocks run at the same rate.  Their *)
+(* values may differ.                                                      *)
 (***************************************************************************)
 SteadyTick ==
     /\ date < MaxDate
@@ -39,6 +41,7 @@ SteadyTick ==
 \* For how long there has been a newer version.
 LagOf(v) == IF v = Len(pages) THEN 0 ELSE date - pages[v + 1].since
 
+\* A response that may be served was current recently enough.
 StaleBoundInv ==
     \A r \in stored : IsUsable(r) => LagOf(r.version) < Lifetime + Grace
 
@@ -57,10 +60,10 @@ RefinesStaleRegister == StaleRegister!Spec
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Liveness.  The origin may be down for ever: then the cache gives up.    *)
+(* Liveness.  The origin may be down for ever; then requests time out.     *)
 (***************************************************************************)
-\* Those who have waited for what turns out to be somebody else's ask again.
-GoesOn(u) ==
+\* A collapsed request that the response does not match is handled again.
+HandleRequest(u) ==
     \/ Forward(u)
     \/ \E r \in stored : ServeFresh(u, r) \/ ServeStale(u, r)
 
@@ -68,9 +71,9 @@ FairSpec ==
     /\ Spec
     /\ WF_vars(TickOrigin)
     /\ WF_vars(\E q \in open : GiveUp(q))
-    /\ \A u \in User : WF_vars(GoesOn(u))
+    /\ \A u \in User : WF_vars(HandleRequest(u))
 
-\* Whoever waits is answered.
+\* Every waiting user gets a response.
 AnsweredProp ==
     \A u \in User : (\E q \in open : u \in q.for) ~> told[u] # Nothing
 
@@ -78,10 +81,10 @@ AnsweredProp ==
 ConvergesAfterExpiryProp == StaleRegister!Converges
 
 ----------------------------------------------------------------------------
-\* Expected to fail: what is served can be old ...
-DebugServesOld == \A u \in User : \A r \in Told : r.version = Len(pages)
+\* Expected to fail: a user can get an outdated version.
+DebugServesOld == \A u \in User : \A r \in Served : r.version = Len(pages)
 
-\* ... and a response can come too late to be stored.
+\* Expected to fail: an older response can arrive after a newer one.
 DebugTooOld ==
     \A q \in open, a \in answers, r \in stored :
         q.n = a.n /\ q.good => a.version >= r.version

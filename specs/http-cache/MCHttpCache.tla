@@ -1,7 +1,7 @@
 ---------------------------- MODULE MCHttpCache ----------------------------
 (***************************************************************************)
 (* For the models in MCHttpCache*.cfg: bounds, and the bugs that the       *)
-(* MCHttpCacheBroken*.cfg put in the place of a definition.                *)
+(* MCHttpCacheBroken*.cfg substitute for a definition.                     *)
 (***************************************************************************)
 EXTENDS HttpCacheProperties, TLC
 
@@ -15,12 +15,20 @@ AskOnce(u) ==
     /\ \A n \in DOMAIN asked : asked[n] # u
     /\ \A q \in open : u \notin q.for
 
-\* They sit at one machine.
+\* The users share one browser, so they ask one after the other.
 AskInTurn(u) ==
     /\ AskOnce(u)
     /\ \A q \in open : q.for = {}
 
-\* The clock of the code stands still while there is nothing to count.
+\* The code forwards a request only if it can neither serve nor collapse it.
+ForwardIfNeeded(u) ==
+    /\ MayAsk(u)
+    /\ \A r \in stored : Matches(r, u) => ~IsUsable(r)
+    /\ \A q \in open : q.good => q.for = {}
+    /\ Ask(u, {u})
+    /\ UNCHANGED <<pages, date, now, answers, stored, told, passed>>
+
+\* The clock of the code stands still while no age matters.
 TickInUse ==
     /\ now < MaxNow
     /\ open # {} \/ (\E r \in stored : IsUsable(r))
@@ -38,28 +46,28 @@ WriteEarly(kind) ==
 \* A shared cache stores what was made for a request with Authorization.
 StoresAuthorized(kind) == kind \in {"open", "varied", "personal"}
 
-\* It stores the pages of users who are logged in, whatever is marked private.
+\* It stores the pages of users who are logged in, even those marked private.
 StoresPrivate(kind) == kind \in {"open", "varied", "private"}
 
 \* Vary is ignored.
-FitsEverybody(r, u) == TRUE
+MatchesAll(r, u) == TRUE
 
-\* The age that a response has when it comes is not added.
+\* The Age of a response is not added.
 BornAtRequest(q, a) == q.at
 
 \* The age counts from the response, however slow it was.
 BornAtResponse(q, a) == now - a.age
 
-\* Whatever comes last is kept.
+\* The last response to arrive is stored.
 AlwaysNewer(r, s) == TRUE
 
-\* A write goes through the cache, and the cache does not care.
+\* A write through the cache does not invalidate.
 InvalidateNothing(v) ==
     /\ v \in Version \ (passed \cup {1})
     /\ passed' = passed \cup {v}
     /\ UNCHANGED <<pages, date, now, asked, open, answers, stored, told>>
 
-\* What is stored goes, and what is under way is stored when it comes.
+\* The page is removed, but a response in flight is still stored.
 InvalidateStored(v) ==
     /\ v \in Version \ (passed \cup {1})
     /\ passed' = passed \cup {v}

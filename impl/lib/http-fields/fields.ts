@@ -1,6 +1,6 @@
 /**
- * Header fields as data: pairs of a name and a value, in any case and order, as they were sent. Reading them is all that is
- * here; what they mean for a cache is in policy.ts.
+ * Header fields as data: pairs of a name and a value, in any case and order, as they were sent. This module only parses them;
+ * their meaning for a cache is in impl/http-cache/policy.ts.
  */
 
 export type Field = readonly [name: string, value: string];
@@ -27,13 +27,13 @@ export function withoutHopByHop(fields: Fields): Fields {
   return fields.filter(([name]) => !hopByHop.test(name) && !named.has(name.toLowerCase()));
 }
 
-/** The members of a list, without commas in quotes taken for ends. */
+/** The members of a list. A comma in a quoted string separates nothing. */
 export function listOf(text = ''): readonly string[] {
   const members = text.match(/(?:[^,"]|"(?:\\.|[^"\\])*"?)+/g) ?? [];
   return members.map((member) => member.trim()).filter((member) => member !== '');
 }
 
-/** Of Cache-Control, by name. Of two with one name the first counts (RFC 9111, section 4.2.1). */
+/** The directives of Cache-Control, by name. Of two with one name the first counts (RFC 9111, section 4.2.1). */
 export function directivesOf(fields: Fields): ReadonlyMap<string, string> {
   const directives = new Map<string, string>();
   for (const member of listOf(fieldOf(fields, 'cache-control'))) {
@@ -48,10 +48,10 @@ function unquoted(text: string): string {
   return /^".*"$/.test(text) ? text.slice(1, -1) : text;
 }
 
-/** Any number that is too large means: very long (RFC 9111, section 1.2.2). */
+/** The value that stands for any larger number (RFC 9111, section 1.2.2). */
 const secondsMax = 2_147_483_648;
 
-/** `undefined`: it is no number of seconds. */
+/** Undefined if the text is not a number of seconds. */
 export function secondsOf(text: string | undefined): number | undefined {
   return text !== undefined && /^\d+$/.test(text) ? Math.min(Number(text), secondsMax) : undefined;
 }

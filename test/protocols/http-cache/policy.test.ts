@@ -1,11 +1,11 @@
-/** The header rules of the HTTP cache: by the examples of the RFCs, and by another implementation of them. */
+/** The header rules of the HTTP cache: checked by the examples of the RFCs, and against another implementation. */
 import fc from 'fast-check';
 import CachePolicy from 'http-cache-semantics';
 import { describe, expect, test } from 'vitest';
 import type { Request, Response } from '../../../impl/http-cache/message.ts';
 import {
   dateOf,
-  isKnown,
+  isNotModified,
   matches,
   mayStore,
   policyOf,
@@ -72,7 +72,7 @@ describe('dates', () => {
     }
   });
 
-  test('that nobody can read are none', () => {
+  test('that are invalid are NaN', () => {
     for (const text of ['0', '', 'yesterday', 'Sun, 06 Foo 1994 08:49:37 GMT', `${sunday} x`])
       expect(parseDate(text)).toBe(Number.NaN);
     expect(parseDate(undefined)).toBe(Number.NaN);
@@ -92,7 +92,7 @@ describe('dates', () => {
 describe('a response is stored', () => {
   const authorized = get(['Authorization', 'Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==']);
 
-  test('if nothing speaks against it (RFC 9111, 3)', () => {
+  test('unless a field forbids it (RFC 9111, 3)', () => {
     expect(mayStore(get(), control('max-age=60'), true)).toBe(true);
     expect(mayStore(get(), control('no-store'), false)).toBe(false);
     expect(mayStore(get(), ok(['Vary', 'accept, *']), false)).toBe(false);
@@ -145,13 +145,13 @@ describe('a response may be served', () => {
     expect([true, false].map((isShared) => lastsFor('s-maxage=7', isShared))).toEqual([7, 14]);
   });
 
-  test('not at all where its lifetime makes no sense (4.2.1), and long where it is too large', () => {
+  test('not at all where its lifetime is invalid (4.2.1), and long where it is too large', () => {
     for (const value of ['max-age=-1', 'max-age=x', 'max-age', 'max-age=1.5'])
       expect(policyOf(control(value), true).lifetime).toBe(0);
     expect(policyOf(control('max-age=99999999999999999999'), true).lifetime).toBe(2 ** 31);
   });
 
-  test('to those who would have got the same (4.1)', () => {
+  test('to requests for the same variant (4.1)', () => {
     const response = ok(['Vary', 'Accept-Encoding, accept-language']);
     expect(varyOf(response.fields)).toEqual(['accept-encoding', 'accept-language']);
     const [english, german] = [get(['Accept-Language', 'en']), get(['accept-language', 'de'])];
@@ -162,15 +162,17 @@ describe('a response may be served', () => {
     expect(matches(stored, { ...english, method: 'HEAD' })).toBe(false);
   });
 
-  test('as "not modified" to those who have it (RFC 9110, 13.1.2)', () => {
+  test('as "not modified" to a client that has it (RFC 9110, 13.1.2)', () => {
     const response = ok(['ETag', '"xyzzy"']);
-    const having = (tags: string) => isKnown(get(['If-None-Match', tags]), response);
+    const having = (tags: string) => isNotModified(get(['If-None-Match', tags]), response);
     expect(having('"xyzzy"')).toBe(true);
     expect(having('W/"xyzzy"')).toBe(true);
     expect(having('"r2d2xxxx", "xyzzy", "c3piozzzz"')).toBe(true);
     expect(having('"xyzz"')).toBe(false);
-    expect(isKnown(get(), ok())).toBe(false);
-    expect(isKnown(get(['If-None-Match', '"xyzzy"']), { ...response, status: 404 })).toBe(false);
+    expect(isNotModified(get(), ok())).toBe(false);
+    expect(isNotModified(get(['If-None-Match', '"xyzzy"']), { ...response, status: 404 })).toBe(
+      false,
+    );
   });
 });
 
@@ -246,7 +248,7 @@ describe('http-cache-semantics agrees', () => {
       );
   });
 
-  test('on who gets it', () => {
+  test('on which requests it matches', () => {
     const fresh = policies.filter(
       (one) =>
         one.theirs.storable() &&

@@ -1,6 +1,6 @@
 /**
- * Where the promise of HTTP caches ends. Every generated history keeps it; the next stronger condition, that a read never misses a
- * write that had ended (the lease cache keeps that), fails on some of them, and the smallest of these is kept.
+ * The limit of the guarantee of HTTP caches. The next stronger condition, that a read never misses a completed write, as in the
+ * lease cache, fails on a generated history.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -10,7 +10,7 @@ import { openOperation } from '../../../harness/simulation/history.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { Response } from '../../../impl/http-cache/message.ts';
-import { honestCaches } from '../../../models/http-cache/condition.ts';
+import { boundedStaleness } from '../../../models/http-cache/condition.ts';
 import { model } from '../../../models/http-cache/model.ts';
 import { get, put } from '../../../models/http-cache/workload.ts';
 
@@ -47,9 +47,9 @@ function play(list: readonly Turn[]) {
   return { world, steps };
 }
 
-const isHonest = (list: readonly Turn[]) => honestCaches.judge(play(list)).verdict === 'ok';
+const isBounded = (list: readonly Turn[]) => boundedStaleness.judge(play(list)).verdict === 'ok';
 
-/** Whoever asks after the write has ended gets what was written. */
+/** Every read that begins after the write has ended gets the new page. */
 function isRegular(list: readonly Turn[]): boolean {
   const { history } = play(list).world;
   const written = history.find(({ process }) => process === 'carol')?.return ?? Infinity;
@@ -60,17 +60,29 @@ function isRegular(list: readonly Turn[]): boolean {
 }
 
 describe('a chain of HTTP caches', () => {
-  test('keeps its promise on every generated history', () => {
-    for (const list of fc.sample(choices, { seed: 11, numRuns: 200 })) {
-      expect(isHonest(list)).toBe(true);
-    }
+  test('is seen to break its condition if a user gets the page of another, or misses their own write', () => {
+    const page = (body: string) =>
+      ({ type: 'ok', output: { status: 200, fields: [], body } }) as const;
+    const verdictOf = (body: string) => {
+      const history = [put('alice', 'private', 'new'), get('alice')].map(({ operation }, at) => ({
+        process: 'alice',
+        operation,
+        invoke: 2 * at,
+        return: 2 * at + 1,
+        outcome: page(body),
+      }));
+      return boundedStaleness.judge({ world: { ...play([]).world, history }, steps: [] });
+    };
+    expect(verdictOf('new for alice')).toEqual({ verdict: 'ok' });
+    expect(verdictOf('new for bob')).toMatchObject({ broken: 'a page for its user' });
+    expect(verdictOf('first')).toMatchObject({ broken: 'read your own writes' });
   });
 
-  test('is no regular register: a generated history shows it', () => {
+  test('is not a regular register: a generated history shows it', () => {
     const found = fc.check(fc.property(choices, isRegular), { seed: 11, numRuns: 2_000 });
     expect(found.failed).toBe(true);
     const [list] = found.counterexample as [Turn[]];
-    expect(isHonest(list)).toBe(true);
+    expect(isBounded(list)).toBe(true);
     expect(list).toMatchInlineSnapshot(`
       [
         "alice",

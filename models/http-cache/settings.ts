@@ -1,0 +1,42 @@
+/** The clusters of random histories. The drawn ones vary every option, and add pages with generated header fields. */
+import { defineSettings, similarNames } from 'lockstep/model';
+import { httpCache } from '../../impl/http-cache/http-cache.ts';
+import { stepPropertiesOf } from './configured.ts';
+import { withGateway } from './gateway.ts';
+import { generated } from './generated-requests.ts';
+import { site, userNames } from './pages.ts';
+import { defaultTimeoutTicks, timedOf } from './timed.ts';
+
+/** The origin's clock must stop, or no run would settle. */
+export const chain = {
+  origin: 'origin',
+  proxy: 'proxy',
+  clients: userNames,
+  site,
+  capacity: 3,
+  secondsMax: { origin: 8, caches: 1_000 },
+};
+
+/** The site with one more page, so that a deletion can hide an initial page. */
+export const siteWith = (uri: string): typeof site => [
+  ...site,
+  { type: 'written', uri, fields: [['Cache-Control', 'max-age=2']], body: 'initial', date: 0 },
+];
+
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      capacity: fc.constantFrom(3, 1, 2, 8),
+      timeoutTicks: fc.constantFrom(defaultTimeoutTicks, 30, 130),
+      answersHead: fc.boolean(),
+      datesPages: fc.boolean(),
+      uris: similarNames(fc, 3, { stem: 'page', separators: '/? ' }).map((names) => names.map((name) => generated + name)),
+      salt: fc.nat(999),
+    }),
+  histories: 50,
+  scope: ({ uris, salt: _, ...options }) => ({
+    protocol: withGateway(httpCache({ ...chain, ...options, site: siteWith(uris[0] as string) })),
+    timed: timedOf(options.timeoutTicks),
+    stepProperties: stepPropertiesOf(options),
+  }),
+});

@@ -1,0 +1,51 @@
+/** The durations of HTTP caching. The defaults are stated here again, so that a change in the code is noticed. */
+import { notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
+import type { Cache } from '../../impl/http-cache/cache-state.ts';
+import type { Origin } from '../../impl/http-cache/origin.ts';
+import { mayServe } from './cache-properties.ts';
+
+export const [secondTicks, defaultTimeoutTicks] = [90, 1000];
+
+const isCache = (_: unknown, node: string): boolean => node !== 'origin';
+const clockOf = (state?: Cache | Origin) => state && ('date' in state ? state.date : state.now);
+
+function isCounting(state: Cache | Origin): boolean {
+  if ('date' in state) return state.date < state.secondsMax;
+  const stored = [...state.pages.values()].flat();
+  return state.open.size > 0 || stored.some((one) => mayServe(state, one));
+}
+
+const advances = ({ before, after }: TimedStep<Cache | Origin>): boolean =>
+  before !== undefined && after !== undefined && clockOf(before) !== clockOf(after);
+
+export function timedOf(timeoutTicks: number): readonly TimedProperty[] {
+  const request = {
+    appliesTo: isCache,
+    pending: ({ open }: Cache) => open.keys(),
+    // A browser outwaits the proxy, which may have a stale page after its second timeout.
+    ticks: ({ self }: Cache) => (self === 'proxy' ? timeoutTicks : 2 * timeoutTicks + secondTicks),
+  };
+  return [
+    within<Cache>('an upstream request ends within its timeout', request),
+    notBefore<Cache>('an upstream request does not time out early', {
+      ...request,
+      forbids: ({ event }) => event.type === 'timer' && /^wait (.*)/.exec(event.timer)?.[1],
+    }),
+    // A request waits for at most one request of another user, and then for its own.
+    within<Cache>('the proxy answers every request within two timeouts', {
+      appliesTo: (_, node) => node === 'proxy',
+      pending: ({ open }) =>
+        [...open.values()].flatMap(({ askers }) => askers.map(({ node, id }) => `${node} ${id}`)),
+      ticks: 2 * timeoutTicks,
+    }),
+    within<Cache | Origin>('a clock advances every second while an age depends on it', {
+      pending: (state) => isCounting(state) && `second ${clockOf(state)}`,
+      ticks: secondTicks,
+    }),
+    notBefore<Cache | Origin>('a clock advances at most once in a second', {
+      opens: advances,
+      forbids: advances,
+      ticks: secondTicks,
+    }),
+  ];
+}

@@ -14,6 +14,7 @@ import type { Asker } from '../../impl/http-cache/answer.ts';
 import type { Cache, Open } from '../../impl/http-cache/cache-state.ts';
 import type { Message, Request, Response } from '../../impl/http-cache/message.ts';
 import type { Stored } from '../../impl/http-cache/store.ts';
+import { cached } from '../lib/cached.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import {
   ageIn,
@@ -80,7 +81,7 @@ interface Ended {
   readonly hasFailed: boolean;
 }
 
-function endedIn(step: Step): Ended | undefined {
+const endedIn = cached((step: Step): Ended | undefined => {
   const message = received(step, 'Response');
   const id = step.event.type === 'timer' ? step.event.timer.replace('wait ', '') : message?.id;
   const open = id === undefined ? undefined : step.before.open.get(id);
@@ -89,7 +90,7 @@ function endedIn(step: Step): Ended | undefined {
   const isValidated = given.status === 304 && open.old !== undefined;
   const response = isValidated ? updated(open.old.response, given.fields) : given;
   return { open, response, hasFailed: given.status >= 500 };
-}
+});
 
 function arrivedIn(step: Step): Asker | undefined {
   if (step.event.type === 'call')
@@ -99,7 +100,7 @@ function arrivedIn(step: Step): Asker | undefined {
 }
 
 /** The requests that the step must handle, each with the whole response that is due, if there is one. */
-function dueIn(step: Step): readonly (readonly [Asker, Response | undefined])[] {
+const dueIn = cached((step: Step): readonly (readonly [Asker, Response | undefined])[] => {
   const { after } = step;
   const arrived = arrivedIn(step);
   if (arrived !== undefined) return [[arrived, hitFor(after, arrived.request, 'revalidating')]];
@@ -111,7 +112,7 @@ function dueIn(step: Step): readonly (readonly [Asker, Response | undefined])[] 
       ? (hitFor(after, asker.request, ...onError) ?? response)
       : hitFor(after, asker.request, 'revalidating', ...onError),
   ]);
-}
+});
 
 function repliesAreDue(step: Step): boolean | string {
   const wanted = dueIn(step).flatMap(([{ node, id, request }, whole]): readonly unknown[] => {
@@ -220,7 +221,10 @@ const entryOf = ({ request, response, born }: Entry): Entry => ({
 });
 
 /** The variants of the page after this response; undefined if they do not change. */
-function variantsAfter(cache: Cache, { open, response, hasFailed }: Ended): readonly Entry[] | undefined {
+function variantsAfter(
+  cache: Cache,
+  { open, response, hasFailed }: Ended,
+): readonly Entry[] | undefined {
   const { isShared, capacity } = cache.setting;
   const { request } = open;
   if (!isSafe(request)) return hasFailed ? undefined : [];

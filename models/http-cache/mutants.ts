@@ -4,6 +4,7 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 const cache = 'impl/http-cache/cache.ts';
 const policy = 'impl/http-cache/policy.ts';
 const store = 'impl/http-cache/store.ts';
+const conditional = 'a cache evaluates If-Modified-Since, and leaves If-Match to the origin';
 const overtaken = 'a response that is overtaken by a write is not stored';
 
 export const mutants: readonly Mutant[] = [
@@ -95,7 +96,7 @@ export const mutants: readonly Mutant[] = [
         "fields.find(([name]) => name.toLowerCase() === 'vary')?.[1]",
       ),
     ],
-    shownBy: 'soak',
+    shownBy: 'every line of Vary counts',
   },
   {
     name: 'a browser times out as soon as the proxy does',
@@ -130,14 +131,14 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 9110, section 13.1.1',
     harm: 'A conditional write overwrites a change that its client has never seen.',
     code: [patch('impl/http-cache/origin.ts', 'handle', 'preconditionsOf(request)', 'request')],
-    shownBy: 'soak',
+    shownBy: conditional,
   },
   {
     name: 'a cache answers a GET with If-Match itself',
     source: 'RFC 9111, section 4.3.2',
     harm: 'A client that resumes a download gets a part of another version instead of a 412.',
     code: [patch(policy, 'isCacheable', 'ifMatch ?? ifUnmodifiedSince', 'ifUnmodifiedSince')],
-    shownBy: 'soak',
+    shownBy: conditional,
   },
   {
     name: 'an Age with several members is read as 0',
@@ -167,7 +168,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 9111, section 4.3.2',
     harm: 'A client that has the page downloads it again.',
     code: [patch(policy, 'preconditionsOf', "fieldOf(fields, 'if-modified-since')", 'undefined')],
-    shownBy: 'soak',
+    shownBy: conditional,
   },
   {
     name: 'the obsolete date formats are not parsed',
@@ -181,7 +182,7 @@ export const mutants: readonly Mutant[] = [
         'formats.slice(0, 1).find',
       ),
     ],
-    shownBy: 'soak',
+    shownBy: conditional,
   },
   {
     name: 'a restarted cache reuses the ids of its requests',

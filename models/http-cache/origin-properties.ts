@@ -4,12 +4,16 @@ import type { Request, Response, Written } from '../../impl/http-cache/message.t
 import type { Origin } from '../../impl/http-cache/origin.ts';
 import { sha256 } from '../../impl/lib/hash/sha256.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
+import { cached } from '../lib/cached.ts';
 import { persistsFirst } from '../lib/step-io.ts';
 import { received, sent } from './cache-properties.ts';
 import { throughGateway } from './gateway.ts';
 import { clientHas, hasChanged, header, normalized } from './reference.ts';
 
 export const httpDate = (seconds: number): string => new Date(seconds * 1000).toUTCString();
+
+/** The ETags of a page's contents, which take time to hash. */
+const etagsOf = cached((_page: Written) => new Map<string, string>());
 
 /** The response to an unconditional GET with the fields of this request, without its `Date`. */
 export function pageFor(origin: Origin, request: Request): Response | undefined {
@@ -21,7 +25,9 @@ export function pageFor(origin: Origin, request: Request): Response | undefined 
       at % 2 && at < 32 ? (header(request, part.slice(1, -1)) ?? 'nobody') : part,
     )
     .join('');
-  const fields = [...page.fields, ['ETag', `"${sha256(body).slice(0, 16)}"`] as const];
+  const etag = etagsOf(page).get(body) ?? `"${sha256(body).slice(0, 16)}"`;
+  etagsOf(page).set(body, etag);
+  const fields = [...page.fields, ['ETag', etag] as const];
   if (origin.datesPages && header(page, 'last-modified') === undefined)
     fields.push(['Last-Modified', httpDate(page.date)]);
   return { status: 200, fields, body };

@@ -4,6 +4,7 @@
  */
 import type { Request, Response } from '../../impl/http-cache/message.ts';
 import type { Fields } from '../../impl/lib/http-fields/fields.ts';
+import { cached } from '../lib/cached.ts';
 
 interface HasFields {
   readonly fields: Fields;
@@ -34,11 +35,11 @@ export function updated(response: Response, newer: Fields): Response {
   return { ...response, fields: [...withoutNames(response.fields, names), ...newer] };
 }
 
-/** The order of fields with different names means nothing. */
-export const normalized = <Message extends HasFields>(message: Message): Message => ({
-  ...message,
-  fields: message.fields.toSorted(([a], [b]) => a.toLowerCase().localeCompare(b.toLowerCase())),
-});
+/** The message with its fields sorted by name, since the order of different names means nothing. */
+export function normalized<Message extends HasFields>(message: Message): Message {
+  const lower = message.fields.map(([name, value]) => [name.toLowerCase(), value] as const);
+  return { ...message, fields: lower.sort(([a], [b]) => Number(a > b) - Number(a < b)) };
+}
 
 export const hopByHop = [
   'connection',
@@ -57,14 +58,17 @@ export const forwardable = (response: Response): Response => ({
   fields: withoutNames(response.fields, [...hopByHop, ...namesIn(response, 'connection')]),
 });
 
-/** The argument of the first directive with this name, without quotes. */
-function directive(response: Response, wanted: string): string | undefined {
-  const all = (header(response, 'cache-control') ?? '').matchAll(
-    /([\w-]+) *(?:= *("[^"]*"|[^,]*))?/g,
+/** The arguments of the directives, without quotes. Of two with one name the first counts. */
+const directivesIn = cached((response: Response) => {
+  const text = header(response, 'cache-control') ?? '';
+  const all = [...text.matchAll(/([\w-]+) *(?:= *("[^"]*"|[^,]*))?/g)].reverse();
+  return new Map(
+    all.map(([, name = '', value = '']) => [name.toLowerCase(), value.replaceAll('"', '')]),
   );
-  const found = [...all].find(([, name]) => name?.toLowerCase() === wanted);
-  return found && (found[2] ?? '').replaceAll('"', '');
-}
+});
+
+const directive = (response: Response, name: string): string | undefined =>
+  directivesIn(response).get(name);
 
 const says = (response: Response, ...names: readonly string[]): boolean =>
   names.some((name) => directive(response, name) !== undefined);
@@ -94,9 +98,9 @@ export function isStorable(request: Request, response: Response, isShared: boole
 export function limitsOf(response: Response, isShared: boolean) {
   const sharedAge = isShared ? directive(response, 's-maxage') : undefined;
   const explicit = sharedAge ?? directive(response, 'max-age');
-  const byDate = Math.max(0, dateIn(response, 'expires') - dateIn(response, 'date')) || 0;
+  const byDate = () => Math.max(0, dateIn(response, 'expires') - dateIn(response, 'date')) || 0;
   if (says(response, 'no-cache')) return { fresh: 0, revalidating: 0, failing: 0 };
-  const fresh = explicit === undefined ? byDate : seconds(explicit);
+  const fresh = explicit === undefined ? byDate() : seconds(explicit);
   const isStrict =
     says(response, 'must-revalidate') ||
     (isShared && says(response, 'proxy-revalidate', 's-maxage'));

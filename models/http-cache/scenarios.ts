@@ -2,6 +2,7 @@
 import {
   arrive,
   arriveAndDie,
+  call,
   crash,
   lose,
   overtake,
@@ -10,10 +11,26 @@ import {
   scenario,
   timer,
 } from 'lockstep/model';
+import type { Fields } from '../../impl/lib/http-fields/fields.ts';
 import { deliverAll, getWithCookie, miss, second, summary, write } from './moves.ts';
 import { get, put } from './workload.ts';
 
 const rfc = 'RFC 9111, section';
+const modified = 'Wed, 05 Mar 2003 10:20:30 GMT';
+
+const getWith = (user: string, ...fields: Fields) => [
+  call(user, { method: 'GET', uri: 'y', fields }),
+  deliverAll,
+];
+const putWith = (body: string, ...fields: Fields) => [
+  call('alice', {
+    method: 'PUT',
+    uri: 'y',
+    fields: [['Cache-Control', 'max-age=9'], ...fields],
+    body,
+  }),
+  deliverAll,
+];
 
 export const scenarios: readonly Scenario[] = [
   scenario('a miss fills the proxy, and the next request is a hit')
@@ -44,6 +61,17 @@ export const scenarios: readonly Scenario[] = [
     .play(put('alice', 'varied', 'news'), deliverAll)
     .play(get('alice'), miss('alice'), get('bob'), deliverAll)
     .expect(summary, 'alice: 204, alice: news in en, bob: news in de; 2 GET'),
+  scenario('every line of Vary counts')
+    .from('RFC 9110, section 5.3')
+    .play(putWith('for {cookie}', ['Vary', 'Accept-Language'], ['Vary', 'Cookie']))
+    .play(getWith('alice', ['Cookie', 'alice']), getWith('bob', ['Cookie', 'bob']))
+    .expect(summary, 'alice: 204, alice: for alice, bob: for bob; 2 GET'),
+  scenario('a cache evaluates If-Modified-Since, and leaves If-Match to the origin')
+    .from(`${rfc} 4.3.2`)
+    .play(putWith('page', ['Last-Modified', modified]), getWith('bob'))
+    .play(getWith('bob', ['If-Modified-Since', 'Wed Mar  5 10:20:30 2003']))
+    .play(getWith('bob', ['If-Match', '"other"']), putWith('new', ['If-Match', '"other"']))
+    .expect(summary, 'alice: 204, bob: page, bob: 304, bob: 412, alice: 412; 2 GET'),
   scenario('the age in the proxy counts in the browser')
     .from(`${rfc} 4.2.3: Age`)
     .play(get('alice'), miss('alice'), second('proxy'))

@@ -30,7 +30,9 @@ export const settings = defineSettings({
       timeoutTicks: fc.constantFrom(defaultTimeoutTicks, 30, 130),
       answersHead: fc.boolean(),
       datesPages: fc.boolean(),
-      uris: similarNames(fc, 3, { stem: 'page', separators: '/? ' }).map((names) => names.map((name) => generated + name)),
+      uris: similarNames(fc, 3, { stem: 'page', separators: '/? ' }).map((names) =>
+        names.map((name) => generated + name),
+      ),
       salt: fc.nat(999),
     }),
   histories: 50,

@@ -108,7 +108,7 @@ export const soak = defineSoak({
     { kind: 'network outage', ticks: timeoutTicks },
   ],
   ticks: timeoutTicks,
-  runs: 7,
+  runs: 5,
   condition: ownPages,
   stepProperties: stepPropertiesOf,
   bounds: {

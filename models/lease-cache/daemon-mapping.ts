@@ -9,7 +9,7 @@ import {
 import type { Database } from '../../impl/lease-cache/database.ts';
 import type { LogRecord, Message, MessageOf } from '../../impl/lease-cache/message.ts';
 import { positionOf, writesOf } from './mapping.ts';
-import { database, keysOf } from './settings.ts';
+import { database } from './nodes.ts';
 
 const spec = defineSignature({
   module: 'InvalidationDaemon',
@@ -22,24 +22,32 @@ const spec = defineSignature({
   },
 });
 
-export const daemonMapping = spec.mapping({
-  abstraction(world) {
-    const keys = keysOf(world);
-    const messages = (world.network.everSent as readonly Message[]).filter(isOfDaemon);
-    const newest = (type: Message['type']): readonly number[] =>
-      keys.map((key) => {
-        const about = messages.filter((message) => message.type === type && message.key === key);
-        return Math.max(0, ...about.map((message) => positionOf(world, message)));
-      });
-    return {
-      written: keys.map((key) => writesOf(world, key).length),
-      due: new Set([...databaseOf(world).due.keys()].map((key) => keys.indexOf(key) + 1)),
-      requested: newest('Invalidate'),
-      confirmed: newest('Invalidated'),
-    };
-  },
-  actions: { deliver: actionsOf, timer: actionsOf, crash: stutter, restart: stutter },
-});
+type KeysOf = (world: World) => readonly string[];
+
+export const daemonMapping = (keysOf: KeysOf) =>
+  spec.mapping({
+    abstraction(world) {
+      const keys = keysOf(world);
+      const messages = (world.network.everSent as readonly Message[]).filter(isOfDaemon);
+      const newest = (type: Message['type']): readonly number[] =>
+        keys.map((key) => {
+          const about = messages.filter((message) => message.type === type && message.key === key);
+          return Math.max(0, ...about.map((message) => positionOf(world, message)));
+        });
+      return {
+        written: keys.map((key) => writesOf(world, key).length),
+        due: new Set([...databaseOf(world).due.keys()].map((key) => keys.indexOf(key) + 1)),
+        requested: newest('Invalidate'),
+        confirmed: newest('Invalidated'),
+      };
+    },
+    actions: {
+      deliver: (context) => actionsOf(context, keysOf),
+      timer: (context) => actionsOf(context, keysOf),
+      crash: stutter,
+      restart: stutter,
+    },
+  });
 
 function isOfDaemon(message: Message): message is MessageOf<'Invalidate' | 'Invalidated'> {
   if (message.type === 'Invalidate') return message.source === database;
@@ -47,13 +55,16 @@ function isOfDaemon(message: Message): message is MessageOf<'Invalidate' | 'Inva
 }
 
 /** While the database is down: its state after a restart. */
-function databaseOf({ nodes, protocol }: World): Database {
+export function databaseOf({ nodes, protocol }: World): Database {
   const { state, records = [] } = nodes.get(database) ?? {};
   return (state ??
     protocol.program(database).start(database, records, new Map()).state) as Database;
 }
 
-function actionsOf({ node, after, effects }: MappingContext): readonly ActionOf<typeof spec>[] {
+function actionsOf(
+  { node, after, effects }: MappingContext,
+  keysOf: KeysOf,
+): readonly ActionOf<typeof spec>[] {
   const numberOf = (key: string): number => keysOf(after).indexOf(key) + 1;
   return effects.flatMap((effect): readonly ActionOf<typeof spec>[] => {
     if (effect.kind === 'persist' && node === database) {

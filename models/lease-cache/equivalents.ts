@@ -1,11 +1,11 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the keys that `mutants --automatic` prints, each with the reason. */
 
 export const equivalents: Readonly<Record<string, string>> = {
   'cache.ts expire: state.entries.get(key) === undefined => false':
-    'whatever takes a lease away cancels its timer; the guard is there to notice if it does not',
+    'every step that ends a lease cancels its timer; the guard only exposes one that does not',
   'cache.ts hit: used ? state : { ...state, entries: withEntry(state.entries, key, { ...entry, used: true }...e4a45bf5 => { ...state, entries: withEntry(state.entries, key, { ...entry, used: true }) }':
-    'a mark is set where there is one: the same state, copied',
-  'cache.ts grant: 1 => 2': 'tokens are compared and never counted: every second one is as good',
-  'client.ts clientProgram.receive: ...passOn(state, message, setting), ...step.effects => ...step.effects, ...passOn(state, message, setting)':
-    'the caller and the next node do not know of each other, and a crash between the two is a lost message',
+    'marking a marked entry gives an equal state',
+  'cache.ts grant: 1 => 2': 'tokens are only compared, so gaps between them do not matter',
+  'client.ts clientProgram.receive: ...followUp(state, message, setting), ...step.effects => ...step.effects, ...followUp(state, message, setting)':
+    'the outcome and the message are independent, and a crash between them is a lost message',
 };

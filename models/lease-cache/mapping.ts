@@ -1,4 +1,4 @@
-/** Where the world of impl/lease-cache and specs/lease-cache/LeaseCache.tla meet. The code has many keys; the specification looks at one. */
+/** The mapping to specs/lease-cache/LeaseCache.tla. The code has many keys; the specification describes one. */
 import {
   defineSignature,
   type MappedOf,
@@ -26,7 +26,7 @@ const spec = defineSignature({
 });
 type Mapped = MappedOf<typeof spec>;
 
-/** The key that the specification looks at. */
+/** The key that the specification describes. */
 const watched = (world: World): string => keysOf(world)[0] as string;
 
 export const mapping = spec.mapping({
@@ -54,47 +54,47 @@ export const mapping = spec.mapping({
     timer: lost,
     input: lost,
     crash: lost,
-    // Clients are known by what they ask for, and by what they are told.
+    // The specification has no client state, only the replies that clients get.
     call: stutter,
     restart: stutter,
-    // Answers stay where they are: a lost one is one that is not received, and so is one that cannot pass.
+    // Network faults need no rule: a lost reply is one that is never received.
   },
 });
 
 function received(context: MappingContext, message: Message): Mapped {
   const { effects, after } = context;
-  // Another key may have taken the place of this one. If the step ends in a crash, the crash has.
+  // Another key may displace this one. If the step ends in a crash, the rule for the crash accounts for that.
   if (message.key !== watched(after)) return cacheOf(after) === undefined ? stutter : lost(context);
-  const said = saidBy(context);
+  const types = typesSent(context);
   switch (message.type) {
     case 'Get':
-      if (said.includes('Hit')) return ['Hit', message.source];
-      return said.includes('Lease') ? ['Grant', message.source] : stutter;
+      if (types.includes('Hit')) return ['Hit', message.source];
+      return types.includes('Lease') ? ['Grant', message.source] : stutter;
     case 'Fill':
       return ['Fill', numberOf(after, message.token), versionOf(after, message.value)];
     case 'Invalidate':
-      return said.includes('Invalidated') ? ['Invalidate', positionOf(after, message)] : stutter;
+      return types.includes('Invalidated') ? ['Invalidate', positionOf(after, message)] : stutter;
     case 'Write':
       return effects.some(({ kind }) => kind === 'persist') ? ['Write'] : stutter;
     case 'Load':
-      return said.includes('Row') ? ['Load', numberOf(after, message.token)] : stutter;
+      return types.includes('Row') ? ['Load', numberOf(after, message.token)] : stutter;
     default:
       return stutter;
   }
 }
 
-/** The cache has forgotten the key. A step that was cut short may have done so before the crash did, or given a lease. */
+/** The cache loses the key. A step that a crash interrupts may have removed it already, or granted a lease. */
 function lost(context: MappingContext): Mapped {
-  const said = saidBy(context);
-  if (said.includes('Lease')) return ['Expire'];
+  const types = typesSent(context);
+  if (types.includes('Lease')) return ['Expire'];
   const entry = entryOf(context.before);
   if (entry === undefined || entryOf(context.after) !== undefined) return stutter;
-  if (said.includes('Invalidated')) return stutter;
+  if (types.includes('Invalidated')) return stutter;
   return entry.value === undefined ? ['Expire'] : ['Evict'];
 }
 
 /** The types of the messages about the key that the step has sent. */
-function saidBy({ effects, after }: MappingContext): readonly string[] {
+function typesSent({ effects, after }: MappingContext): readonly string[] {
   return effects.flatMap((effect) => {
     if (effect.kind !== 'send') return [];
     const message = effect.message as Message;
@@ -107,7 +107,7 @@ function readOf({ dest }: MessageOf<'Hit' | 'Lease'>): string {
   return dest;
 }
 
-/** Undefined while it is down. */
+/** Undefined while the cache is down. */
 export function cacheOf({ nodes }: World): Cache | undefined {
   return nodes.get('cache')?.state as Cache | undefined;
 }
@@ -148,7 +148,7 @@ function sent<Type extends Message['type']>(world: World, type: Type) {
   );
 }
 
-/** The spec counts the leases of the key; a token of the code tells them apart. */
+/** The specification numbers the leases of the key in order. */
 function numberOf(world: World, token: string): number {
   return sent(world, 'Lease').findIndex((lease) => lease.token === token) + 1;
 }

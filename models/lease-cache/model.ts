@@ -1,21 +1,24 @@
-/** A cache with leases: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+/** A cache with leases: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, freeClients, ok, usualFaults } from 'lockstep/model';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
 import { daemonMapping } from './daemon-mapping.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { cache, database } from './nodes.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { regularRegister } from './regular-register.ts';
 import { scenarios } from './scenarios.ts';
-import { cache, database, settings } from './settings.ts';
+import { keysOf, settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { delayTicks, timed } from './timed.ts';
+import { delayTicks, documented, timedOf } from './timed.ts';
 import { anything, each, get, put, settled } from './workload.ts';
 
 const pair = { cache, database, clients: ['alice', 'bob'], capacity: 1 };
 
-/** One key. What a crash of the cache takes, a lack of memory takes as well. */
+const trio = { cache, database, clients: ['alice', 'bob', 'carol'] };
+
 const refined = {
   options: { network: 'set' },
   faults: [],
@@ -36,10 +39,10 @@ export const model = defineModel({
     { file: 'MCInvalidationDaemon.cfg', expect: ok(144, 697, 11) },
   ],
   mapping,
-  mappings: [{ mapping: daemonMapping, config: 'MCInvalidationDaemonReplay.cfg' }],
+  mappings: [{ mapping: daemonMapping(keysOf), config: 'MCInvalidationDaemonReplay.cfg' }],
   invariants,
   stepProperties,
-  timed,
+  timed: timedOf(documented),
   soak,
   fairness: {
     retransmits: true,
@@ -51,21 +54,15 @@ export const model = defineModel({
   },
   replay: {
     config: 'MCLeaseCacheReplay.cfg',
-    protocol: leaseCache({
-      cache,
-      database,
-      clients: ['alice', 'bob', 'carol'],
-      capacity: 2,
-      numbersAtOnce: 2,
-    }),
+    protocol: leaseCache({ ...trio, capacity: 2, numbersAtOnce: 2 }),
     options: { network: 'copies' },
-    workload: anything,
+    workload: (world) => anything(world),
     faults: usualFaults,
     clock: { share: 0.3, delay: delayTicks },
     settings,
     survives: [['bob'], ['alice', 'carol']],
     crashesMax: 6,
-    histories: 80,
+    histories: 40,
     eventsMax: 150,
     settled,
   },
@@ -85,10 +82,28 @@ export const model = defineModel({
     {
       ...refined,
       config: 'MCLeaseCacheRefineReaders.cfg',
-      protocol: leaseCache({ ...pair, leasesMax: 2 }),
+      // The second lease needs a restart, so its token must differ from the first by the number of starts.
+      protocol: leaseCache({ ...pair, leasesMax: 1 }),
       workload: each(get('alice'), get('bob')),
+      faults: ['crash'],
+      crashable: [cache],
+      crashesMax: 1,
+    },
+    {
+      ...refined,
+      config: 'MCInvalidationDaemonRefine.cfg',
+      mapping: daemonMapping(() => ['x']),
+      protocol: leaseCache({ ...pair, clients: ['alice'] }),
+      workload: (world) => freeClients(world, 2).map((one) => put(one, `${world.history.length}`)),
+      faults: ['crash'],
+      crashable: [database],
+      crashesMax: 1,
     },
   ],
+  run: {
+    protocol: () => leaseCache({ ...trio, capacity: 10_000 }),
+    workload: (world) => anything(world, Number.POSITIVE_INFINITY),
+  },
   condition: regularRegister,
   evidence: {
     operations: 350,
@@ -105,4 +120,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,56 +1,66 @@
-/** Bugs with a history: the ways in which a cache beside a database is got wrong, in the code and in the spec. */
+/** Known bugs of look-aside caches, planted in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const cache = 'impl/lease-cache/cache.ts';
 const client = 'impl/lease-cache/client.ts';
 const database = 'impl/lease-cache/database.ts';
 const paper = 'Nishtala et al. 2013, section';
-const staleSet = 'the stale set: Alice writes back what she read before Bob wrote, and is refused';
+const staleSet = 'an invalidation revokes the lease, and the stale set is refused';
+const staysStale = 'Readers get an old value until the key is written again.';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'the cache takes a value without a lease',
+    name: 'the cache accepts a fill without a valid lease',
     source: `${paper} 3.2.1: stale sets`,
+    harm: staysStale,
     code: [
-      patch(cache, 'fill', 'if (entry?.token !== token) return undefined;', ''),
-      patch(cache, 'fill', 'if (entry.value !== undefined) return undefined;', ''),
+      patch(
+        cache,
+        'fill',
+        'if (entry?.token !== token) return undefined;',
+        'if (entry === undefined) return { state: enqueue(state, key, { token, value }), effects: [] };',
+      ),
     ],
     shownBy: staleSet,
     spec: brokenSpec('MCLeaseCacheBrokenNoLease.cfg', 'BoundedStaleInv'),
   },
   {
-    name: 'an invalidation deletes the value and leaves the lease',
-    source: `${paper} 3.2.1: a delete makes the token invalid`,
+    name: 'an invalidation deletes the value but does not revoke the lease',
+    source: `${paper} 3.2.1`,
+    harm: staysStale,
     code: [
       patch(
         cache,
         'invalidate',
-        'state: forget(state, key), effects: [cancelLease(key), confirmed]',
-        'state: state.entries.get(key)?.value === undefined ? state : forget(state, key), effects: [confirmed]',
+        'state: remove(state, key), effects: [cancelLease(key), confirmed]',
+        'state: state.entries.get(key)?.value === undefined ? state : remove(state, key), effects: [confirmed]',
       ),
     ],
     shownBy: staleSet,
     spec: brokenSpec('MCLeaseCacheBrokenValueOnly.cfg', 'BoundedStaleInv'),
   },
   {
-    name: 'after a restart of the cache an old token fits a new lease',
-    source: 'tokens counted in memory: a restart begins with the first one again',
+    name: 'a restarted cache reuses its tokens',
+    source: 'a counter that is not durable',
+    harm: 'A fill from before the crash caches an old value, and readers get it.',
     code: [patch(cache, 'start', 'starts: startsIn(records)', 'starts: 0')],
-    shownBy: 'a cache that has lost its memory takes nothing for a lease from before',
+    shownBy: 'a restarted cache refuses a token from before its crash',
     spec: brokenSpec('MCLeaseCacheBrokenOldToken.cfg', 'BoundedStaleInv'),
   },
   {
-    name: 'everybody who finds nothing gets a lease',
+    name: 'every miss gets a lease',
     source: `${paper} 3.2.1: thundering herds`,
+    harm: 'All readers of a hot key reach the database at once, and overload it.',
     code: [
       patch(cache, 'grant', 'if (state.entries.get(key) !== undefined) return undefined;', ''),
     ],
-    shownBy: 'the stampede: a hot key is deleted, and one of three readers goes to the database',
+    shownBy: 'of three concurrent misses, only one reads the database',
     spec: brokenSpec('MCLeaseCacheBrokenHerd.cfg', 'OneLoaderPerKeyProp'),
   },
   {
-    name: 'the writer invalidates first, and writes then',
-    source: 'the order of the two lines that every application has to get right',
+    name: 'the writer invalidates before it writes',
+    source: 'two steps in the wrong order',
+    harm: 'A reader caches the old value between the two steps, and reads after the write return it.',
     code: [
       patch(
         client,
@@ -77,22 +87,24 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCLeaseCacheBrokenFirst.cfg', 'NoStaleForeverProp'),
   },
   {
-    name: 'the new value is set, in the place of deleting the old one',
-    source: `${paper} 2: deletes are idempotent, and two sets can change places`,
+    name: 'the writer sets the value instead of deleting the key',
+    source: `${paper} 2`,
+    harm: 'Two sets are reordered, and the cache keeps the value of the earlier write.',
     code: [
       patch(
         cache,
         'invalidate',
-        'state: forget(state, key)',
-        `state: { ...state, entries: withEntry(state.entries, key, { token: '', value: \`\${writer} \${number}\` }) }`,
+        'state: remove(state, key)',
+        `state: enqueue(remove(state, key), key, { token: '', value: \`\${writer} \${number}\` })`,
       ),
     ],
     shownBy: 'refine',
     spec: brokenSpec('MCLeaseCacheBrokenSetting.cfg', 'BoundedStaleInv'),
   },
   {
-    name: 'a write that is asked for twice is done twice',
-    source: 'a retry without an idempotency key: the old value comes back after a later write',
+    name: 'a duplicated write is executed twice',
+    source: 'a retry without an idempotency key',
+    harm: 'An old value overwrites a later write.',
     code: [
       patch(
         database,
@@ -101,19 +113,20 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'a write that is asked for twice is done once',
+    shownBy: 'a duplicated write is executed once',
   },
   {
-    name: 'an invalidation dies with its writer',
+    name: 'only the writer invalidates',
     source: `${paper} 4.1: why the daemon reads the commit log`,
+    harm: 'If a writer crashes after its commit, readers get the old value indefinitely.',
     code: [patch(database, 'write', ', ...timer]', ']')],
-    shownBy: 'Bob dies when he has written, and the daemon invalidates in his place',
+    shownBy: 'soak',
     spec: brokenSpec('MCLeaseCacheBrokenByWriter.cfg', 'InvalidationDeliveredProp'),
   },
   {
     name: 'the database confirms a write that a later one has overtaken',
-    source:
-      'a server that keeps only the last number of each client: an earlier request may never have been done',
+    source: 'a server that keeps only the last request number of each client',
+    harm: 'A write that never happened revokes a lease, and costs a reader another database read.',
     code: [
       patch(
         database,
@@ -126,14 +139,15 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'every write restarts the timer of the daemon',
-    source:
-      'a debounce in place of a period: under steady writes, the key of a dead writer stays stale',
+    source: 'a debounce in place of a period',
+    harm: 'Under steady writes, the key of a crashed writer stays stale.',
     code: [patch(database, 'write', 'state.due.size === 0', 'true')],
     shownBy: 'soak',
   },
   {
     name: 'the confirmation of an earlier write counts for the last one',
-    source: `${paper} 4.1: the last write of a dead writer is never invalidated`,
+    source: 'a stale acknowledgement',
+    harm: 'The last write of a crashed writer is never invalidated, so readers get the old value.',
     code: [
       patch(
         database,
@@ -142,13 +156,21 @@ export const mutants: readonly Mutant[] = [
         'due === undefined',
       ),
     ],
-    shownBy: 'that one write is invalidated says nothing of the next',
+    shownBy: 'the confirmation of an earlier write does not count for the next',
     spec: brokenSpec('MCInvalidationDaemonBrokenAnyWrite.cfg', 'NoWriteForgottenInv'),
   },
   {
     name: 'a snapshot leaves out the keys that are due',
-    source: 'compaction keeps the rows and drops the unsent part of the log: a stale value stays',
+    source: 'compaction that drops the unsent part of a log',
+    harm: 'After a restart of the database, the key of a crashed writer stays stale.',
     code: [patch(database, 'compacted', 'due: [...due]', 'due: []')],
     shownBy: 1,
+  },
+  {
+    name: 'a lease token is compared by prefix',
+    source: 'a wrong comparison of identifiers',
+    harm: 'A delayed fill with the token 0.1 passes for the lease 0.10, and caches an old value.',
+    code: [patch(cache, 'fill', 'entry?.token !== token', '!entry?.token.startsWith(token)')],
+    shownBy: 'soak',
   },
 ];

@@ -12,7 +12,7 @@ import type { Client } from '../../impl/lease-cache/client.ts';
 import type { Database } from '../../impl/lease-cache/database.ts';
 import type { Message } from '../../impl/lease-cache/message.ts';
 import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
-import { cache, database, isClient } from './settings.ts';
+import { cache, database, isClient } from './nodes.ts';
 
 export const { received, sent } = messageReaders<Message>();
 
@@ -21,17 +21,21 @@ export const invariants: readonly NodeInvariant[] = [
     'the cache keeps to its capacity, and queues each of its keys once',
     (_, node) => node === cache,
     ({ entries, queue, setting }) =>
-      entries.size <= setting.capacity && sameData(queue.toSorted(), [...entries.keys()].sort()),
+      entries.size <= setting.capacity &&
+      sameData([...queue.values()].sort(), [...entries.keys()].sort()),
   ),
 ];
 
+const orderOf = ({ queue }: Cache): readonly string[] => [...queue.values()];
+
 /** The keys that the step removes from the cache. */
 export function removedKeys(before: Cache, after: Cache): readonly string[] {
-  return before.queue.filter((key) => !after.entries.has(key));
+  return orderOf(before).filter((key) => !after.entries.has(key));
 }
 
 /** The oldest key, unless it was read and the next one was not. */
-function victimOf({ queue, entries }: Cache): readonly string[] {
+function victimOf(state: Cache): readonly string[] {
+  const [queue, { entries }] = [orderOf(state), state];
   const [isFirstUsed, isSecondUsed] = queue.slice(0, 2).map((key) => !!entries.get(key)?.used);
   return isFirstUsed && isSecondUsed === false ? queue.slice(1, 2) : queue.slice(0, 1);
 }
@@ -42,11 +46,43 @@ function keysToRemove(step: NodeStep<Cache>): readonly string[] {
   if (invalidated !== undefined) return before.entries.has(invalidated) ? [invalidated] : [];
   if (event.type === 'timer') return [event.timer.slice('lease '.length)];
   const isFull = before.entries.size >= before.setting.capacity;
-  const needsRoom = event.type === 'input' || (isFull && sent(step, 'Lease').length > 0);
-  return needsRoom ? victimOf(before) : [];
+  const mustEvict = event.type === 'input' || (isFull && sent(step, 'Lease').length > 0);
+  return mustEvict ? victimOf(before) : [];
+}
+
+/** Tokens of other leases that a sloppy comparison could take for this one: as a prefix, a suffix, a part or a number. */
+function similarTokens(token: string): readonly string[] {
+  const [starts, lease] = token.split('.').map(Number) as [number, number];
+  const near = (count: number) => [
+    count - 1,
+    count + 1,
+    count * 10,
+    Math.floor(count / 10),
+    Number(`1${count}`),
+  ];
+  return [
+    ...near(lease).map((other) => `${starts}.${other}`),
+    ...near(starts).map((other) => `${other}.${lease}`),
+    `${lease}.${starts}`,
+  ].filter((other) => other !== token);
 }
 
 const ofCache: readonly StepProperty[] = [
+  // A run would need ten leases during one delayed fill to bring such tokens together, so the cache is probed with them.
+  stepProperty<Cache>(
+    'a new lease refuses a fill with any other token, however similar',
+    (step) => sent(step, 'Lease').length > 0,
+    (step) => {
+      const { key = '', token: own = '', dest: source = '' } = sent(step, 'Lease')[0] ?? {};
+      const program = step.world.protocol.program(cache);
+      const accepted = similarTokens(own).find((token) => {
+        const fill: Message = { type: 'Fill', source, dest: cache, key, token, value: 'stale' };
+        const next = program.receive(step.after, fill)?.state as Cache | undefined;
+        return next?.entries.get(key)?.value !== undefined;
+      });
+      return accepted === undefined || `the lease ${own} accepts the token ${accepted}`;
+    },
+  ),
   stepProperty<Cache>(
     'a Get is a hit, gets a new lease, or waits for the lease of another',
     (step) => received(step, 'Get') !== undefined,
@@ -104,11 +140,11 @@ const ofCache: readonly StepProperty[] = [
       const { before, after, event } = step;
       const isEviction = event.type === 'input' || received(step, 'Get') !== undefined;
       const removed = removedKeys(before, after);
-      const spared = isEviction && removed.length > 0 ? before.queue.slice(0, 1) : [];
+      const spared = isEviction && removed.length > 0 ? orderOf(before).slice(0, 1) : [];
       const last = [...spared, ...sent(step, 'Lease').map(({ key }) => key)];
-      const order = [...before.queue.slice(spared.length), ...last];
+      const order = [...orderOf(before).slice(spared.length), ...last];
       const kept = order.filter((key) => !removed.includes(key));
-      return sameData(after.queue, kept) && !last.some((key) => after.entries.get(key)?.used);
+      return sameData(orderOf(after), kept) && !last.some((key) => after.entries.get(key)?.used);
     },
   ),
   stepProperty<Cache>(
@@ -172,7 +208,7 @@ const ofClient: readonly StepProperty[] = [
     },
   ),
   stepProperty<Client>(
-    'a client passes on every Lease, Row and Written, also after its operation has ended',
+    'a client follows up on every Lease, Row and Written, also after its operation has ended',
     ({ node, event }) => isClient(node) && event.type === 'deliver',
     (step) => {
       const given = received(step, 'Lease') ?? received(step, 'Row') ?? received(step, 'Written');

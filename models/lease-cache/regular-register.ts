@@ -1,4 +1,4 @@
-/** What the clients of a cache rely on, judged by what they saw and nothing else. */
+/** The condition on clients' histories. It reads only their calls and results. */
 import {
   type Condition,
   findIrregular,

@@ -1,11 +1,9 @@
-/** The clusters of random histories: the capacity, the clients and the names of the keys vary. */
+/** The clusters of random histories: the capacity, the clients, the durations and the names of the keys vary. */
 import { defineSettings, similarNames, type World } from 'lockstep/model';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
-
-export const [cache, database] = ['cache', 'database'];
-export const clients = ['alice', 'bob', 'carol', 'dave'];
-
-export const isClient = (node: string): boolean => clients.includes(node);
+import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { cache, clients, database } from './nodes.ts';
+import { documented, timedOf } from './timed.ts';
 
 export const settings = defineSettings({
   draw: (fc) =>
@@ -15,18 +13,33 @@ export const settings = defineSettings({
       numbersAtOnce: fc.constantFrom(1, 3, 9),
       // The name of a lease's timer contains the key, after a space.
       keys: similarNames(fc, 4, { separators: ' .' }),
+      durations: fc.record({
+        retryTicks: fc.constantFrom<number>(10, 7, 23),
+        leaseTicks: fc.constantFrom<number>(40, 5, 13),
+        daemonTicks: fc.constantFrom<number>(20, 3, 31),
+      }),
     }),
-  scope: ({ capacity, clientCount, numbersAtOnce }) => {
+  histories: 80,
+  scope: ({ capacity, clientCount, numbersAtOnce, durations }) => {
     const present = clients.slice(0, clientCount);
+    const given = withoutDefaults(durations, documented);
     return {
-      protocol: leaseCache({ cache, database, clients: present, capacity, numbersAtOnce }),
+      protocol: leaseCache({
+        cache,
+        database,
+        clients: present,
+        capacity,
+        numbersAtOnce,
+        ...given,
+      }),
       constants: { Read: new Set(present), 'LeaseCache!MaxWrite': 8 * clientCount, Keys: 4 },
       survives: present.slice(1).map((client) => [client]),
+      timed: timedOf(durations),
     };
   },
 });
 
-/** The keys of a history. LeaseCache.tla looks at the first. */
+/** The keys of a history. LeaseCache.tla describes the first. */
 export function keysOf(world: World): readonly string[] {
   return settings.of(world)?.keys ?? ['x', 'constructor', '', 'a', 'b', 'c', 'd'];
 }

@@ -1,11 +1,16 @@
-/** The soak: reads and writes of more keys than most caches hold, while clients die and memory runs short. */
+/** The soak: reads and writes of more keys than most caches hold, while clients crash and keys are evicted. */
 import { defineSoak, nodeNames, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/lease-cache/cache.ts';
 import type { Database } from '../../impl/lease-cache/database.ts';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
-import { cache, clients, database } from './settings.ts';
-import { daemonTicks, leaseTicks, retryTicks, timedInSoak } from './timed.ts';
-import { memoryIsShort, staleEntry } from './workload.ts';
+import { cache, clients, database } from './nodes.ts';
+import { documented } from './timed.ts';
+import { eviction, staleEntry } from './workload.ts';
+
+const { retryTicks, leaseTicks, daemonTicks } = documented;
+
+/** An envelope, a short key, a token or a writer, and at most one short value. */
+const messageBytes = 100;
 
 /** The longest operation is a miss: Get, Lease, Load and Row, each at most a tick, after a pause of at most 2. */
 const operationTicks = 6;
@@ -35,13 +40,12 @@ export const soak = defineSoak({
   },
   giveUpTicks: 2 * waitTicks,
   operator: ({ isLoaded, random, state }) =>
-    isLoaded && state<Cache>(cache)?.queue.length && random.chance(0.1) ? [memoryIsShort] : [],
+    isLoaded && state<Cache>(cache)?.queue.size && random.chance(0.1) ? [eviction] : [],
   finalReads: ({ setting }) => nodeNames('k', setting.keys).map((key) => ({ type: 'get', key })),
   survives: [{ kind: 'node down', among: clients }],
   recoversFrom: ['node down', 'one link cut', 'network outage', 'packet loss'],
   runs: 6,
   condition: true,
-  timed: timedInSoak,
   bounds: {
     starvationTicks: waitTicks,
     // A lease whose holder or whose messages are lost must expire first.
@@ -52,8 +56,8 @@ export const soak = defineSoak({
     // A write takes four messages and two of the daemon. A miss takes five, and a reader that waits one more.
     messagesPerOperation: 6,
     messagesPerOperationWithFault: 6,
-    bytesPerOperation: { waived: 'each message has one key and at most one value' },
-    bytesPerOperationWithFault: { waived: 'each message has one key and at most one value' },
+    bytesPerOperation: 6 * messageBytes,
+    bytesPerOperationWithFault: 6 * messageBytes,
     // If only the daemon's link is cut, each client goes on with at most two messages a tick.
     messagesPerTickInOutage: ({ keys }) => 2 * clients.length + keys / daemonTicks,
     messagesPerTickAtRest: 0,

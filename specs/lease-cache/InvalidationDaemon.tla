@@ -14,7 +14,7 @@ EXTENDS Naturals
 
 CONSTANTS
     Keys,        \* the number of keys
-    MaxWrite     \* a bound: so many writes of each key
+    MaxWrite     \* a bound: the writes of each key
 
 VARIABLES
     written,     \* written[k]: the last write of k

@@ -1,6 +1,6 @@
 /**
- * Where the promise of a cache ends. Every generated history is one of a regular register; the next stronger condition, one
- * order of all operations, fails on some of them, and the smallest of these is kept.
+ * The limit of the guarantee of a lease cache. Its histories are those of a regular register. The next stronger condition,
+ * linearizability, fails on a generated history.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -21,7 +21,7 @@ const turns = ['alice', 'bob', 'carol', 'the lease ends'] as const;
 type Turn = (typeof turns)[number];
 const choices = fc.array(fc.constantFrom(...turns), { minLength: 15, maxLength: 40 });
 
-/** A client goes on with its oldest message, or begins: Carol writes once, the others read. */
+/** A client's oldest message arrives, or it makes a call: Carol writes once, the others read. */
 function eventOf(world: World, turn: Turn): Event | undefined {
   if (turn === 'the lease ends') return { type: 'timer', node: 'cache', timer: 'lease x' };
   const message = world.network.inFlight.find(({ source, dest }) => [source, dest].includes(turn));
@@ -49,10 +49,16 @@ const isLinearizable = (list: readonly Turn[]) =>
   checkLinearizable(toHistory(play(list).history), kv).verdict !== 'violation';
 
 describe('a lease cache', () => {
-  test('is a regular register on every generated history', () => {
-    for (const list of fc.sample(choices, { seed: 11, numRuns: 300 })) {
-      expect(isRegular(list)).toBe(true);
-    }
+  test('is seen to break its condition if a read misses a completed write', () => {
+    const history = [put('carol', 'new'), get('alice')].map(({ node, operation }, at) => ({
+      process: node,
+      operation,
+      invoke: 2 * at,
+      return: 2 * at + 1,
+      outcome: { type: 'ok', output: null } as const,
+    }));
+    const { verdict } = regularRegister.judge({ world: { ...play([]), history }, steps: [] });
+    expect(verdict).toBe('violation');
   });
 
   test.runIf(isWhole)('is not linearizable: a generated history shows it', () => {

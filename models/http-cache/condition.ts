@@ -65,8 +65,9 @@ function judgeRead(
   const { method, uri, fields } = operation as Request;
   if (method !== 'GET' || uri.startsWith(generated) || outcome?.type !== 'ok') return undefined;
   const { status, body } = outcome.output as Response;
-  // The user has the page already.
-  if (status === 304 && fields.some(([name]) => /^if-/i.test(name))) return undefined;
+  // A precondition was false, so there is no content.
+  if ((status === 304 || status === 412) && fields.some(([name]) => /^if-/i.test(name)))
+    return undefined;
   const writes = all.filter(({ page }) => page.uri === uri);
   const source = writes.find(({ page }) => render(page.body ?? '', fields) === body);
   if (status !== 404 && source === undefined)

@@ -117,14 +117,14 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 9110, section 13.1.1',
     harm: overwrites,
     code: [patch(client, 'appliesAtMostOnce', 'tags.length <= 1 && ', '')],
-    shownBy: 33,
+    shownBy: 'a PUT whose If-Match could match twice is not retried',
   },
   {
     name: 'a PUT with If-Match: * is retried',
     source: 'RFC 9110, section 13.1.1',
     harm: overwrites,
     code: [patch(client, 'appliesAtMostOnce', " && !tags.includes('*')", '')],
-    shownBy: 20,
+    shownBy: 'a PUT whose If-Match could match twice is not retried',
   },
   {
     name: 'a PUT with If-None-Match is retried',

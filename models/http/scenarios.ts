@@ -67,6 +67,19 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(served(call('bob', { method: 'PUT', path: 'a', body: 'tea' })), served(get('bob')))
     .expect(summary, 'alice: the connection broke', 'bob: 428', 'bob: 200 "1" milk'),
+  scenario('a PUT whose If-Match could match twice is not retried')
+    .from('RFC 9110, section 13.1.1')
+    .play(put('alice', '*', 'milk'), arrive('Request alice'), done('alice'), timeOut('alice'))
+    .settle()
+    .play(put('bob', '"1", "2"', 'tea'), arrive('Request bob'), done('bob'), timeOut('bob'))
+    .settle()
+    .play(served(get('carol')))
+    .expect(
+      summary,
+      'alice: the connection broke',
+      'bob: the connection broke',
+      'carol: 200 "2" tea',
+    ),
   scenario('the response to an abandoned request is not taken for the next one')
     .from('openai.com/index/march-20-chatgpt-outage: a cancelled request left its response behind')
     .play(served(post('bob', 'milk', 'b')), get('alice', 'b'), arrive('Request alice'))

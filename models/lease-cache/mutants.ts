@@ -18,7 +18,7 @@ export const mutants: readonly Mutant[] = [
         cache,
         'fill',
         'if (entry?.token !== token) return undefined;',
-        'if (entry === undefined) return { state: enqueue(state, key, { token, value }), effects: [] };',
+        'if (entry === undefined) return { state: enqueue(state, key, { token, value }), effects: [] };\n  if (entry.token !== token) return undefined;',
       ),
     ],
     shownBy: staleSet,

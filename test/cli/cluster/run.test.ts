@@ -264,7 +264,7 @@ test.runIf(isWhole)(
     const [, url = ''] = await cluster.until(
       /curl -i (http:\/\/127\.0\.0\.1:\d+\/resources\/list)\n/,
     );
-    expect((await fetch(url, { method: 'POST', body: 'milk' })).status).toBe(200);
+    expect((await fetch(url, { method: 'POST', body: 'milk' })).status).toBe(201);
     const [, pid] = await cluster.until(/server: runs \(process (\d+)\)/);
     process.kill(Number(pid), 'SIGKILL');
     await cluster.until(new RegExp(`server: runs \\(process (?!${pid}\\))`));

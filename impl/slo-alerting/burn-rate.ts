@@ -1,13 +1,13 @@
 /**
- * When to wake somebody. A service may fail one request in `oneIn`: that is its error budget. An alert begins when the budget burns
- * too fast in a long window, which says that it matters, and in a short one, which says that it is still so. The Site
- * Reliability Workbook, chapter 5. Time is counted in beats.
+ * Multi-window, multi-burn-rate alerts (The Site Reliability Workbook, chapter 5). The SLO allows one request in `oneIn` to fail,
+ * which is the error budget. An alert fires when the budget burns too fast in both a long window, which shows that the loss is
+ * significant, and a short window, which shows that it continues. Windows are measured in evaluation intervals.
  */
 
 export interface Rule {
-  /** So many times as fast as the budget allows is too fast. */
+  /** The burn rate at which the rule fires. At 1 the budget lasts exactly as long as the SLO's period. */
   readonly burn: number;
-  /** The windows, in beats. */
+  /** The windows, in evaluation intervals. */
   readonly long: number;
   readonly short: number;
 }
@@ -15,66 +15,71 @@ export interface Rule {
 export interface Objective {
   /** 1000: at most one request in a thousand may fail, which is 99.9 %. */
   readonly oneIn: number;
-  /** A window with fewer requests for each beat is judged as if it had so many: one failure at night is no outage. */
+  /** The assumed minimum of requests per interval, so that one failure at night is not an outage. */
   readonly requestsLeast: number;
   readonly rules: readonly Rule[];
 }
 
-/** What came in one beat. Not heard: nobody knows how the service is, and that is not good. */
-export interface Beat {
+/** The SLI of one evaluation interval. `heard` is false if no host reported. */
+export interface Sample {
   readonly heard: boolean;
   readonly requests: number;
   readonly bad: number;
 }
 
-export interface Watch {
-  /** The newest first, as many as the longest window has. */
-  readonly recent: readonly Beat[];
+export interface Alert {
+  /** The samples of the longest window, newest first. */
+  readonly recent: readonly Sample[];
+  /** Inactive, firing or acknowledged. */
   readonly page: 'quiet' | 'rings' | 'taken';
   /** The number of the last incident. */
   readonly incident: number;
 }
 
-export const calm: Watch = { recent: [], page: 'quiet', incident: 0 };
+export const inactive: Alert = { recent: [], page: 'quiet', incident: 0 };
 
-/** The same object comes back if nothing has changed, as with a service that nobody uses.
- *  @spec BurnRate!Tick */
-export function tick(watch: Watch, beat: Beat, objective: Objective): Watch {
+/**
+ * Evaluates the rules. Returns the same object if nothing changes, as for an idle service.
+ * @spec BurnRate!Tick
+ */
+export function tick(alert: Alert, sample: Sample, objective: Objective): Alert {
   const length = Math.max(...objective.rules.map(({ long }) => long));
-  if (watch.recent.length === length && watch.recent.every((one) => isSame(one, beat)))
-    return watch;
-  const recent = [beat, ...watch.recent.slice(0, length - 1)];
-  if (objective.rules.some((rule) => isTooFast(recent, rule, objective) || isSilent(recent, rule)))
-    return watch.page === 'quiet'
-      ? { recent, page: 'rings', incident: watch.incident + 1 }
-      : { ...watch, recent };
-  // Only data can end an incident.
-  return beat.heard ? { ...watch, recent, page: 'quiet' } : { ...watch, recent };
+  if (alert.recent.length === length && alert.recent.every((one) => isSame(one, sample)))
+    return alert;
+  const recent = [sample, ...alert.recent.slice(0, length - 1)];
+  if (objective.rules.some((rule) => isBurning(recent, rule, objective) || isSilent(recent, rule)))
+    return alert.page === 'quiet'
+      ? { recent, page: 'rings', incident: alert.incident + 1 }
+      : { ...alert, recent };
+  // Missing data never resolves an alert.
+  return sample.heard ? { ...alert, recent, page: 'quiet' } : { ...alert, recent };
 }
 
-/** An answer to the page of an earlier incident is none to this.
- *  @spec BurnRate!Take */
-export function take(watch: Watch, incident: number): Watch | undefined {
-  if (watch.page !== 'rings' || watch.incident !== incident) return undefined;
-  return { ...watch, page: 'taken' };
+/**
+ * Acknowledges the page. An acknowledgement of an earlier incident is ignored.
+ * @spec BurnRate!Take
+ */
+export function take(alert: Alert, incident: number): Alert | undefined {
+  if (alert.page !== 'rings' || alert.incident !== incident) return undefined;
+  return { ...alert, page: 'taken' };
 }
 
-function isSame(one: Beat, other: Beat): boolean {
+function isSame(one: Sample, other: Sample): boolean {
   return one.heard === other.heard && one.requests === other.requests && one.bad === other.bad;
 }
 
-function isTooFast(recent: readonly Beat[], { burn, long, short }: Rule, objective: Objective) {
+function isBurning(recent: readonly Sample[], { burn, long, short }: Rule, objective: Objective) {
   const { oneIn, requestsLeast } = objective;
-  return [long, short].every((beats) => {
+  return [long, short].every((intervals) => {
     let [requests, bad] = [0, 0];
-    for (const beat of recent.slice(0, beats)) {
-      requests += beat.requests;
-      bad += beat.bad;
+    for (const sample of recent.slice(0, intervals)) {
+      requests += sample.requests;
+      bad += sample.bad;
     }
-    return oneIn * bad >= burn * Math.max(requests, requestsLeast * beats);
+    return oneIn * bad >= burn * Math.max(requests, requestsLeast * intervals);
   });
 }
 
-function isSilent(recent: readonly Beat[], { short }: Rule): boolean {
+function isSilent(recent: readonly Sample[], { short }: Rule): boolean {
   return recent.length >= short && !recent.slice(0, short).some(({ heard }) => heard);
 }

@@ -1,36 +1,36 @@
 /**
- * The collector: adds each piece once, answers questions, and watches the objectives. All that it knows follows from its records, so a
- * crash in the middle of an incident changes nothing. What it has in memory does not grow: there are so many hosts, services and windows.
+ * The collector adds each delta once, answers queries and evaluates the alerts. Its state is a fold of its records, so an alert
+ * survives a crash. Memory is bounded by the numbers of hosts, services and buckets, and by the longest window.
  */
 
 import { mapValues, sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
-import { calm, take, tick, type Watch } from './burn-rate.ts';
-import { type Counts, none, nothing, plus } from './counts.ts';
+import { type Alert, inactive, take, tick } from './burn-rate.ts';
+import { type Counts, emptyTally, noCounts, plus } from './counts.ts';
 import { quantile, sizeOf } from './histogram.ts';
-import type { Listed, Message, MessageOf, MetricsEffect, PieceName, Setting } from './message.ts';
+import type { DeltaId, Listed, Message, MessageOf, MetricsEffect, Setting } from './message.ts';
 
 export interface Collector {
-  /** The last piece of each host. */
-  readonly last: ReadonlyMap<NodeId, PieceName>;
+  /** The deduplication table: the last delta that was added for each host. */
+  readonly last: ReadonlyMap<NodeId, DeltaId>;
   readonly totals: Counts;
-  /** What came since the last beat, ... */
+  /** The counts of the current evaluation interval. */
   readonly fresh: Counts;
-  /** ... and whether any host said anything: a crash forgets that, and hosts go on talking. */
+  /** Whether any host has reported in this interval. It is volatile, because hosts report again after a crash. */
   readonly heard: boolean;
-  /** Of each service. One without an objective stays calm. */
-  readonly watches: ReadonlyMap<string, Watch>;
+  /** The alert of each service. A service without an SLO stays inactive. */
+  readonly watches: ReadonlyMap<string, Alert>;
 }
 
 type Entries<Map> =
   Map extends ReadonlyMap<infer Key, infer Value> ? readonly (readonly [Key, Value])[] : Map;
 
 export type LogRecord =
-  | ({ readonly type: 'added'; readonly host: NodeId; readonly counts: Listed } & PieceName)
+  | ({ readonly type: 'added'; readonly host: NodeId; readonly counts: Listed } & DeltaId)
   | { readonly type: 'beat'; readonly heard: boolean }
   | { readonly type: 'taken'; readonly service: string; readonly incident: number }
-  /** In the place of all records before it. */
+  /** A snapshot, which replaces all earlier records. */
   | ({ readonly type: 'all' } & {
       readonly [Name in Exclude<keyof Collector, 'heard'>]: Entries<Collector[Name]>;
     });
@@ -49,33 +49,33 @@ export function add(
   return { state: withRecord(state, record, setting), effects: [persist(record)] };
 }
 
-/** Numbers begin anew with each epoch. */
-function isLater(one: PieceName, last: PieceName = { epoch: 0, number: 0 }): boolean {
+/** Sequence numbers restart in each epoch, so the epoch is compared first. */
+function isLater(one: DeltaId, last: DeltaId = { epoch: 0, number: 0 }): boolean {
   return one.epoch > last.epoch || (one.epoch === last.epoch && one.number > last.number);
 }
 
-/** Only the last piece of a host is confirmed. For an older one, from before a restart, nobody waits. */
+/** Acknowledges only the host's latest delta. An older one may never have been added. */
 function receivePush(before: Collector, message: MessageOf<'Push'>, setting: Setting) {
   const { source: dest, epoch, number } = message;
   const { state, effects } = add(before, message, setting) ?? { state: before, effects: [] };
   const last = state.last.get(dest);
   const isLast = last?.epoch === epoch && last.number === number;
-  const confirmation = { type: 'Added', source: setting.collector, dest, epoch, number } as const;
+  const ack = { type: 'Added', source: setting.collector, dest, epoch, number } as const;
   return {
     state: { ...state, heard: true },
-    effects: [...effects, ...(isLast ? [send(confirmation)] : [])],
+    effects: [...effects, ...(isLast ? [send(ack)] : [])],
   };
 }
 
-function answer(
+function query(
   { totals }: Collector,
   { source: dest, number, service, share }: MessageOf<'Ask'>,
   { collector: source, error }: Setting,
 ): CollectorEffect {
-  const { bad, times } = totals.get(service) ?? nothing;
+  const { bad, times } = totals.get(service) ?? emptyTally;
   const time = quantile(times, share, error);
-  const told = { requests: sizeOf(times), bad, time };
-  return send({ type: 'Answer', source, dest, number, answer: told });
+  const answer = { requests: sizeOf(times), bad, time };
+  return send({ type: 'Answer', source, dest, number, answer });
 }
 
 function takePage(
@@ -83,21 +83,25 @@ function takePage(
   { service, incident }: MessageOf<'Taken'>,
   setting: Setting,
 ): CollectorStep | undefined {
-  if (take(state.watches.get(service) ?? calm, incident) === undefined) return undefined;
+  if (take(state.watches.get(service) ?? inactive, incident) === undefined) return undefined;
   const record = { type: 'taken', service, incident } as const;
   return { state: withRecord(state, record, setting), effects: [persist(record)] };
 }
 
-/** A beat that changes nothing is not written down. Pages are repeated until somebody takes them. */
-function beat(state: Collector, setting: Setting): CollectorStep {
+/** Evaluates the alerts, and repeats every unacknowledged page. An evaluation that changes nothing is not persisted. */
+function evaluate(state: Collector, setting: Setting): CollectorStep {
   const record = { type: 'beat', heard: state.heard } as const;
   const next = withRecord(state, record, setting);
-  const isStill =
+  const isUnchanged =
     state.fresh.size === 0 &&
-    [...next.watches].every(([service, watch]) => watch === state.watches.get(service));
+    [...next.watches].every(([service, alert]) => alert === state.watches.get(service));
   return {
     state: next,
-    effects: [...(isStill ? [] : [persist(record)]), ...pages(next, setting), wait(setting)],
+    effects: [
+      ...(isUnchanged ? [] : [persist(record)]),
+      ...pages(next, setting),
+      nextTimer(setting),
+    ],
   };
 }
 
@@ -109,9 +113,9 @@ function pages({ watches }: Collector, { collector: source, engineers }: Setting
     );
 }
 
-const wait = ({ beatTicks: ticks }: Setting): CollectorEffect => setTimer('beat', ticks);
+const nextTimer = ({ beatTicks: ticks }: Setting): CollectorEffect => setTimer('beat', ticks);
 
-/** What a record means: also how the state is found again after a crash. */
+/** Applies a record, both when it is written and during recovery. */
 function withRecord(state: Collector, record: LogRecord, { services }: Setting): Collector {
   switch (record.type) {
     case 'added': {
@@ -124,23 +128,25 @@ function withRecord(state: Collector, record: LogRecord, { services }: Setting):
       };
     }
     case 'beat': {
-      const watches = mapValues(state.watches, (watch, service) => {
-        const { bad, times } = state.fresh.get(service) ?? nothing;
+      const watches = mapValues(state.watches, (alert, service) => {
+        const { bad, times } = state.fresh.get(service) ?? emptyTally;
         const now = { heard: record.heard, requests: sizeOf(times), bad };
         const objective = services.get(service);
-        return objective === undefined ? watch : tick(watch, now, objective);
+        return objective === undefined ? alert : tick(alert, now, objective);
       });
-      return { ...state, watches, fresh: none, heard: false };
+      return { ...state, watches, fresh: noCounts, heard: false };
     }
     case 'taken': {
       const { service, incident } = record;
-      const watch = take(state.watches.get(service) ?? calm, incident) ?? calm;
-      return { ...state, watches: withEntry(state.watches, service, watch) };
+      const alert = take(state.watches.get(service) ?? inactive, incident) ?? inactive;
+      return { ...state, watches: withEntry(state.watches, service, alert) };
     }
     case 'all': {
       const { last, totals, fresh, watches } = record;
       const counts = { totals: new Map(totals), fresh: new Map(fresh) };
-      return { ...state, last: new Map(last), ...counts, watches: new Map(watches) };
+      // A service that was configured after the snapshot keeps its inactive alert.
+      const alerts = sortedMap([...new Map([...state.watches, ...watches])]);
+      return { ...state, last: new Map(last), ...counts, watches: alerts };
     }
   }
 }
@@ -155,14 +161,20 @@ export type CollectorProgram = Program<
 >;
 
 export function collectorProgram(setting: Setting): CollectorProgram {
-  const watches = sortedMap([...setting.services.keys()].map((service) => [service, calm]));
-  const empty: Collector = { last: new Map(), totals: none, fresh: none, heard: false, watches };
-  const recall = (records: readonly LogRecord[]) =>
+  const watches = sortedMap([...setting.services.keys()].map((service) => [service, inactive]));
+  const empty: Collector = {
+    last: new Map(),
+    totals: noCounts,
+    fresh: noCounts,
+    heard: false,
+    watches,
+  };
+  const recover = (records: readonly LogRecord[]) =>
     records.reduce((state, record) => withRecord(state, record, setting), empty);
   return {
     start: (_self, records) => ({
-      state: recall(records),
-      effects: [wait(setting)],
+      state: recover(records),
+      effects: [nextTimer(setting)],
     }),
     receive(state, message) {
       switch (message.type) {
@@ -171,16 +183,16 @@ export function collectorProgram(setting: Setting): CollectorProgram {
         case 'Alive':
           return { state: { ...state, heard: true }, effects: [] };
         case 'Ask':
-          return { state, effects: [answer(state, message, setting)] };
+          return { state, effects: [query(state, message, setting)] };
         case 'Taken':
           return takePage(state, message, setting);
         default:
           return undefined;
       }
     },
-    timeout: (state) => beat(state, setting),
+    timeout: (state) => evaluate(state, setting),
     compacted(_self, records) {
-      const { last, totals, fresh, watches } = recall(records);
+      const { last, totals, fresh, watches } = recover(records);
       const maps = { last: [...last], totals: [...totals], fresh: [...fresh] };
       return [{ type: 'all', ...maps, watches: [...watches] }];
     },

@@ -1,6 +1,6 @@
 /**
- * An engineer, with a phone. It asks the collector for numbers, and shows the pages that come. A page that was taken comes again if the
- * collector has not heard of that, and is answered by itself.
+ * An on-call engineer's client. It queries the collector and receives pages. If a page is repeated after it was acknowledged, the
+ * acknowledgement was lost and is sent again.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
@@ -20,8 +20,10 @@ type EngineerStep = Step<Engineer, EngineerEffect>;
 
 const retryTicks = 10;
 
-/** An old page that comes late says nothing of the incident that there is.
- *  @spec BurnRate!Read */
+/**
+ * Receives a page, unless a later incident is already known.
+ * @spec BurnRate!Read
+ */
 export function read(
   state: Engineer,
   { service, incident }: MessageOf<'Page'>,

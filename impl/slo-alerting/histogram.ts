@@ -1,23 +1,23 @@
 /**
- * Times in buckets that grow by a constant factor, so every quantile has the same relative error, and histograms of many hosts can be
- * added without losing any of it (Masson, Rim and Lee, "DDSketch", VLDB 2019). A time is a whole number from 0 on: with an error
- * of 1 % there are at most 1,839 buckets, so none has to be merged to save memory.
+ * A latency histogram whose buckets grow by a constant factor (Masson, Rim and Lee, "DDSketch", VLDB 2019). Every quantile has the
+ * same relative error, and merging the histograms of many hosts adds none. Latencies are non-negative integers, so an error of 1 %
+ * needs at most 1,839 buckets, and none are collapsed.
  */
 
-/** Buckets with something in them, in their order. */
+/** The non-empty buckets, in ascending order. */
 export type Histogram = readonly (readonly [bucket: number, count: number])[];
 
 /** Zero has a bucket of its own. */
 const zero = -1;
 
-/** How much larger the numbers of the next bucket are. */
+/** The ratio between consecutive bucket boundaries. */
 const growthOf = (error: number) => (1 + error) / (1 - error);
 
 export function bucketOf(time: number, error: number): number {
   return time === 0 ? zero : Math.ceil(Math.log(time) / Math.log(growthOf(error)));
 }
 
-/** No time of the bucket differs from this by more than the error, as a share of itself. */
+/** The bucket's representative value, which is within the relative error of every latency in it. */
 export function timeOf(bucket: number, error: number): number {
   const growth = growthOf(error);
   return bucket === zero ? 0 : (2 * growth ** bucket) / (growth + 1);
@@ -33,7 +33,7 @@ export function sizeOf(histogram: Histogram): number {
   return histogram.reduce((sum, [, count]) => sum + count, 0);
 }
 
-/** The time that this share of all does not exceed, 0.99 say; `null` where there is none. */
+/** The latency at this quantile, such as 0.99. `null` for an empty histogram. */
 export function quantile(histogram: Histogram, share: number, error: number): number | null {
   const rank = share * sizeOf(histogram);
   let sum = 0;

@@ -1,7 +1,4 @@
-/**
- * What hosts, the collector and engineers say to each other. Every message can be lost or come twice: pieces have names, incidents have
- * numbers, and so have questions.
- */
+/** The options, operations and messages. Any message may be lost or duplicated, so deltas, incidents and queries are numbered. */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 import type { Objective } from './burn-rate.ts';
 import type { Tally } from './counts.ts';
@@ -9,54 +6,56 @@ import type { Tally } from './counts.ts';
 export interface Setting {
   readonly collector: NodeId;
   readonly hosts: readonly NodeId[];
-  /** Whoever is paged, and asks. */
+  /** The on-call engineers, who receive pages and make queries. */
   readonly engineers: readonly NodeId[];
-  /** What can be counted. Without an objective it is not watched. */
+  /** The services and their SLOs. A service without one is counted, but has no alert. */
   readonly services: ReadonlyMap<string, Objective | undefined>;
-  /** Of quantiles, as a share of the true time. */
+  /** The relative error of quantiles. */
   readonly error: number;
+  /** The period of a host's reports. */
   readonly pushTicks: number;
+  /** The evaluation interval. */
   readonly beatTicks: number;
 }
 
-/** The epoch of a host changes with every restart, and then its numbers begin anew. */
-export interface PieceName {
+/** Identifies a host's delta. Every restart begins a new epoch, in which sequence numbers start at 1. */
+export interface DeltaId {
   readonly epoch: number;
   readonly number: number;
 }
 
-/** Requests that went alike. */
+/** Records requests that had the same latency and result. */
 export interface Count {
   readonly type: 'count';
   readonly service: string;
   readonly requests: number;
-  /** A whole number, of any unit: microseconds, say. */
+  /** The latency, as an integer in any unit. */
   readonly time: number;
   readonly bad: boolean;
 }
 
 /**
- * It ends when all that the host has counted since it started is safe with the collector, and tells how many requests these are. What was
- * counted before a crash may be lost.
+ * Completes when the collector has acknowledged everything that the host counted since it started, and returns the number of those
+ * requests. Counts from before a crash may be lost.
  */
 export interface Flush {
   readonly type: 'flush';
 }
 
-/** `share`: 0.99 asks for the time that 99 in 100 requests did not exceed. */
+/** Queries the totals and one latency quantile. A `share` of 0.99 asks for the 99th percentile. */
 export interface Ask {
   readonly type: 'ask';
   readonly service: string;
   readonly share: number;
 }
 
-/** Whoever takes a page will look after the service, and no phone rings any more. */
+/** Acknowledges the service's page, which stops it for all engineers. */
 export interface Take {
   readonly type: 'take';
   readonly service: string;
 }
 
-/** Since the collector began. */
+/** Totals since the collector's first start. */
 export interface Answer {
   readonly requests: number;
   readonly bad: number;
@@ -69,10 +68,10 @@ type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Rea
 export type Listed = readonly (readonly [service: string, tally: Tally])[];
 
 export type Message =
-  | Of<'Push', PieceName & { counts: Listed }>
-  /** The piece is on the collector's disk. */
-  | Of<'Added', PieceName>
-  /** From a host that has nothing to push: no requests are good news, and no host is bad news. */
+  | Of<'Push', DeltaId & { counts: Listed }>
+  /** The acknowledgement: the delta is durable. */
+  | Of<'Added', DeltaId>
+  /** The heartbeat of an idle host. It distinguishes no traffic from no data. */
   | Of<'Alive', unknown>
   | Of<'Ask', { number: number; service: string; share: number }>
   | Of<'Answer', { number: number; answer: Answer }>

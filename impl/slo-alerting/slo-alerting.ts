@@ -1,4 +1,7 @@
-/** Metrics of many hosts in one place, error budgets, and alerts when they burn too fast, configured. */
+/**
+ * A metrics pipeline with SLO-based alerting: hosts push counts to a collector, which pages engineers when the error budget burns
+ * too fast.
+ */
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -11,7 +14,7 @@ import { sloAlertingShapes } from './shapes.ts';
 
 export type SloAlertingProgram = CollectorProgram | HostProgram | EngineerProgram;
 
-/** Throws RangeError where a number makes no sense. */
+/** Throws RangeError for an invalid error or window. */
 export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
   const { collector, hosts, engineers, services, error } = setting;
   if (!(error > 0 && error < 1)) throw new RangeError('error must be between 0 and 1');

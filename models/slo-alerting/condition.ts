@@ -1,21 +1,20 @@
 /**
- * What clients rely on. An answer has all that was flushed before it was asked for, each request once, and nothing that was not counted. Its
- * quantile is that of such requests, but for the error. And no later answer has less.
+ * What clients rely on. An answer includes every request that was flushed before the query, each once, and only counted requests.
+ * Its quantile is within the relative error, and totals never decrease.
  */
 import type { Condition, NodeId, RecordedOperation, World } from 'lockstep/model';
 import type { Answer, Ask, Count, Flush } from '../../impl/slo-alerting/message.ts';
-import { error } from './scopes.ts';
 
-type Wrong = readonly [broken: string, words: string];
+type Violation = readonly [broken: string, words: string];
 
 interface Counted extends Count {
   readonly host: NodeId;
   readonly at: number;
-  /** When its host was told that it is safe. */
+  /** When a flush covered it. */
   safe: number;
 }
 
-/** Every request that a host has counted for any service. A flush tells how many of the last ones are safe. */
+/** Every counted request. A flush returns how many of its host's latest requests are durable. */
 export function countsIn({ history }: Pick<World, 'history'>): readonly Counted[] {
   const all: Counted[] = [];
   for (const { process: host, operation, invoke: at, return: end, outcome } of history) {
@@ -37,23 +36,23 @@ const isAsked = ({ operation, outcome }: RecordedOperation) =>
 const answerOf = ({ outcome }: RecordedOperation) =>
   (outcome as { readonly output: Answer }).output;
 
-export const counted: Condition = {
+export const countedWithin = (error: number): Condition => ({
   name: 'counted exactly once',
   judge({ world }) {
     const asked = world.history.filter(isAsked);
     const all = countsIn(world);
     const wrong = asked.flatMap((one) => [
       ...wrongNumbers(all, one),
-      ...wrongTime(all, one),
+      ...wrongTime(all, one, error),
       ...fewerThanBefore(asked, one),
     ])[0];
     if (wrong === undefined) return { verdict: 'ok' };
     const [broken, words] = wrong;
     return { verdict: 'violation', broken, words };
   },
-};
+});
 
-/** What has to be in an answer, and what can be. */
+/** The requests that an answer must include, and those that it may include. */
 function boundsOf(
   counts: readonly Counted[],
   { operation, invoke, return: end = 0 }: RecordedOperation,
@@ -66,15 +65,15 @@ function boundsOf(
   };
 }
 
-function wrongNumbers(counts: readonly Counted[], one: RecordedOperation): readonly Wrong[] {
+function wrongNumbers(counts: readonly Counted[], one: RecordedOperation): readonly Violation[] {
   const { sure, perhaps } = boundsOf(counts, one);
   const { requests, bad } = answerOf(one);
-  const check = (what: string, told: number, isOf: (count: Counted) => boolean) => {
+  const check = (what: string, answered: number, isOf: (count: Counted) => boolean) => {
     const least = sure.filter(isOf).length;
     const most = least + perhaps.filter(isOf).length;
-    const words = `${one.process} was told of ${told} ${what}, not ${least} to ${most}`;
-    if (told < least) return [['what was flushed is in the total', words] as const];
-    return told > most ? [['nothing is counted twice', words] as const] : [];
+    const words = `${one.process} was answered ${answered} ${what}, not ${least} to ${most}`;
+    if (answered < least) return [['flushed requests are in the total', words] as const];
+    return answered > most ? [['nothing is counted twice', words] as const] : [];
   };
   return [
     ...check('requests', requests, () => true),
@@ -82,8 +81,12 @@ function wrongNumbers(counts: readonly Counted[], one: RecordedOperation): reado
   ];
 }
 
-/** Whichever requests the answer is made of, its time lies between these two. */
-function wrongTime(counts: readonly Counted[], one: RecordedOperation): readonly Wrong[] {
+/** The latency must be possible for some choice of the optional requests. */
+function wrongTime(
+  counts: readonly Counted[],
+  one: RecordedOperation,
+  error: number,
+): readonly Violation[] {
   const { sure, perhaps } = boundsOf(counts, one);
   const { requests, time } = answerOf(one);
   const { share } = one.operation as Ask;
@@ -100,8 +103,8 @@ function wrongTime(counts: readonly Counted[], one: RecordedOperation): readonly
     time !== null &&
     time >= (least ?? 0) * (1 - error) - rounding &&
     time <= (most ?? 0) * (1 + error) + rounding;
-  const words = `${one.process} was told ${time}, not ${least} to ${most}`;
-  return isRight ? [] : [['quantiles are right but for the error', words]];
+  const words = `${one.process} was answered ${time}, not ${least} to ${most}`;
+  return isRight ? [] : [['quantiles are within the relative error', words]];
 }
 
 const rounding = 1e-6;
@@ -109,7 +112,7 @@ const rounding = 1e-6;
 function fewerThanBefore(
   asked: readonly RecordedOperation[],
   one: RecordedOperation,
-): readonly Wrong[] {
+): readonly Violation[] {
   const { service } = one.operation as Ask;
   const before = asked.filter(
     ({ operation, return: end = 0 }) => (operation as Ask).service === service && end < one.invoke,
@@ -118,5 +121,5 @@ function fewerThanBefore(
   const { requests } = answerOf(one);
   return requests >= most
     ? []
-    : [['totals never fall', `${one.process} was told of ${requests} requests, after ${most}`]];
+    : [['totals never fall', `${one.process} was answered ${requests} requests, after ${most}`]];
 }

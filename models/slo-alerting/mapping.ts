@@ -1,7 +1,4 @@
-/**
- * Where the world of impl/slo-alerting and specs/slo-alerting/MetricsPipeline.tla meet. The code has many services with many buckets;
- * the specification looks at the number of all requests.
- */
+/** The mapping to specs/slo-alerting/MetricsPipeline.tla, whose one counter is the number of all requests of all services. */
 import {
   type ActionOf,
   defineSignature,
@@ -13,7 +10,7 @@ import {
 import type { Tally } from '../../impl/slo-alerting/counts.ts';
 import { sizeOf } from '../../impl/slo-alerting/histogram.ts';
 import type { Count, Message, MessageOf } from '../../impl/slo-alerting/message.ts';
-import { collectorOf, epochOf, hostOf, hostsIn } from './scopes.ts';
+import { clusterOf, collectorOf, epochOf, hostOf, hostsIn, isValid } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'MetricsPipeline',
@@ -66,12 +63,12 @@ export const mapping = spec.mapping({
 
 const isRecord = ({ kind }: { readonly kind: string }) => kind === 'persist';
 
-/** It may be the same piece again. */
+/** A retransmission is a stuttering step. */
 function pushed({ node, before, after }: MappingContext): readonly Action[] {
   return pushesIn(after).length > pushesIn(before).length ? [['Push', node]] : [];
 }
 
-/** Whoever waits for a flush pushes the rest at once. */
+/** During a flush, an acknowledgement makes the host push the rest at once. */
 function confirmed(context: MappingContext, { epoch, number }: MessageOf<'Added'>) {
   const { node, before } = context;
   const host = hostOf(before, node);
@@ -79,12 +76,13 @@ function confirmed(context: MappingContext, { epoch, number }: MessageOf<'Added'
   return isMeant ? [['Confirm', node] as const, ...pushed(context)] : stutter;
 }
 
-/** What a host has refused is not counted. */
-function countedBy({ history }: World, h: NodeId): number {
-  return history
-    .filter(({ process, outcome }) => process === h && outcome?.type !== 'fail')
+/** A count that a crash interrupted is counted and lost, unless it is invalid. */
+function countedBy(world: World, h: NodeId): number {
+  return world.history
+    .filter(({ process }) => process === h)
     .map(({ operation }) => operation as Count)
-    .reduce((sum, { type, requests }) => sum + (type === 'count' ? requests : 0), 0);
+    .filter((one) => one.type === 'count' && isValid(clusterOf(world), one))
+    .reduce((sum, { requests }) => sum + requests, 0);
 }
 
 function amountOf(counts: Iterable<readonly [string, Tally]>): number {

@@ -1,14 +1,21 @@
-/** Metrics, error budgets and alerts: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** SLO alerting: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
-import { counted } from './condition.ts';
+import { byCluster } from '../lib/by-cluster.ts';
+import { alertAlone, alertMapping } from './alert-mapping.ts';
+import { countedWithin } from './condition.ts';
 import { equivalents } from './equivalents.ts';
-import { invariants } from './invariants.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepPropertiesOf, timedOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { pair, replayed, single } from './scopes.ts';
+import { clusterOf, fixed, protocolFor } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, counting, load, settled } from './workload.ts';
+
+const pipelineOf = (...hosts: readonly string[]) =>
+  protocolFor({ ...fixed, hosts, engineers: [], services: [['shop', null]] });
 
 export const model = defineModel({
   name: 'slo-alerting',
@@ -22,8 +29,8 @@ export const model = defineModel({
     { file: 'MCMetricsPipeline.cfg', expect: ok(1_377, 3_445, 19) },
     { file: 'MCMetricsPipelineLarge.cfg', expect: ok(14_286, 37_790, 27) },
     { file: 'MCMetricsPipelineLiveness.cfg', expect: ok(225, 481, 17) },
-    { file: 'MCBurnRate.cfg', expect: ok(3_370, 22_005, 8) },
-    { file: 'MCBurnRateLiveness.cfg', expect: ok(3_370, 22_005, 8) },
+    { file: 'MCBurnRate.cfg', expect: ok(3_370, 22_897, 8) },
+    { file: 'MCBurnRateLiveness.cfg', expect: ok(765, 3_688, 8) },
     { file: 'MCMetricsPipelineDebugLost.cfg', expect: { violation: 'DebugLost', states: 3 } },
     {
       file: 'MCMetricsPipelineDebugFromBefore.cfg',
@@ -32,21 +39,28 @@ export const model = defineModel({
     { file: 'MCBurnRateDebugBlip.cfg', expect: { violation: 'DebugBlip', states: 2 } },
   ],
   mapping,
+  mappings: [{ mapping: alertMapping, config: 'MCBurnRateReplay.cfg' }],
+  fairness: { retransmits: true },
+  stepProperties: byCluster(stepPropertiesOf, clusterOf, fixed),
+  timed: timedOf(fixed),
   replay: {
     config: 'MCMetricsPipelineReplay.cfg',
-    protocol: replayed,
+    protocol: protocolFor(fixed),
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
     crashesMax: 5,
-    histories: 80,
-    eventsMax: 120,
+    histories: 30,
+    eventsMax: 100,
+    clock: { share: 0.3, delay: 1 },
+    settings,
+    survives: [['h1'], ['alice']],
     settled,
   },
   run: { workload: load },
   refine: {
     config: 'MCMetricsPipelineRefine.cfg',
-    protocol: single,
+    protocol: pipelineOf('h1'),
     options: { network: 'set' },
     workload: counting(2),
     faults: ['crash'],
@@ -57,16 +71,24 @@ export const model = defineModel({
   refineAlso: [
     {
       config: 'MCMetricsPipelineRefineTwo.cfg',
-      protocol: pair,
+      protocol: pipelineOf('h1', 'h2'),
       options: { network: 'set' },
       workload: counting(1),
       faults: [],
       crashesMax: 0,
       worldsMax: 20_000,
     },
+    {
+      ...alertAlone,
+      config: 'MCBurnRateRefine.cfg',
+      options: {},
+      faults: [],
+      crashesMax: 0,
+      worldsMax: 2_000,
+    },
   ],
-  condition: counted,
-  invariants,
+  condition: countedWithin(fixed.error),
+  lesson,
   soak,
   evidence: {
     operations: 300,

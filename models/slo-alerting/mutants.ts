@@ -1,72 +1,69 @@
-/** Bugs with a history: the ways in which numbers lie, and alerts come too late, too often or not at all. */
+/** Known bugs of metrics pipelines and alerts, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
-const burnRate = 'impl/slo-alerting/burn-rate.ts';
-const collector = 'impl/slo-alerting/collector.ts';
-const counts = 'impl/slo-alerting/counts.ts';
-const host = 'impl/slo-alerting/host.ts';
+const file = (name: string): string => `impl/slo-alerting/${name}.ts`;
+const [burnRate, collector, host] = [file('burn-rate'), file('collector'), file('host')];
 const workbook = 'The Site Reliability Workbook, chapter 5';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'a repeated push is added again',
-    source: 'a retry that is a second count: dashboards that show more than there was',
-    code: [
-      patch(
-        collector,
-        'add',
-        'if (!isLater({ epoch, number }, state.last.get(host))) return undefined;',
-        '',
-      ),
-    ],
-    shownBy: 'a confirmation is lost, the piece comes again, and is counted once',
+    name: 'a retransmitted delta is added again',
+    source: 'at-least-once delivery without deduplication',
+    harm: 'Queries report more requests than were served.',
+    code: [patch(collector, 'add', '!isLater({ epoch, number }, state.last.get(host))', 'false')],
+    shownBy: 'a retransmitted delta is counted once',
     spec: brokenSpec('MCMetricsPipelineBrokenTwice.cfg', 'NoDoubleCountInv'),
   },
   {
-    name: 'after a restart the first pieces of a host are taken for old ones',
-    source: 'Prometheus: counters that begin anew',
+    name: 'deduplication ignores the epoch',
+    source: 'counter resets in Prometheus',
+    harm: 'The errors of a host that has just restarted are dropped as duplicates.',
     code: [
+      patch(collector, 'isLater', 'one.epoch > last.epoch || (one.epoch === last.epoch &&', '('),
       patch(
         collector,
-        'isLater',
-        'one.epoch > last.epoch || (one.epoch === last.epoch && one.number > last.number)',
-        'one.number > last.number',
+        'receivePush',
+        'last?.epoch === epoch && last.number ===',
+        'last?.number >=',
       ),
     ],
-    shownBy: 'a host restarts, and its first pieces are not taken for old ones',
+    shownBy: "a restart resets a host's sequence numbers, and its new epoch tells them apart",
     spec: brokenSpec('MCMetricsPipelineBrokenReset.cfg', 'ConservationOfCountsInv'),
   },
   {
-    name: 'the collector confirms a piece before it is on its disk',
-    source: 'an answer that comes before the record promises what nobody has',
+    name: 'a delta is acknowledged before it is durable',
+    source: 'an acknowledgement from memory',
+    harm: 'A crash of the collector loses requests that a flush reported as durable.',
     code: [
       patch(
         collector,
         'receivePush',
-        '...effects, ...(isLast ? [send(confirmation)] : [])',
-        '...(isLast ? [send(confirmation)] : []), ...effects',
+        '...effects, ...(isLast ? [send(ack)] : [])',
+        '...(isLast ? [send(ack)] : []), ...effects',
       ),
     ],
-    shownBy: 'the collector dies before it can confirm, and counts nothing twice',
+    shownBy: 'the histograms of two hosts are merged',
     spec: brokenSpec('MCMetricsPipelineBrokenTooSoon.cfg', 'ConservationOfCountsInv'),
   },
   {
-    name: 'a host that hears nothing pushes the same requests under another name',
+    name: 'a retransmission gets a new sequence number',
     source: 'a retry without an idempotency key',
+    harm: 'Requests are counted twice whenever an acknowledgement is lost.',
     code: [
       patch(host, 'push', 'if (host.held.size > 0) return undefined;', ''),
+      patch(host, 'push', 'host.open.size === 0', 'host.open.size + host.held.size === 0'),
       patch(host, 'push', 'held: host.open', 'held: plus(host.held, host.open)'),
     ],
-    shownBy:
-      'the collector is away: one piece waits, the next one grows, and a flush waits for both',
+    shownBy: 'a retransmitted delta is counted once',
     spec: brokenSpec('MCMetricsPipelineBrokenAnew.cfg', 'NoDoubleCountInv'),
   },
   {
-    name: 'the times of hosts are averaged',
-    source: 'Masson, Rim and Lee 2019: quantiles cannot be added, and histograms can',
+    name: 'latencies are averaged instead of merged',
+    source: 'Masson, Rim and Lee 2019',
+    harm: 'The reported percentile is a latency that no request had.',
     code: [
       patch(
-        counts,
+        file('counts'),
         'plus',
         'times: merged(old.times, times)',
         `times: merged(old.times, times).reduce(
@@ -77,92 +74,92 @@ export const mutants: readonly Mutant[] = [
         )`,
       ),
     ],
-    shownBy: 'two hosts count, and the collector answers for both',
+    shownBy: 'the histograms of two hosts are merged',
   },
   {
-    name: 'only the long window is looked at',
-    source: `${workbook}: the alert goes on for an hour when all is well`,
-    code: [patch(burnRate, 'isTooFast', '[long, short].every', '[long].every')],
-    shownBy: 'an outage: somebody is woken, takes the page, and it ends soon after the trouble',
+    name: 'only the long window is evaluated',
+    source: workbook,
+    harm: 'The alert keeps firing long after the service has recovered.',
+    code: [patch(burnRate, 'isBurning', '[long, short].every', '[long].every')],
+    shownBy: 'an outage is resolved within the short window',
     spec: brokenSpec('MCBurnRateBrokenOnlyLong.cfg', 'ResolvesWithinInv'),
   },
   {
-    name: 'only the short window is looked at',
-    source: `${workbook}: people are woken for what is over before they are awake`,
-    code: [patch(burnRate, 'isTooFast', '[long, short].every', '[short].every')],
-    shownBy: 'a short trouble is over before it matters',
+    name: 'only the short window is evaluated',
+    source: workbook,
+    harm: 'Engineers are paged for spikes that do not threaten the error budget.',
+    code: [patch(burnRate, 'isBurning', '[long, short].every', '[short].every')],
+    shownBy: 'a brief spike does not page',
     spec: brokenSpec('MCBurnRateBrokenOnlyShort.cfg', 'NoPageWithoutBudgetThreatProp'),
   },
   {
-    name: 'the trouble has to last for the whole long window',
-    source: `${workbook}: a total outage is noticed as late as a slight one`,
+    name: 'errors must last for the whole long window',
+    source: `${workbook}: alerts with a duration`,
+    harm: 'A total outage pages as late as a slight one.',
     code: [
       patch(
         burnRate,
-        'isTooFast',
+        'isBurning',
         'return [long, short]',
         `if (recent.length < long || recent.slice(0, long).some(({ bad }) => bad === 0)) return false;
          return [long, short]`,
       ),
     ],
-    shownBy: 'an outage: somebody is woken, takes the page, and it ends soon after the trouble',
+    shownBy: 'an outage is resolved within the short window',
     spec: brokenSpec('MCBurnRateBrokenOnlyLasting.cfg', 'FiresWithinInv'),
   },
   {
-    name: 'a service with few requests is judged by the few that it has',
-    source: `${workbook}: one failure at night is an outage`,
-    code: [
-      patch(
-        burnRate,
-        'isTooFast',
-        'Math.max(requests, requestsLeast * beats)',
-        'Math.max(requests, 1)',
-      ),
-    ],
-    shownBy: 'one failure at night wakes nobody',
+    name: 'low traffic is not padded',
+    source: `${workbook}: low-traffic services`,
+    harm: 'One failed request at night pages an engineer.',
+    code: [patch(burnRate, 'isBurning', 'requestsLeast * intervals', '1')],
+    shownBy: 'one failure at night does not page',
     spec: brokenSpec('MCBurnRateBrokenOneFailure.cfg', 'NoPageWithoutBudgetThreatProp'),
   },
   {
     name: 'missing data counts as good data',
-    source: 'an outage that took the monitoring with it',
-    code: [patch(burnRate, 'tick', ' || isSilent(recent, rule)', '')],
-    shownBy: 'all hosts fall silent, and that is no good news',
+    source: 'an alert without a rule for absent data',
+    harm: 'An outage that silences all hosts pages no engineer.',
+    code: [patch(burnRate, 'tick', 'isSilent(recent, rule)', 'false')],
+    shownBy: 'missing data pages',
     spec: brokenSpec('MCBurnRateBrokenNoData.cfg', 'NoDataIsNotGoodInv'),
   },
   {
-    name: 'a gap in the data ends an incident',
-    source: 'an alert that resolves when its data is missing',
-    code: [patch(burnRate, 'tick', 'return beat.heard ?', 'return true ?')],
-    shownBy: 'a gap in the data does not end an incident',
+    name: 'a gap in the data resolves an alert',
+    source: 'an alert that treats absent data as zero errors',
+    harm: 'An alert is resolved without any evidence that the service has recovered.',
+    code: [patch(burnRate, 'tick', 'return sample.heard ?', 'return true ?')],
+    shownBy: 'a gap in the data does not resolve an alert',
     spec: brokenSpec('MCBurnRateBrokenGap.cfg', 'GapsEndNothingProp'),
   },
   {
-    name: 'an answer to an earlier page is taken for one to this',
-    source: 'an acknowledgement without a number silences whatever there is',
-    code: [patch(burnRate, 'take', ' || watch.incident !== incident', '')],
-    shownBy: 'Alice takes the page of yesterday, and that of today goes on',
+    name: 'an acknowledgement is accepted for any incident',
+    source: 'an acknowledgement without an identifier',
+    harm: 'A new incident stops paging although no engineer has seen it.',
+    code: [patch(burnRate, 'take', ' || alert.incident !== incident', '')],
+    shownBy: 'the acknowledgement of an earlier incident does not stop a new page',
     spec: brokenSpec('MCBurnRateBrokenAnyAnswer.cfg', 'RefinesIncident'),
   },
   {
-    name: 'a page is sent once',
-    source: 'a message that was lost, and a service that was down until the morning',
+    name: 'a page is sent only once',
+    source: 'at-most-once delivery of alerts',
+    harm: 'If the first page is lost, the outage stays unnoticed.',
     code: [
       patch(
         collector,
-        'beat',
+        'evaluate',
         '...pages(next, setting)',
-        `...(isStill || [...state.watches.values()].some(({ page }) => page === 'rings')
-           ? []
-           : pages(next, setting))`,
+        "...([...state.watches.values()].some(({ page }) => page === 'rings') ? [] : pages(next, setting))",
       ),
     ],
-    shownBy: 'the answer of Alice is lost, and her phone says it again',
+    shownBy: 'an outage pages until an engineer acknowledges it',
     spec: brokenSpec('MCBurnRateBrokenOnce.cfg', 'PagedUntilAckedProp'),
   },
   {
-    name: 'a snapshot drops the counts since the last beat',
-    source: 'a restart from a snapshot hides the failures of one beat from the alert',
+    name: 'a snapshot drops the counts of the current interval',
+    source: 'an incomplete snapshot',
+    harm: 'A restart of the collector hides the errors of one interval from the alert.',
     code: [patch(collector, 'collectorProgram', 'fresh: [...fresh]', 'fresh: []')],
-    shownBy: 0,
+    shownBy: 'the collector crashes between its record and its acknowledgement',
   },
 ];

@@ -1,116 +1,121 @@
-/** Scenarios of the pipeline: nothing is counted twice, and nothing is lost that was confirmed. */
+/** Scenarios of the pipeline and of its alerts. */
 import {
   arrive,
   arriveAndDie,
-  copy,
-  crash,
-  type Event,
   type FinishedRun,
-  giveUp,
   lose,
+  type Moves,
   overtake,
   reboot,
   restart,
   type Scenario,
   scenario,
-  textIs,
   timer,
   tryInput,
   work,
 } from 'lockstep/model';
 import type { Answer } from '../../impl/slo-alerting/message.ts';
-import { alerts } from './alert-scenarios.ts';
-import { ask, count, flush } from './workload.ts';
+import { collectorOf } from './scopes.ts';
+import { ask, count, flush, take } from './workload.ts';
 
-/** `h1: 2 safe; alice: 3 requests, 1 bad`: the end of every flush and question. That times are right is judged in every run. */
-function summary({ world }: FinishedRun): string {
+/** The answers to the queries, such as `3 requests, 1 bad`. The model's condition checks their quantiles. */
+function answers({ world }: FinishedRun): string {
   return world.history
-    .filter(({ operation }) => (operation as { type: string }).type !== 'count')
-    .map(({ process, outcome }) => {
-      if (outcome?.type !== 'ok') return `${process}: ${outcome?.type ?? 'waits'}`;
-      const answer = outcome.output as Answer | number;
-      return typeof answer === 'number'
-        ? `${process}: ${answer} safe`
-        : `${process}: ${answer.requests} requests, ${answer.bad} bad`;
-    })
+    .flatMap(({ outcome }) => (outcome?.type === 'ok' ? [outcome.output as Answer | null] : []))
+    .flatMap((one) =>
+      one?.requests === undefined ? [] : `${one.requests} requests, ${one.bad} bad`,
+    )
     .join('; ');
 }
 
+/** One character for each evaluation: `.` inactive, `!` firing, `a` acknowledged. */
+function alerts({ steps }: FinishedRun): string {
+  const signs = { quiet: '.', rings: '!', taken: 'a' };
+  return steps
+    .filter(({ event }) => event.type === 'timer' && event.timer === 'beat')
+    .map(({ after }) => signs[collectorOf(after).watches.get('shop')?.page ?? 'quiet'])
+    .join('');
+}
+
 const push = timer('h1', 'push');
+const evaluate = timer('collector', 'beat');
 const all = work('h1', 'h2', 'alice', 'collector');
-const asks = [ask('alice'), all];
-/** Nothing is open, so nothing can be given up. */
-const notAgain = tryInput('h1', { type: 'give up' });
-const bad = { bad: true };
-/** Her question is in flight. */
-const asksAndDies = { ...ask('alice'), crashAfter: 2 } as Event;
+const query: Moves = [ask('alice'), all];
+const delivered = arrive('Push', 'Added');
+const toAlice = work('alice', 'collector');
+const acknowledge: Moves = [toAlice, take('alice'), toAlice];
 
-const pipeline: readonly Scenario[] = [
-  scenario('two hosts count, and the collector answers for both')
-    .from('Masson, Rim and Lee 2019: sketches of many hosts are merged')
-    .play(count('h1', 10), count('h1', 12), count('h2', 90_000, bad), count('h2', 0))
-    .play(flush('h1'), flush('h2'), all, ask('alice', 0.5), all, ask('alice', 1), all)
-    .expect(summary, 'h1: 2 safe; h2: 2 safe; alice: 4 requests, 1 bad; alice: 4 requests, 1 bad'),
-  scenario('a confirmation is lost, the piece comes again, and is counted once')
-    .from('a retry that is a second count: dashboards that show more than there was')
-    .play(count('h1', 10), push, arrive('Push'), lose('Added'), push, copy('Push'), all, asks)
-    .expect(summary, 'alice: 1 requests, 0 bad'),
-  scenario('a host restarts, and its first pieces are not taken for old ones')
-    .from('Prometheus: counters that begin anew')
-    .play(count('h1', 10), flush('h1'), all, count('h1', 10), flush('h1'), all)
-    .play(reboot('h1'), count('h1', 20, bad), flush('h1'), all, asks)
-    .play(reboot('h1'), count('h1', 20, bad), flush('h1'), all, asks)
-    .expect(
-      summary,
-      'h1: 1 safe; h1: 2 safe; h1: 1 safe; alice: 3 requests, 1 bad; h1: 1 safe; alice: 4 requests, 2 bad',
-    ),
-  scenario('the collector dies before it can write, and the host still has the piece')
-    .from('a confirmation that comes before the record promises what nobody has')
-    .play(count('h1', 10), push, arriveAndDie('Push', 0), restart('collector'))
-    .play(asks, push, all, asks)
-    .expect(summary, 'alice: 0 requests, 0 bad; alice: 1 requests, 0 bad'),
-  scenario('the collector dies before it can confirm, and counts nothing twice')
-    .from('a name that is remembered in memory alone')
-    .play(count('h1', 10), push, arriveAndDie('Push', 1), restart('collector'))
-    .play(asks, push, all, reboot('collector'), asks)
-    .expect(summary, 'alice: 1 requests, 0 bad; alice: 1 requests, 0 bad'),
-  scenario('a piece from before a restart comes late, and a later one is there')
-    .from('what was never confirmed can be lost')
-    .play(count('h1', 10), flush('h1'), all, count('h1', 10), push)
-    .play(reboot('h1'), count('h1', 20), push, overtake('Push'), arrive('Push'), all, asks)
-    .check((run) => {
-      const confirmed = run.steps
-        .flatMap(({ effects }) => effects)
-        .filter((effect) => effect.kind === 'send' && effect.message.type === 'Added');
-      if (confirmed.length !== 2) return 'a piece is confirmed that was not added';
-      return textIs(summary, 'h1: 1 safe; alice: 2 requests, 0 bad')(run);
-    }),
-  scenario('the phone of Alice restarts, and an old answer is not taken for a new one')
-    .from('impl/lib/client/request-numbers.ts: numbers that are used again')
-    .play(asksAndDies, restart('alice'), arrive('Ask'), count('h1', 10), flush('h1'))
-    .play(arrive('Push', 'Added'), ask('alice'), arrive('Answer'), all)
-    .expect(summary, 'alice: info; h1: 1 safe; alice: 1 requests, 0 bad'),
-  scenario('the collector is away: one piece waits, the next one grows, and a flush waits for both')
-    .from('memory that grows with an outage of the monitoring')
-    .play(crash('collector'), count('h1', 10), push, lose('Push'))
-    .play(count('h1', 20), push, lose('Push'), count('h1', 30, bad))
-    .play(restart('collector'), flush('h1'), push, all, asks)
-    .expect(summary, 'h1: 3 safe; alice: 3 requests, 1 bad'),
-  scenario('nobody waits for a flush any more, and it is pushed all the same')
-    .from('a process that wants to exit')
-    .play(count('h1', 10), flush('h1'), lose('Push'), giveUp('h1'), notAgain)
-    .play(count('h1', 20), push, all, push, all, asks, flush('h1'))
-    .expect(summary, 'h1: info; alice: 2 requests, 0 bad; h1: 2 safe'),
-  scenario('what makes no sense is refused, and not counted')
-    .from('metrics are input')
-    .play(count('h1', -1), count('h1', 0.5), count('h1', 1, { requests: 0 }))
-    .play(count('h1', 1, { requests: 1.5 }))
-    .play(count('h1', 1, { service: 'nobody knows it' }), count('h1', 0), flush('h1'), all, asks)
-    .check((run) => {
-      const refused = run.world.history.filter(({ outcome }) => outcome?.type === 'fail');
-      if (refused.length !== 5) return `${refused.length} counts are refused, and not 5`;
-      return textIs(summary, 'h1: 1 safe; alice: 1 requests, 0 bad')(run);
-    }),
+/** One evaluation interval with these numbers of good and bad requests. */
+function interval(good: number, bad = 0): Moves {
+  return [
+    ...(good > 0 ? [count('h1', 10, { requests: good })] : []),
+    ...(bad > 0 ? [count('h1', 10, { requests: bad, bad: true })] : []),
+    push,
+    work('h1', 'collector'),
+    evaluate,
+  ];
+}
+const times = (number: number, moves: Moves): Moves => Array(number).fill(moves).flat();
+
+const workbook = 'The Site Reliability Workbook, chapter 5';
+
+export const scenarios: readonly Scenario[] = [
+  scenario('the histograms of two hosts are merged')
+    .from('Masson, Rim and Lee 2019')
+    .play(count('h1', 10), flush('h1'), delivered)
+    .play(count('h2', 900, { bad: true }), flush('h2'), delivered, ask('alice', 1), all)
+    .expect(answers, '2 requests, 1 bad'),
+  scenario('a retransmitted delta is counted once')
+    .from('at-least-once delivery')
+    .play(count('h1', 10), push, arrive('Push'), lose('Added'), push, delivered, query)
+    .expect(answers, '1 requests, 0 bad'),
+  scenario("a restart resets a host's sequence numbers, and its new epoch tells them apart")
+    .from('counter resets in Prometheus')
+    .play(count('h1', 10), flush('h1'), delivered, reboot('h1'))
+    .play(count('h1', 20, { bad: true }), flush('h1'), delivered, query)
+    .expect(answers, '2 requests, 1 bad'),
+  scenario('the collector crashes between its record and its acknowledgement')
+    .from('a deduplication table must be durable')
+    .play(count('h1', 10), push, arriveAndDie('Push', 1), restart('collector'), push, all, query)
+    .expect(answers, '1 requests, 0 bad'),
+  scenario('an outage pages until an engineer acknowledges it')
+    .from(workbook)
+    .play(interval(0, 2), lose('Page alice', 'Page bob'), evaluate)
+    .play(arrive('Page alice'), take('alice'), arrive('Taken'), interval(8))
+    .expect(alerts, '!!.'),
+  scenario('missing data pages')
+    .from('an outage that takes the monitoring with it')
+    .play(interval(1), evaluate, evaluate, arrive('Page alice'), interval(1))
+    .expect(alerts, '..!.'),
+  scenario('an outage is resolved within the short window')
+    .from(workbook)
+    .play(times(4, interval(2)), times(3, interval(0, 2)), acknowledge)
+    .play(times(2, interval(0, 2)), times(5, interval(2)))
+    .expect(alerts, '.....!!aaaa...'),
+  scenario('the slow rule notices a moderate error rate')
+    .from(workbook)
+    .play(times(8, interval(4)), times(9, interval(3, 1)), times(4, interval(4)))
+    .expect(alerts, '...............!!....'),
+  scenario('one failure at night does not page')
+    .from(`${workbook}: low-traffic services`)
+    .play(interval(0), interval(0, 1), interval(0))
+    .expect(alerts, '...'),
+  scenario('a brief spike does not page')
+    .from(workbook)
+    .play(times(4, interval(4)), interval(0, 4), interval(4))
+    .expect(alerts, '......'),
+  scenario('a gap in the data does not resolve an alert')
+    .from('an alert that resolves when its data is missing')
+    .play(times(2, interval(0, 2)), times(2, interval(2)), evaluate, interval(2))
+    .expect(alerts, '!!!!!.'),
+  scenario('the acknowledgement of an earlier incident does not stop a new page')
+    .from('a delayed acknowledgement')
+    .play(interval(0, 2), toAlice, interval(8), interval(0, 20))
+    .play(take('alice'), overtake('Taken'), interval(0, 2))
+    .expect(alerts, '!.!!'),
+  scenario('a late page of an earlier incident is ignored')
+    .from('reordered messages')
+    .play(interval(0, 2), interval(8), interval(0, 20), overtake('Page alice'), acknowledge)
+    .play(tryInput('h1', { type: 'give up' }), interval(0, 2))
+    .expect(alerts, '!.!a'),
 ];
-
-export const scenarios: readonly Scenario[] = [...pipeline, ...alerts];

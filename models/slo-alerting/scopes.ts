@@ -1,16 +1,18 @@
-/** The services that are looked at, and what their nodes know. */
+/** The clusters in which the protocol is checked, and access to the states of their nodes. */
 import type { NodeId, NodeWorld, Protocol, World } from 'lockstep/model';
 import type { Objective } from '../../impl/slo-alerting/burn-rate.ts';
 import type { Collector } from '../../impl/slo-alerting/collector.ts';
+import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import type { Host } from '../../impl/slo-alerting/host.ts';
-import type { Setting } from '../../impl/slo-alerting/message.ts';
+import type { Count, Setting } from '../../impl/slo-alerting/message.ts';
 import { sloAlerting } from '../../impl/slo-alerting/slo-alerting.ts';
 
-export const error = 0.05;
+export interface Cluster extends Omit<Setting, 'collector' | 'services'> {
+  /** Each service with its SLO. The alert of the first one is mapped to BurnRate.tla. */
+  readonly services: readonly (readonly [name: string, objective: Objective | null])[];
+}
 
-const usual = { collector: 'collector', error, pushTicks: 10, beatTicks: 20 };
-
-/** The first rule is for a fast burn, and the second one for a slow one. */
+/** One rule for a fast burn and one for a slow burn, as `TwoRules` in MCBurnRate.tla. */
 export const objective: Objective = {
   oneIn: 4,
   requestsLeast: 1,
@@ -20,36 +22,51 @@ export const objective: Objective = {
   ],
 };
 
-/** One service is watched, and one is only counted. */
-export const replayed = sloAlerting({
-  ...usual,
+export const fixed: Cluster = {
   hosts: ['h1', 'h2'],
   engineers: ['alice', 'bob'],
-  services: new Map([
+  services: [
     ['shop', objective],
-    ['constructor', undefined],
-  ]),
-});
+    ['constructor', null],
+  ],
+  error: 0.05,
+  pushTicks: 10,
+  beatTicks: 20,
+};
 
-const counting = (hosts: Setting['hosts']): Protocol =>
-  sloAlerting({ ...usual, hosts, engineers: [], services: new Map([['shop', undefined]]) });
-export const single = counting(['h1']);
-export const pair = counting(['h1', 'h2']);
+const clusters = new WeakMap<Protocol, Cluster>();
 
-export const hostsIn = ({ protocol }: World): readonly NodeId[] =>
-  protocol.nodes.filter((node) => /^h\d/.test(node));
+export function protocolFor(cluster: Cluster): Protocol {
+  const services = new Map(cluster.services.map(([name, slo]) => [name, slo ?? undefined]));
+  const protocol = sloAlerting({ ...cluster, collector: 'collector', services });
+  clusters.set(protocol, cluster);
+  return protocol;
+}
+
+export const clusterOf = ({ protocol }: World): Cluster => clusters.get(protocol) ?? fixed;
+
+export function isValid({ services }: Cluster, { service, requests, time }: Count): boolean {
+  return (
+    services.some(([name]) => name === service) &&
+    [requests - 1, time].every((number) => Number.isSafeInteger(number) && number >= 0)
+  );
+}
+
+export const hostsIn = (world: World): readonly NodeId[] => clusterOf(world).hosts;
 
 const nodeIn = ({ nodes }: World, name: NodeId) => nodes.get(name) as NodeWorld;
 
-/** Undefined while it is down. */
+/** Undefined while the node is down. */
 export const hostOf = (world: World, h: NodeId) => nodeIn(world, h).state as Host | undefined;
+export const engineerOf = (world: World, engineer: NodeId) =>
+  nodeIn(world, engineer).state as Engineer | undefined;
 
-/** The epoch that the host has, or will begin with. */
+/** The epoch that the host has, or will start with. */
 export function epochOf(world: World, h: NodeId): number {
   return hostOf(world, h)?.epoch ?? ((nodeIn(world, h).records.at(-1) as number) ?? 0) + 1;
 }
 
-/** While it is down: what it will know when it is back. */
+/** While the collector is down, the state that it will recover. */
 export function collectorOf(world: World): Collector {
   const { state, records } = nodeIn(world, 'collector');
   const program = world.protocol.program('collector');

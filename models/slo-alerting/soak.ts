@@ -4,8 +4,8 @@ import type { Rule } from '../../impl/slo-alerting/burn-rate.ts';
 import type { Collector } from '../../impl/slo-alerting/collector.ts';
 import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import type { Ask, Count, Flush, Take } from '../../impl/slo-alerting/message.ts';
-import { sloAlerting } from '../../impl/slo-alerting/slo-alerting.ts';
-import { error, objective } from './scopes.ts';
+import { retryTicks, stepPropertiesOf, timedOf } from './properties.ts';
+import { type Cluster, fixed, objective, protocolFor } from './scopes.ts';
 
 const engineers = ['alice', 'bob'];
 const beatTicks = 20;
@@ -14,8 +14,6 @@ const [fastBurn, slowBurn] = objective.rules as readonly [Rule, Rule];
 const periodTicks = 170;
 const operatorTicks = 5;
 const thinkTicksMax = 12;
-/** An engineer repeats a question after this time. */
-const retryTicks = 10;
 
 interface Setting {
   readonly hosts: number;
@@ -23,7 +21,7 @@ interface Setting {
 }
 
 interface Memory {
-  /** The last time at which a fault or its recovery was under way. */
+  /** The last time at which a fault or its recovery was in progress. */
   disturbedAt: number;
 }
 
@@ -57,22 +55,27 @@ function alertFollowsService(view: SoakView<Setting, Memory>): boolean | string 
   return page !== 'quiet' || `no alert after ${steadyTicks} ticks of outage`;
 }
 
+function clusterFor({ hosts, pushTicks }: Setting): Cluster {
+  const services = [
+    ['shop', objective],
+    ['shop.cart', null],
+  ] as const;
+  return { ...fixed, hosts: nodeNames('h', hosts), engineers, services, pushTicks, beatTicks };
+}
+
+/** A round trip for the call, and the host's reports during its pause. */
+const messagesPerOperation = ({ pushTicks }: Setting): number =>
+  2 + (2 * thinkTicksMax) / pushTicks;
+
+/** The largest message is a delta with two services of four buckets each. */
+const bytesPerOperation = (setting: Setting): number => 250 * messagesPerOperation(setting);
+
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) => fc.record({ hosts: fc.constantFrom(2, 3), pushTicks: fc.constantFrom(3, 10) }),
   memory: () => ({ disturbedAt: 0 }),
-  cluster: ({ hosts, pushTicks }) =>
-    sloAlerting({
-      collector: 'collector',
-      hosts: nodeNames('h', hosts),
-      engineers,
-      services: new Map([
-        ['shop', objective],
-        ['shop.cart', undefined],
-      ]),
-      error,
-      pushTicks,
-      beatTicks,
-    }),
+  cluster: (setting) => protocolFor(clusterFor(setting)),
+  stepProperties: (setting) => stepPropertiesOf(clusterFor(setting)),
+  timed: (setting) => timedOf(clusterFor(setting)),
   load: operationFor,
   thinkTicks: [0, thinkTicksMax],
   // There may be no page to take.
@@ -94,7 +97,7 @@ export const soak = defineSoak<Setting, Memory>({
       holds: alertFollowsService,
     },
     {
-      name: 'an alert that has not been acknowledged reaches every engineer within a beat',
+      name: 'an alert that has not been acknowledged reaches every engineer within one evaluation interval',
       withinTicks: beatTicks + 1 + operatorTicks,
       holds({ state }) {
         const { page, incident } = state<Collector>('collector')?.watches.get('shop') ?? {};
@@ -105,14 +108,19 @@ export const soak = defineSoak<Setting, Memory>({
     },
   ],
   bounds: {
-    // One retransmission, and the round trips of two pieces for a flush.
+    // One retransmission, and the round trips of two deltas for a flush.
     recoveryTicks: ({ pushTicks }) => Math.max(pushTicks, retryTicks) + 4 + thinkTicksMax,
     failoverTicks: 4 + thinkTicksMax,
     starvationTicks: 4 + thinkTicksMax,
     errorRate: 0,
     errorRateWithFault: 0,
-    // A round trip for the call, and the host's pushes during its pause.
-    messagesPerOperation: ({ pushTicks }) => 2 + (2 * thinkTicksMax) / pushTicks,
+    messagesPerOperation,
+    messagesPerOperationWithFault: messagesPerOperation,
+    bytesPerOperation,
+    bytesPerOperationWithFault: bytesPerOperation,
+    // Reports and queries at their retry rate or the load's, each with a reply, and a page with its acknowledgement.
+    messagesPerTickInOutage: ({ hosts, pushTicks }) =>
+      (2 * hosts) / pushTicks + engineers.length * (4 / thinkTicksMax + 2 / beatTicks),
     // Each host reports that it is alive, and no alert is left.
     messagesPerTickAtRest: ({ hosts, pushTicks }) => (1.05 * hosts) / pushTicks,
     openCallsAtRest: 0,

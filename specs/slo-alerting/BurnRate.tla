@@ -1,37 +1,40 @@
 ------------------------------ MODULE BurnRate ------------------------------
 (***************************************************************************)
-(* A service promises that at most one request in OneIn fails.  What may   *)
-(* fail is its error budget.  Somebody is paged when the budget burns too  *)
-(* fast in two windows: the long one says that it matters, and the short   *)
-(* one that it is still so.  The Site Reliability Workbook, chapter 5.     *)
+(* Multi-window, multi-burn-rate alerts: The Site Reliability Workbook,    *)
+(* chapter 5. The SLO allows one request in OneIn to fail, which is the    *)
+(* error budget. A rule fires when the budget burns too fast in both of    *)
+(* its windows. The long window shows that the loss is significant, and    *)
+(* the short window that it continues.                                     *)
 (*                                                                         *)
-(* Time passes in ticks, and each brings the requests that were counted in *)
-(* it, or nothing: then nobody knows how the service is.                   *)
+(* A tick is one evaluation interval. Its sample has the requests that     *)
+(* were counted in it, and says whether any host reported.                 *)
 (*                                                                         *)
-(* A page is repeated until somebody takes it, so a lost one is one that   *)
-(* is read later.                                                          *)
+(* A page is repeated until it is acknowledged, so a lost page is one that *)
+(* is received later.                                                      *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
-    Sample,      \* what a tick can bring: [heard, requests, bad]
-    Long, Short, \* the windows, in ticks
-    OneIn,       \* the objective: one request in so many may fail
-    Burn,        \* so many times as fast is too fast
-    Least,       \* a window is judged as if it had so many requests a tick
-    Most         \* no tick has more requests
+    Sample,      \* the possible samples: [heard, requests, bad]
+    Rule,        \* the rules: [burn, long, short], with windows in ticks
+    OneIn,       \* the SLO: one request in OneIn may fail
+    Least        \* the assumed minimum of requests per tick
 
-ASSUME Short \in 1..Long /\ Least \in 1..Most
+ASSUME Least \in Nat \ {0} /\ \A r \in Rule : r.short \in 1..r.long
 
 VARIABLES
-    recent,      \* the last ticks, the newest first
+    recent,      \* the samples of the longest window, newest first
     page         \* see Incident.tla
 
 vars == <<recent, page>>
 
+Longest ==
+    CHOOSE n \in {r.long : r \in Rule} : \A r \in Rule : r.long <= n
+
 TypeOK ==
-    /\ recent \in Seq(Sample)
-    /\ Len(recent) <= Long
+    /\ \A i \in DOMAIN recent :
+        recent[i].heard \in BOOLEAN /\ recent[i].bad <= recent[i].requests
+    /\ Len(recent) <= Longest
     /\ page \in {"quiet", "rings", "read", "taken"}
 
 Init ==
@@ -41,7 +44,7 @@ Init ==
 Min(a, b) == IF a < b THEN a ELSE b
 Max(a, b) == IF a > b THEN a ELSE b
 
-\* In the last n ticks.
+\* Sums over the last n ticks.
 RECURSIVE Requests(_, _)
 Requests(ticks, n) ==
     IF n = 0 \/ ticks = <<>> THEN 0
@@ -52,94 +55,104 @@ Bad(ticks, n) ==
     IF n = 0 \/ ticks = <<>> THEN 0
     ELSE Head(ticks).bad + Bad(Tail(ticks), n - 1)
 
-\* A service with few requests is judged as one with more, which went well.
-Judged(ticks, n) == Max(Requests(ticks, n), Least * n)
+\* Low traffic is padded with good requests.
+Traffic(ticks, n) == Max(Requests(ticks, n), Least * n)
 
-Burns(ticks, n) == OneIn * Bad(ticks, n) >= Burn * Judged(ticks, n)
+Burns(ticks, n, burn) == OneIn * Bad(ticks, n) >= burn * Traffic(ticks, n)
 
-TooFast(ticks) == Burns(ticks, Long) /\ Burns(ticks, Short)
+Fires(ticks, r) ==
+    Burns(ticks, r.long, r.burn) /\ Burns(ticks, r.short, r.burn)
 
-\* No data is not good data.
-Silent(ticks) ==
-    /\ Len(ticks) >= Short
-    /\ \A i \in 1..Short : ~ticks[i].heard
+\* No host has reported for a short window.
+Silent(ticks, r) ==
+    /\ Len(ticks) >= r.short
+    /\ \A i \in 1..r.short : ~ticks[i].heard
 
-Reason(ticks) == TooFast(ticks) \/ Silent(ticks)
+Condition(ticks) == \E r \in Rule : Fires(ticks, r) \/ Silent(ticks, r)
 
-\* Only data can end an incident.
-Ends(ticks) == Head(ticks).heard
+\* Missing data never resolves an alert.
+Resolves(ticks) == Head(ticks).heard
 
 ----------------------------------------------------------------------------
 Tick(sample) ==
     LET ticks == <<sample>> \o recent
-    IN  /\ recent' = SubSeq(ticks, 1, Min(Len(ticks), Long))
-        /\ page' = IF Reason(recent')
+    IN  /\ recent' = SubSeq(ticks, 1, Min(Len(ticks), Longest))
+        /\ page' = IF Condition(recent')
                    THEN IF page = "quiet" THEN "rings" ELSE page
-                   ELSE IF Ends(recent') THEN "quiet" ELSE page
+                   ELSE IF Resolves(recent') THEN "quiet" ELSE page
 
-\* The page gets through.
+\* An engineer receives the page.
 Read ==
     /\ page = "rings"
     /\ page' = "read"
     /\ UNCHANGED recent
 
+\* The collector receives an acknowledgement of this incident.
 Take ==
     /\ page = "read"
     /\ page' = "taken"
     /\ UNCHANGED recent
 
-Next == (\E sample \in Sample : Tick(sample)) \/ Read \/ Take
+\* A fault: the only pager that had received the page restarts.
+Forget ==
+    /\ page = "read"
+    /\ page' = "rings"
+    /\ UNCHANGED recent
+
+Next == (\E sample \in Sample : Tick(sample)) \/ Read \/ Take \/ Forget
 
 Spec == Init /\ [][Next]_vars
 
-\* A page is repeated, and somebody is awake.
-FairSpec == Spec /\ WF_vars(Read) /\ WF_vars(Take)
+\* Pages are repeated, and an engineer who keeps receiving one responds.
+FairSpec == Spec /\ WF_vars(Read) /\ SF_vars(Take)
 
 ----------------------------------------------------------------------------
-(***************************************************************************)
-(* What is promised.                                                       *)
-(***************************************************************************)
-\* For the last n ticks without a break the budget has burnt too fast.
-IsTrouble(n) ==
+\* The last n ticks have spent the rule's share of the error budget.
+Spent(ticks, n, r) ==
+    OneIn * Bad(ticks, n)
+        >= r.burn * Max(Requests(ticks, r.long), Least * r.long)
+
+\* Each of the last n ticks has reached the rule's burn rate.
+IsSustained(n, r) ==
     \A i \in 1..n :
-        OneIn * recent[i].bad >= Burn * Max(recent[i].requests, Least)
+        OneIn * recent[i].bad >= r.burn * Max(recent[i].requests, Least)
 
-\* Whatever the trouble looks like, somebody is told before it has burnt more
-\* than this share of the budget: what Long ticks at the rate Burn would take.
+\* A sustained burn pages when it has spent the rule's share of the budget.
 FiresWithinInv ==
-    \A n \in 1..Len(recent) :
-        IsTrouble(n) /\ OneIn * Bad(recent, n) >= Burn * Most * Long
-            => page # "quiet"
+    \A r \in Rule : \A n \in 1..Min(Len(recent), r.long) :
+        IsSustained(n, r) /\ Spent(recent, n, r) => page # "quiet"
 
-\* When the service has been well for the short window, the page has ended.
+\* The alert is resolved once the short windows have data and no errors.
 ResolvesWithinInv ==
-    (/\ Len(recent) >= Short
-     /\ \A i \in 1..Short : recent[i].heard /\ recent[i].bad = 0)
-        => page = "quiet"
+    (\A r \in Rule :
+        /\ Len(recent) >= r.short
+        /\ \A i \in 1..r.short : recent[i].heard /\ recent[i].bad = 0)
+    => page = "quiet"
 
-\* Nobody is woken for less than the long window's share of the budget.
-IsThreat(ticks) ==
-    OneIn * Bad(ticks, Long) >= Burn * Max(Requests(ticks, Long), Least * Long)
+\* Only missing data, or a rule's whole share of the budget, starts a page.
 NoPageWithoutBudgetThreatProp ==
     [][page = "quiet" /\ page' # "quiet" =>
-        IsThreat(recent') \/ ~Head(recent').heard]_vars
+        \/ \E r \in Rule : Spent(recent', r.long, r)
+        \/ ~Head(recent').heard]_vars
 
-\* A service that says nothing is not well: nobody takes it for that.
+\* A short window without data pages.
 NoDataIsNotGoodInv ==
-    (Len(recent) >= Short /\ \A i \in 1..Short : ~recent[i].heard)
-        => page # "quiet"
+    \A r \in Rule :
+        (Len(recent) >= r.short /\ \A i \in 1..r.short : ~recent[i].heard)
+            => page # "quiet"
+
+\* A gap in the data resolves no alert.
 GapsEndNothingProp ==
     [][page # "quiet" /\ page' = "quiet" => Head(recent').heard]_vars
 
-\* The phone rings until somebody answers, or until all is well.
+\* A page is repeated until it is acknowledged or resolved.
 PagedUntilAckedProp == page = "rings" ~> page \in {"taken", "quiet"}
 
-Incident == INSTANCE Incident WITH reason <- Reason(recent)
+Incident == INSTANCE Incident WITH reason <- Condition(recent)
 RefinesIncident == Incident!Spec
 
 ----------------------------------------------------------------------------
-\* Expected to fail: the budget can burn too fast for a moment, and nobody is
-\* told.
-DebugBlip == Burns(recent, Short) => page # "quiet"
+\* Expected to fail: a brief spike does not page.
+DebugBlip == \A r \in Rule : Burns(recent, r.short, r.burn) => page # "quiet"
 
 =============================================================================

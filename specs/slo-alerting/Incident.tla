@@ -1,12 +1,13 @@
 ------------------------------ MODULE Incident ------------------------------
 (***************************************************************************)
-(* What is promised to the engineer on call.  The phone rings when there   *)
-(* is a reason, and rings until somebody who was told of this incident     *)
-(* takes it.  An incident can outlast its reason, but none begins without. *)
+(* What the on-call engineer may rely on. A page starts when the alert     *)
+(* condition holds, and repeats until an engineer who has received it      *)
+(* acknowledges it. An incident can outlast its condition, but cannot      *)
+(* begin without it.                                                       *)
 (***************************************************************************)
 VARIABLES
-    reason,      \* whether somebody should look
-    page         \* the page: whether somebody knows, and has taken it
+    reason,      \* whether the alert condition holds
+    page         \* inactive, firing, received or acknowledged
 
 vars == <<reason, page>>
 
@@ -30,6 +31,12 @@ Take ==
     /\ page' = "taken"
     /\ UNCHANGED reason
 
-Spec == Init /\ [][Change \/ Read \/ Take]_vars
+\* The pager that had received the page restarts.
+Forget ==
+    /\ page = "read"
+    /\ page' = "rings"
+    /\ UNCHANGED reason
+
+Spec == Init /\ [][Change \/ Read \/ Take \/ Forget]_vars
 
 =============================================================================

@@ -1,22 +1,22 @@
 ------------------------- MODULE MCMetricsPipeline -------------------------
 (***************************************************************************)
-(* For the models in MCMetricsPipeline*.cfg: symmetry, and the bugs that   *)
-(* the MCMetricsPipelineBroken*.cfg put in the place of a definition.      *)
+(* Symmetry, and the faulty definitions that the                           *)
+(* MCMetricsPipelineBroken*.cfg substitute.                                *)
 (***************************************************************************)
 EXTENDS MetricsPipeline, TLC
 
 Symmetric == Permutations(Host)
 
 ----------------------------------------------------------------------------
-\* The collector adds whatever comes.
+\* The collector does not deduplicate.
 AddAgain(piece) ==
     /\ piece \in pieces
     /\ last' = [last EXCEPT ![piece.host] = piece.name]
     /\ total' = total + piece.amount
     /\ UNCHANGED <<counted, open, name, held, pieces>>
 
-\* The collector looks at numbers alone.  A host that has restarted begins
-\* with 1 again, and its first pieces are taken for repetitions.
+\* The collector ignores epochs, so it takes the first deltas of a restarted
+\* host for duplicates.
 IsLaterByNumber(one, other) == one.number > other.number
 ConfirmByNumber(h) ==
     /\ held[h]
@@ -24,13 +24,13 @@ ConfirmByNumber(h) ==
     /\ held' = [held EXCEPT ![h] = FALSE]
     /\ UNCHANGED <<counted, open, name, pieces, last, total>>
 
-\* The collector confirms what is not on its disk yet, and crashes.
+\* The collector acknowledges a delta that is not durable, and crashes.
 ConfirmTooSoon(h) ==
     /\ held[h]
     /\ held' = [held EXCEPT ![h] = FALSE]
     /\ UNCHANGED <<counted, open, name, pieces, last, total>>
 
-\* A host that hears nothing pushes the same events under another name.
+\* A retransmission gets a new sequence number.
 PushAnew(h) ==
     /\ open[h] > 0
     /\ name[h].number < MaxCount

@@ -1,31 +1,30 @@
 -------------------------- MODULE MetricsPipeline --------------------------
 (***************************************************************************)
-(* Hosts count events, and push what they have counted to a collector,     *)
-(* which adds it up.  A push is repeated until it is confirmed, and a host *)
-(* that restarts counts from nothing.  So each piece has a name: the epoch *)
-(* of its host, which changes with every restart, and a number.            *)
+(* Hosts count events, and push the new counts as deltas to a collector,   *)
+(* which adds them up. Delivery is at least once, and a restart resets a   *)
+(* host's counters. So each delta has an ID: the host's epoch, which       *)
+(* changes with every restart, and a sequence number.                      *)
 (*                                                                         *)
-(* One number is counted here.  A histogram is many of them, one for each  *)
-(* bucket, and they are pushed, added and lost together.                   *)
+(* One counter is modelled. A histogram has one for each bucket, and they  *)
+(* are pushed, added and lost together.                                    *)
 (*                                                                         *)
-(* A piece that was sent can arrive at any time, again or never.  That is  *)
-(* loss, duplication and reordering.  The collector has a disk, so its     *)
-(* crashes change nothing here.                                            *)
+(* A delta that was sent may arrive at any time, repeatedly or never. The  *)
+(* collector's state is durable, so its crashes change nothing here.       *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS
     Host,
-    MaxCount,    \* a bound: each host counts so many events
-    MaxEpoch     \* a bound: each host starts so often
+    MaxCount,    \* a bound: the events that each host counts
+    MaxEpoch     \* a bound: the starts of each host
 
 VARIABLES
     counted,     \* counted[h]: the events that h has ever counted
     open,        \* open[h]: those that it has not pushed yet
-    name,        \* name[h]: the name of its last piece; number 0 is none
-    held,        \* held[h]: it repeats that piece until it is confirmed
-    pieces,      \* all that was ever pushed
-    last,        \* the collector: the name of the last piece of each host
+    name,        \* name[h]: the ID of its last delta; number 0 if none
+    held,        \* held[h]: that delta is unacknowledged
+    pieces,      \* every delta that was ever pushed
+    last,        \* the collector: the ID of each host's last delta
     total        \* the collector: the sum
 
 vars == <<counted, open, name, held, pieces, last, total>>
@@ -61,7 +60,7 @@ Count(h) ==
     /\ open' = [open EXCEPT ![h] = @ + 1]
     /\ UNCHANGED <<name, held, pieces, last, total>>
 
-\* One piece at a time: the collector remembers one name for each host.
+\* Stop-and-wait, so that the collector needs only one ID for each host.
 Push(h) ==
     /\ ~held[h]
     /\ open[h] > 0
@@ -72,14 +71,14 @@ Push(h) ==
     /\ held' = [held EXCEPT ![h] = TRUE]
     /\ UNCHANGED <<counted, last, total>>
 
-\* The collector has said that it has the piece.
+\* The host receives the acknowledgement.
 Confirm(h) ==
     /\ held[h]
     /\ last[h] = name[h]
     /\ held' = [held EXCEPT ![h] = FALSE]
     /\ UNCHANGED <<counted, open, name, pieces, last, total>>
 
-\* What was in memory is gone.  A piece that is under way may still arrive.
+\* A crash loses the counts in memory. A delta in flight may still arrive.
 Restart(h) ==
     /\ name[h].epoch < MaxEpoch
     /\ name' = [name EXCEPT ![h] = [epoch |-> @.epoch + 1, number |-> 0]]
@@ -109,18 +108,19 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* Hosts push, and repeat what they have pushed until it gets through.
+\* Hosts push, and retransmit until they get an acknowledgement.
 Fairness ==
     \A h \in Host :
         /\ WF_vars(Push(h))
         /\ WF_vars(Confirm(h))
-        /\ WF_vars(\E piece \in pieces : piece.name = name[h] /\ Add(piece))
+        /\ WF_vars(\E piece \in pieces :
+            piece.host = h /\ piece.name = name[h] /\ Add(piece))
 
 FairSpec == Spec /\ Fairness
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* What is promised.                                                       *)
+(* Properties.                                                             *)
 (***************************************************************************)
 RECURSIVE Sum(_, _)
 Sum(amount, Of) ==
@@ -130,8 +130,8 @@ Sum(amount, Of) ==
 
 AmountOf(some) == Sum([piece \in some |-> piece.amount], some)
 
-\* Its host was told that the collector has it: it has pushed another one in
-\* the same epoch, or repeats it no longer.
+\* The acknowledged deltas: the host has pushed a later one in the same epoch,
+\* or no longer retransmits this one.
 Confirmed ==
     {piece \in pieces :
         \/ \E other \in pieces :
@@ -140,10 +140,10 @@ Confirmed ==
             /\ other.name.number > piece.name.number
         \/ name[piece.host] = piece.name /\ ~held[piece.host]}
 
-\* What a host was told to be in the total is there.
+\* Every acknowledged event is in the total.
 ConservationOfCountsInv == AmountOf(Confirmed) <= total
 
-\* There is nothing in the total that was not counted.
+\* No event is counted twice.
 NoDoubleCountInv == total <= Sum(counted, Host)
 
 \* As long as no host restarts, all that was counted gets into the total.
@@ -156,11 +156,11 @@ Tally == INSTANCE Tally WITH
 RefinesTally == Tally!Spec
 
 ----------------------------------------------------------------------------
-\* Expected to fail: what a host had in its memory can be lost ...
+\* Expected to fail: a crash can lose counts ...
 DebugLost ==
     (\A h \in Host : open[h] = 0 /\ ~held[h]) => total = Sum(counted, Host)
 
-\* ... and a piece can arrive after its host has restarted.
+\* ... and a delta can arrive after its host has restarted.
 DebugFromBefore ==
     \A h \in Host : last[h].number > 0 => last[h].epoch = name[h].epoch
 

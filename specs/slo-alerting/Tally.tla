@@ -1,8 +1,8 @@
 ------------------------------- MODULE Tally -------------------------------
 (***************************************************************************)
-(* What is promised to everybody who counts.  Each event is counted once,  *)
-(* waits for a while, and is then in the total or lost.  Nothing is in the *)
-(* total that was not counted, and the total never falls.                  *)
+(* What a user of the metrics may rely on. Each event is counted once, is  *)
+(* pending for a while, and is then in the total or lost. The total        *)
+(* contains only counted events, and never decreases.                      *)
 (***************************************************************************)
 EXTENDS Naturals
 

@@ -1,19 +1,21 @@
-/** The condition that judges the clients: it must refuse numbers that lie, and nothing else. */
+/** The condition on client histories rejects wrong answers, and only those. */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { played, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { Answer, Ask } from '../../../impl/slo-alerting/message.ts';
-import { counted, countsIn } from '../../../models/slo-alerting/condition.ts';
+import { countedWithin, countsIn } from '../../../models/slo-alerting/condition.ts';
 import { model } from '../../../models/slo-alerting/model.ts';
-import { replayed } from '../../../models/slo-alerting/scopes.ts';
+import { fixed } from '../../../models/slo-alerting/scopes.ts';
 import { ask, count, flush } from '../../../models/slo-alerting/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
-/** Two requests are safe, and a third one is not. Alice asks twice for the median. */
+const counted = countedWithin(fixed.error);
+
+/** Two requests are flushed, and a third is not. Alice asks for the median twice. */
 const all = work('h1', 'collector', 'alice');
-const run = played(createWorld(replayed, {}), [
+const run = played(createWorld(model.replay.protocol, {}), [
   count('h1', 100),
   count('h1', 100, { bad: true }),
   flush('h1'),
@@ -27,8 +29,8 @@ const run = played(createWorld(replayed, {}), [
 if (typeof run === 'string') throw new Error(run);
 const { world } = run;
 
-/** What is broken if Alice had been told this at last. */
-function told(change: Partial<Answer>): string {
+/** The verdict if Alice's last answer is changed in this way. */
+function verdictWith(change: Partial<Answer>): string {
   const last = world.history.at(-1);
   const output = { requests: 2, bad: 1, time: 100, ...change };
   const history = world.history.map((entry) =>
@@ -40,21 +42,26 @@ function told(change: Partial<Answer>): string {
 
 test('an answer with what was flushed is right, with or without what was not', () => {
   expect(counted.judge(run)).toEqual({ verdict: 'ok' });
-  expect(told({})).toBe('ok');
-  expect(told({ requests: 3 })).toBe('ok');
+  expect(verdictWith({})).toBe('ok');
+  expect(verdictWith({ requests: 3 })).toBe('ok');
 });
 
 test('an answer without what was flushed is wrong, and so is one with more than was counted', () => {
-  expect(told({ requests: 1 })).toBe('what was flushed is in the total');
-  expect(told({ bad: 0 })).toBe('what was flushed is in the total');
-  expect(told({ requests: 4 })).toBe('nothing is counted twice');
-  expect(told({ bad: 2 })).toBe('nothing is counted twice');
+  expect(verdictWith({ requests: 1 })).toBe('flushed requests are in the total');
+  expect(verdictWith({ bad: 0 })).toBe('flushed requests are in the total');
+  expect(verdictWith({ requests: 4 })).toBe('nothing is counted twice');
+  expect(verdictWith({ bad: 2 })).toBe('nothing is counted twice');
 });
 
-test('a median is that of the requests, but for the error', () => {
-  const wrong = 'quantiles are right but for the error';
-  expect([94, 96, 104, 106].map((time) => told({ time }))).toEqual([wrong, 'ok', 'ok', wrong]);
-  expect(told({ time: null })).toBe(wrong);
+test('a median is that of the requests, within the relative error', () => {
+  const wrong = 'quantiles are within the relative error';
+  expect([94, 96, 104, 106].map((time) => verdictWith({ time }))).toEqual([
+    wrong,
+    'ok',
+    'ok',
+    wrong,
+  ]);
+  expect(verdictWith({ time: null })).toBe(wrong);
 });
 
 test('a total never falls', () => {
@@ -72,7 +79,7 @@ test('a total never falls', () => {
   expect(verdict).toMatchObject({ verdict: 'violation', broken: 'totals never fall' });
 });
 
-/** Whoever bills by these numbers would need this. */
+/** Billing would need this condition. */
 const atOnce: Condition = {
   name: 'numbers that are never behind',
   judge({ world: end }: { readonly world: World }) {
@@ -89,6 +96,6 @@ const atOnce: Condition = {
   },
 };
 
-test('the next stronger condition fails in a generated history: what was not flushed is not told yet', () => {
+test('the next stronger condition fails in a generated history: what was not flushed may be missing', () => {
   expect(brokenByChance(model.replay, atOnce)).toBe('numbers that are never behind');
 });

@@ -1,4 +1,4 @@
-/** Quantiles have the error that is promised, on one host and on many. */
+/** Quantiles are within the relative error, on one host and on many. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
@@ -19,16 +19,16 @@ const histogramOf = (times: readonly number[], of: number): Histogram =>
   times.reduce<Histogram>((sum, one) => merged(sum, [[bucketOf(one, of), 1]]), []);
 
 test.prop([hosts, error, share])(
-  'a quantile of many hosts is that of all their requests, but for the error',
+  'a quantile of many hosts is that of all their requests, within the relative error',
   (times, of, part) => {
     const all = times.flat().sort((a, b) => a - b);
     const sum = times.map((one) => histogramOf(one, of)).reduce(merged, []);
-    const told = quantile(sum, part, of);
+    const estimate = quantile(sum, part, of);
     const exact = all[Math.max(0, Math.ceil(part * all.length) - 1)];
     const isRight =
       exact === undefined
-        ? told === null
-        : Math.abs((told ?? Number.NaN) - exact) <= exact * of * (1 + 1e-9);
+        ? estimate === null
+        : Math.abs((estimate ?? Number.NaN) - exact) <= exact * of * (1 + 1e-9);
     expect(isRight).toBe(true);
   },
 );

@@ -1,6 +1,6 @@
 /**
- * The steps of a schema change, as the store takes them. Each is durable before anybody hears of it, so the change goes on after any
- * crash. All that the runner does is to ask for the next one.
+ * The steps of a schema change, which the store takes at the runner's request. Each step is durable before it is visible, so a
+ * change continues after any crash.
  */
 
 import { isCopyComplete, isNextBatch } from '../lib/batch-copier.ts';
@@ -31,14 +31,16 @@ export function commit(table: Table, record: Batch, ...effects: SchemaEffect<Bat
   return { state: withBatch(table, record), effects: [persist(record), ...effects] };
 }
 
-/** The operator wants the index, or wants it no longer. He may say so in the middle of a change.
- *  @spec OnlineSchemaChange!Want */
+/**
+ * Sets the goal. The operator may reverse a change at any time.
+ * @spec OnlineSchemaChange!Want
+ */
 export function want(table: Table, goal: Goal): StoreStep {
   return commit(table, { schema: { ...table.schema, goal } });
 }
 
-/** The next step of the change, if no server uses the version before the newest one. */
-export function goOn(table: Table, { source, dest }: MessageOf<'Next'>): StoreStep | undefined {
+/** Takes the next step of the change, once the previous version has been retired. */
+export function advance(table: Table, { source, dest }: MessageOf<'Next'>): StoreStep | undefined {
   const { newest, older, goal, filled } = table.schema;
   if (older !== newest) return undefined;
   if (newest === goal) return undefined;
@@ -48,8 +50,10 @@ export function goOn(table: Table, { source, dest }: MessageOf<'Next'>): StoreSt
   return left.length > 0 ? sweep(table, left) : publish(table);
 }
 
-/** From here on two versions are in use, until the lease of the older one is over.
- *  @spec OnlineSchemaChange!Publish */
+/**
+ * Publishes the next version. Two versions are in use until the older one's lease expires.
+ * @spec OnlineSchemaChange!Publish
+ */
 export function publish(table: Table): StoreStep {
   const { version, newest: older, goal, filled } = table.schema;
   const towards = stages.indexOf(older) + (goal === 'public' ? 1 : -1);
@@ -59,7 +63,7 @@ export function publish(table: Table): StoreStep {
     newest,
     older,
     goal,
-    // Soon servers add no more entries, so what is filled in now does not count.
+    // Servers will stop adding entries, so the backfill must start again.
     filled: newest === 'delete-only' ? 0 : filled,
   };
   return commit(table, { schema }, leaseTimer);
@@ -67,15 +71,19 @@ export function publish(table: Table): StoreStep {
 
 export const leaseTimer = setTimer('lease', ticks.lease);
 
-/** The lease of the older version is over.
- *  @spec OnlineSchemaChange!Retire */
+/**
+ * The older version's lease has expired.
+ * @spec OnlineSchemaChange!Retire
+ */
 export function retire(table: Table): StoreStep {
   const { schema } = table;
   return commit(table, { schema: { ...schema, older: schema.newest } });
 }
 
-/** The runner gets some rows that may have no entry yet.
- *  @spec OnlineSchemaChange!Scan */
+/**
+ * Sends the runner the next batch of rows to backfill.
+ * @spec OnlineSchemaChange!Scan
+ */
 export function scan(table: Table, source: NodeId, dest: NodeId): StoreStep {
   const { version, filled } = table.schema;
   const rows: Message = { type: 'Rows', source, dest, version, ...nextRows(table, filled) };
@@ -83,7 +91,7 @@ export function scan(table: Table, source: NodeId, dest: NodeId): StoreStep {
 }
 
 /**
- * What the runner has read may be old. If a row has changed since, its server has dropped the entry, or added another one.
+ * Backfills only rows that are unchanged since the scan. For any other row, its writer has maintained the index.
  * @spec OnlineSchemaChange!Fill
  */
 export function fill(
@@ -97,8 +105,10 @@ export function fill(
   return commit(table, { add, schema: { ...schema, filled: to } });
 }
 
-/** A piece of the index is deleted. No server adds entries any more.
- *  @spec OnlineSchemaChange!Sweep */
+/**
+ * Deletes one batch of index entries, which no server adds any more.
+ * @spec OnlineSchemaChange!Sweep
+ */
 export function sweep(table: Table, drop: readonly Entry[]): StoreStep {
   return commit(table, { drop });
 }

@@ -1,6 +1,6 @@
 /**
- * What servers, the store and the runner of a schema change say to each other. Every answer of the store names the newest version
- * of the schema, so a server that is at work hears of a change by itself.
+ * The messages of servers, the store and the runner. Every reply of the store carries the newest schema version, so a busy server
+ * learns of a change without polling.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -11,7 +11,7 @@ import type { Effect, Envelope, NodeId } from '../protocol.ts';
 export const stages = ['absent', 'delete-only', 'write-only', 'public'] as const;
 export type Stage = (typeof stages)[number];
 
-/** What the operator can want. */
+/** The goal of a schema change. */
 export type Goal = 'absent' | 'public';
 
 /** `null`: there is no such row. */
@@ -28,27 +28,27 @@ export type Output = Value | readonly string[];
 /** A row, and also its entry in the index: that leads from the value to the key. */
 export type Entry = readonly [key: string, value: string];
 
-/** Who there is. */
+/** The nodes and their options. */
 export interface Setting {
   readonly store: NodeId;
   readonly runner: NodeId;
   readonly servers: readonly NodeId[];
-  /** So many numbers a server takes with one record, see request-numbers.ts. */
+  /** The size of a block of request numbers; see request-numbers.ts. */
   readonly numbersAtOnce: number;
-  /** What makes a server ask again: a timer, and nothing where connections lose nothing. */
+  /** The retry timer. It may be omitted on reliable connections. */
   readonly retry: readonly SetTimer[];
 }
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
 /** `version`: of the schema that the server uses. */
-interface Asked {
+interface Versioned {
   readonly number: number;
   readonly version: number;
 }
 
 /** The newest schema. */
-interface Told extends Asked {
+interface WithSchema extends Versioned {
   readonly stage: Stage;
 }
 
@@ -61,12 +61,12 @@ interface Rows {
 }
 
 export type Message =
-  | Of<'Read', Asked & { key: string }>
-  | Of<'Find', Asked & { value: string; by: 'index' | 'table' }>
-  /** One transaction. It is for a row that is `was`, and drops and adds entries of the index. */
+  | Of<'Read', Versioned & { key: string }>
+  | Of<'Find', Versioned & { value: string; by: 'index' | 'table' }>
+  /** One transaction: if the row's value is `was`, change it, and drop and add these index entries. */
   | Of<
       'Change',
-      Asked & {
+      Versioned & {
         key: string;
         was: Value;
         value: Value;
@@ -74,13 +74,13 @@ export type Message =
         add: readonly Entry[];
       }
     >
-  /** The row as it is: also for a change that was for another one. */
-  | Of<'Row', Told & { value: Value }>
-  | Of<'Found', Told & { keys: readonly string[] }>
-  | Of<'Done', Told>
+  /** The row's value. It also answers a `Change` whose `was` was wrong. */
+  | Of<'Row', WithSchema & { value: Value }>
+  | Of<'Found', WithSchema & { keys: readonly string[] }>
+  | Of<'Done', WithSchema>
   /** The lease of the server's version is over. */
-  | Of<'Refused', Told>
-  /** The runner asks the store to go on with the change, and gets rows that have to be filled in. */
+  | Of<'Refused', WithSchema>
+  /** The runner asks for the next step of the change. During the backfill it gets `Rows`. */
   | Of<'Next', object>
   | Of<'Rows', Rows>
   | Of<'Fill', Rows>;
@@ -89,8 +89,5 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { readonl
 
 export type SchemaEffect<Durable = BlockTaken> = Effect<Message, Durable, Output>;
 
-/**
- * `lease`: how long a version may still be used when there is a newer one. If it is too short, servers are refused more often, and
- * nothing else is wrong.
- */
+/** `lease`: how long a version is accepted after the next one is published. A short lease causes more refusals, but is safe. */
 export const ticks = { retry: 10, next: 5, lease: 20 } as const;

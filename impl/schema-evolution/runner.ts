@@ -1,6 +1,6 @@
 /**
- * The runner of schema changes. It asks for the next step again and again, and fills in the rows that it is given. It remembers
- * nothing, so it may die at any moment, and there may be several of it.
+ * The runner drives a schema change: it keeps asking for the next step, and backfills the rows that it gets. It is stateless, so
+ * it may crash at any time, and several may run.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -20,7 +20,7 @@ export function runnerProgram({ store: dest }: Setting): RunnerProgram {
   return {
     start: (self) => next({ self }),
     timeout: next,
-    /** In F1 this is a program over the whole table, on many machines. */
+    /** In F1 the backfill is a MapReduce over the whole table. */
     receive(state, message) {
       if (message.type !== 'Rows') return undefined;
       const { version, from, to, rows } = message;

@@ -1,4 +1,7 @@
-/** A table that gets an index while servers use it (Rae et al., "Online, Asynchronous Schema Change in F1", VLDB 2013), configured. */
+/**
+ * Online schema change: a table gains or loses an index while servers use it (Rae et al., "Online, Asynchronous Schema Change in
+ * F1", VLDB 2013).
+ */
 
 import { blockOf } from '../lib/client/request-numbers.ts';
 import { setTimer } from '../lib/effects.ts';
@@ -17,7 +20,7 @@ type Options = Pick<Setting, 'store' | 'runner' | 'servers'> & Partial<Setting>;
 
 const retryTimer = setTimer('retry', ticks.retry);
 
-/** Throws RangeError where a number makes no sense. */
+/** Throws RangeError if `numbersAtOnce` is not a positive integer. */
 export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
   const { store, runner, servers, retry = [retryTimer] } = options;
   const numbersAtOnce = blockOf(options.numbersAtOnce);

@@ -1,6 +1,6 @@
 /**
- * A server. It keeps the index in line with the table, as far as its version of the schema asks for it. There may be a newer version,
- * and that is fine until the store refuses the old one. Then the server takes the newer one, and its caller does not notice.
+ * A server maintains the index as far as its schema version requires. It may use an old version until the store refuses that. Then
+ * it adopts the newest one and retries, unnoticed by its caller.
  */
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import {
@@ -24,7 +24,7 @@ import type {
 
 export interface Server extends ClientState<Open> {
   readonly setting: Setting;
-  /** Of its schema; 0 if it has none yet, and the store refuses that. */
+  /** The version of its schema, or 0 until the first reply. The store refuses version 0. */
   readonly version: number;
   /** What its schema says of the index. */
   readonly stage: Stage;
@@ -32,14 +32,14 @@ export interface Server extends ClientState<Open> {
 
 interface Open {
   readonly operation: Operation;
-  /** What the row is that will be changed, as far as the server knows. */
+  /** For a put: the value that the server expects the row to have. */
   readonly was: Value;
 }
 
 type ServerStep = Step<Server, SchemaEffect>;
 
 /** What a server does with the index, by what its schema says of it. */
-const duties = {
+const indexUse = {
   absent: { drops: false, adds: false, reads: false },
   'delete-only': { drops: true, adds: false, reads: false },
   'write-only': { drops: true, adds: true, reads: false },
@@ -53,7 +53,7 @@ export function change(
   { key, value }: Extract<Operation, { type: 'put' }>,
   was: Value,
 ): MessageOf<'Change'> {
-  const { drops, adds } = duties[stage];
+  const { drops, adds } = indexUse[stage];
   return {
     type: 'Change',
     source,
@@ -77,13 +77,13 @@ function requestOf(state: Server, { operation, was }: Open): Message {
     case 'get':
       return { type: 'Read', ...about, key: operation.key };
     case 'find': {
-      const by = duties[stage].reads ? 'index' : 'table';
+      const by = indexUse[stage].reads ? 'index' : 'table';
       return { type: 'Find', ...about, value: operation.value, by };
     }
   }
 }
 
-/** Every answer tells of the newest version. A late one may not, and then the store refuses that version in its turn. */
+/** Adopts the schema of every reply. A delayed reply may bring an old version, which the store will refuse. */
 function receive(
   before: Server,
   message: Message,
@@ -115,7 +115,7 @@ export function serverProgram(setting: Setting): ServerProgram {
   const initial = { setting, version: 0, stage: 'absent' } as const;
   return {
     ...retryingClient<Server, Message, never>({ ...rules, initial }),
-    // It assumes that there is no row. If there is one, the store says so.
+    // The first attempt assumes that the row is absent. If it is not, the store returns its value.
     call: (state, operation) => beginRequest(state, { operation, was: null }, rules),
     receive: (state, message) => receive(state, message, rules),
   };

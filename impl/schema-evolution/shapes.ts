@@ -4,7 +4,7 @@ import { name, nullable, oneOf, text, variants } from '../lib/validation/shape.t
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Operation } from './message.ts';
-import type { Wish } from './store.ts';
+import type { Want } from './store.ts';
 
 export function schemaEvolutionShapes(store: NodeId, servers: readonly NodeId[]): Shapes {
   return {
@@ -15,7 +15,7 @@ export function schemaEvolutionShapes(store: NodeId, servers: readonly NodeId[])
     }),
     inputs: [
       [servers, giveUp],
-      [[store], variants<Wish>({ want: { index: oneOf(['absent', 'public']) } })],
+      [[store], variants<Want>({ want: { index: oneOf(['absent', 'public']) } })],
     ],
   } satisfies Shapes;
 }

@@ -1,13 +1,13 @@
 /**
- * The store. It takes the transactions of two versions of the schema at most, and does what they say: what belongs into the index is
- * for the servers to know. One node stands here for what is many machines in F1.
+ * The store accepts transactions of at most two adjacent schema versions. It executes their index updates as given, because
+ * maintaining the index is the servers' job. One node stands for F1's distributed database.
  */
 
 import { isNewRequest } from '../lib/client/request-table.ts';
 import { valueAt } from '../lib/collections/large-map.ts';
 import { send } from '../lib/effects.ts';
 import type { Program } from '../protocol.ts';
-import { commit, fill, goOn, leaseTimer, retire, type StoreStep, want } from './change.ts';
+import { advance, commit, fill, leaseTimer, retire, type StoreStep, want } from './change.ts';
 import type { Goal, Message, MessageOf, SchemaEffect } from './message.ts';
 import {
   type Batch,
@@ -30,19 +30,19 @@ function oldest({ version, newest, older }: Schema): number {
 function answer(table: Table, request: Request): StoreStep {
   const { source: dest, dest: source, number } = request;
   const { version, newest: stage } = table.schema;
-  const told = { source, dest, number, version, stage };
+  const header = { source, dest, number, version, stage };
   const reply = (message: Message): StoreStep => ({ state: table, effects: [send(message)] });
-  if (request.version < oldest(table.schema)) return reply({ type: 'Refused', ...told });
+  if (request.version < oldest(table.schema)) return reply({ type: 'Refused', ...header });
   if (request.type === 'Find')
-    return reply({ type: 'Found', ...told, keys: keysOf(table, request).sort() });
+    return reply({ type: 'Found', ...header, keys: keysOf(table, request).sort() });
   if (request.type === 'Change') {
-    const done = send({ type: 'Done', ...told });
+    const done = send({ type: 'Done', ...header });
     if (!isNewRequest(table.done, dest, number)) return { state: table, effects: [done] };
     const { key, was, value, drop, add } = request;
     if (rowOf(table, key) === was)
       return commit(table, { rows: [[key, value]], drop, add, done: [[dest, number]] }, done);
   }
-  return reply({ type: 'Row', ...told, value: rowOf(table, request.key) });
+  return reply({ type: 'Row', ...header, value: rowOf(table, request.key) });
 }
 
 function keysOf(table: Table, { value, by }: MessageOf<'Find'>): string[] {
@@ -50,17 +50,17 @@ function keysOf(table: Table, { value, by }: MessageOf<'Find'>): string[] {
   return rowsOf(table).flatMap(([key, held]) => (held === value ? [key] : []));
 }
 
-/** What the operator says. */
-export interface Wish {
+/** The operator's input. */
+export interface Want {
   readonly type: 'want';
   readonly index: Goal;
 }
 
-export type StoreProgram = Program<Table, Message, Batch, never, Wish, SchemaEffect<Batch>>;
+export type StoreProgram = Program<Table, Message, Batch, never, Want, SchemaEffect<Batch>>;
 
 export const storeProgram: StoreProgram = {
   compacted: (_self, records) => [wholeBatch(records.reduce(withBatch, emptyTable))],
-  /** After a crash nobody knows how old the lease is, so it lasts its whole time again. */
+  /** After a crash the lease's age is unknown, so it starts again. */
   start(_self, records) {
     const state = records.reduce(withBatch, emptyTable);
     const { older, newest } = state.schema;
@@ -73,7 +73,7 @@ export const storeProgram: StoreProgram = {
       case 'Change':
         return answer(state, message);
       case 'Next':
-        return goOn(state, message);
+        return advance(state, message);
       case 'Fill':
         return fill(state, message);
       default:

@@ -1,7 +1,4 @@
-/**
- * What the store keeps: a table, an index, and the schema. It changes by batches, and each of them is one durable record. The store
- * does not keep the index in line with the table. The servers do.
- */
+/** The store's data: a table, an index and the schema. It changes in atomic batches, each of which is one durable record. */
 import {
   type LargeMap,
   pieces,
@@ -19,10 +16,10 @@ export interface Schema {
   readonly version: number;
   /** What the newest version says of the index. */
   readonly newest: Stage;
-  /** What the version before it says. The same as `newest`: that version is no longer taken. */
+  /** The previous version's stage. It equals `newest` once that version is retired. */
   readonly older: Stage;
   readonly goal: Goal;
-  /** The rows in so many pieces of the table have been filled in. */
+  /** The backfill's cursor: the number of pieces of the table that are done. */
   readonly filled: number;
 }
 
@@ -30,12 +27,12 @@ export interface Table {
   readonly rows: LargeMap<string>;
   /** By value, the keys. */
   readonly index: LargeMap<ReadonlySet<string>>;
-  /** The last change of each server: a request that comes again is not done again. */
+  /** The deduplication table: each server's last executed change. */
   readonly done: ReadonlyMap<NodeId, number>;
   readonly schema: Schema;
 }
 
-/** All of it is done, or nothing. */
+/** An atomic update. */
 export interface Batch {
   readonly rows?: readonly (readonly [key: string, value: Value])[];
   readonly drop?: readonly Entry[];
@@ -51,7 +48,7 @@ export const emptyTable: Table = {
   schema: { version: 1, newest: 'absent', older: 'absent', goal: 'absent', filled: 0 },
 };
 
-/** At once, and again after a crash. */
+/** Applies a batch, both when it is committed and during recovery. */
 export function withBatch(table: Table, batch: Batch): Table {
   const { rows = [], drop = [], add = [], done = [], schema = table.schema } = batch;
   return {
@@ -113,7 +110,7 @@ export function nextRows({ rows }: Table, from: number) {
   return { from, to: next?.[0] ?? pieces, rows: [...(first?.[1] ?? [])] };
 }
 
-/** One batch that makes the same table of an empty one. */
+/** The snapshot: one batch that rebuilds the table. */
 export function wholeBatch(table: Table): Batch {
   const { done, schema } = table;
   return { rows: rowsOf(table), add: entriesOf(table).flat(), done: [...done], schema };

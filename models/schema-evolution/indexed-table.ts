@@ -1,4 +1,4 @@
-/** What clients rely on while the schema changes: one table, in which each operation happens in one moment. Nobody sees an index. */
+/** The sequential object: a table whose operations are atomic. The index is not visible. */
 import type { SequentialObject } from 'lockstep/model';
 import type { Operation, Output } from '../../impl/schema-evolution/message.ts';
 

@@ -1,7 +1,6 @@
 /**
- * What servers rely on: a version that was the newest one when the store last answered is taken for a whole lease from then on. In a
- * generated run timers fire at any moment. So before the judge blames the store, it asks whether a steady clock could have
- * produced the run.
+ * What servers rely on: the version in a reply is accepted for a whole lease from then on. Timers of a random history may fire at
+ * any time, so an early refusal counts only if a steady clock could have produced the run.
  */
 import { type Applied, type Clocks, type Condition, couldBeSteady } from 'lockstep/model';
 import { type Message, type MessageOf, ticks } from '../../impl/schema-evolution/message.ts';
@@ -38,7 +37,7 @@ export const leasesKept: Condition = {
 
 type Answer = MessageOf<'Row' | 'Found' | 'Done' | 'Refused'>;
 
-/** What the store has told a server in this step. */
+/** The store's replies in this step. */
 function answersIn({ effects }: Applied): readonly Answer[] {
   const sent = effects.flatMap((effect) =>
     effect.kind === 'send' ? [effect.message as Message] : [],

@@ -1,11 +1,10 @@
 /**
- * Where the world of impl/schema-evolution and specs/schema-evolution/OnlineSchemaChange.tla meet. Everything but the reads of the
- * runner is in the store. The specification looks at one row, and knows versions by what they say of the index.
+ * The mapping to specs/schema-evolution/OnlineSchemaChange.tla. All state but the runner's scans is in the store, and a batch is one
+ * action for each of its keys. The fixed scope maps the key `x`, and a drawn setting maps all its keys.
  */
 import {
   defineSignature,
   type Effect,
-  type Event,
   type MappedOf,
   type MappingContext,
   stutter,
@@ -26,8 +25,9 @@ import {
   type Table,
   withBatch,
 } from '../../impl/schema-evolution/table.ts';
+import { messageReaders } from '../lib/step-io.ts';
 
-const spec = defineSignature({
+export const spec = defineSignature({
   module: 'OnlineSchemaChange',
   variables: ['goal', 'newest', 'older', 'rows', 'index', 'read', 'filled'],
   actions: {
@@ -40,101 +40,94 @@ const spec = defineSignature({
     Sweep: ['k'],
   },
 });
-type Mapped = MappedOf<typeof spec>;
 
-/** The key that the specification looks at. */
-export const watched = 'x';
-
-export const mapping = spec.mapping({
-  abstraction: (world) => {
-    const table = tableOf(world);
-    const { goal, newest, older, filled, version } = table.schema;
-    const isFilled = pieceOf(watched) < filled;
-    const read = sentIn(world).filter((rows) => rows.version === version && covers(rows));
-    return {
-      goal: levelOf(goal),
-      newest: levelOf(newest),
-      older: levelOf(older),
-      rows: new Map([[watched, named(rowOf(table, watched))]]),
-      index: new Set(entriesOf(table).flat().filter(isWatched)),
-      read: new Set(isFilled ? [] : read.map((rows) => [watched, heldIn(rows)])),
-      filled: new Set(isFilled ? [watched] : []),
-    };
-  },
-
-  actions: {
-    deliver: taken,
-    timer: ({ node, effects }) =>
-      node === 'store' && written(effects) !== undefined ? ['Retire'] : stutter,
-    input: ({ node, effects }) => {
-      const goal = node === 'store' ? written(effects)?.schema?.goal : undefined;
-      return goal === undefined ? stutter : ['Want', levelOf(goal)];
-    },
-    // Servers are seen by their transactions, and the runner by what it fills in.
-    call: stutter,
-    crash: stutter,
-    restart: stutter,
-  },
-});
-
-function taken({ event, before, effects }: MappingContext<Extract<Event, { type: 'deliver' }>>) {
-  const message = event.message as Message;
-  const batch = written(effects);
-  switch (message.type) {
-    case 'Change':
-      return batch === undefined ? stutter : changed(before, message);
-    case 'Fill':
-      return batch && covers(message) ? (['Fill', watched, heldIn(message)] as const) : stutter;
-    case 'Next': {
-      if (batch?.schema !== undefined) return ['Publish'] as const;
-      if (batch?.drop?.some(isWatched)) return ['Sweep', watched] as const;
-      return rowsIn(effects).some(covers) ? (['Scan', watched] as const) : stutter;
-    }
-    default:
-      return stutter;
-  }
-}
-
-function changed(before: World, { version, key, value }: MessageOf<'Change'>): Mapped {
-  if (key !== watched) return stutter;
-  const { schema } = tableOf(before);
-  const stage = version === schema.version ? schema.newest : schema.older;
-  return ['Change', levelOf(stage), key, named(value)];
-}
-
-const levelOf = (stage: Stage) => stages.indexOf(stage);
-const named = (value: string | null | undefined) => value ?? 'Nothing';
-const isWatched = ([key]: readonly [string, unknown]) => key === watched;
+const { sent } = messageReaders<Message>();
 
 type Rows = MessageOf<'Rows' | 'Fill'>;
 
-/** Does it speak of the row, even if only to say that there is none? */
-function covers({ from, to }: Rows): boolean {
-  return from <= pieceOf(watched) && pieceOf(watched) < to;
+export const levelOf = (stage: Stage): number => stages.indexOf(stage);
+export const named = (value: string | null | undefined): string => value ?? 'Nothing';
+
+/** The keys whose pieces a batch covers, whether or not they have a row. */
+const coveredBy = ({ from, to }: Rows, keys: readonly string[]): readonly string[] =>
+  keys.filter((key) => from <= pieceOf(key) && pieceOf(key) < to);
+
+const valueIn = ({ rows }: Rows, key: string): string => named(new Map(rows).get(key));
+
+export function abstractionOf(table: Table, scans: readonly Rows[], keys: readonly string[]) {
+  const { goal, newest, older, filled, version } = table.schema;
+  const unfilled = keys.filter((key) => pieceOf(key) >= filled);
+  const read = scans
+    .filter((rows) => rows.version === version)
+    .flatMap((rows) => coveredBy(rows, unfilled).map((key) => [key, valueIn(rows, key)]));
+  return {
+    goal: levelOf(goal),
+    newest: levelOf(newest),
+    older: levelOf(older),
+    rows: new Map(keys.map((key) => [key, named(rowOf(table, key))])),
+    index: new Set(
+      entriesOf(table)
+        .flat()
+        .filter(([key]) => keys.includes(key)),
+    ),
+    read: new Set(read),
+    filled: new Set(keys.filter((key) => !unfilled.includes(key))),
+  };
 }
 
-function heldIn({ rows }: Rows): string {
-  return named(rows.find(isWatched)?.[1]);
+function delivered(
+  context: MappingContext,
+  message: Message,
+  keys: readonly string[],
+): MappedOf<typeof spec> {
+  const batch = batchIn(context.effects);
+  if (message.type === 'Change' && batch !== undefined && keys.includes(message.key)) {
+    const { version, newest, older } = tableOf(context.before).schema;
+    const stage = message.version === version ? newest : older;
+    return ['Change', levelOf(stage), message.key, named(message.value)];
+  }
+  if (message.type === 'Fill' && batch !== undefined)
+    return coveredBy(message, keys).map((key) => ['Fill', key, valueIn(message, key)] as const);
+  if (message.type !== 'Next') return stutter;
+  if (batch?.schema !== undefined) return ['Publish'];
+  const swept = keys.filter((key) => new Map(batch?.drop).has(key));
+  const scanned = sent(context, 'Rows').flatMap((rows) => coveredBy(rows, keys));
+  return [
+    ...swept.map((key) => ['Sweep', key] as const),
+    ...scanned.map((key) => ['Scan', key] as const),
+  ];
 }
 
-function sentIn({ network }: World): readonly MessageOf<'Rows'>[] {
-  return (network.everSent as readonly Message[]).filter((message) => message.type === 'Rows');
+export const mappingOf = (keys: readonly string[]) =>
+  spec.mapping({
+    abstraction(world) {
+      const all = world.network.everSent as readonly Message[];
+      return abstractionOf(
+        tableOf(world),
+        all.filter((message) => message.type === 'Rows'),
+        keys,
+      );
+    },
+    actions: {
+      deliver: (context) => delivered(context, context.event.message as Message, keys),
+      timer: ({ node, effects }) =>
+        node === 'store' && batchIn(effects) !== undefined ? ['Retire'] : stutter,
+      input({ node, effects }) {
+        const goal = node === 'store' ? batchIn(effects)?.schema?.goal : undefined;
+        return goal === undefined ? stutter : ['Want', levelOf(goal)];
+      },
+      call: stutter,
+      crash: stutter,
+      restart: stutter,
+    },
+  });
+
+/** A step of the store writes at most one batch. */
+function batchIn(effects: readonly Effect[]): Batch | undefined {
+  return effects.find((effect) => effect.kind === 'persist')?.record as Batch | undefined;
 }
 
-function rowsIn(effects: readonly Effect[]): readonly MessageOf<'Rows'>[] {
-  const sent = effects.flatMap((effect) =>
-    effect.kind === 'send' ? [effect.message as Message] : [],
-  );
-  return sent.filter((message) => message.type === 'Rows');
-}
-
-/** The one batch of a step of the store. */
-function written(effects: readonly Effect[]): Batch | undefined {
-  const persisted = effects.find((effect) => effect.kind === 'persist');
-  return persisted?.record as Batch | undefined;
-}
-
-/** Also while the store is down. */
+/** While the store is down, the table that it will recover. */
 export function tableOf({ nodes }: World): Table {
   const store = nodes.get('store');
   if (store?.up) return store.state as Table;

@@ -1,4 +1,4 @@
-/** Schema changes: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Schema evolution: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults, type WorldOptions } from 'lockstep/model';
 import type { Runner } from '../../impl/schema-evolution/runner.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
@@ -7,15 +7,20 @@ import type { Table } from '../../impl/schema-evolution/table.ts';
 import { equivalents } from './equivalents.ts';
 import { indexedTable } from './indexed-table.ts';
 import { leasesKept } from './leases.ts';
-import { mapping } from './mapping.ts';
+import { lesson } from './lesson.ts';
+import { mappingOf } from './mapping.ts';
+import { messageScope } from './message-mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties, timedOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
+import { unboundedScope } from './unbounded-mapping.ts';
 import { anything, backAndForth, few, settled } from './workload.ts';
 
 const nodes = { store: 'store', runner: 'runner' };
 
-/** Servers have connections; what the runner says can come at any time, and again. */
+/** Servers have reliable connections. The runner's messages may arrive at any time, and repeatedly. */
 const connected: WorldOptions['link'] = (source, dest) =>
   [source, dest].includes('runner')
     ? { order: 'any', lossy: true, duplicating: true }
@@ -46,7 +51,11 @@ export const model = defineModel({
       expect: { violation: 'DebugAlwaysAlike', states: 4 },
     },
   ],
-  mapping,
+  mapping: mappingOf(['x']),
+  stepProperties,
+  timed: timedOf(10),
+  fairness: { retransmits: true },
+  lesson,
   replay: {
     config: 'MCOnlineSchemaChangeReplay.cfg',
     protocol: schemaEvolution({ ...nodes, servers: ['s1', 's2', 's3'], numbersAtOnce: 2 }),
@@ -54,33 +63,44 @@ export const model = defineModel({
     workload: anything(),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 100,
-    eventsMax: 150,
+    histories: 30,
+    eventsMax: 140,
+    clock: { share: 0.3, delay: 1 },
+    settings,
+    survives: [['runner'], ['s1']],
     settled,
   },
   refine: {
     config: 'MCOnlineSchemaChangeRefine.cfg',
     protocol: schemaEvolution({ ...nodes, servers: ['s1'], retry: [] }),
     options: { network: 'set', link: connected },
-    workload: few({ calls: 2, wishes: 1 }),
+    workload: few({ calls: 2, goals: 1 }),
     faults: [],
     crashesMax: 0,
     worldsMax: 10_000,
     waived: {
-      Change: { edges: 6, why: 'the server inserts the row once, and does not put it again' },
+      Change: { edges: 6, why: 'the server inserts the row once; RefineAll covers these edges' },
     },
   },
   refineAlso: [
-    // The change is taken back, at any moment.
+    unboundedScope,
+    messageScope,
+    // The change is rolled back at any point.
     {
       config: 'MCOnlineSchemaChangeRefineBackLarge.cfg',
       protocol: schemaEvolution({ ...nodes, servers: ['s1'], retry: [] }),
       options: { network: 'set', link: connected },
-      workload: few({ calls: 1, wishes: 2 }),
-      faults: [],
-      crashesMax: 0,
+      workload: few({ calls: 1, goals: 2 }),
+      faults: ['crash'],
+      crashable: ['store'],
+      crashesMax: 1,
       worldsMax: 20_000,
-      waived: { Want: { edges: 29, why: 'the operator changes his mind once' } },
+      waived: {
+        Want: {
+          edges: 29,
+          why: 'the operator reverses the change once; RefineAll covers these edges',
+        },
+      },
     },
   ],
   run: {

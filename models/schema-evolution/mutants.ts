@@ -1,135 +1,123 @@
-/** Bugs with a history: the ways in which a change of a schema loses rows, or keeps those that are gone. */
+/** Known bugs of schema changes, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
-const change = 'impl/schema-evolution/change.ts';
-const store = 'impl/schema-evolution/store.ts';
-const paper = 'Rae et al. 2013';
+const file = (name: string): string => `impl/schema-evolution/${name}.ts`;
+const [change, store] = [file('change'), file('store')];
+const broken = (why: string, killedBy: string) =>
+  brokenSpec(`MCOnlineSchemaChangeBroken${why}.cfg`, killedBy);
+const paper = 'Rae et al., Online, Asynchronous Schema Change in F1, 2013';
+const book = 'Ambler and Sadalage, Refactoring Databases, 2006';
+const direction = "goal === 'public' ? 1 : -1";
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'the index is write-only at once, and old servers leave entries behind',
-    source: `${paper}: why there is a delete-only state`,
+    name: 'the delete-only stage is skipped',
+    source: paper,
+    harm: 'A query returns a row that was deleted.',
     code: [
-      patch(
-        change,
-        'publish',
-        "goal === 'public' ? 1 : -1",
-        "goal === 'absent' ? -1 : older === 'absent' ? 2 : 1",
-      ),
+      patch(change, 'publish', direction, "goal === 'absent' ? -1 : older === 'absent' ? 2 : 1"),
     ],
-    shownBy:
-      'the orphan: an old server deletes a row that a new one has inserted, and no entry stays behind',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenNoDeleteOnly.cfg', 'NoOrphanIndexInv'),
+    shownBy: 'an old server deletes a row that a new one has inserted',
+    spec: broken('NoDeleteOnly', 'NoOrphanIndexInv'),
   },
   {
-    name: 'a dropped index is delete-only at once, and some servers still read it',
-    source: `${paper}: a public index becomes write-only first`,
+    name: 'a dropped index skips the write-only stage',
+    source: paper,
+    harm: 'A server that still reads the index misses new rows.',
     code: [
-      patch(
-        change,
-        'publish',
-        "goal === 'public' ? 1 : -1",
-        "goal === 'public' ? 1 : older === 'public' ? -2 : -1",
-      ),
+      patch(change, 'publish', direction, "goal === 'public' ? 1 : older === 'public' ? -2 : -1"),
     ],
-    shownBy: 'the index is dropped, and a server that still reads it misses nothing',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenNoWriteOnly.cfg', 'NoMissingIndexInv'),
+    shownBy: 'a server that still reads a dropped index misses no row',
+    spec: broken('NoWriteOnly', 'NoMissingIndexInv'),
   },
   {
     name: 'the index is public without a backfill',
-    source: 'the first query after the release finds nothing',
-    code: [patch(change, 'goOn', '!isCopyComplete(filled)', 'filled < 0')],
-    shownBy: 'a table gets an index, and two versions of the schema work side by side',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenUnfilled.cfg', 'NoMissingIndexInv'),
+    source: paper,
+    harm: 'Queries miss every row that is older than the index.',
+    code: [patch(change, 'advance', '!isCopyComplete(filled)', 'filled < 0')],
+    shownBy: 'a scan from before a rollback is ignored',
+    spec: broken('Unfilled', 'NoMissingIndexInv'),
   },
   {
-    name: 'the index is forgotten while it has entries',
-    source: 'the next index of that name begins with rows that are long gone',
-    code: [patch(change, 'goOn', 'left.length > 0', 'false')],
-    shownBy: 'the operator takes the change back in the middle, and nothing is left of it',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenUnswept.cfg', 'RollbackSafeInv'),
+    name: 'a dropped index keeps its entries',
+    source: 'a rollback without a cleanup',
+    harm: 'When the index is added again, queries return rows that were deleted meanwhile.',
+    code: [patch(change, 'advance', 'left.length > 0', 'false')],
+    shownBy: 'a rollback leaves no entries',
+    spec: broken('Unswept', 'RollbackSafeInv'),
   },
   {
-    name: 'the store takes a transaction whose lease is over',
-    source: `${paper}: a server that was paused goes on with an old schema`,
+    name: 'the store accepts a version whose lease has expired',
+    source: paper,
+    harm: 'A paused server writes a row without its index entry, and queries miss it.',
+    code: [patch(store, 'answer', 'request.version < oldest(table.schema)', 'request.version < 1')],
+    shownBy: 'a paused server is refused, and retries with the new schema',
+    spec: broken('EveryVersion', 'NoOrphanIndexInv'),
+  },
+  {
+    name: 'the backfill starts while some servers add no entries',
+    source: paper,
+    harm: 'Queries miss a row that was inserted behind the backfill.',
     code: [
-      patch(
-        store,
-        'answer',
-        "if (request.version < oldest(table.schema)) return reply({ type: 'Refused', ...told });",
-        '',
-      ),
+      patch(change, 'advance', 'older !== newest', "older !== newest && newest !== 'write-only'"),
     ],
-    shownBy: 'a server sleeps through the change, and is refused; its caller does not notice',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenEveryVersion.cfg', 'NoOrphanIndexInv'),
+    shownBy: 'the backfill waits until every server adds entries',
+    spec: broken('TooSoon', 'NoMissingIndexInv'),
   },
   {
-    name: 'the backfill begins while some servers add no entries yet',
-    source: `${paper}: the backfill begins when every server is write-only`,
-    code: [
-      patch(
-        change,
-        'goOn',
-        'if (older !== newest) return undefined;',
-        "if (older !== newest && newest !== 'write-only') return undefined;",
-      ),
-    ],
-    shownBy: 'a server inserts a row before it adds entries, and the backfill waits for that',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenTooSoon.cfg', 'NoMissingIndexInv'),
-  },
-  {
-    name: 'the backfill brings back a row that was deleted since',
-    source: `${paper}: it writes only what is still true`,
+    name: 'the backfill does not check whether a row has changed',
+    source: paper,
+    harm: 'A query returns a row that was deleted during the backfill.',
     code: [
       patch(change, 'fill', 'rows.filter(([key, value]) => rowOf(table, key) === value)', 'rows'),
     ],
-    shownBy: 'a row is deleted while the runner has it in its hands, and does not come back',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenOldRead.cfg', 'NoOrphanIndexInv'),
+    shownBy: 'a row that is deleted during the backfill gets no entry',
+    spec: broken('OldRead', 'NoOrphanIndexInv'),
   },
   {
-    name: 'the older version is never retired, and the change does not end',
-    source: 'a change that waits until the last server has restarted',
+    name: 'the older version is never retired',
+    source: 'a change that waits for every server instead of a lease',
+    harm: 'The schema change never completes.',
     code: [patch(change, 'publish', ', leaseTimer', '')],
-    shownBy: 'the operator takes the change back in the middle, and nothing is left of it',
-    spec: brokenSpec('MCOnlineSchemaChangeBrokenDeadServer.cfg', 'ChangeCompletesProp'),
+    shownBy: 'soak',
+    spec: broken('DeadServer', 'ChangeCompletesProp'),
   },
   {
-    name: 'the older version is refused as soon as there is a newer one',
-    source: 'every server stops for a moment, and all of them ask for the schema at once',
+    name: 'the older version is refused as soon as a newer one exists',
+    source: 'a schema change without a lease',
+    harm: 'Every step of a change makes the requests of all servers fail once and retry.',
     code: [patch(store, 'oldest', 'older === newest ? version : version - 1', 'version')],
+    shownBy: 'an old server deletes a row that a new one has inserted',
   },
   {
-    name: 'a change that is asked for twice is done twice',
-    source: 'a retry without a number brings the old value back',
-    code: [
-      patch(
-        store,
-        'answer',
-        'if (!isNewRequest(table.done, dest, number)) return { state: table, effects: [done] };',
-        '',
-      ),
-    ],
-    shownBy: 'a change that is asked for twice is done once',
+    name: 'a duplicate change is executed again',
+    source: 'at-least-once delivery without deduplication',
+    harm: 'A deleted row comes back.',
+    code: [patch(store, 'answer', '!isNewRequest(table.done, dest, number)', 'false')],
+    shownBy: 'a duplicate change is not executed again',
   },
-  // The codec is no part of the cluster. test/protocols/schema-evolution/messages.test.ts judges it.
   {
-    name: 'an old service writes back only the fields that it knows',
-    source: 'proto3 before version 3.5 did so',
+    name: 'unknown fields are dropped when a message is written back',
+    source: 'proto3 before version 3.5',
+    harm: 'An old service erases a field that a newer one has written.',
     spec: brokenSpec('MCMessageEvolutionBrokenLosesUnknown.cfg', 'NoUnknownFieldLossInv'),
   },
   {
-    name: 'a field gets its new name in one release',
-    source: 'Ambler and Sadalage, 2006: why a change has a transition period',
+    name: 'a deployment is not checked for backward compatibility',
+    source: book,
+    harm: 'A new service needs a field that running services do not write.',
     spec: brokenSpec('MCMessageEvolutionBrokenAtOnce.cfg', 'WritersReadableInv'),
   },
   {
-    name: 'a field is dropped while somebody still reads it',
-    source: 'the clean-up is released together with the change, and there is no way back',
+    name: 'a field is dropped while an old service still reads it',
+    source: book,
+    harm: 'Old services read a stale value, and a rollback is impossible.',
     spec: brokenSpec('MCMessageEvolutionBrokenTooSoon.cfg', 'WritersReadableInv'),
   },
   {
-    name: 'readers move to the new field before old messages have it',
-    source: 'tests write their messages themselves, and have no old ones',
+    name: 'readers switch to the new field before the backfill',
+    source: book,
+    harm: 'New services cannot read old messages.',
     spec: brokenSpec('MCMessageEvolutionBrokenNotMigrated.cfg', 'ReadersRightInv'),
   },
 ];

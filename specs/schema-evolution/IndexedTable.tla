@@ -1,8 +1,8 @@
 ---------------------------- MODULE IndexedTable ----------------------------
 (***************************************************************************)
-(* What clients see of a table while its schema changes: no change at all. *)
-(* Each row changes in one step, and a query finds the rows with its value *)
-(* as they are in that moment, whichever server is asked.                  *)
+(* What clients see of a table during a schema change: each row changes    *)
+(* atomically, and a query on any server returns exactly the rows that     *)
+(* have its value.                                                         *)
 (***************************************************************************)
 CONSTANTS Key, Value, Nothing
 

@@ -1,13 +1,13 @@
 ------------------------- MODULE MCMessageEvolution -------------------------
 (***************************************************************************)
-(* For the models in MCMessageEvolution*.cfg: symmetry, and the bugs that  *)
-(* the MCMessageEvolutionBroken*.cfg put in the place of a definition.     *)
+(* Symmetry, and the faulty definitions that the                           *)
+(* MCMessageEvolutionBroken*.cfg substitute.                               *)
 (***************************************************************************)
 EXTENDS MessageEvolution, TLC
 
 Symmetric == Permutations(Value)
 
-\* A service writes back what it knows, and nothing else.
+\* A service drops unknown fields when it writes a message back.
 WrittenAnew(version, newName, newMail) ==
     [f \in Field |->
         CASE f \in Writes(version) -> newName
@@ -20,7 +20,7 @@ AnyVersion(version) == Version
 \* ... or the old one is dropped as soon as the new one is written.
 TooSoon(version) == IF version = 2 THEN {1, 4} ELSE {version - 1, version + 1}
 
-\* Old messages are forgotten: they do not have the new field, or a stale one.
+\* Stored messages are not backfilled, so their new field is missing or stale.
 SafeAlways(version) == TRUE
 
 =============================================================================

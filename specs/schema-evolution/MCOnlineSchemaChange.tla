@@ -1,14 +1,13 @@
 ------------------------ MODULE MCOnlineSchemaChange ------------------------
 (***************************************************************************)
-(* For the models in MCOnlineSchemaChange*.cfg: symmetry, and the bugs     *)
-(* that the MCOnlineSchemaChangeBroken*.cfg put in the place of a          *)
-(* definition.                                                             *)
+(* Symmetry, bounds, and the faulty definitions that the                   *)
+(* MCOnlineSchemaChangeBroken*.cfg substitute.                             *)
 (***************************************************************************)
 EXTENDS OnlineSchemaChangeProperties, TLC
 
 Symmetric == Permutations(Key) \cup Permutations(Value)
 
-\* The operator wants the index, and does not take the change back.
+\* The operator adds the index, and does not roll back.
 WantIndex(stage) ==
     /\ goal # stage
     /\ stage = Public
@@ -33,7 +32,7 @@ WithoutDeleteOnly ==
       [] goal > newest /\ newest = Absent -> WriteOnly
       [] OTHER -> newest + 1
 
-\* The index is dropped as soon as nobody is to read it: some still do.
+\* From public to delete-only at once: some servers still read the index.
 WithoutWriteOnly ==
     CASE goal > newest -> newest + 1
       [] goal < newest /\ newest = Public -> DeleteOnly
@@ -45,8 +44,8 @@ ReadyUnfilled(stage) == stage = Absent => index = {}
 \* ... or forgotten before it is empty.
 ReadyUnswept(stage) == stage = Public => filled = Key
 
-\* The store takes every version that it has heard of: a server that has slept
-\* for long goes on where it was.
+\* The store accepts any earlier version, so a server that was paused continues
+\* with its old schema.
 EveryVersion == {older} \cup 0..newest
 
 \* The runner begins while some servers do not add entries yet.
@@ -57,7 +56,7 @@ ScanTooSoon(k) ==
     /\ read' = read \cup {<<k, rows[k]>>}
     /\ UNCHANGED <<goal, newest, older, rows, index, filled>>
 
-\* The runner does not look whether the row has changed.
+\* The backfill does not check whether the row has changed.
 FillAnyway(k, value) ==
     /\ <<k, value>> \in read
     /\ index' = IF value = Nothing THEN index ELSE index \cup {<<k, value>>}

@@ -1,16 +1,14 @@
 -------------------------- MODULE MessageEvolution --------------------------
 (***************************************************************************)
-(* A field of a message gets another name while services of two versions   *)
-(* read and write these messages.  Ambler and Sadalage, "Refactoring       *)
-(* Databases", 2006, keep both names for a transition period.  The way is  *)
-(* the same as in OnlineSchemaChange.tla: steps so small that neighbours   *)
-(* can work side by side, each with a way back.                            *)
+(* Expand and contract: a field of a message is renamed while services of  *)
+(* two versions read and write it. Ambler and Sadalage, "Refactoring       *)
+(* Databases", 2006. As in OnlineSchemaChange.tla, adjacent versions are   *)
+(* compatible, and every step can be rolled back.                          *)
 (*                                                                         *)
-(* Version 2 also brings a field that version 1 does not know.             *)
+(* Version 2 also adds a field that version 1 does not know.               *)
 (*                                                                         *)
-(* There is one message of many, which is stored and written again and     *)
-(* again.  A service is seen by the version that it has, so there may be   *)
-(* any number of services.                                                 *)
+(* One stored message stands for all. A service is represented only by its *)
+(* version, so there may be any number of services.                        *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -57,8 +55,8 @@ Init ==
     /\ alike = FALSE
 
 ----------------------------------------------------------------------------
-\* A service reads the message, changes something and writes it back.  Fields
-\* that it does not know stay as they are.
+\* A service reads the message, changes it and writes it back. It preserves
+\* unknown fields.
 Written(version, newName, newMail) ==
     [f \in Field |->
         CASE f \in Writes(version) -> newName
@@ -78,7 +76,7 @@ SetMail(version, value) ==
     /\ mail' = value
     /\ UNCHANGED <<newest, older, name, alike>>
 
-\* Every message is read and written back, by services that know both fields.
+\* The backfill: services that write both fields rewrite every message.
 Migrate ==
     /\ older = newest
     /\ newest \in {2, 3}
@@ -89,7 +87,7 @@ Migrate ==
 ----------------------------------------------------------------------------
 Neighbours(version) == {version - 1, version + 1} \cap Version
 
-\* Readers move to the other field, or back, only if it is right everywhere.
+\* Readers switch fields, in either direction, only after the backfill.
 Safe(version) == {newest, version} = {2, 3} => alike
 
 Deploy(version) ==
@@ -125,10 +123,10 @@ ReadersRightInv == \A version \in Live : message[Reads(version)] = name
 WritersReadableInv ==
     \A reader, writer \in Live : Reads(reader) \in Writes(writer)
 
-\* Old services do not lose what they do not know.
+\* Old services preserve unknown fields.
 NoUnknownFieldLossInv == message["mail"] = mail
 
-\* Expected to fail: an old service leaves the new field behind.
+\* Expected to fail: an old service leaves the new field stale.
 DebugAlwaysAlike == message["new"] \in {Missing, name}
 
 =============================================================================

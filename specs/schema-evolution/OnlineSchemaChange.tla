@@ -1,21 +1,20 @@
 ------------------------- MODULE OnlineSchemaChange -------------------------
 (***************************************************************************)
-(* A table gets an index, or loses it, while servers read and write the    *)
-(* table.  Rae et al., "Online, Asynchronous Schema Change in F1", VLDB    *)
-(* 2013.  Servers hear of a new version of the schema at different times,  *)
-(* so two versions are in use at once.  The change is cut into steps so    *)
-(* small that any two neighbours can work side by side.                    *)
+(* A table gains or loses an index while servers read and write it. Rae et *)
+(* al., "Online, Asynchronous Schema Change in F1", VLDB 2013. Servers     *)
+(* learn a new schema version at different times, so two versions are in   *)
+(* use at once. Intermediate stages make any two adjacent versions         *)
+(* compatible.                                                             *)
 (*                                                                         *)
-(* A server is seen by its transactions alone, and each of them names the  *)
-(* version that the server uses.  So there may be any number of servers.   *)
-(* Two versions that say the same of the index are one version here.       *)
+(* A server is represented only by its transactions, each of which names a *)
+(* version, so there may be any number of servers. Versions with the same  *)
+(* stage are not distinguished.                                            *)
 (*                                                                         *)
-(* There are no clocks.  The older version may be retired at any moment,   *)
-(* also while a server still uses it: the store refuses that server, and   *)
-(* the server asks for the new schema.  How long the store waits matters   *)
-(* to the server alone, which would rather not be refused.                 *)
+(* There are no clocks. The older version's lease may expire at any time,  *)
+(* even while a server uses it. The store then refuses that server, which  *)
+(* adopts the new schema. The lease affects only performance.              *)
 (*                                                                         *)
-(* Not modelled: several stores, several changes at once.                  *)
+(* Not modelled: several stores, and several changes at once.              *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -25,17 +24,17 @@ CONSTANTS
     Nothing      \* the value of a row that is not there
 
 VARIABLES
-    goal,        \* what the operator wants: Public, or Absent
-    newest,      \* what the newest version of the schema says of the index
-    older,       \* what the version before it says, until that is retired
+    goal,        \* the operator's goal: Public or Absent
+    newest,      \* the index's stage in the newest schema version
+    older,       \* its stage in the previous one, until that is retired
     rows,        \* the table
     index,       \* the entries of the index: keys with their values
-    read,        \* what the runner has read of rows that it must still fill in
-    filled       \* the rows that it has filled in
+    read,        \* the scanned rows that are still to be backfilled
+    filled       \* the rows that have been backfilled
 
 vars == <<goal, newest, older, rows, index, read, filled>>
 
-\* What a version can say of the index.  Its servers ...
+\* The stages of the index. Servers ...
 Absent == 0      \* ... do not know of it,
 DeleteOnly == 1  \* ... delete its entries, and add none,
 WriteOnly == 2   \* ... keep it up to date, and do not read it,
@@ -67,10 +66,11 @@ Init ==
 (* The servers.                                                            *)
 (***************************************************************************)
 
-\* The store takes transactions of these versions.
+\* The store accepts transactions of these versions.
 Live == {older, newest}
 
-\* A server inserts, updates or deletes a row, and what it knows of the index.
+\* A server inserts, updates or deletes a row, and maintains the index as far as
+\* its stage requires.
 Change(version, k, value) ==
     LET drop == IF version >= DeleteOnly THEN {<<k, rows[k]>>} ELSE {}
         add == IF version >= WriteOnly THEN {<<k, value>>} ELSE {}
@@ -89,7 +89,7 @@ Find(version, value) ==
 (* The schema.                                                             *)
 (***************************************************************************)
 
-\* The operator may change his mind at any time.
+\* The operator may reverse a change at any time.
 Want(stage) ==
     /\ goal # stage
     /\ goal' = stage
@@ -97,8 +97,7 @@ Want(stage) ==
 
 Towards == IF goal > newest THEN newest + 1 ELSE newest - 1
 
-\* Before anybody reads the index, it is complete.  Before anybody forgets it,
-\* it is empty.
+\* The index is complete before it is public, and empty before it is absent.
 Ready(stage) ==
     /\ stage = Public => filled = Key
     /\ stage = Absent => index = {}
@@ -122,8 +121,7 @@ Retire ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The runner of the change.  It remembers nothing, so it can die and come *)
-(* back at any time.                                                       *)
+(* The runner. It is stateless, so it may crash and restart at any time.   *)
 (***************************************************************************)
 
 \* All servers keep the index up to date by now.  The runner reads a row ...

@@ -1,16 +1,16 @@
 -------------------- MODULE OnlineSchemaChangeProperties --------------------
 (***************************************************************************)
-(* What OnlineSchemaChange.tla promises.  Nothing here takes a step.       *)
+(* The properties and the fairness of OnlineSchemaChange.tla.              *)
 (***************************************************************************)
 EXTENDS OnlineSchemaChange
 
-\* The promise: clients do not notice that the schema changes.
+\* Clients do not notice that the schema changes.
 IndexedTable == INSTANCE IndexedTable WITH
     found <- [value \in Value |-> {Find(version, value) : version \in Live}]
 
 RefinesIndexedTable == IndexedTable!Spec
 
-\* Whatever is in the index is in the table.
+\* Every index entry has its row.
 NoOrphanIndexInv == \A entry \in index : rows[entry[1]] = entry[2]
 
 \* If a server may read the index, every row is in it.
@@ -18,15 +18,15 @@ NoMissingIndexInv ==
     Public \in Live =>
         \A k \in Key : rows[k] # Nothing => <<k, rows[k]>> \in index
 
-\* Only neighbours work side by side.
+\* Only adjacent versions are in use together.
 AdjacentVersionsInv == older \in {newest - 1, newest, newest + 1}
 
-\* When the change has been taken back, nothing is left of it.
+\* A rollback leaves no index entries.
 RollbackSafeInv == Absent \in Live => index = {}
 
 ----------------------------------------------------------------------------
-\* Leases end, and some runner is up again and again.  Nothing is assumed of
-\* the servers: they may die, or write all the time.
+\* Leases expire, and a runner is up infinitely often. Servers may crash, or
+\* write all the time.
 Fairness ==
     /\ WF_vars(Publish)
     /\ WF_vars(Retire)
@@ -37,7 +37,7 @@ Fairness ==
 
 FairSpec == Spec /\ Fairness
 
-\* Every change is completed, or taken back, once the operator has decided.
+\* A change or its rollback completes once the goal is stable.
 ChangeCompletesProp ==
     \A stage \in {Absent, Public} :
         <>[](goal = stage) => <>[](Live = {stage})

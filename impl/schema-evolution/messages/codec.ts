@@ -1,21 +1,20 @@
 /**
- * Messages that programs of different versions write and read. A field is known by its number, and never by its name. A program keeps
- * the fields that it does not know, and writes them back. So an old program does not lose what a newer one has written.
- *
- * Nothing here can tell that a number is used for something else than before. Numbers are never used again.
+ * A codec for messages that programs of different versions read and write. As in Protocol Buffers, fields are identified by
+ * number, and a program preserves unknown fields when it writes a message back. Never reuse a field number: the codec cannot
+ * detect that.
  */
 import { type Data, decode, encode } from '../../lib/codec/cbor.ts';
 import type { Bytes } from '../../protocol.ts';
 
-/** A list: one of these texts. */
+/** A list is an enumeration of its strings. */
 export type FieldType = 'text' | 'number' | 'boolean' | readonly string[];
 
 export interface Field {
   readonly number: number;
   readonly type: FieldType;
   /**
-   * `needed`: the program cannot read a message without it, and always writes it. `written`: it always writes it, and can do
-   * without. That is how a new field begins, and how an old one ends.
+   * `needed`: required for reading, and always written. `written`: always written, but optional for reading, which is how a new
+   * field starts and an old one ends.
    */
   readonly presence: 'needed' | 'written' | 'optional';
 }
@@ -35,7 +34,7 @@ function fits(type: FieldType, value: Data): boolean {
   return typeof value === (type === 'text' ? 'string' : type);
 }
 
-/** Undefined: it is no message, or not one that a program with this schema can read. */
+/** Returns undefined for bytes that are not a message, or that violate the schema. */
 export function readMessage(schema: MessageSchema, bytes: Bytes): Decoded | undefined {
   const data = decode(bytes);
   if (typeof data !== 'object' || data === null || Array.isArray(data)) return undefined;

@@ -1,16 +1,16 @@
-/** Whether programs with two schemas understand each other's messages, and how a field gets another name meanwhile. */
+/** Backward and forward compatibility of message schemas, and the expand-and-contract steps that rename a field. */
 import type { Field, FieldType, MessageSchema } from './codec.ts';
 
-/** Why a reader may refuse what a writer writes, one line for each field; none: it reads every message. */
-export function misunderstandings(reader: MessageSchema, writer: MessageSchema): readonly string[] {
+/** The reasons for which a reader may reject a writer's messages, one for each field. */
+export function incompatibilities(reader: MessageSchema, writer: MessageSchema): readonly string[] {
   const written = new Map([...writer.values()].map((field) => [field.number, field]));
   return [...reader].flatMap(([name, field]) => {
-    const why = misunderstanding(field, written.get(field.number));
+    const why = incompatibility(field, written.get(field.number));
     return why === undefined ? [] : [`${name} ${why}`];
   });
 }
 
-function misunderstanding(read: Field, written: Field | undefined): string | undefined {
+function incompatibility(read: Field, written: Field | undefined): string | undefined {
   if (written === undefined) return read.presence === 'needed' ? 'is never written' : undefined;
   if (read.presence === 'needed' && written.presence === 'optional') return 'may be missing';
   return covers(read.type, written.type) ? undefined : 'may have a value that is not expected';
@@ -24,10 +24,10 @@ function covers(read: FieldType, written: FieldType): boolean {
 /** Both must be empty if old and new programs are to work side by side. */
 export function brokenBy(before: MessageSchema, after: MessageSchema) {
   return {
-    /** New programs read old messages. */
-    newReaders: misunderstandings(after, before),
-    /** Old programs read new messages, and the change can be taken back. */
-    oldReaders: misunderstandings(before, after),
+    /** Breaks of backward compatibility: new programs must read old messages. */
+    newReaders: incompatibilities(after, before),
+    /** Breaks of forward compatibility: old programs must read new messages, also after a rollback. */
+    oldReaders: incompatibilities(before, after),
   };
 }
 
@@ -39,8 +39,8 @@ export interface Renaming {
 }
 
 /**
- * A field gets another name, or another place, in four versions of a program. Two neighbours can be in use at once. Between the second
- * and the third one, every stored message has to be read and written back.
+ * The four versions of a program that rename a field. Adjacent versions may run together. Between the second and the third, every
+ * stored message must be rewritten.
  */
 export function renaming(from: string, to: string): readonly Renaming[] {
   return [

@@ -1,9 +1,7 @@
-/** The codec and its rules against each other, and both against MessageEvolution.tla. */
+/** The codec and the compatibility rules, checked against each other. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { readTrace } from '../../../harness/conformance/trace/trace.ts';
-import { validate } from '../../../harness/conformance/trace/validate.ts';
 import type { Data } from '../../../impl/lib/codec/cbor.ts';
 import {
   type Field,
@@ -13,17 +11,9 @@ import {
 } from '../../../impl/schema-evolution/messages/codec.ts';
 import {
   brokenBy,
-  misunderstandings,
-  renaming,
+  incompatibilities,
 } from '../../../impl/schema-evolution/messages/compatibility.ts';
-import { loadSpecFile } from '../../../scripts/engine/engine.ts';
 import { cases } from '../../effort.ts';
-
-const folder = `${import.meta.dirname}/../../../specs/schema-evolution`;
-const spec = await loadSpecFile(
-  `${folder}/MCMessageEvolution.tla`,
-  `${folder}/MCMessageEvolution.cfg`,
-);
 
 const colours = ['red', 'green', 'blue'];
 const type = fc.oneof(
@@ -32,7 +22,7 @@ const type = fc.oneof(
 );
 const presence = fc.constantFrom('needed' as const, 'written' as const, 'optional' as const);
 const field = fc.record({ number: fc.integer({ min: 0, max: 3 }), type, presence });
-/** Fields have names that are no help. */
+/** Field names differ between schemas, so only the numbers match. */
 const schemas = fc
   .uniqueArray(field, { selector: ({ number }) => number, maxLength: 4 })
   .map((fields): MessageSchema => new Map(fields.map((one, at) => [`f${at}`, one])));
@@ -55,13 +45,13 @@ function messagesOf(schema: MessageSchema): readonly ReadonlyMap<string, Data>[]
 }
 
 test.prop([schemas, schemas], { seed: 1, numRuns: cases(500, 125) })(
-  'the rules name a misunderstanding exactly if there is a message that the reader refuses',
+  'the rules name an incompatibility exactly if there is a message that the reader refuses',
   (reader, writer) => {
     const refused = messagesOf(writer).some(
       (known) =>
         readMessage(reader, writeMessage(writer, { known, unknown: new Map() })) === undefined,
     );
-    expect(misunderstandings(reader, writer).length > 0).toBe(refused);
+    expect(incompatibilities(reader, writer).length > 0).toBe(refused);
   },
 );
 
@@ -117,94 +107,3 @@ test('a message that breaks its own schema is not written', () => {
   expect(write(new Map())).toThrow('name is missing');
   expect(write(new Map([['name', 7]]))).toThrow('name cannot be 7');
 });
-
-/** Four versions of a program, while `old` becomes `new`; from the second one on there is `mail`. */
-const programs = renaming('old', 'new').map(({ reads, writes }, at) => {
-  const numbers = { old: 1, new: 2 } as Readonly<Record<string, number>>;
-  const names = writes.map((name): [string, Field] => [
-    name,
-    { number: numbers[name] ?? 0, ...text, presence: name === reads ? 'needed' : 'written' },
-  ]);
-  const mail: [string, Field] = ['mail', { number: 3, ...text, presence: 'optional' }];
-  return { reads, writes, schema: new Map(at === 0 ? names : [...names, mail]) };
-});
-
-test('neighbours understand each other, and no others do', () => {
-  const pairs = programs.flatMap((_, one) => programs.map((__, other) => [one, other] as const));
-  for (const [one, other] of pairs) {
-    const reader = (programs[one] as (typeof programs)[0]).schema;
-    const writer = (programs[other] as (typeof programs)[0]).schema;
-    const both = [...misunderstandings(reader, writer), ...misunderstandings(writer, reader)];
-    expect(both.length === 0, `${one + 1} and ${other + 1}`).toBe(Math.abs(one - other) <= 1);
-  }
-});
-
-const move = fc.record({
-  type: fc.constantFrom('SetName', 'SetMail', 'Migrate', 'Deploy', 'Retire'),
-  n: fc.nat(7),
-});
-
-test.prop([fc.array(move, { minLength: 1, maxLength: 40 })], { seed: 1, numRuns: cases(60, 15) })(
-  'programs that rename a field do what MessageEvolution.tla allows',
-  (moves) => {
-    let [older, newest, alike] = [1, 1, false];
-    let bytes = writeMessage((programs[0] as (typeof programs)[0]).schema, {
-      known: new Map([['old', 'a']]),
-      unknown: new Map(),
-    });
-    const lines: object[] = [];
-    /** The program reads the message, changes it, and writes it back. */
-    const rewrite = (version: number, changed: { name?: string; mail?: string }) => {
-      const { schema, reads, writes } = programs[version - 1] as (typeof programs)[0];
-      const before = readMessage(schema, bytes);
-      expect(before, `version ${version} can read the message`).toBeDefined();
-      const { known, unknown } = before as NonNullable<typeof before>;
-      const name = changed.name ?? (known.get(reads) as Data);
-      const next = new Map([...known, ...writes.map((field) => [field, name] as const)]);
-      if (changed.mail !== undefined) next.set('mail', changed.mail);
-      bytes = writeMessage(schema, { known: next, unknown });
-    };
-    const whole = new Map(
-      ['old', 'new', 'mail'].map((name, at) => [
-        name,
-        { number: at + 1, ...text, presence: 'optional' as const },
-      ]),
-    );
-    const note = (action: string, args: readonly unknown[]) => {
-      const { known } = readMessage(whole, bytes) ?? { known: new Map() };
-      const message = [...whole.keys()].map((name) => [name, known.get(name) ?? 'Missing']);
-      const state = { older, newest, alike, message: { '#map': message } };
-      lines.push({ action, args, state });
-    };
-    for (const { type: action, n } of moves) {
-      const version = n % 2 === 0 ? older : newest;
-      const value = n < 4 ? 'a' : 'b';
-      if (action === 'SetName') {
-        rewrite(version, { name: value });
-        note(action, [version, value]);
-      } else if (action === 'SetMail' && version >= 2) {
-        rewrite(version, { mail: value });
-        note(action, [version, value]);
-      } else if (action === 'Migrate' && older === newest && [2, 3].includes(newest)) {
-        rewrite(newest, {});
-        alike = true;
-        note(action, []);
-      } else if (action === 'Retire' && older !== newest) {
-        older = newest;
-        note(action, []);
-      } else if (action === 'Deploy' && older === newest) {
-        const next = newest + (n < 6 ? 1 : -1);
-        const crosses = newest + next === 5;
-        if (next < 1 || next > 4 || (crosses && !alike)) continue;
-        newest = next;
-        alike = alike && [2, 3].includes(next);
-        note(action, [next]);
-      }
-    }
-    fc.pre(lines.length > 0);
-    const header = { trace: 'lockstep', version: 1, hidden: ['name', 'mail'] };
-    const trace = [header, ...lines].map((line) => JSON.stringify(line)).join('\n');
-    const { verdict, failure } = validate(spec, readTrace(trace, spec));
-    expect(verdict, JSON.stringify(failure)).toBe('ok');
-  },
-);

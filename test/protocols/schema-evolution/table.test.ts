@@ -1,4 +1,4 @@
-/** What clients may rely on, and where it ends; and that any text is a key and a value. */
+/** Any string is a key or a value, and an unanswered change may still take effect. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { expect } from 'vitest';
@@ -50,7 +50,7 @@ test('a server cannot take half a number', () => {
   expect(() => schemaEvolution({ ...options, numbersAtOnce: 0.5 })).toThrow(RangeError);
 });
 
-/** Whoever got no answer takes it that nothing was changed. */
+/** Assumes that an unanswered change had no effect. */
 const unlessAnswered: Condition = {
   name: 'changed only where an answer came',
   judge({ world }) {

@@ -1,6 +1,6 @@
 /**
- * A board has a number for each flag, and tells every host. One board has the shares of users, and another one is the kill switch: two
- * services that do not know of each other, nor of the orchestrator. Numbers only grow, so no host has to ask which message is newer.
+ * A flag service stores one number for each flag, and pushes them to every host. One instance has the percentages, and another the
+ * kill switches. They depend neither on each other nor on the orchestrator. Numbers only grow, so messages need no ordering.
  */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
@@ -9,7 +9,7 @@ import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   type BoardName,
-  lastOne,
+  lastRecord,
   type Message,
   type MessageOf,
   type Notice,
@@ -20,8 +20,8 @@ export interface Board {
   readonly self: NodeId;
   readonly setting: BoardSetting;
   readonly notice: Notice;
-  /** The hosts that know what stands here. */
-  readonly told: ReadonlySet<NodeId>;
+  /** The hosts that have acknowledged the current table. */
+  readonly acknowledged: ReadonlySet<NodeId>;
 }
 
 export interface BoardSetting {
@@ -29,7 +29,7 @@ export interface BoardSetting {
   readonly hosts: readonly NodeId[];
 }
 
-/** Of the shares, `to` is in percent. Of the kill switch, it is 1: there is no way back, take a new flag. */
+/** `to` is a percentage, or 1 for a kill switch. Neither can be lowered: a repaired feature gets a new flag. */
 export interface BoardInput {
   readonly type: 'raise';
   readonly flag: string;
@@ -43,22 +43,22 @@ const retryTicks = 10;
 /** @spec FeatureFlag!Raise */
 export function raise(state: Board, { flag, to }: BoardInput): BoardStep {
   const { notice, setting } = state;
-  const most = setting.board === 'share' ? 100 : 1;
-  if (!Number.isSafeInteger(to) || to > most) return undefined;
+  const max = setting.board === 'share' ? 100 : 1;
+  if (!Number.isSafeInteger(to) || to > max) return undefined;
   if (to <= (notice.table.get(flag) ?? 0)) return undefined;
   const record = { count: notice.count + 1, table: withEntry(notice.table, flag, to) };
-  const { state: next, effects } = tell({ ...state, notice: record, told: new Set() });
+  const { state: next, effects } = broadcast({ ...state, notice: record, acknowledged: new Set() });
   return { state: next, effects: [persist(record), ...effects] };
 }
 
-/** Those who may not know it yet. */
-function tell(state: Board): Step<Board, RolloutEffect> {
-  const { self: source, notice, setting, told } = state;
+/** Sends the table to the hosts that have not acknowledged it. */
+function broadcast(state: Board): Step<Board, RolloutEffect> {
+  const { self: source, notice, setting, acknowledged } = state;
   const { board, hosts } = setting;
   const { count, table } = notice;
   const flags = [...table];
   const messages = hosts
-    .filter((host) => !told.has(host))
+    .filter((host) => !acknowledged.has(host))
     .map((dest) => send({ type: 'Board', source, dest, board, count, flags }));
   return {
     state,
@@ -66,13 +66,13 @@ function tell(state: Board): Step<Board, RolloutEffect> {
   };
 }
 
-function note(state: Board, { source, count }: MessageOf<'Noted'>): BoardStep {
+function receiveNoted(state: Board, { source, count }: MessageOf<'Noted'>): BoardStep {
   if (count !== state.notice.count) return undefined;
-  const told = withElement(state.told, source);
-  const isKnown = told.size === state.setting.hosts.length;
+  const acknowledged = withElement(state.acknowledged, source);
+  const isEverywhere = acknowledged.size === state.setting.hosts.length;
   return {
-    state: { ...state, told },
-    effects: isKnown ? [cancelTimer('retry')] : [],
+    state: { ...state, acknowledged },
+    effects: isEverywhere ? [cancelTimer('retry')] : [],
   };
 }
 
@@ -86,13 +86,14 @@ export function boardProgram(setting: BoardSetting): BoardProgram {
         self,
         setting,
         notice: { count: 0, table: new Map() },
-        told: new Set<NodeId>(),
+        acknowledged: new Set<NodeId>(),
       };
-      return notice === undefined ? { state: empty, effects: [] } : tell({ ...empty, notice });
+      return notice === undefined ? { state: empty, effects: [] } : broadcast({ ...empty, notice });
     },
-    compacted: lastOne,
-    receive: (state, message) => (message.type === 'Noted' ? note(state, message) : undefined),
-    timeout: tell,
+    compacted: lastRecord,
+    receive: (state, message) =>
+      message.type === 'Noted' ? receiveNoted(state, message) : undefined,
+    timeout: broadcast,
     input: raise,
   };
 }

@@ -1,23 +1,23 @@
 /**
- * Who sees a feature. Each user is drawn into one of a hundred buckets, for each flag anew, and stays there. A share of ten percent
- * are the first ten buckets, so a larger share has the same users and more. You can use this as it is.
+ * Percentage rollout of a feature flag. A hash assigns each user to one of 100 buckets, and a flag at n % is on for the first n.
+ * So a user's variant is sticky, and a larger percentage only adds users.
  */
 import { murmur3 } from '../lib/hash/murmur3.ts';
 
-/** Of each flag, a number that only grows: the larger one of two is the newer one. */
+/** One number for each flag. It only grows, so the larger of two is the newer. */
 export type Table = ReadonlyMap<string, number>;
 export type Flag = readonly [name: string, value: number];
 
-/** Both numbers together are the version of the flag: one version, one answer. */
+/** The evaluation of a flag for a user. The two numbers are the flag's version. */
 export interface Decision {
   /** In percent. */
   readonly share: number;
-  /** Above 0, nobody sees the feature. */
+  /** The kill switch: above 0, the feature is off for all users. */
   readonly switch: number;
   readonly shown: boolean;
 }
 
-/** From 0 to 99. The name of the flag is in it, or the same users would be the first ones for every feature. */
+/** From 0 to 99. The flag's name is hashed too, so that the same users do not get every feature first. */
 export function bucketOf(flag: string, user: string): number {
   return murmur3(user, murmur3(flag)) % 100;
 }

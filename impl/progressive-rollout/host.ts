@@ -1,21 +1,22 @@
-/** A host makes pages, and changes its version when it is told to: no page is cut off, and no order of before is obeyed. */
+/** A host serves pages, and upgrades when it is ordered to. It drains its requests first, and ignores outdated orders. */
 
 import { persist, send, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import { asText } from '../lib/validation/shape.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
+import type { Counts } from './canary.ts';
 import { merged } from './flag.ts';
-import { type Host, type HostStep, isCrashing, isOnItsWay, isServing } from './host-state.ts';
+import { type Host, type HostStep, isCrashing, isServing, isUpgrading } from './host-state.ts';
 import {
-  lastOne,
-  type Memory,
+  type HostRecord,
+  lastRecord,
   type Message,
   type MessageOf,
   type RolloutEffect,
 } from './message.ts';
 import { type Application, begin, finish } from './page.ts';
 
-const ticks = { install: 10, patience: 20 } as const;
+const ticks = { install: 10, rejoin: 20 } as const;
 
 /** @spec Rollout!Drain */
 export function drain(state: Host, { order }: MessageOf<'Order'>): HostStep {
@@ -27,15 +28,15 @@ export function drain(state: Host, { order }: MessageOf<'Order'>): HostStep {
   };
 }
 
-/** The version is changed when the last page is made. */
+/** The upgrade starts when the last request has finished. */
 function whenIdle(state: Host): readonly RolloutEffect[] {
-  if (!isOnItsWay(state) || state.work.size > 0) return [];
+  if (!isUpgrading(state) || state.work.size > 0) return [];
   return [setTimer('install', ticks.install)];
 }
 
 /** @spec Rollout!Install */
 export function install(state: Host): HostStep {
-  if (!isOnItsWay(state)) return undefined;
+  if (!isUpgrading(state)) return undefined;
   const { restarts: _, ...kept } = state.memory;
   const memory = { ...kept, runs: kept.told };
   const next = { ...state, memory, served: 0, failed: 0 };
@@ -46,14 +47,14 @@ function obeyed({ self: source, orchestrator: dest, memory }: Host): RolloutEffe
   return send({ type: 'Obeyed', source, dest, number: memory.runs.number });
 }
 
-/** An order that comes again is answered again. */
-function obey(before: Host, message: MessageOf<'Order'>): HostStep {
-  const state = { ...before, isBack: false };
+/** A duplicate or outdated order is answered with the order that the host runs. */
+function receiveOrder(before: Host, message: MessageOf<'Order'>): HostStep {
+  const state = { ...before, isRejoining: false };
   return drain(state, message) ?? { state, effects: [obeyed(state)] };
 }
 
 /**
- * The host opens a page of its own before it answers, so that there is data where nobody else comes.
+ * Reports the health signal. It includes one synthetic request, so that an idle host has data too.
  * @spec Rollout!Report
  */
 export function report(
@@ -61,12 +62,29 @@ export function report(
   { source: dest, step }: MessageOf<'Probe'>,
   works: boolean,
 ): HostStep {
-  const [served, failed] = [state.served + 1, state.failed + (works ? 0 : 1)];
+  const { served, failed } = withProbe(state, works);
   const crashes = isCrashing(state.memory) ? ({ isCrashing: true } as const) : {};
   return {
     state,
     effects: [send({ type: 'Report', source: state.self, dest, step, served, failed, ...crashes })],
   };
+}
+
+/** The first probe of a window resets the counts, so that the baseline covers the same period as the canary. */
+function reportBaseline(before: Host, probe: MessageOf<'ProbeBaseline'>, works: boolean): HostStep {
+  const { source: dest, step, window, version } = probe;
+  if (before.memory.runs.version.number !== version) return undefined;
+  const state = window > before.window ? { ...before, window, served: 0, failed: 0 } : before;
+  return {
+    state,
+    effects: [
+      send({ type: 'Baseline', source: state.self, dest, step, ...withProbe(state, works) }),
+    ],
+  };
+}
+
+function withProbe({ served, failed }: Host, works: boolean): Counts {
+  return { served: served + 1, failed: failed + (works ? 0 : 1) };
 }
 
 /** @spec FeatureFlag!Learn */
@@ -81,12 +99,12 @@ export function learn(
   return { state: { ...state, memory }, effects: [persist(memory), noted] };
 }
 
-function comeBack(state: Host): Step<Host, RolloutEffect> {
-  if (isOnItsWay(state)) return { state, effects: whenIdle(state) };
+function rejoin(state: Host): Step<Host, RolloutEffect> {
+  if (isUpgrading(state)) return { state, effects: whenIdle(state) };
   const { self: source, orchestrator: dest } = state;
   return {
-    state: { ...state, isBack: true },
-    effects: [send({ type: 'Hello', source, dest }), setTimer('patience', ticks.patience)],
+    state: { ...state, isRejoining: true },
+    effects: [send({ type: 'Hello', source, dest }), setTimer('patience', ticks.rejoin)],
   };
 }
 
@@ -98,7 +116,7 @@ function countRestart(step: Step<Host, RolloutEffect>): Step<Host, RolloutEffect
   return { state: { ...state, memory }, effects: [...effects, persist(memory)] };
 }
 
-export type HostProgram = Program<Host, Message, Memory, never, never, RolloutEffect>;
+export type HostProgram = Program<Host, Message, HostRecord, never, never, RolloutEffect>;
 
 export interface HostSetting {
   readonly orchestrator: NodeId;
@@ -108,25 +126,35 @@ export interface HostSetting {
 
 export function hostProgram({ orchestrator, first, application }: HostSetting): HostProgram {
   const at = { number: 0, version: { number: 0, build: first } };
-  const before: Memory = { runs: at, told: at, share: new Map(), switch: new Map() };
+  const before: HostRecord = { runs: at, told: at, share: new Map(), switch: new Map() };
+  const probe = ({ self, memory }: Host): boolean =>
+    application({ build: asText(memory.runs.version.build), host: self });
   return {
     /** @spec FeatureFlag!Start */
     start(self, records) {
       const memory = records.at(-1);
-      const idle = { self, orchestrator, isBack: false, work: new Map(), served: 0, failed: 0 };
+      const idle = {
+        self,
+        orchestrator,
+        isRejoining: false,
+        work: new Map(),
+        served: 0,
+        failed: 0,
+        window: 0,
+      };
       return memory === undefined
         ? { state: { ...idle, memory: before }, effects: [] }
-        : countRestart(comeBack({ ...idle, memory }));
+        : countRestart(rejoin({ ...idle, memory }));
     },
-    compacted: lastOne,
+    compacted: lastRecord,
     receive(state, message) {
       switch (message.type) {
         case 'Order':
-          return obey(state, message);
-        case 'Probe': {
-          const { build } = state.memory.runs.version;
-          return report(state, message, application({ build: asText(build), host: state.self }));
-        }
+          return receiveOrder(state, message);
+        case 'Probe':
+          return report(state, message, probe(state));
+        case 'ProbeBaseline':
+          return reportBaseline(state, message, probe(state));
         case 'Board':
           return learn(state, message);
         case 'Ping': {
@@ -141,7 +169,7 @@ export function hostProgram({ orchestrator, first, application }: HostSetting): 
     },
     timeout(state, timer) {
       const [due, client] = timerParts(timer);
-      if (due === 'patience') return { state: { ...state, isBack: false }, effects: [] };
+      if (due === 'patience') return { state: { ...state, isRejoining: false }, effects: [] };
       if (due === 'install') return install(state);
       const finished = finish(state, client, application);
       return (

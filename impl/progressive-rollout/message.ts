@@ -1,7 +1,8 @@
-/** What users, hosts, the orchestrator and the two boards of flags say to each other. */
+/** The messages and durable records of clients, hosts, the orchestrator and the flag services. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
+import type { CanaryOptions } from './canary.ts';
 import type { Decision, Flag, Table } from './flag.ts';
 
 /** Versions are numbered as they are released. The same build may be released again. */
@@ -11,7 +12,7 @@ export interface Version {
   readonly build: string;
 }
 
-/** What one host is told to run. The orders of a host are numbered from 1. */
+/** An order to run a version. Each host's orders are numbered from 1. */
 export interface Order {
   readonly number: number;
   readonly version: Version;
@@ -40,12 +41,15 @@ type Of<Type extends string, Content = unknown> = Envelope & {
 export type Message =
   | Of<'Order', { order: Order }>
   | Of<'Obeyed', { number: number }>
-  /** A host is back. It serves when it knows its last order, or when nobody answers. */
+  /** A host has restarted. It serves when it has learned its last order, or after a timeout. */
   | Of<'Hello'>
-  /** How are you doing? `step` says since when the answer has to be. */
+  /** Asks for the health signal. `step` identifies the phase, so that an earlier report is not mistaken for a current one. */
   | Of<'Probe', { step: number }>
   /** `isCrashing`: the host has restarted too often with this version. */
   | Of<'Report', { step: number; served: number; failed: number; isCrashing?: true }>
+  /** Asks a host that runs `version` for its counts since it first heard of this window. */
+  | Of<'ProbeBaseline', { step: number; window: number; version: number }>
+  | Of<'Baseline', { step: number; served: number; failed: number }>
   /** The health check before an upgrade. Only a host that serves answers. */
   | Of<'Ping'>
   | Of<'Pong'>
@@ -58,26 +62,28 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 
 export type BoardName = 'share' | 'switch';
 
-/** `steady`: every host has the same version. `back`: the newest one is withdrawn. */
+/** `steady`: no rollout is in progress. `judge`: the gate evaluates the wave. `back`: the newest version is being rolled back. */
 export type Phase = 'steady' | 'install' | 'bake' | 'judge' | 'back';
 
-/** All that the orchestrator must not forget. */
+/** The orchestrator's durable state. */
 export interface Plan {
   readonly phase: Phase;
   /** From 1. */
   readonly wave: number;
-  /** Grows with each phase, so that old reports are known. */
+  /** Incremented with each phase. */
   readonly step: number;
   readonly good: Version;
   readonly newest: Version;
+  /** How the newest version is compared with the baseline. Absent if it is not. */
+  readonly canary?: CanaryOptions;
   /** The last order of each host that ever had one. */
   readonly orders: ReadonlyMap<NodeId, Order>;
 }
 
-/** All that a host must not forget. */
-export interface Memory {
+/** A host's durable state. */
+export interface HostRecord {
   readonly runs: Order;
-  /** Another one than `runs`: the host is on its way to it, and does not serve. */
+  /** The latest order. While it differs from `runs`, the host drains or installs, and does not serve. */
   readonly told: Order;
   readonly share: Table;
   readonly switch: Table;
@@ -90,9 +96,9 @@ export interface Notice {
   readonly table: Table;
 }
 
-export type RolloutEffect = Effect<Message, Plan | Memory | Notice | BlockTaken, Page>;
+export type RolloutEffect = Effect<Message, Plan | HostRecord | Notice | BlockTaken, Page>;
 
-/** Each record says all that there is to know, so the disk keeps one. */
-export function lastOne<T>(_self: NodeId, records: readonly T[]): readonly T[] {
+/** Each record is a complete state, so compaction keeps only the last. */
+export function lastRecord<T>(_self: NodeId, records: readonly T[]): readonly T[] {
   return records.slice(-1);
 }

@@ -1,18 +1,19 @@
-/** What the orchestrator knows, and what follows from it: who should have which version, and who has it. */
+/** The orchestrator's state, and what follows from it: the version that each host should run, and the gate's verdict. */
 import type { NodeId } from '../protocol.ts';
+import { type Counts, compare, pooled, type Verdict } from './canary.ts';
 import type { Plan, Version } from './message.ts';
 
 export interface RolloutSetting {
   readonly orchestrator: NodeId;
-  /** The hosts of each wave. The first wave is one host, and the last ones are large. */
+  /** The hosts of each wave. The first wave is the canary, typically one host. */
   readonly waves: readonly (readonly NodeId[])[];
-  /** So many hosts may be out of service at once. */
+  /** The number of hosts that may be out of service at once. */
   readonly spare: number;
-  /** Of the pages that a host with the new version makes, so many may be errors. */
+  /** The absolute limit on the error rate of a host with the new version. */
   readonly errorPercentMax: number;
-  /** How long a wave has the new version before the next one begins. */
+  /** The bake time: how long a wave runs the new version before the gate evaluates it. */
   readonly bakeTicks: number;
-  /** After so long without news a version is rolled back. */
+  /** The timeout after which a rollout without progress is rolled back. */
   readonly patienceTicks: number;
   /** The build that every host has at first. */
   readonly first: string;
@@ -25,9 +26,11 @@ export interface Orchestrator {
   readonly plan: Plan;
   /** The hosts that have obeyed their last order, as far as is known. */
   readonly done: ReadonlySet<NodeId>;
-  /** The hosts that are well, by what they said since the wave has baked. */
-  readonly well: ReadonlySet<NodeId>;
-  /** The hosts that have answered a health check, with the number of beats for which that still counts. */
+  /** The hosts that have reported healthy since the bake time ended. */
+  readonly healthy: ReadonlySet<NodeId>;
+  /** For canary analysis: the last counts that each host has reported since the bake time ended. */
+  readonly samples: ReadonlyMap<NodeId, Counts>;
+  /** The hosts that have answered a health check, with the number of timer periods for which that still counts. */
   readonly serving: ReadonlyMap<NodeId, number>;
 }
 
@@ -48,25 +51,42 @@ export function reachedBy({ setting, plan }: Orchestrator): readonly NodeId[] {
   return setting.waves.slice(0, plan.wave).flat();
 }
 
+/** The hosts of the later waves, if the release is compared with them. The last wave has no baseline. */
+export function baselineOf({ setting, plan }: Orchestrator): readonly NodeId[] {
+  return plan.canary === undefined ? [] : setting.waves.slice(plan.wave).flat();
+}
+
+/** Each canary is compared on its own, so that healthy hosts cannot hide it. A silent host adds nothing to the baseline. */
+export function canaryVerdict(state: Orchestrator): Verdict {
+  const [{ canary }, hosts] = [state.plan, baselineOf(state)];
+  if (canary === undefined || hosts.length === 0) return 'pass';
+  const countsOf = (some: readonly NodeId[]) =>
+    pooled(some.flatMap((host) => state.samples.get(host) ?? []));
+  const baseline = countsOf(hosts);
+  const verdicts = reachedBy(state).map((host) => compare(countsOf([host]), baseline, canary));
+  if (verdicts.includes('fail')) return 'fail';
+  return verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
+}
+
 export function wantedOf(state: Orchestrator, host: NodeId): Version {
   const { plan } = state;
   return isForward(plan) && reachedBy(state).includes(host) ? plan.newest : plan.good;
 }
 
-/** Undefined if it is there already. */
+/** The version that the host still has to be ordered to run, if any. */
 export function missingAt(state: Orchestrator, host: NodeId): Version | undefined {
   const wanted = wantedOf(state, host);
   const told = state.plan.orders.get(host)?.version.number ?? 0;
   return told === wanted.number ? undefined : wanted;
 }
 
-export function isObeyed(state: Orchestrator): boolean {
+export function isConverged(state: Orchestrator): boolean {
   return hostsOf(state).every(
     (host) => missingAt(state, host) === undefined && !isBusy(state, host),
   );
 }
 
-/** A host that has not answered is not well. Before the wave has baked, none is. */
-export function isWell(state: Orchestrator): boolean {
-  return reachedBy(state).every((host) => state.well.has(host));
+/** Missing data is not healthy. No host counts as healthy before the bake time has ended. */
+export function isHealthy(state: Orchestrator): boolean {
+  return reachedBy(state).every((host) => state.healthy.has(host));
 }

@@ -1,6 +1,6 @@
 /**
- * The orchestrator takes one step at each beat of its timer, and writes it down before anybody hears of it. When there is nothing to
- * decide, it says again what was not answered. So it may die at any point, and goes on where it was.
+ * The orchestrator takes one step on each tick of its timer, and makes it durable before it sends anything. If there is no step to
+ * take, it retransmits. So it may crash at any point.
  */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
@@ -8,8 +8,9 @@ import { withElement, withoutElement } from '../lib/collections/sorted-set.ts';
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
+import type { CanaryOptions } from './canary.ts';
 import {
-  lastOne,
+  lastRecord,
   type Message,
   type MessageOf,
   type Order,
@@ -19,34 +20,43 @@ import {
   type Version,
 } from './message.ts';
 import {
+  baselineOf,
+  canaryVerdict,
   checksHealth,
   hostsOf,
   isBusy,
+  isConverged,
   isForward,
-  isObeyed,
+  isHealthy,
   isOutOfService,
-  isWell,
   missingAt,
   type Orchestrator,
   type RolloutSetting,
 } from './orchestrator-state.ts';
 
 export type OrchestratorInput =
-  | { readonly type: 'release'; readonly build: string }
-  /** An operator has seen enough. */
+  /** With `canary`, every wave but the last is also compared with the hosts that have the old version. */
+  | { readonly type: 'release'; readonly build: string; readonly canary?: CanaryOptions }
+  /** A manual rollback. */
   | { readonly type: 'roll back' };
 
 type OrchestratorStep = Step<Orchestrator, RolloutEffect> | undefined;
 
 const beatTicks = 2;
-/** For so many beats a host's answer to a health check counts. */
+/** The number of timer periods for which a health check is valid. */
 const servingBeats = 3;
-const nobody: ReadonlySet<NodeId> = new Set();
+const noHosts: ReadonlySet<NodeId> = new Set();
+
 /** @spec Rollout!Release */
-export function release(state: Orchestrator, build: string): OrchestratorStep {
+export function release(
+  state: Orchestrator,
+  build: string,
+  canary?: CanaryOptions,
+): OrchestratorStep {
   if (state.plan.phase !== 'steady') return undefined;
   const newest = { number: state.plan.newest.number + 1, build };
-  return enter(state, 'install', { wave: 1, newest });
+  const { canary: _, ...plan } = state.plan;
+  return enter({ ...state, plan }, 'install', { wave: 1, newest, ...(canary && { canary }) });
 }
 
 /**
@@ -62,16 +72,16 @@ export function order(state: Orchestrator, host: NodeId): OrchestratorStep {
   const orders = withEntry(state.plan.orders, host, next);
   const done = withoutElement(state.done, host);
   const { state: after, effects } = save({ ...state, done }, { ...state.plan, orders });
-  return { state: after, effects: [...effects, command(after, host, next)] };
+  return { state: after, effects: [...effects, sendOrder(after, host, next)] };
 }
 
 /** @spec Rollout!Bake */
 export function bake(state: Orchestrator): OrchestratorStep {
-  return state.plan.phase === 'install' && isObeyed(state) ? enter(state, 'bake') : undefined;
+  return state.plan.phase === 'install' && isConverged(state) ? enter(state, 'bake') : undefined;
 }
 
 /**
- * From here on only new reports count.
+ * Ends the bake time. Only later reports count as healthy.
  * @spec Rollout!Judge
  */
 export function judge(state: Orchestrator): OrchestratorStep {
@@ -81,14 +91,15 @@ export function judge(state: Orchestrator): OrchestratorStep {
 /** @spec Rollout!Promote */
 export function promote(state: Orchestrator): OrchestratorStep {
   const { wave } = state.plan;
-  if (!isWell(state) || wave === state.setting.waves.length) return undefined;
+  if (!isHealthy(state) || wave === state.setting.waves.length) return undefined;
+  if (canaryVerdict(state) !== 'pass') return undefined;
   return enter(state, 'install', { wave: wave + 1 });
 }
 
 /** @spec Rollout!Accept */
 export function accept(state: Orchestrator): OrchestratorStep {
   const { wave, newest } = state.plan;
-  if (!isWell(state) || wave < state.setting.waves.length) return undefined;
+  if (!isHealthy(state) || wave < state.setting.waves.length) return undefined;
   return enter(state, 'steady', { good: newest });
 }
 
@@ -98,16 +109,35 @@ export function rollBack(state: Orchestrator): OrchestratorStep {
 }
 
 /**
- * There is no news for too long, a host keeps crashing, or an operator has seen enough.
+ * A rollback without a report of too many errors: after a timeout, a crash loop or a failed comparison, or by an operator.
  * @spec Rollout!GiveUp
  */
 export function giveUp(state: Orchestrator): OrchestratorStep {
   return rollBack(state);
 }
 
+/** @spec CanaryAnalysis!Fail */
+export function fail(state: Orchestrator): OrchestratorStep {
+  return canaryVerdict(state) === 'fail' ? giveUp(state) : undefined;
+}
+
+/** @spec CanaryAnalysis!Record */
+export function record(
+  state: Orchestrator,
+  report: MessageOf<'Report' | 'Baseline'>,
+): OrchestratorStep {
+  const { source, step, served, failed } = report;
+  if (step !== state.plan.step || state.plan.phase !== 'judge') return undefined;
+  if (baselineOf(state).length === 0) return undefined;
+  return {
+    state: { ...state, samples: withEntry(state.samples, source, { served, failed }) },
+    effects: [],
+  };
+}
+
 /** @spec Rollout!End */
 export function end(state: Orchestrator): OrchestratorStep {
-  return state.plan.phase === 'back' && isObeyed(state) ? enter(state, 'steady') : undefined;
+  return state.plan.phase === 'back' && isConverged(state) ? enter(state, 'steady') : undefined;
 }
 
 function enter(
@@ -117,8 +147,14 @@ function enter(
 ): Step<Orchestrator, RolloutEffect> {
   const { plan } = state;
   const next = { ...plan, ...changes, phase, step: plan.step + 1 };
-  const { state: after, effects } = save({ ...state, well: nobody, serving: new Map() }, next);
-  return { state: after, effects: [...effects, ...questions(after, hostsOf(after))] };
+  const { state: after, effects } = save(
+    { ...state, healthy: noHosts, samples: new Map(), serving: new Map() },
+    next,
+  );
+  return {
+    state: after,
+    effects: [...effects, ...probes(after, hostsOf(after)), ...baselineProbes(after)],
+  };
 }
 
 function save(state: Orchestrator, plan: Plan): Step<Orchestrator, RolloutEffect> {
@@ -136,7 +172,7 @@ function timers({ plan, setting }: Orchestrator): readonly RolloutEffect[] {
 
 const nextBeat: RolloutEffect = setTimer('beat', beatTicks);
 
-function command({ setting }: Orchestrator, dest: NodeId, given: Order): RolloutEffect {
+function sendOrder({ setting }: Orchestrator, dest: NodeId, given: Order): RolloutEffect {
   return send({ type: 'Order', source: setting.orchestrator, dest, order: given });
 }
 
@@ -146,7 +182,9 @@ function beat(state: Orchestrator): OrchestratorStep {
     const ordered = order(state, host);
     if (ordered !== undefined) return ordered;
   }
-  return bake(state) ?? promote(state) ?? accept(state) ?? end(state) ?? repeat(state);
+  return (
+    bake(state) ?? fail(state) ?? promote(state) ?? accept(state) ?? end(state) ?? repeat(state)
+  );
 }
 
 /** Old answers expire, and all hosts are asked again while an upgrade is still to be ordered. */
@@ -161,7 +199,7 @@ function checkHealth(state: Orchestrator): Step<Orchestrator, RolloutEffect> {
   return { state: { ...state, serving }, effects };
 }
 
-function noteServing(state: Orchestrator, host: NodeId): OrchestratorStep {
+function receivePong(state: Orchestrator, host: NodeId): OrchestratorStep {
   if (!checksHealth(state)) return undefined;
   return {
     state: { ...state, serving: withEntry(state.serving, host, servingBeats) },
@@ -169,48 +207,64 @@ function noteServing(state: Orchestrator, host: NodeId): OrchestratorStep {
   };
 }
 
-/** Orders that were not obeyed, and questions that were not answered. */
+/** Retransmits unacknowledged orders, and probes the hosts. */
 function repeat(state: Orchestrator): OrchestratorStep {
   const orders = [...state.plan.orders]
     .filter(([host]) => isBusy(state, host))
-    .map(([host, given]) => command(state, host, given));
-  return { state, effects: [...orders, ...questions(state, hostsOf(state)), nextBeat] };
+    .map(([host, given]) => sendOrder(state, host, given));
+  return {
+    state,
+    effects: [...orders, ...probes(state, hostsOf(state)), ...baselineProbes(state), nextBeat],
+  };
 }
 
-/** To those of the hosts that have the new version. */
-function questions(state: Orchestrator, hosts: readonly NodeId[]): readonly RolloutEffect[] {
-  const { plan, setting, well } = state;
+/** Probes those of the hosts that have the new version. */
+function probes(state: Orchestrator, hosts: readonly NodeId[]): readonly RolloutEffect[] {
+  const { plan, setting, healthy } = state;
   const source = setting.orchestrator;
   if (!isForward(plan)) return [];
+  const isComparing = baselineOf(state).length > 0;
   return hosts
     .filter((host) => plan.orders.get(host)?.version.number === plan.newest.number)
-    .filter((host) => !isBusy(state, host) && !well.has(host))
+    .filter((host) => !isBusy(state, host) && (isComparing || !healthy.has(host)))
     .map((dest) => send({ type: 'Probe', source, dest, step: plan.step }));
 }
 
-function noteObeyed(
+/** A window lasts from the start of a wave's bake time to its verdict. */
+function baselineProbes(state: Orchestrator): readonly RolloutEffect[] {
+  const { orchestrator: source, waves } = state.setting;
+  const { phase, step, wave, newest, good } = state.plan;
+  if (phase !== 'bake' && phase !== 'judge') return [];
+  const window = newest.number * waves.length + wave;
+  return baselineOf(state).map((dest) =>
+    send({ type: 'ProbeBaseline', source, dest, step, window, version: good.number }),
+  );
+}
+
+function receiveObeyed(
   state: Orchestrator,
   { source, number }: MessageOf<'Obeyed'>,
 ): OrchestratorStep {
   if (state.plan.orders.get(source)?.number !== number) return undefined;
   const next = { ...state, done: withElement(state.done, source) };
-  return { state: next, effects: questions(next, [source]) };
+  return { state: next, effects: probes(next, [source]) };
 }
 
-/** Bad news counts at once, and good news only when the wave has baked. */
-function hear(state: Orchestrator, report: MessageOf<'Report'>): OrchestratorStep {
-  const { plan, setting, well } = state;
+/** An unhealthy report counts at once, and a healthy one only after the bake time. */
+function receiveReport(state: Orchestrator, report: MessageOf<'Report'>): OrchestratorStep {
+  const { plan, setting, healthy } = state;
   if (report.step !== plan.step) return undefined;
   if (report.failed * 100 > setting.errorPercentMax * report.served) return rollBack(state);
   if (report.isCrashing === true) return giveUp(state);
   if (plan.phase !== 'judge') return undefined;
-  return { state: { ...state, well: withElement(well, report.source) }, effects: [] };
+  const next = { ...state, healthy: withElement(healthy, report.source) };
+  return record(next, report) ?? { state: next, effects: [] };
 }
 
-/** It may have missed an order while it was away. */
-function welcome(state: Orchestrator, host: NodeId): OrchestratorStep {
+/** A restarted host may have missed an order. */
+function receiveHello(state: Orchestrator, host: NodeId): OrchestratorStep {
   const never = { number: 0, version: firstOf(state.setting) };
-  return { state, effects: [command(state, host, state.plan.orders.get(host) ?? never)] };
+  return { state, effects: [sendOrder(state, host, state.plan.orders.get(host) ?? never)] };
 }
 
 const firstOf = ({ first }: RolloutSetting): Version => ({ number: 0, build: first });
@@ -238,20 +292,29 @@ export function orchestratorProgram(setting: RolloutSetting): OrchestratorProgra
     start(_self, records) {
       const plan = records.at(-1) ?? before;
       // Hosts will say again what they have obeyed.
-      const state = { setting, plan, done: nobody, well: nobody, serving: new Map() };
+      const state = {
+        setting,
+        plan,
+        done: noHosts,
+        healthy: noHosts,
+        samples: new Map(),
+        serving: new Map(),
+      };
       return { state, effects: timers(state) };
     },
-    compacted: lastOne,
+    compacted: lastRecord,
     receive(state, message) {
       switch (message.type) {
         case 'Obeyed':
-          return noteObeyed(state, message);
+          return receiveObeyed(state, message);
         case 'Report':
-          return hear(state, message);
+          return receiveReport(state, message);
+        case 'Baseline':
+          return record(state, message);
         case 'Pong':
-          return noteServing(state, message.source);
+          return receivePong(state, message.source);
         case 'Hello':
-          return welcome(state, message.source);
+          return receiveHello(state, message.source);
         default:
           return undefined;
       }
@@ -262,6 +325,6 @@ export function orchestratorProgram(setting: RolloutSetting): OrchestratorProgra
       return step && andThen(step, checkHealth);
     },
     input: (state, given) =>
-      given.type === 'release' ? release(state, given.build) : giveUp(state),
+      given.type === 'release' ? release(state, given.build, given.canary) : giveUp(state),
   };
 }

@@ -1,4 +1,4 @@
-/** Making a page takes time. The host looks at the flag once, when it begins, and the whole page goes by that. */
+/** Serving a page takes time. The host evaluates the flag once, at the start, and uses that decision for the whole page. */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send, setTimer } from '../lib/effects.ts';
@@ -8,11 +8,11 @@ import { decide } from './flag.ts';
 import type { Host, HostStep } from './host-state.ts';
 import type { MessageOf } from './message.ts';
 
-/** What the build does at this host: a page, or an error. It stands for the program that is rolled out. */
+/** Stands for the program that is rolled out. It returns whether the request succeeds. */
 export type Application = (run: {
   readonly build: string;
   readonly host: NodeId;
-  /** Absent where a host opens a page of its own. */
+  /** Absent in a synthetic request. */
   readonly user?: string;
   readonly shown?: boolean;
 }) => boolean;

@@ -1,4 +1,4 @@
-/** Hosts, the orchestrator that brings them new versions, the two boards for flags, and clients, configured. */
+/** Progressive rollout: an orchestrator upgrades hosts in waves, and two flag services control features at run time. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
@@ -14,16 +14,19 @@ import { progressiveRolloutShapes } from './shapes.ts';
 
 export type RolloutProgram = OrchestratorProgram | HostProgram | BoardProgram | ClientProgram;
 
-export interface Parties extends RolloutSetting {
-  /** The board with the shares of users, and the kill switch. */
+export interface RolloutOptions extends RolloutSetting {
+  /** The flag services: one for the percentages, and one for the kill switches. */
   readonly share: NodeId;
   readonly switch: NodeId;
   readonly clients: readonly NodeId[];
   readonly application: Application;
 }
 
-export function progressiveRollout(parties: Parties): Protocol<RolloutProgram> {
-  const { share, switch: killSwitch, clients, application, ...setting } = parties;
+/** The earlier name of `RolloutOptions`. */
+export type Parties = RolloutOptions;
+
+export function progressiveRollout(options: RolloutOptions): Protocol<RolloutProgram> {
+  const { share, switch: killSwitch, clients, application, ...setting } = options;
   const { orchestrator, first, waves } = setting;
   const hosts = waves.flat();
   const host = hostProgram({ orchestrator, first, application });
@@ -37,7 +40,7 @@ export function progressiveRollout(parties: Parties): Protocol<RolloutProgram> {
   return inPieces(
     validated(
       protocolOf('progressive-rollout', programs, clients),
-      progressiveRolloutShapes(parties),
+      progressiveRolloutShapes(options),
     ),
   );
 }

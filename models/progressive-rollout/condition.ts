@@ -1,6 +1,6 @@
 /**
- * What users rely on: the same user gets the same answer from one version of a flag, a larger share takes the feature from nobody, and
- * each page is of one piece. And a version that fails in one wave makes no page in a later one.
+ * What users rely on: a flag's variant is sticky, a larger percentage only adds users, a page has one variant, and a version that
+ * fails in one wave serves no page in a later one.
  */
 import {
   type Condition,
@@ -15,7 +15,7 @@ import type { Decision } from '../../impl/progressive-rollout/flag.ts';
 import { type Host, isServing } from '../../impl/progressive-rollout/host-state.ts';
 import type { Operation, Page } from '../../impl/progressive-rollout/message.ts';
 import { hostsOf, planOf } from './mapping.ts';
-import { failsAt, waves } from './scopes.ts';
+import { failsAt, fleetOf } from './scopes.ts';
 
 interface Seen {
   readonly operation: Operation;
@@ -26,8 +26,6 @@ function pageIn({ operation, outcome }: RecordedOperation): readonly Seen[] {
   if (outcome?.type !== 'ok') return [];
   return [{ operation: operation as Operation, page: outcome.output as Page }];
 }
-
-const waveOf = (host: string) => waves.findIndex((wave) => wave.some((other) => other === host));
 
 const show = ({ share, switch: off, shown }: Decision) =>
   `${shown ? 'shown' : 'not shown'} at ${share} percent, switch ${off}`;
@@ -40,11 +38,12 @@ function isForAnother({ operation, page }: Seen): boolean {
   return operation.user !== page.user || operation.flag !== page.flag;
 }
 
-function isBeyond({ page: { host, version } }: Seen): boolean {
+function isBeyond(world: World, { page: { host, version } }: Seen): boolean {
+  const waveOf = (one: string) => fleetOf(world).waves.findIndex((wave) => wave.includes(one));
   return failsAt(version.build).some((failing) => waveOf(failing) < waveOf(host));
 }
 
-/** The feature was taken from a user, and nobody had turned it off. */
+/** The user lost the feature although the kill switch did not change. */
 function isTaken(one: Seen, other: Seen): boolean {
   const [before, after] = [one.page.head, other.page.head];
   return (
@@ -57,7 +56,7 @@ function isTaken(one: Seen, other: Seen): boolean {
   );
 }
 
-export const keptPromises: Condition = {
+export const pageGuarantees: Condition = {
   name: 'sticky per user, with a failing version confined to its wave',
   judge({ world }) {
     const seen = world.history.flatMap(pageIn);
@@ -69,9 +68,9 @@ export const keptPromises: Condition = {
     const foreign = seen.find(isForAnother);
     if (foreign !== undefined) {
       const { operation, page } = foreign;
-      return broken('everybody gets their own page', `${operation.user} has that of ${page.user}`);
+      return broken('a user gets their own page', `${operation.user} has that of ${page.user}`);
     }
-    const beyond = seen.find(isBeyond);
+    const beyond = seen.find((one) => isBeyond(world, one));
     if (beyond !== undefined) {
       const { host, version } = beyond.page;
       return broken('no more than the wave', `${host} has '${version.build}'`);
@@ -86,29 +85,30 @@ export const keptPromises: Condition = {
   },
 };
 
-const broken = (promise: string, words: string) =>
-  ({ verdict: 'violation', broken: promise, words }) as const;
+const broken = (guarantee: string, words: string) =>
+  ({ verdict: 'violation', broken: guarantee, words }) as const;
 
-/** By then everybody is up. */
-const stateOf = <T>({ nodes }: World, node: string) => nodes.get(node)?.state as T;
+/** Undefined while the node is down. */
+const stateOf = <T>({ nodes }: World, node: string) => nodes.get(node)?.state as T | undefined;
 
-/** When the faults have stopped: everybody has a page, the rollout is over, and every host knows the flags. */
+/** Every call is answered, the rollout has ended, and every host serves and has the current flags. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [waits] = openOperations(world);
   if (waits !== undefined) return `${waits.process} waits for a page: EveryPageComes`;
-  const plan = planOf(world);
+  // A rollout and its rollback need the orchestrator, and flags need their service.
+  const plan = stateOf(world, 'orchestrator') === undefined ? undefined : planOf(world);
   if (plan !== undefined && plan.phase !== 'steady')
     return 'the rollout does not end: GoodVersionReachesAllProp';
-  const ignorant = (['share', 'switch'] as const).flatMap((board) => {
-    const { notice } = stateOf<Board>(world, board);
-    const knows = (host: string) => stateOf<Host>(world, host).memory[board];
+  const outdated = (['share', 'switch'] as const).flatMap((board) => {
+    const table = stateOf<Board>(world, board)?.notice.table ?? [];
+    const knows = (host: string) => stateOf<Host>(world, host)?.memory[board];
     const isKnown = (host: string) =>
-      [...notice.table].every(([flag, value]) => knows(host).get(flag) === value);
+      [...table].every(([flag, value]) => knows(host)?.get(flag) === value);
     return hostsOf(world).filter((host) => !isKnown(host));
   });
-  if (ignorant.length > 0) return `${ignorant[0]} does not know the flags: KillSwitchWorksProp`;
-  const idle = hostsOf(world).find((host) => !isServing(stateOf<Host>(world, host)));
-  if (idle !== undefined) return `${idle} serves nobody: CapacityFloorInv`;
-  const restless = [...world.nodes].find(([, { timers }]) => timers.size > 0);
-  return restless === undefined ? idleTimer(run) : `${restless[0]} never rests: NoIdleTimer`;
+  if (outdated.length > 0) return `${outdated[0]} does not know the flags: KillSwitchWorksProp`;
+  const idle = hostsOf(world).find((host) => !isServing(stateOf(world, host) as Host));
+  if (idle !== undefined) return `${idle} does not serve: CapacityFloorInv`;
+  const active = [...world.nodes].find(([, { timers }]) => timers.size > 0);
+  return active === undefined ? idleTimer(run) : `${active[0]} never rests: NoIdleTimer`;
 }

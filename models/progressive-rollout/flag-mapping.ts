@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/progressive-rollout and specs/progressive-rollout/FeatureFlag.tla meet: one flag, and users that each
- * have a client of their own name.
+ * The mapping to specs/progressive-rollout/FeatureFlag.tla. It covers one flag, and the requests that a user makes through the
+ * client of the same name.
  */
 import {
   type ActionOf,
@@ -9,18 +9,24 @@ import {
   type MappingContext,
   type Model,
   type NodeId,
+  type Program,
+  type Protocol,
+  type Step,
   stutter,
   type World,
 } from 'lockstep/model';
+import { send } from '../../impl/lib/effects.ts';
 import type { Decision } from '../../impl/progressive-rollout/flag.ts';
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type {
   BoardName,
-  Memory,
+  HostRecord,
   Message,
   MessageOf,
   Notice,
+  Operation,
 } from '../../impl/progressive-rollout/message.ts';
+import { foldSent } from '../lib/fold-sent.ts';
 import { hostsOf } from './mapping.ts';
 
 const spec = defineSignature({
@@ -31,16 +37,17 @@ const spec = defineSignature({
     Learn: ['h', 'b', 'value'],
     Begin: ['u', 'h'],
     Finish: ['u', 'h'],
+    Abandon: ['u', 'h'],
     Start: ['h'],
   },
 });
 type Action = ActionOf<typeof spec>;
 
-export const flag = 'cart';
+const flag = 'cart';
 
 interface Scale {
   readonly users: readonly NodeId[];
-  /** The shares in percent that come up, from none on: the specification counts them. */
+  /** The percentages that occur, from 0 on. The specification has their indexes. */
   readonly shares: readonly number[];
 }
 
@@ -51,26 +58,48 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
     return board === 'share' ? inShares(value) : (value ?? 0);
   };
   const knows = (world: World, host: NodeId) => {
-    const memory = lastRecord<Memory>(world, host);
+    const memory = lastRecord<HostRecord>(world, host);
     return { share: inShares(memory?.share.get(flag)), switch: memory?.switch.get(flag) ?? 0 };
   };
   const decided = ({ share, switch: off, shown }: Decision) => ({
     from: { share: inShares(share), switch: off },
     shown,
   });
-  const opened = ({ nodes }: World, host: NodeId, user: NodeId) => {
+  const isMapped = (client: NodeId, request: Operation | undefined): boolean =>
+    users.includes(client) && request?.user === client && request.flag === flag;
+  const workOf = ({ nodes }: World, host: NodeId, user: NodeId) => {
     const work = (nodes.get(host)?.state as Host | undefined)?.work.get(user);
+    return isMapped(user, work) ? work : undefined;
+  };
+  const seenIn = foldSent(
+    new Map(users.map((user) => [user, new Set<unknown>()])),
+    (seen, message: Message) => {
+      if (message.type !== 'Page' || !isMapped(message.dest, message.page)) return seen;
+      const page = { head: decided(message.page.head), body: decided(message.page.body) };
+      return new Map(seen).set(message.dest, new Set(seen.get(message.dest)).add(page));
+    },
+  );
+  const opened = (world: World, host: NodeId, user: NodeId) => {
+    const work = workOf(world, host, user);
     return work === undefined ? { shown: 'nothing' } : decided(work.decision);
   };
 
   function taken({ node, effects, event, before, after }: MappingContext): MappedOf<typeof spec> {
     return effects.flatMap((effect): readonly Action[] => {
       if (effect.kind === 'send' && effect.message.type === 'Page')
-        return [['Finish', effect.message.dest, node]];
-      if (effect.kind === 'setTimer' && effect.timer.startsWith('work '))
-        return [['Begin', effect.timer.slice('work '.length), node]];
+        return workOf(before, node, effect.message.dest)
+          ? [['Finish', effect.message.dest, node]]
+          : [];
+      if (effect.kind === 'setTimer' && effect.timer.startsWith('work ')) {
+        const request = (event as { readonly message: Message }).message as MessageOf<'Open'>;
+        if (isMapped(request.source, request)) return [['Begin', request.source, node]];
+        return workOf(before, node, request.source) ? [['Abandon', request.source, node]] : [];
+      }
       if (effect.kind !== 'persist') return [];
-      if (node === 'share' || node === 'switch') return [['Raise', node, stands(after, node)]];
+      if (node === 'share' || node === 'switch')
+        return stands(after, node) === stands(before, node)
+          ? []
+          : [['Raise', node, stands(after, node)]];
       if (event.type !== 'deliver' || event.message.type !== 'Board') return [];
       const { board } = event.message as MessageOf<'Board'>;
       const value = knows(after, node)[board];
@@ -82,19 +111,11 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
     abstraction(world) {
       const each = <T>(names: readonly NodeId[], of: (name: NodeId) => T) =>
         new Map(names.map((name) => [name, of(name)]));
-      const pages = (world.network.everSent as readonly Message[]).filter(
-        (message) => message.type === 'Page',
-      );
       return {
         stands: { share: stands(world, 'share'), switch: stands(world, 'switch') },
         knows: each(hostsOf(world), (host) => knows(world, host)),
         open: each(hostsOf(world), (host) => each(users, (user) => opened(world, host, user))),
-        seen: each(users, (user) => {
-          const own = pages.filter(({ dest }) => dest === user);
-          return new Set(
-            own.map(({ page: { head, body } }) => ({ head: decided(head), body: decided(body) })),
-          );
-        }),
+        seen: seenIn(world),
       };
     },
     actions: {
@@ -107,6 +128,29 @@ export function flagMapping({ users, shares }: Scale): Model['mapping'] {
       restart: stutter,
     },
   });
+}
+
+/** For the exhaustive comparison: bob's request may arrive any number of times, so h1 does not count its pages. */
+export function withOneRequest(protocol: Protocol): Protocol {
+  const host = protocol.program('h1');
+  const uncounted = (step: Step<Host> | undefined) =>
+    step && { ...step, state: { ...step.state, served: 0, failed: 0 } };
+  const user: Program<object, Message> = {
+    start: (source) => ({
+      state: {},
+      effects: [send({ type: 'Open', source, dest: 'h1', number: 0, user: source, flag })],
+    }),
+    receive: () => undefined,
+  };
+  const programs = new Map<NodeId, ReturnType<Protocol['program']>>([
+    ['h1', { ...host, timeout: (state, timer) => uncounted(host.timeout?.(state, timer)) }],
+    ['bob', user],
+  ]);
+  return {
+    ...protocol,
+    nodes: [...protocol.nodes, 'bob'],
+    program: (node) => programs.get(node) ?? protocol.program(node),
+  };
 }
 
 function lastRecord<T>({ nodes }: World, node: NodeId): T | undefined {

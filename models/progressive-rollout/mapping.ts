@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/progressive-rollout and specs/progressive-rollout/Rollout.tla meet. Each record of the orchestrator is one
- * action. Of the messages the specification has only the reports, and of the pages nothing.
+ * The mapping to specs/progressive-rollout/Rollout.tla. Each record of the orchestrator is one action. The only mapped messages
+ * are the reports.
  */
 import {
   type ActionOf,
@@ -12,20 +12,17 @@ import {
   type World,
 } from 'lockstep/model';
 import type {
-  Memory,
+  HostRecord,
   Message,
   MessageOf,
   Phase,
   Plan,
 } from '../../impl/progressive-rollout/message.ts';
-import { errorPercentMax, failsAt } from './scopes.ts';
+import { failsAt, fleetOf } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'Rollout',
-  variables: [
-    ...(['phase', 'wave', 'good', 'newest', 'fails', 'orders', 'drains', 'done'] as const),
-    'reports',
-  ],
+  variables: ['phase', 'wave', 'good', 'newest', 'fails', 'orders', 'drains', 'done', 'reports'],
   actions: {
     Release: ['bugs'],
     Order: ['h'],
@@ -81,11 +78,11 @@ function taken(context: MappingContext): Mapped {
     if (!hostsOf(context.before).includes(node)) return [];
     if (event.type === 'timer') return [['Install', node]];
     const { type } = (event as { readonly message: Message }).message;
-    return type === 'Order' ? [['Drain', node, (effect.record as Memory).told.number]] : [];
+    return type === 'Order' ? [['Drain', node, (effect.record as HostRecord).told.number]] : [];
   });
 }
 
-/** By the phase that it ends, and the one that it begins. */
+/** The actions, by the phase that they end and the phase that they begin. */
 const decisions: { readonly [Change in `${Phase} ${Phase}`]?: Action } = {
   'install bake': ['Bake'],
   'bake judge': ['Judge'],
@@ -100,7 +97,8 @@ function decided({ before, event }: MappingContext, plan: Plan): Action {
     if (number !== (last?.orders.get(host)?.number ?? 0)) return ['Order', host];
   const from = last?.phase ?? 'steady';
   if (from === 'steady') return ['Release', new Set(failsAt(plan.newest.build))];
-  const hasErrors = event.type === 'deliver' && !isWell(event.message as MessageOf<'Report'>);
+  const hasErrors =
+    event.type === 'deliver' && !isHealthy(before, event.message as MessageOf<'Report'>);
   return decisions[`${from} ${plan.phase}`] ?? [hasErrors ? 'RollBack' : 'GiveUp'];
 }
 
@@ -117,16 +115,16 @@ export function hostsOf({ protocol }: World): readonly NodeId[] {
   return protocol.nodes.filter((node) => /^h\d+$/.test(node));
 }
 
-function memoryOf(world: World, host: NodeId): Memory | undefined {
-  return recordsOf<Memory>(world, host).at(-1);
+function memoryOf(world: World, host: NodeId): HostRecord | undefined {
+  return recordsOf<HostRecord>(world, host).at(-1);
 }
 
-function drainsFor(memory: Memory | undefined): number {
+function drainsFor(memory: HostRecord | undefined): number {
   if (memory === undefined || memory.told.number === memory.runs.number) return 0;
   return memory.told.number;
 }
 
-/** The versions that the host was told to run, by the numbers of the orders. */
+/** The versions that the host was ordered to run, by the number of the order. */
 function ordersOf(world: World, host: NodeId): readonly number[] {
   const versions: number[] = [];
   for (const { orders } of recordsOf<Plan>(world, 'orchestrator')) {
@@ -136,16 +134,16 @@ function ordersOf(world: World, host: NodeId): readonly number[] {
   return versions;
 }
 
-/** Those that are about this phase. */
-function reportsIn({ network }: World, plan: Plan | undefined) {
+/** The reports of the current phase. */
+function reportsIn(world: World, plan: Plan | undefined) {
   if (plan === undefined || plan.phase === 'steady' || plan.phase === 'back') return new Set();
-  const reports = (network.everSent as readonly Message[]).filter(
+  const reports = (world.network.everSent as readonly Message[]).filter(
     (message): message is MessageOf<'Report'> =>
       message.type === 'Report' && message.step === plan.step,
   );
-  return new Set(reports.map((report) => [report.source, isWell(report)]));
+  return new Set(reports.map((report) => [report.source, isHealthy(world, report)]));
 }
 
-function isWell({ served, failed }: MessageOf<'Report'>): boolean {
-  return failed * 100 <= errorPercentMax * served;
+function isHealthy(world: World, { served, failed }: MessageOf<'Report'>): boolean {
+  return failed * 100 <= fleetOf(world).errorPercentMax * served;
 }

@@ -1,17 +1,25 @@
-/** A progressive rollout: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, defineSettings, ok, usualFaults } from 'lockstep/model';
-import { progressiveRollout } from '../../impl/progressive-rollout/progressive-rollout.ts';
-import { keptPromises, settled } from './condition.ts';
+/** Progressive rollout: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { canaryMapping } from './canary-mapping.ts';
+import { pageGuarantees, settled } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { flagMapping, withOneRequest } from './flag-mapping.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { fleet, refined, refinedTwo, replayed } from './scopes.ts';
+import { fleet, protocolFor, replayed } from './scopes.ts';
+import { settings, survives } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, load, once, releaseAgain } from './workload.ts';
+import { timedOf } from './timed.ts';
+import { anything, load, once, releaseAgain, showTo, turnOff } from './workload.ts';
+
+const oneHost = protocolFor({ ...replayed, clients: [], waves: [['h1']] });
+const percentages = Array.from({ length: 101 }, (_, percent) => percent);
 
 const refine = {
-  protocol: refinedTwo,
+  protocol: protocolFor({ ...replayed, clients: [], waves: [['h1'], ['h2']] }),
   options: { network: 'set' },
   faults: [],
   crashesMax: 0,
@@ -30,38 +38,68 @@ export const model = defineModel({
     { file: 'MCRollout.cfg', expect: ok(3998, 11_527, 47) },
     { file: 'MCRolloutLiveness.cfg', expect: ok(569, 1708, 25) },
     { file: 'MCRolloutLarge.cfg', expect: ok(19_624, 53_626, 85) },
-    { file: 'MCFeatureFlag.cfg', expect: ok(8880, 42_473, 24) },
-    { file: 'MCFeatureFlagLiveness.cfg', expect: ok(1366, 8901, 17) },
+    { file: 'MCFeatureFlag.cfg', expect: ok(8880, 53_913, 24) },
+    { file: 'MCFeatureFlagLiveness.cfg', expect: ok(1366, 10_645, 17) },
+    { file: 'MCCanaryExperiment.cfg', expect: ok(788, 5694, 5) },
     { file: 'MCRolloutDebugLateOrder.cfg', expect: { violation: 'DebugLateOrder', states: 6 } },
     { file: 'MCRolloutDebugFailsLast.cfg', expect: { violation: 'DebugFailsLast', states: 15 } },
   ],
   mapping,
+  mappings: [
+    { mapping: canaryMapping, config: 'MCCanaryAnalysisReplay.cfg' },
+    {
+      mapping: flagMapping({ users: ['alice', 'bob'], shares: percentages }),
+      config: 'MCFeatureFlagReplay.cfg',
+    },
+  ],
+  stepProperties,
+  timed: timedOf(replayed),
+  fairness: { retransmits: true },
+  lesson,
   replay: {
     config: 'MCRolloutReplay.cfg',
-    protocol: replayed,
+    protocol: protocolFor(replayed),
     options: { network: 'copies' },
-    workload: anything,
+    workload: anything(),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 50,
+    histories: 24,
     eventsMax: 150,
+    clock: { share: 0.3, delay: 1 },
+    survives,
     settled,
-    settings: defineSettings({
-      draw: (fc) => fc.record({ spare: fc.integer({ min: 1, max: 3 }) }),
-      scope: ({ spare }) => ({
-        protocol: progressiveRollout({ ...fleet, spare }),
-        constants: { Spare: spare },
-      }),
-      histories: 24,
-    }),
+    settings,
   },
-  run: { protocol: () => progressiveRollout(fleet), workload: load, operator: releaseAgain },
-  refine: { ...refine, config: 'MCRolloutRefine.cfg', protocol: refined, workload: once('fine') },
+  run: {
+    protocol: () => protocolFor(fleet),
+    workload: load,
+    operator: releaseAgain,
+  },
+  refine: {
+    ...refine,
+    config: 'MCRolloutRefine.cfg',
+    protocol: oneHost,
+    workload: once('fine'),
+    faults: ['crash'],
+    crashable: ['orchestrator'],
+    crashesMax: 1,
+  },
   refineAlso: [
     { ...refine, config: 'MCRolloutRefineFails.cfg', workload: once('v fails at h1') },
     { ...refine, config: 'MCRolloutRefineLarge.cfg', workload: once('fine') },
+    {
+      ...refine,
+      config: 'MCFeatureFlagRefineLarge.cfg',
+      // Bob is in bucket 32, so only the second percentage reaches him.
+      mapping: flagMapping({ users: ['bob'], shares: [0, 20, 100] }),
+      protocol: withOneRequest(oneHost),
+      workload: () => [showTo(20), showTo(100), turnOff()],
+      faults: ['crash'],
+      crashable: ['h1'],
+      crashesMax: 1,
+    },
   ],
-  condition: keptPromises,
+  condition: pageGuarantees,
   evidence: {
     operations: 200,
     effectiveFaults: {

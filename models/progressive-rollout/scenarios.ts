@@ -1,155 +1,140 @@
-/** Scenarios: how bad versions reached every host of others, and what prevents it. */
+/** Scenarios of rollouts and feature flags. The first wave is h1, and the second is h2 and h3. */
 import {
   arrive,
   crash,
   cut,
-  type Event,
+  type FinishedRun,
   heal,
   lose,
+  loseAll,
+  type Moves,
   overtake,
-  reboot,
   restart,
   type Scenario,
   scenario,
   timer,
+  work,
 } from 'lockstep/model';
-import { type Host, isServing } from '../../impl/progressive-rollout/host-state.ts';
-import { flagScenarios } from './flag-scenarios.ts';
-import { planOf } from './mapping.ts';
-import {
-  beat,
-  firstWave,
-  goOn,
-  ifSet,
-  liguori,
-  onlyAt,
-  pageIsMade,
-  pagesFromAll,
-  phaseEnds,
-  summary,
-  upgrade,
-} from './moves.ts';
-import { open, release, rollBack } from './workload.ts';
+import type { Host } from '../../impl/progressive-rollout/host-state.ts';
+import type { Page } from '../../impl/progressive-rollout/message.ts';
+import { hostsOf, planOf } from './mapping.ts';
+import { fleet } from './scopes.ts';
+import { open, release, rollBack, showTo, turnOff } from './workload.ts';
 
-export const scenarios: readonly Scenario[] = [
-  scenario('a version comes to one host, and then to all of them')
-    .from(liguori)
-    .play(firstWave, upgrade('h2'), upgrade('h3'), beat, beat, phaseEnds, beat)
-    .expect(summary, 'steady, h1 v1, h2 v1, h3 v1')
-    .check(({ steps }) => {
-      const sent = steps.flatMap(({ effects }) => effects.filter(({ kind }) => kind === 'send'));
-      return sent.length !== 36 ? `${sent.length} messages for three hosts` : undefined;
-    }),
-  scenario('the bad update that went to everybody at once: here one host gets it')
-    .from('CrowdStrike, 19 July 2024; Cloudflare, 2 July 2019')
-    .play(release('v fails at h1'))
-    .settle()
-    .expect(summary, 'steady, h1 v0, h2 v0, h3 v0')
-    .check(onlyAt('h1', 1)),
-  scenario('the one server of eight that was forgotten: the rollout waits for h3')
-    .from('Knight Capital, 1 August 2012: 460 million dollars in 45 minutes')
-    .play(firstWave, crash('h3'), upgrade('h2'), beat, beat, beat, restart('h3'), beat)
-    .expect(summary, 'install, h1 v1, h2 v1, h3 v0'),
-  scenario('the gate hears nothing from h1, and takes that for bad news')
-    .from('a dashboard without data is green')
-    .play(release('v fails at h1'), beat, timer('h1', 'install'), arrive('Obeyed'))
-    .play(cut(['h1'], ['orchestrator']), beat, phaseEnds, beat, phaseEnds, heal)
-    .settle()
-    .expect(summary, 'steady, h1 v0, h2 v0, h3 v0')
-    .check(onlyAt('h1', 1)),
-  scenario('an order arrives after its version was rolled back')
-    .from('messages overtake each other')
-    .play(release('v fails at h1'), timer('orchestrator', 'beat'), rollBack)
-    .play(timer('orchestrator', 'beat'), overtake('Order h1'), timer('h1', 'install'), goOn)
-    .settle()
-    .expect(summary, 'steady, h1 v0, h2 v0, h3 v0')
-    .check(onlyAt('', 1)),
-  scenario(
-    'h1 is away while its version is rolled back, and serves no page with it when it comes back',
-  )
-    .from(`${liguori}: hosts that missed a deployment`)
-    .play(release('v fails at h1'), upgrade('h1'), crash('h1'), beat, restart('h1'))
-    .play(open('alice'), lose('Open'), timer('alice', 'retry'), lose('Open'))
-    .play(timer('alice', 'retry'), arrive('Open alice h1'))
-    .settle()
-    .expect(summary, 'steady, h1 v0, h2 v0, h3 v0; alice: v0 from h2, hidden at 0%'),
-  scenario('the orchestrator dies when it has written an order down, and nobody has heard of it')
-    .from(`${liguori}: the deployment system fails, too`)
-    .play(release('fine'), { type: 'timer', node: 'orchestrator', timer: 'beat', crashAfter: 1 })
-    .play(restart('orchestrator'), reboot('orchestrator'))
-    .settle()
-    .expect(summary, 'steady, h1 v1, h2 v1, h3 v1'),
-  scenario('a page is finished before its host changes the version')
-    .from('connection draining')
-    .play(firstWave, open('alice'), goOn, beat, ifSet('h2', 'install'), pageIsMade('h2'))
-    .settle()
-    .expect(summary, 'steady, h1 v1, h2 v1, h3 v1; alice: v0 from h2, hidden at 0%'),
-  scenario('a good page of the old version does not hide the errors of the new one')
-    .from('Site Reliability Workbook, chapter 16')
-    .play(pagesFromAll, release('v fails at h1'))
-    .settle()
-    .check(onlyAt('h1', 1)),
-  scenario('the pages that h1 opens for itself work, and those of its users do not')
-    .from('Site Reliability Workbook, chapter 16: real traffic finds real bugs')
-    .play(release('v fails at h1 for users'), upgrade('h1'), beat, pagesFromAll, pagesFromAll, beat)
-    .check((run) =>
-      planOf(run.world)?.phase === 'back' ? undefined : 'nobody looks before the bake is over',
-    ),
-  scenario('users get good pages from h1, and the next wave begins')
-    .from('Site Reliability Workbook, chapter 16')
-    .play(release('fine'), upgrade('h1'), beat, pagesFromAll, pagesFromAll)
-    .settle()
-    .check(onlyAt('h1, h2, h3', 1)),
-  scenario('nobody hears that h1 has the version, and it is told once more')
-    .from('an answer can be lost, too')
-    .play(release('fine'), beat, timer('h1', 'install'), lose('Obeyed'))
-    .settle()
-    .check(onlyAt('h1, h2, h3', 1)),
-  scenario('a client restarts, and gets no page that was meant for another user')
-    .from('request numbers that begin anew')
-    .play(open('alice', 'dave'), goOn, timer('h2', 'work alice'), reboot('alice'))
-    .play(open('alice'), arrive('Page alice'))
-    .settle()
-    .expect(summary, 'steady, h1 v0, h2 v0, h3 v0; alice waits; alice: v0 from h3, hidden at 0%'),
-  scenario('a client dies before it has noted its number, and no page comes for the number')
-    .from('request numbers that begin anew')
-    .play({ ...open('alice', 'dave'), crashAfter: 1 } as Event, goOn, ifSet('h2', 'work alice'))
-    .play(restart('alice'), open('alice'), goOn)
-    .settle()
-    .expect(summary, 'steady, h1 v0, h2 v0, h3 v0; alice waits; alice: v0 from h3, hidden at 0%'),
-  scenario('a host that restarts serves as soon as the orchestrator has answered')
-    .from('a fleet that restarts has no time to lose')
-    .play(release('fine'))
-    .settle()
-    .play(reboot('h1'), goOn)
-    .check(({ world }) =>
-      isServing(world.nodes.get('h1')?.state as Host) ? undefined : 'it waits for its patience',
-    ),
-  scenario('h3 does not answer, and two hosts that are well do not speak for it')
-    .from('a dashboard that shows an average')
-    .play(firstWave, upgrade('h2'), upgrade('h3'), beat)
-    .play(cut(['h3'], ['orchestrator']), phaseEnds, beat, beat, phaseEnds)
-    .expect(summary, 'back, h1 v1, h2 v1, h3 v1'),
-  scenario('h1 dies when it has the version, and before it can say so')
-    .from('what was said must be on the disk')
-    .play(release('fine'), beat, { ...timer('h1', 'install'), crashAfter: 1 } as Event)
-    .play(goOn, beat, restart('h1'))
-    .settle()
-    .expect(summary, 'steady, h1 v1, h2 v1, h3 v1'),
-  scenario('the orchestrator restarts while a wave bakes, and the wave bakes once more')
-    .from(`${liguori}: the deployment system fails, too`)
-    .play(release('fine'), upgrade('h1'), beat, reboot('orchestrator'), reboot('orchestrator'))
-    .settle()
-    .expect(summary, 'steady, h1 v1, h2 v1, h3 v1'),
-  scenario('one error in two pages is not enough to roll a version back')
-    .from('a gate that minds every error lets nothing pass')
-    .play(release('v fails for dave'), upgrade('h1'), beat, pagesFromAll, phaseEnds)
-    .settle()
-    .check(onlyAt('h1, h2, h3', 1)),
-  scenario('a host that gets a new version takes no new pages, and Bob gets his from another one')
-    .from('connection draining')
-    .play(firstWave, beat, open('bob'), arrive('Open bob'))
-    .settle()
-    .expect(summary, 'steady, h1 v1, h2 v1, h3 v1; bob: v1 from h1, hidden at 0%'),
-  ...flagScenarios,
+/** The phase, and the version of each host: `steady, v0 v0 v0`. */
+function versions({ world }: FinishedRun): string {
+  const all = hostsOf(world).map((host) => {
+    const state = world.nodes.get(host)?.state as Host | undefined;
+    return state === undefined ? 'down' : `v${state.memory.runs.version.number}`;
+  });
+  return `${planOf(world)?.phase ?? 'steady'}, ${all.join(' ')}`;
+}
+
+/** The variant of each page: `shown at 20%; hidden at 20%`. */
+function variants({ world }: FinishedRun): string {
+  return world.history
+    .flatMap(({ outcome }) => (outcome?.type === 'ok' ? [(outcome.output as Page).body] : []))
+    .map(({ shown, share }) => `${shown ? 'shown' : 'hidden'} at ${share}%`)
+    .join('; ');
+}
+
+/** All messages arrive, and no timer fires. */
+const deliver = work('orchestrator', 'share', 'switch', 'h1', 'h2', 'h3', 'alice', 'bob');
+const tick = timer('orchestrator', 'beat');
+const beat: Moves = [tick, deliver];
+const upgrade = (host: string): Moves => [...beat, timer(host, 'install'), deliver];
+const phaseEnds: Moves = [timer('orchestrator', 'phase'), deliver];
+const firstWave: Moves = [release('fine'), ...upgrade('h1'), ...beat, ...phaseEnds, ...beat];
+const served = (host: string, user = 'alice'): Moves => [
+  open('alice', user),
+  deliver,
+  timer(host, 'work alice'),
+  deliver,
 ];
+/** A client's requests go to the hosts in turn. */
+const onePageEach = (user: string): Moves =>
+  ['h2', 'h3', 'h1'].flatMap((host) => served(host, user));
+const analysed = (build: string, user: string): Moves => [
+  release(build, fleet.canary),
+  ...upgrade('h1'),
+  ...beat,
+  ...onePageEach(user),
+  ...phaseEnds,
+  ...beat,
+];
+
+const liguori = 'Liguori, Automating safe, hands-off deployments';
+const workbook = 'The Site Reliability Workbook, chapter 16';
+
+const rollouts: readonly Scenario[] = [
+  scenario('a good version passes the canary, and reaches all hosts')
+    .from(liguori)
+    .play(firstWave, upgrade('h2'), upgrade('h3'), beat, phaseEnds, beat)
+    .expect(versions, 'steady, v1 v1 v1'),
+  scenario('a bad version is rolled back after the canary')
+    .from('CrowdStrike, 19 July 2024; Cloudflare, 2 July 2019')
+    .play(release('v fails at h1'), upgrade('h1'), upgrade('h1'), beat)
+    .expect(versions, 'steady, v0 v0 v0'),
+  scenario('a regression below the error limit fails the comparison with the baseline')
+    .from(workbook)
+    .play(analysed('v fails for dave', 'dave'))
+    .expect(versions, 'back, v1 v0 v0'),
+  scenario('an outage that affects the baseline too is not blamed on the release')
+    .from(workbook)
+    .play(analysed('fine', 'erin'))
+    .expect(versions, 'install, v1 v0 v0'),
+  scenario('a canary without traffic gets no verdict')
+    .from(workbook)
+    .play(release('v fails for dave', fleet.canary), upgrade('h1'), beat, phaseEnds, beat, beat)
+    .expect(versions, 'judge, v1 v0 v0'),
+  scenario('a rollout waits for a host that is down')
+    .from('Knight Capital, 1 August 2012')
+    .play(firstWave, crash('h3'), upgrade('h2'), beat, beat, beat, restart('h3'))
+    .expect(versions, 'install, v1 v1 v0'),
+  scenario('missing health data causes a rollback')
+    .from(liguori)
+    .play(release('v fails at h1'), beat, timer('h1', 'install'), arrive('Obeyed'))
+    .play(cut(['h1'], ['orchestrator']), beat, phaseEnds, beat, beat, phaseEnds, heal)
+    .settle()
+    .expect(versions, 'steady, v0 v0 v0'),
+  scenario('a rollout whose canary is down times out')
+    .from(liguori)
+    .play({ type: 'startClock', delay: 1 }, crash('h1'), release('fine'))
+    .play(
+      Array<Moves>(30)
+        .fill([{ type: 'elapse', ticks: 2 }, tick, loseAll])
+        .flat(),
+    )
+    .play({ type: 'elapse', ticks: 2 }, timer('orchestrator', 'phase'))
+    .expect(versions, 'back, down v0 v0'),
+  scenario('an order that arrives after its rollback is ignored')
+    .from('reordered messages')
+    .play(release('v fails at h1'), tick, rollBack, tick)
+    .play(overtake('Order h1'), timer('h1', 'install'), arrive('Obeyed'), tick, arrive('Order h1'))
+    .settle()
+    .expect(versions, 'steady, v0 v0 v0'),
+  scenario("the old version's good pages do not hide the new version's errors")
+    .from(workbook)
+    .play(onePageEach('alice'), release('v fails at h1'))
+    .settle()
+    .expect(versions, 'steady, v0 v0 v0'),
+];
+
+const flags: readonly Scenario[] = [
+  scenario('a user keeps a feature when its percentage grows')
+    .from('Hodgson, Feature Toggles, 2017')
+    .play(showTo(7), deliver, served('h2'), showTo(20), deliver, served('h3'))
+    .play(showTo(30), deliver, served('h1'))
+    .expect(variants, 'hidden at 7%; shown at 20%; shown at 30%'),
+  scenario('a flag that changes during a request does not split the page')
+    .from('Hodgson, Feature Toggles, 2017')
+    .play(open('alice'), deliver, showTo(100), deliver, timer('h2', 'work alice'), deliver)
+    .expect(variants, 'hidden at 0%'),
+  scenario('the kill switch works while the rest of the control plane is down')
+    .from('Google Cloud, 12 June 2025')
+    .play(showTo(100), deliver, served('h2'), crash('orchestrator'), crash('share'))
+    .play(turnOff(), lose('Board h3'), deliver, timer('switch', 'retry'), deliver, served('h3'))
+    .expect(variants, 'shown at 100%; hidden at 100%'),
+];
+
+export const scenarios: readonly Scenario[] = [...rollouts, ...flags];

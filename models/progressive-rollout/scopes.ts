@@ -1,50 +1,54 @@
-/** The hosts and waves of the models, and the builds that are released there. The name of a build says where it fails. */
-
-import type { NodeId } from 'lockstep/model';
+/** The fleets in which the protocol is checked, and their builds. A build's name says how it fails. */
+import type { NodeId, Protocol, World } from 'lockstep/model';
+import type { CanaryOptions } from '../../impl/progressive-rollout/canary.ts';
 import type { Application } from '../../impl/progressive-rollout/page.ts';
 import {
-  type Parties,
   progressiveRollout,
+  type RolloutOptions,
 } from '../../impl/progressive-rollout/progressive-rollout.ts';
 
-/** `v2 fails at h2`: every page that h2 makes is an error. */
+/** `v fails at h2`: every page that h2 serves is an error. */
 export function failsAt(build: string): readonly NodeId[] {
   const [, host] = /fails at (\w+)/.exec(build) ?? [];
   return host === undefined ? [] : [host];
 }
 
-/**
- * The pages that a host opens for itself have no user. `fails at h1 for users`: only those work there. `fails for dave`: one user
- * has bad luck everywhere.
- */
-const application: Application = ({ build, host, user }) => {
-  if (build.endsWith('for users')) return user === undefined || !failsAt(build).includes(host);
-  return !failsAt(build).includes(host) && !(user === 'dave' && build.endsWith('for dave'));
-};
+/** `v fails for dave` is a regression for one user. The pages of erin fail with every build, as in an outage of a dependency. */
+export const application: Application = ({ build, host, user }) =>
+  !failsAt(build).includes(host) &&
+  user !== 'erin' &&
+  !(user === 'dave' && build.endsWith('for dave'));
 
-/** So many of a host's pages may be errors. */
-export const errorPercentMax = 50;
+export interface Fleet extends RolloutOptions {
+  /** The analysis that some releases of the workload ask for. */
+  readonly canary: CanaryOptions;
+}
 
-export const usual: Omit<Parties, 'waves' | 'spare' | 'clients'> = {
+export const fleet: Fleet = {
   orchestrator: 'orchestrator',
   share: 'share',
   switch: 'switch',
   first: 'v0',
-  errorPercentMax,
+  waves: [['h1'], ['h2', 'h3']],
+  spare: 1,
+  clients: ['alice', 'bob', 'carol'],
+  errorPercentMax: 50,
   bakeTicks: 50,
   patienceTicks: 60,
+  canary: { pagesMin: 2, marginPercent: 10, z: 0 },
   application,
 };
 
-export const waves = [['h1'], ['h2', 'h3']] as const;
-
-export const fleet = { ...usual, waves, spare: 1, clients: ['alice', 'bob', 'carol'] };
-
 /** Scenarios and `refine` leave out the health checks. The drawn settings and the soak have them. */
-export const replayed = progressiveRollout({ ...fleet, checksHealth: false });
+export const replayed: Fleet = { ...fleet, checksHealth: false };
 
-const alone = { ...usual, spare: 1, clients: [], checksHealth: false };
+const fleets = new WeakMap<Protocol, Fleet>();
 
-export const refined = progressiveRollout({ ...alone, waves: [['h1']] });
-/** A host in each of two waves. */
-export const refinedTwo = progressiveRollout({ ...alone, waves: [['h1'], ['h2']] });
+export function protocolFor(options: Fleet): Protocol {
+  const { canary: _, ...rest } = options;
+  const protocol = progressiveRollout(rest);
+  fleets.set(protocol, options);
+  return protocol;
+}
+
+export const fleetOf = ({ protocol }: World): Fleet => fleets.get(protocol) ?? replayed;

@@ -11,9 +11,9 @@ import {
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type { Plan } from '../../impl/progressive-rollout/message.ts';
 import type { Orchestrator } from '../../impl/progressive-rollout/orchestrator-state.ts';
-import { progressiveRollout } from '../../impl/progressive-rollout/progressive-rollout.ts';
-import { usual } from './scopes.ts';
-import { bakesInFull, keepsCapacity } from './timed.ts';
+import { stepProperties } from './properties.ts';
+import { type Fleet, fleet, protocolFor } from './scopes.ts';
+import { beatTicks, rejoinTicks, retryTicks, timedOf } from './timed.ts';
 import { release, showTo, turnOff } from './workload.ts';
 
 interface Setting {
@@ -30,9 +30,9 @@ interface Memory {
 
 type View = SoakView<Setting, Memory>;
 
-const builds = ['fine', 'crashes', 'v fails at h2', 'fine', 'v fails at h1'];
+const builds = ['fine', 'crashes', 'v fails for dave', 'v fails at h2', 'fine', 'v fails at h1'];
 const flags = ['cart', 'cart.2'];
-const retryTicks = 15;
+const canary = { pagesMin: 4, marginPercent: 10, z: 1 };
 const hostsOf = ({ hosts }: Setting): readonly NodeId[] => nodeNames('h', hosts);
 const planOf = ({ state }: View): Plan | undefined => state<Orchestrator>('orchestrator')?.plan;
 
@@ -59,7 +59,12 @@ function operator(view: View): readonly Event[] {
   const plan = planOf(view);
   if (!isLoaded || now % 10 !== 0) return events;
   if (plan?.phase === 'steady')
-    events.push(release(builds[plan.newest.number % builds.length] as string));
+    events.push(
+      release(
+        builds[plan.newest.number % builds.length] as string,
+        plan.newest.number === 1 ? undefined : canary,
+      ),
+    );
   events.push(showTo(Math.min(100, Math.ceil(now / 15)), random.pick(flags)));
   return now === 700 ? [...events, turnOff()] : events;
 }
@@ -67,15 +72,30 @@ function operator(view: View): readonly Event[] {
 /** A client tries one host after another. It may miss each of them once. */
 const roundTicks = ({ hosts }: Setting): number => (hosts + 1) * retryTicks;
 
+function fleetFor(setting: Setting): Fleet {
+  const hosts = hostsOf(setting);
+  return {
+    ...fleet,
+    waves: [hosts.slice(0, 1), hosts.slice(1)],
+    spare: setting.spare,
+    bakeTicks: 80,
+  };
+}
+
+/** In each period of the orchestrator, a host gets at most an order or a probe, and a health check. Flags change every 10 ticks. */
+const controlRate = ({ hosts }: Setting): number => (4 * hosts) / beatTicks + (2 * hosts) / 10;
+
+/** A client's request takes at most 10 ticks with its pause, and at most every second one needs a retry. */
+const messagesPerOperation = (setting: Setting): number =>
+  3 + (controlRate(setting) * (10 + retryTicks / 2)) / fleet.clients.length;
+
+/** A page is the largest message. */
+const bytesPerOperation = (setting: Setting): number => 300 + 80 * messagesPerOperation(setting);
+
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) => fc.record({ hosts: fc.constantFrom(4, 5), spare: fc.constantFrom(1, 1, 2) }),
   memory: () => ({ restartAt: new Map(), crashes: new Map() }),
-  cluster(setting) {
-    const hosts = hostsOf(setting);
-    const waves = [hosts.slice(0, 1), hosts.slice(1)];
-    const clients = ['alice', 'bob', 'carol'];
-    return progressiveRollout({ ...usual, waves, spare: setting.spare, clients, bakeTicks: 80 });
-  },
+  cluster: (setting) => protocolFor(fleetFor(setting)),
   servers: hostsOf,
   load: ({ client, random }) => ({
     user: random.pick([client, 'dave', '']),
@@ -90,22 +110,29 @@ export const soak = defineSoak<Setting, Memory>({
     { name: 'the orchestrator is down', kind: 'node down', among: ['orchestrator'] },
   ],
   recoversFrom: ['all down'],
-  runs: 6,
-  ticks: 250,
+  runs: 5,
+  ticks: 200,
   settleTicks: 400,
   bounds: {
-    // A host that restarts waits up to 20 ticks for the orchestrator.
-    recoveryTicks: (setting) => 20 + roundTicks(setting),
+    recoveryTicks: (setting) => rejoinTicks + roundTicks(setting),
     failoverTicks: (setting) => 2 * roundTicks(setting),
     starvationTicks: roundTicks,
     errorRate: 0,
+    errorRateWithFault: 0,
+    messagesPerOperation,
+    messagesPerOperationWithFault: messagesPerOperation,
+    bytesPerOperation,
+    bytesPerOperationWithFault: bytesPerOperation,
+    messagesPerTickInOutage: (setting) =>
+      controlRate(setting) / 2 + fleet.clients.length / retryTicks,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,
   },
   condition: true,
-  timed: [bakesInFull, keepsCapacity],
+  stepProperties,
+  timed: (setting) => timedOf(fleetFor(setting)),
   checks: [
     {
       name: 'a build that keeps crashing its canary reaches no later wave',

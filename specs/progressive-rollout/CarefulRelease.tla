@@ -1,9 +1,8 @@
 --------------------------- MODULE CarefulRelease ---------------------------
 (***************************************************************************)
-(* What a rollout promises, for readers who do not care how.  Whoever      *)
-(* decides here knows at once where a version fails.  A real gate hears of *)
-(* it late or not at all, and must still do nothing that is not allowed    *)
-(* here.                                                                   *)
+(* The guarantee of a rollout. The decisions here are made with perfect    *)
+(* knowledge of where a version fails. A real gate gets its data late or   *)
+(* never, and must still take only steps that are allowed here.            *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -17,7 +16,7 @@ VARIABLES
     good,     \* the version that every host can go back to
     newest,   \* the last version that was released
     fails,    \* the hosts at which it does not work
-    opened,   \* so many waves may have it; 0 between two rollouts
+    opened,   \* the number of waves that may have it; 0 between rollouts
     runs      \* of each host, its version
 
 vars == <<good, newest, fails, opened, runs>>
@@ -43,7 +42,7 @@ Switch(h, version) ==
     /\ runs' = [runs EXCEPT ![h] = version]
     /\ UNCHANGED <<good, newest, fails, opened>>
 
-\* Everybody who has the version is well.
+\* Every host that has the version is healthy.
 Widen ==
     /\ opened > 0
     /\ \A h \in Exposed : runs[h] = newest /\ h \notin fails

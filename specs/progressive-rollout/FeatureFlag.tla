@@ -1,34 +1,32 @@
 ---------------------------- MODULE FeatureFlag ----------------------------
 (***************************************************************************)
-(* A feature is in the code, and is shown to a share of the users.  The    *)
-(* share only grows, and can be grown without a rollout.  If the feature   *)
-(* misbehaves, it is turned off for everybody.  Hodgson, "Feature Toggles",*)
-(* 2017.                                                                   *)
+(* A feature flag turns a deployed feature on for a growing percentage of  *)
+(* the users. If the feature misbehaves, a kill switch turns it off for    *)
+(* all. Hodgson, "Feature Toggles", 2017.                                  *)
 (*                                                                         *)
-(* Two boards say what holds: one has the share, and one is the kill       *)
-(* switch.  They are services of their own, so either works without the    *)
-(* other.  What stands on a board only grows.  So a host that hears of two *)
-(* values keeps the larger one, whichever comes first.                     *)
+(* Two independent flag services ("boards") hold the percentage and the    *)
+(* kill switch. Their values only grow, so a host keeps the larger of two, *)
+(* whichever arrives first.                                                *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS
     Host, User,
-    Buckets,    \* users are drawn into so many, each for good
+    Buckets,    \* the number of buckets into which users are hashed
     Bucket      \* of each user, the number of its bucket, from 0 on
 
 Board == {"share", "switch"}
 Most(b) == IF b = "switch" THEN 1 ELSE Buckets
 
 VARIABLES
-    stands,     \* what stands on each board
-    knows,      \* of each host, what it has heard from each board
-    open,       \* of each host, the pages that it works on, by user
-    seen        \* of each user, the pages that came
+    stands,     \* the value of each service
+    knows,      \* each host's copy of these values
+    open,       \* each host's requests in progress, by user
+    seen        \* the pages that each user was sent
 
 vars == <<stands, knows, open, seen>>
 
-\* The decision, and what it was made from: the version of the flag.
+\* The evaluation of the flag, with the version that it used.
 Decision(u, h) ==
     [from |-> knows[h],
      shown |-> Bucket[u] < knows[h]["share"] /\ knows[h]["switch"] = 0]
@@ -53,15 +51,14 @@ Raise(b, value) ==
     /\ stands' = [stands EXCEPT ![b] = value]
     /\ UNCHANGED <<knows, open, seen>>
 
-\* What comes late may be older than what stands there.
+\* A delayed message may carry an older value.
 Learn(h, b, value) ==
     /\ value \in (knows[h][b] + 1)..stands[b]
     /\ knows' = [knows EXCEPT ![h][b] = value]
     /\ UNCHANGED <<stands, open, seen>>
 
-\* The head of the page is made at once, and its body when the data is there.
-\* Meanwhile the host may hear of another share.  A user who has waited too
-\* long asks again: this host, or another one.
+\* A request evaluates the flag when it starts. The flag may change before the
+\* page's body is rendered. A retry starts the request again.
 Begin(u, h) ==
     /\ open' = [open EXCEPT ![h][u] = Decision(u, h)]
     /\ UNCHANGED <<stands, knows, seen>>
@@ -75,7 +72,13 @@ Finish(u, h) ==
     /\ open' = [open EXCEPT ![h][u] = Nothing]
     /\ UNCHANGED <<stands, knows>>
 
-\* The host has crashed, and starts again.  What it knows is on its disk.
+\* The client has moved on to a request that does not use this flag.
+Abandon(u, h) ==
+    /\ open[h][u] # Nothing
+    /\ open' = [open EXCEPT ![h][u] = Nothing]
+    /\ UNCHANGED <<stands, knows, seen>>
+
+\* A restart loses the requests in progress. The flags are durable.
 Start(h) ==
     /\ open' = [open EXCEPT ![h] = [u \in User |-> Nothing]]
     /\ UNCHANGED <<stands, knows, seen>>
@@ -86,11 +89,11 @@ Next ==
         \/ \E h \in Host : Learn(h, b, value)
     \/ \E h \in Host :
         \/ Start(h)
-        \/ \E u \in User : Begin(u, h) \/ Finish(u, h)
+        \/ \E u \in User : Begin(u, h) \/ Finish(u, h) \/ Abandon(u, h)
 
 Spec == Init /\ [][Next]_vars
 
-\* The board with the share may be away for ever.
+\* The percentage service may stay down for ever.
 SwitchFairness == \A h \in Host : WF_vars(Learn(h, "switch", 1))
 
 FairSpec == Spec /\ SwitchFairness
@@ -99,7 +102,8 @@ FairSpec == Spec /\ SwitchFairness
 Heads == UNION {{[user |-> u, head |-> page.head] : page \in seen[u]} :
                 u \in User}
 
-\* One version of the flag, one answer; and a larger share has more users.
+\* A flag's version gives a user one variant, and a larger percentage only adds
+\* users.
 StickyExposureInv ==
     \A one, other \in Heads :
         /\ one.user = other.user
@@ -111,7 +115,7 @@ StickyExposureInv ==
 NoMixedDecisionInOneRequestInv ==
     \A u \in User : \A page \in seen[u] : page.head = page.body
 
-\* Also while the board with the share is away.
+\* The kill switch works even while the percentage service is down.
 KillSwitchWorksProp ==
     stands["switch"] = 1 ~> \A u \in User, h \in Host : ~Decision(u, h).shown
 

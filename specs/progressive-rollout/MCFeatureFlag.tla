@@ -1,7 +1,7 @@
 --------------------------- MODULE MCFeatureFlag ---------------------------
 (***************************************************************************)
-(* For the models in MCFeatureFlag*.cfg: how users are drawn, and the bugs *)
-(* that the MCFeatureFlagBroken*.cfg put in the place of a definition.     *)
+(* The users' buckets, and the faulty definitions that the                 *)
+(* MCFeatureFlagBroken*.cfg substitute.                                    *)
 (***************************************************************************)
 EXTENDS FeatureFlag
 
@@ -9,20 +9,23 @@ CONSTANTS alice, bob
 
 OneEach == [u \in User |-> IF u = alice THEN 0 ELSE 1]
 
-\* As the code draws them, into a hundred buckets.
+\* The buckets of the flag "cart" in the code.
 InPercent == [u \in User |-> IF u = alice THEN 7 ELSE 32]
 
-\* Users are drawn anew when the share grows.
-DrawnAnew(u, h) ==
+\* For refinement, in which a client has only one request.
+NeverAbandon(u, h) == FALSE
+
+\* Users are hashed again when the percentage grows.
+Rehashed(u, h) ==
     LET share == knows[h]["share"]
     IN  [from |-> knows[h],
          shown |-> /\ (Bucket[u] + 2 * share) % Buckets < share
                    /\ knows[h]["switch"] = 0]
 
-\* The flag is looked at again for the body of the page.
-LookAgain(u, h) == Decision(u, h)
+\* The flag is evaluated again for the body of the page.
+EvaluateAgain(u, h) == Decision(u, h)
 
-\* The switch is told by the service that grows the share.
+\* The kill switch depends on the percentage service.
 NoFairness == TRUE
 
 =============================================================================

@@ -1,41 +1,40 @@
 ------------------------------ MODULE Rollout ------------------------------
 (***************************************************************************)
-(* A new version comes to the hosts in waves: first to one, then to more,  *)
-(* then to all.  A wave that has the version bakes for some time.  Then    *)
-(* the gate asks each of its hosts how it is doing, and only if all are    *)
-(* well does the next wave begin.  Else the version is rolled back.        *)
-(* Liguori, "Automating safe, hands-off deployments", Amazon Builders'     *)
-(* Library; Davidovic and Beyer, "Canarying Releases", Site Reliability    *)
+(* A new version reaches the hosts in waves, starting with a canary. Each  *)
+(* wave runs it for a bake time. Then a gate collects the health signal of *)
+(* every upgraded host, and the next wave starts only if all are healthy.  *)
+(* Otherwise the version is rolled back. Liguori, "Automating safe,        *)
+(* hands-off deployments", Amazon Builders' Library; The Site Reliability  *)
 (* Workbook, chapter 16.                                                   *)
 (*                                                                         *)
-(* There are no messages here, but for reports.  The orchestrator writes   *)
-(* an order down before it sends it, and sends it until it is obeyed.  So  *)
-(* an order may arrive at any time after that, or again, or never.  All    *)
-(* variables but reports are on disk: a crash changes none of them.  Time  *)
-(* has no variable: any patience may end at any time.                      *)
+(* The only messages are reports. An order is durable before it is sent,   *)
+(* and is retransmitted, so it may arrive at any later time or never. All  *)
+(* variables but reports are durable, so a crash changes nothing. There is *)
+(* no clock: any timeout may expire at any time. CanaryAnalysis.tla adds a *)
+(* further condition to Promote.                                           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
     Wave,       \* the hosts of each wave: a sequence of sets
-    Spare,      \* so many hosts may be out of service at once
+    Spare,      \* the number of hosts that may be out of service at once
     Bugs,       \* the sets of hosts at which a version may fail
     Slow,       \* does a bug need time to show?
-    Releases    \* a bound: so many versions are released
+    Releases    \* a bound: the number of releases
 
 Host == UNION {Wave[w] : w \in DOMAIN Wave}
 
 ASSUME Spare \in 1..Cardinality(Host) /\ Slow \in BOOLEAN
 
 VARIABLES
-    phase,      \* what the orchestrator is at
+    phase,      \* the orchestrator's phase
     wave,       \* the wave that the newest version has come to
     good,       \* the version that every host can go back to
     newest,     \* the last version that was released
     fails,      \* the hosts at which it does not work
-    orders,     \* of each host, the versions that it was told to run
-    drains,     \* of each host, the order that it prepares for, or 0
-    done,       \* of each host, the last order that it obeyed, or 0
+    orders,     \* the versions that each host was ordered to run
+    drains,     \* the order for which each host is draining, or 0
+    done,       \* the last order that each host has executed, or 0
     reports     \* what hosts have answered in this phase
 
 plan == <<phase, wave, good, newest, fails>>
@@ -71,7 +70,7 @@ Init ==
 (***************************************************************************)
 (* The orchestrator.                                                       *)
 (***************************************************************************)
-\* What was reported before is old news in the next phase.
+\* Reports count only in the phase that asked for them.
 Enter(next) ==
     /\ phase' = next
     /\ reports' = {}
@@ -93,11 +92,11 @@ Order(h) ==
     /\ orders' = [orders EXCEPT ![h] = Append(@, Wanted(h))]
     /\ UNCHANGED <<plan, drains, done, reports>>
 
-AllObeyed == \A h \in Host : Told(h) = Wanted(h) /\ ~Busy(h)
+AllConverged == \A h \in Host : Told(h) = Wanted(h) /\ ~Busy(h)
 
 Bake ==
     /\ phase = "install"
-    /\ AllObeyed
+    /\ AllConverged
     /\ Enter("bake")
     /\ UNCHANGED <<wave, good, newest, fails>>
 
@@ -106,12 +105,12 @@ Judge ==
     /\ Enter("judge")
     /\ UNCHANGED <<wave, good, newest, fails>>
 
-\* A host that has not answered is not well.
-AllWell == \A h \in Reached : <<h, TRUE>> \in reports
+\* Missing data is not healthy.
+AllHealthy == \A h \in Reached : <<h, TRUE>> \in reports
 
 Promote ==
     /\ phase = "judge"
-    /\ AllWell
+    /\ AllHealthy
     /\ wave < Len(Wave)
     /\ Enter("install")
     /\ wave' = wave + 1
@@ -119,7 +118,7 @@ Promote ==
 
 Accept ==
     /\ phase = "judge"
-    /\ AllWell
+    /\ AllHealthy
     /\ wave = Len(Wave)
     /\ Enter("steady")
     /\ good' = newest
@@ -131,7 +130,7 @@ RollBack ==
     /\ Enter("back")
     /\ UNCHANGED <<wave, good, newest, fails>>
 
-\* There is no news for too long, or an operator has seen enough.
+\* A timeout, a crash loop, a failed canary analysis or an operator.
 GiveUp ==
     /\ phase \in Forward
     /\ Enter("back")
@@ -139,7 +138,7 @@ GiveUp ==
 
 End ==
     /\ phase = "back"
-    /\ AllObeyed
+    /\ AllConverged
     /\ Enter("steady")
     /\ UNCHANGED <<wave, good, newest, fails>>
 
@@ -147,28 +146,32 @@ End ==
 (***************************************************************************)
 (* The hosts.                                                              *)
 (***************************************************************************)
-\* It takes no new requests.  An older order that comes late is not obeyed.
+\* The host stops accepting requests. It ignores an outdated order.
 Drain(h, n) ==
     /\ n \in 1..Len(orders[h])
     /\ n > done[h] /\ n > drains[h]
     /\ drains' = [drains EXCEPT ![h] = n]
     /\ UNCHANGED <<plan, orders, done, reports>>
 
-\* Its last request is answered.  It has the version, and serves again.
+\* The host has drained, installs the version, and serves again.
 Install(h) ==
     /\ drains[h] # 0
     /\ done' = [done EXCEPT ![h] = drains[h]]
     /\ drains' = [drains EXCEPT ![h] = 0]
     /\ UNCHANGED <<plan, orders, reports>>
 
+\* Whether a good version may exceed the error limit too, for example because
+\* a dependency fails. Only liveness needs this to be false.
+Noisy == FALSE
+
 \* A slow bug does not show before the wave has baked.
 Report(h) ==
     /\ phase \in Forward
     /\ Runs(h) = newest
-    /\ \E well \in BOOLEAN :
-        /\ h \notin fails => well
-        /\ h \in fails /\ (phase = "judge" \/ ~Slow) => ~well
-        /\ reports' = reports \cup {<<h, well>>}
+    /\ \E healthy \in BOOLEAN :
+        /\ h \notin fails /\ ~Noisy => healthy
+        /\ h \in fails /\ (phase = "judge" \/ ~Slow) => ~healthy
+        /\ reports' = reports \cup {<<h, healthy>>}
     /\ UNCHANGED <<plan, orders, drains, done>>
 
 ----------------------------------------------------------------------------
@@ -183,7 +186,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* Everybody answers in the end.  Nobody has to release anything.
+\* Every host eventually responds. Releases are not required.
 Fairness ==
     /\ WF_vars(Decide)
     /\ \A h \in Host :

@@ -1,10 +1,10 @@
 ------------------------- MODULE RolloutProperties -------------------------
 (***************************************************************************)
-(* What hosts, users and operators may rely on.                            *)
+(* The properties of Rollout.tla.                                          *)
 (***************************************************************************)
 EXTENDS Rollout
 
-\* Between two rollouts there is one, and never are there three.
+\* At most two versions run during a rollout, and one between rollouts.
 AtMostTwoVersionsInv ==
     \A h \in Host :
         Runs(h) \in IF phase = "steady" THEN {good} ELSE {good, newest}
@@ -17,11 +17,11 @@ BlastRadiusLeWaveInv ==
 
 CapacityFloorInv == Cardinality({h \in Host : drains[h] # 0}) <= Spare
 
-\* A wave that the gate lets pass has baked, and is well.
+\* A wave that passes the gate has baked, and is healthy.
 GateUsesFreshDataProp ==
     [][wave' > wave \/ good' # good => Reached \cap fails = {}]_vars
 
-\* For models without GiveUp: there, all news comes in time.
+\* For models without GiveUp, in which every report arrives in time.
 GoodVersionReachesAllProp ==
     \A v \in Version : newest = v /\ fails = {} ~> good >= v
 

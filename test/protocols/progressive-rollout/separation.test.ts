@@ -1,6 +1,6 @@
 /**
- * Where the promise about flags ends. One version of a flag gives a user one answer, on every generated history. The next stronger
- * promise, that a user who has seen the feature always sees it, fails on some: hosts hear of a new share one after another.
+ * The limit of the guarantee about flags. A flag's version always gives a user one variant. But a user who has seen a feature may
+ * lose it again, because hosts learn a new percentage at different times.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import type { Board } from '../../../impl/progressive-rollout/board.ts';
 import type { Page } from '../../../impl/progressive-rollout/message.ts';
-import { keptPromises } from '../../../models/progressive-rollout/condition.ts';
+import { pageGuarantees } from '../../../models/progressive-rollout/condition.ts';
 import { model } from '../../../models/progressive-rollout/model.ts';
 import { open, showTo } from '../../../models/progressive-rollout/workload.ts';
 import { isWhole } from '../../effort.ts';
@@ -46,7 +46,7 @@ function play(list: readonly Turn[]): World {
 }
 
 const isSticky = (list: readonly Turn[]) =>
-  keptPromises.judge({ world: play(list), steps: [] }).verdict === 'ok';
+  pageGuarantees.judge({ world: play(list), steps: [] }).verdict === 'ok';
 
 function isNeverTaken(list: readonly Turn[]): boolean {
   const shown = play(list).history.flatMap(({ outcome }) =>
@@ -62,7 +62,7 @@ describe('a feature flag', () => {
   });
 
   test.runIf(isWhole)(
-    'can come and go while hosts hear of a new share: a generated history shows it',
+    'can come and go while hosts learn a new percentage: a generated history shows it',
     () => {
       const found = fc.check(fc.property(choices, isNeverTaken), { seed: 11, numRuns: 10_000 });
       expect(found.failed).toBe(true);

@@ -63,10 +63,10 @@ export const blastRadius: Chart = {
   name: 'blast radius',
   unit: 'error pages',
   parameters: {
-    regression: { label: 'users affected, in percent', min: 10, max: 100, step: 10, initial: 20 },
+    regression: { label: 'users affected, in percent', min: 10, max: 100, step: 10, initial: 50 },
     bakeTicks: { label: 'bake time, in ticks', min: 20, max: 120, step: 20, initial: 60 },
   },
-  compute({ regression = 20, bakeTicks = 60 }) {
+  compute({ regression = 50, bakeTicks = 60 }) {
     const base = { regression, bakeTicks, errorPercentMax: 5, waves: threeWaves };
     return {
       'one wave': spoiled({ ...base, waves: [hosts] }),

@@ -1,5 +1,5 @@
 /**
- * A client transfers data to the server, one text after another on the same connection, and is told when all has arrived.
+ * A client transfers texts to the server, one after another on the same connection. A transfer completes when it is acknowledged.
  * It does not use the shared retrying client, because its retransmission is what the protocol teaches: it resends single packets,
  * within a window and after a timeout that it estimates from round trips.
  */
@@ -9,15 +9,16 @@ import { cancelTimer, send as sendMessage, setTimer } from '../lib/effects.ts';
 import type { Bytes, GiveUp, NodeId, Outcome, Program, Step } from '../protocol.ts';
 import type { Controller } from './controller.ts';
 import type { Effects, Message, Transferred } from './message.ts';
-import { hear, rto } from './reaction.ts';
+import { receiveAck, rto } from './reaction.ts';
 import {
+  type Context,
   type Flow,
   type FlowSetting,
+  highestSent,
   idleRestart,
   newFlow,
-  type Place,
   send,
-  type Turn,
+  type Transition,
   write,
 } from './sender.ts';
 
@@ -28,124 +29,141 @@ export interface Transfer {
 
 export interface Client {
   readonly self: NodeId;
-  /** The number of its last connection. No two have the same, so old packets and answers are known. */
+  /** The number of the latest connection. It is never reused, so stale packets and ACKs are recognized. */
   readonly connection: number;
-  /** Of that connection; a new one until something is written. */
+  /** The flow of that connection. If nothing is written in it, the next transfer opens a new connection. */
   readonly flow: Flow;
   readonly open: Transfer | undefined;
-  /** In milliseconds of sending. */
+  /** The time spent in transfers, in milliseconds. */
   readonly now: number;
 }
 
 export interface ClientSetting extends FlowSetting {
   readonly gateway: NodeId;
   readonly packetBytes: number;
-  /** Timers count ticks of so many milliseconds. */
+  /** The length of a tick. */
   readonly tickMillis: number;
-  /** A client has no clock. While it sends it counts beats of so many ticks; with 0 its time stands still. */
-  readonly beat: number;
+  /** The resolution of the client's clock, which the timer `beat` advances during a transfer. With 0 the clock stands still. */
+  readonly clockTicks: number;
 }
 
-interface Home extends ClientSetting {
+interface Options extends ClientSetting {
   readonly controller: Controller;
 }
 
 type ClientStep = Step<Client, Effects>;
 export type ClientProgram = Program<Client, Message, BlockTaken, Transfer, GiveUp, Effects>;
 
-const placeOf = ({ now }: Client, home: Home): Place => ({ ...home, now });
+const contextOf = ({ now }: Client, options: Options): Context => ({ ...options, now });
 
-/** Also nothing is a packet. */
-const countOf = ({ bytes }: Transfer, { packetBytes }: Home) =>
+/** An empty text takes one packet. */
+const countOf = ({ bytes }: Transfer, { packetBytes }: Options) =>
   Math.max(1, Math.ceil(bytes.length / packetBytes));
 
-/** All packets before those of the open transfer are acknowledged. */
-function bytesOf(number: number, { flow, open }: Client, home: Home): Bytes {
+/** The payload of a packet. All packets of earlier transfers are acknowledged, so it belongs to the open one. */
+function bytesOf(number: number, { flow, open }: Client, options: Options): Bytes {
   if (open === undefined) return '';
-  const index = number - 1 - (flow.written - countOf(open, home));
-  return open.bytes.slice(index * home.packetBytes, (index + 1) * home.packetBytes);
+  const index = number - 1 - (flow.written - countOf(open, options));
+  return open.bytes.slice(index * options.packetBytes, (index + 1) * options.packetBytes);
 }
 
-/** What the window admits by now is sent behind what is sent in any case. */
-function follow(before: Client, { flow: changed, sends }: Turn, home: Home): ClientStep {
-  const { flow, sends: more } = send(changed, placeOf(before, home));
+/** Sends the transition's retransmission, and then what the window admits. */
+function transmit(
+  before: Client,
+  { flow: changed, sends }: Transition,
+  options: Options,
+): ClientStep {
+  const { flow, sends: more } = send(changed, contextOf(before, options));
   const state = { ...before, flow };
   const { self, connection } = state;
   const packets = [...sends, ...more].map((number) =>
     sendMessage({
       type: 'Packet',
       source: self,
-      dest: home.gateway,
+      dest: options.gateway,
       sender: self,
       connection,
       number,
-      bytes: bytesOf(number, state, home),
+      bytes: bytesOf(number, state, options),
       marked: false,
     }),
   );
   return { state, effects: packets };
 }
 
-/** For an acknowledgement, from now on. */
-function wait({ state, effects }: ClientStep, home: Home): ClientStep {
-  return { state, effects: [...effects, setTimer('retry', rtoTicks(state, home))] };
+/** Starts or restarts the retransmission timer. */
+function withTimer({ state, effects }: ClientStep, options: Options): ClientStep {
+  return { state, effects: [...effects, setTimer('retry', rtoTicks(state, options))] };
 }
 
-const rtoTicks = ({ flow }: Client, { tickMillis }: Home): number =>
+const rtoTicks = ({ flow }: Client, { tickMillis }: Options): number =>
   Math.ceil(flow.time.timeout / tickMillis);
 
 /** Between two transfers, the timer `idle` runs if the window has grown. */
-const hasGrown = ({ flow }: Client, { firstWindow }: Home): boolean =>
-  flow.window.cwnd > firstWindow;
+const hasGrown = ({ flow }: Client, { initialWindow }: Options): boolean =>
+  flow.window.cwnd > initialWindow;
 
-const nextBeat = ({ beat }: Home): Effects => setTimer('beat', beat);
+const clockTimer = ({ clockTicks }: Options): Effects => setTimer('beat', clockTicks);
 
-function begin(before: Client, transfer: Transfer, home: Home): ClientStep {
+function begin(before: Client, transfer: Transfer, options: Options): ClientStep {
   const isNew = before.flow.written === 0;
   const connection = before.connection + (isNew ? 1 : 0);
-  const flow = write(before.flow, countOf(transfer, home));
-  const sending = follow({ ...before, connection, open: transfer }, { flow, sends: [] }, home);
-  const { state, effects } = wait(sending, home);
+  const flow = write(before.flow, countOf(transfer, options));
+  const sending = transmit({ ...before, connection, open: transfer }, { flow, sends: [] }, options);
+  const { state, effects } = withTimer(sending, options);
   const taken = isNew ? takeBlock(connection) : [];
-  const busy = hasGrown(before, home) ? [cancelTimer('idle')] : [];
-  return { state, effects: [...taken, ...effects, nextBeat(home), ...busy] };
+  const idle = hasGrown(before, options) ? [cancelTimer('idle')] : [];
+  return { state, effects: [...taken, ...effects, clockTimer(options), ...idle] };
 }
 
-function receive(state: Client, message: Message, home: Home): ClientStep | undefined {
+function receiveFeedback(
+  state: Client,
+  message: Message,
+  options: Options,
+): ClientStep | undefined {
   const { flow, connection } = state;
   if (message.type !== 'Ack' || message.connection !== connection) return undefined;
-  const step = follow(state, hear(flow, message, placeOf(state, home)), home);
-  // Duplicates do not put off the timer: the packet that they miss may be lost again.
+  // An optimistic ACK, of a packet that was never sent, would open the window without evidence.
+  if (message.acked > highestSent(flow)) return undefined;
+  const step = transmit(state, receiveAck(flow, message, contextOf(state, options)), options);
+  // A duplicate ACK does not restart the timer, because the retransmission may be lost too.
   if (message.acked <= flow.acked) return step;
-  if (message.acked < flow.written) return wait(step, home);
-  return end(step.state, { type: 'ok', output: { checksum: message.checksum } }, home);
+  if (message.acked < flow.written) return withTimer(step, options);
+  return end(step.state, { type: 'ok', output: { checksum: message.checksum } }, options);
 }
 
-function end(state: Client, outcome: Outcome<Transferred>, home: Home): ClientStep | undefined {
+function end(
+  state: Client,
+  outcome: Outcome<Transferred>,
+  options: Options,
+): ClientStep | undefined {
   const ended = completeOperation(state, outcome);
-  const idle = hasGrown(state, home) ? [setTimer('idle', rtoTicks(state, home))] : [];
+  const idle = hasGrown(state, options) ? [setTimer('idle', rtoTicks(state, options))] : [];
   return ended && { ...ended, effects: [...ended.effects, cancelTimer('beat'), ...idle] };
 }
 
 export function clientProgram(controller: Controller, setting: ClientSetting): ClientProgram {
-  const home = { ...setting, controller };
+  const options = { ...setting, controller };
   const flow = newFlow(setting);
   return {
     start: (self, records) => ({
       state: { self, connection: lastNumber(records), flow, open: undefined, now: 0 },
       effects: [],
     }),
-    call: (state, transfer) => begin(state, transfer, home),
-    receive: (state, message) => receive(state, message, home),
+    call: (state, transfer) => begin(state, transfer, options),
+    receive: (state, message) => receiveFeedback(state, message, options),
     timeout(state, timer) {
       if (timer === 'retry')
-        return wait(follow(state, rto(state.flow, placeOf(state, home)), home), home);
+        return withTimer(
+          transmit(state, rto(state.flow, contextOf(state, options)), options),
+          options,
+        );
       if (timer === 'idle')
-        return { state: { ...state, flow: idleRestart(state.flow, home) }, effects: [] };
-      const now = state.now + home.beat * home.tickMillis;
-      return { state: { ...state, now }, effects: [nextBeat(home)] };
+        return { state: { ...state, flow: idleRestart(state.flow, options) }, effects: [] };
+      const now = state.now + options.clockTicks * options.tickMillis;
+      return { state: { ...state, now }, effects: [clockTimer(options)] };
     },
-    // Some of it may have arrived. The next transfer has a connection of its own.
-    input: (state) => end({ ...state, flow }, { type: 'info', reason: 'gave up' }, home),
+    // A part of the text may have arrived, so the next transfer opens a new connection.
+    input: (state) => end({ ...state, flow }, { type: 'info', reason: 'gave up' }, options),
   };
 }

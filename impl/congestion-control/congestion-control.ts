@@ -1,6 +1,6 @@
-/** Clients that send to one server through one queue, configured. */
-
+/** Clients that send to one server through one bottleneck queue. */
 import { protocolOf } from '../lib/define-protocol.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, type ClientSetting, clientProgram } from './client.ts';
@@ -10,13 +10,25 @@ import { type ServerProgram, type ServerSetting, serverProgram } from './receive
 import { congestionControlShapes } from './shapes.ts';
 
 export interface Setting extends Omit<ClientSetting, 'gateway'>, QueueSetting, ServerSetting {
-  /** Each with its way to find a window. */
+  /** The congestion controller of each client. */
   readonly clients: ReadonlyMap<NodeId, Controller>;
 }
 
+function checkSetting({ clients: _, timeout, clockTicks, markThreshold, ...sizes }: Setting): void {
+  checkPositive({ ...sizes, 'timeout.least': timeout.least, 'timeout.most': timeout.most });
+  const rules = {
+    'clockTicks and markThreshold must not be negative': clockTicks >= 0 && markThreshold >= 0,
+    'initialWindow must be at most windowMax': sizes.initialWindow <= sizes.windowMax,
+    'timeout.least must be at most timeout.most': timeout.least <= timeout.most,
+  } satisfies object;
+  for (const [rule, holds] of Object.entries(rules)) if (!holds) throw new RangeError(rule);
+}
+
+/** Throws RangeError if an option is out of range. */
 export function congestionControl(
   setting: Setting,
 ): Protocol<ClientProgram | GatewayProgram | ServerProgram> {
+  checkSetting(setting);
   const [gateway, server] = ['gateway', 'server'];
   const programs = new Map<NodeId, ClientProgram | GatewayProgram | ServerProgram>([
     ...[...setting.clients].map(

@@ -1,29 +1,29 @@
-/** What travels: numbered packets on their way through the queue, and what the server answers. */
+/** Numbered packets, their cumulative acknowledgements, and the checksum of a transfer. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Bytes, Effect, Envelope, NodeId } from '../protocol.ts';
 
 export interface Packet extends Envelope {
   readonly type: 'Packet';
-  /** Where it comes from; `source` is the last node that sent it on. */
+  /** The client. `source` is the last hop. */
   readonly sender: NodeId;
-  /** A sender that begins anew takes the next number. */
+  /** A client takes a higher number after a crash or after giving up. */
   readonly connection: number;
-  /** From 1 on. */
+  /** From 1 in each connection. */
   readonly number: number;
   readonly bytes: Bytes;
-  /** ECN: the queue is long. */
+  /** The ECN mark: the packet met a long queue. */
   readonly marked: boolean;
 }
 
 export interface Ack extends Envelope {
   readonly type: 'Ack';
   readonly connection: number;
-  /** This packet has arrived, and all before it. */
+  /** All packets up to this number have arrived. */
   readonly acked: number;
-  /** The packet that it answers was marked. */
+  /** The ECN echo: the packet that caused this ACK was marked. */
   readonly marked: boolean;
-  /** Of all bytes up to there, so that their writer can compare. */
+  /** The checksum of the connection's bytes up to `acked`. */
   readonly checksum: number;
 }
 
@@ -35,10 +35,10 @@ export interface Transferred {
 
 export type Effects = Effect<Message, BlockTaken, Transferred>;
 
-export const noBytes = 0x811c9dc5;
+export const emptyChecksum = 0x811c9dc5;
 
-/** FNV-1a, which can go on where it has ended. It finds mistakes and no forgeries. */
-export function checksumOf(bytes: Bytes, before = noBytes): number {
+/** FNV-1a, continued from `before`. It detects corruption, but not forgery. */
+export function checksumOf(bytes: Bytes, before = emptyChecksum): number {
   let sum = before;
   for (let at = 0; at < bytes.length; at++) sum = Math.imul(sum ^ bytes.charCodeAt(at), 0x01000193);
   return sum;

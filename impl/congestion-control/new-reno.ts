@@ -1,4 +1,4 @@
-/** RFC 5681: the window doubles with each round trip up to a threshold, then it grows by one packet. A loss halves it. */
+/** AIMD (RFC 5681): the window doubles each RTT in slow start, grows by one packet each RTT in congestion avoidance, and halves at a loss. */
 import type { Acked, Controller, Window } from './controller.ts';
 
 /** @spec CongestionControl!Grow */

@@ -1,18 +1,18 @@
 /**
- * The bottleneck: all packets wait in one queue, and leave it one by one. If the queue is full, the next packet is dropped. If
- * it is long, the next one is marked.
+ * The bottleneck: a FIFO queue with a fixed service rate. It drops a packet when it is full (drop tail), and sets the ECN mark when it
+ * is long.
  */
 import { send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import type { Effects, Message, Packet } from './message.ts';
 
 export interface QueueSetting {
-  /** There is room for so many packets. */
+  /** The capacity, in packets. */
   readonly queueMax: number;
-  /** A packet that finds so many is marked. */
-  readonly markFrom: number;
-  /** It takes so long to send one on. */
-  readonly ticksEach: number;
+  /** A packet is marked if at least this many are queued before it. */
+  readonly markThreshold: number;
+  /** The time to forward one packet. */
+  readonly serviceTicks: number;
 }
 
 export interface Gateway {
@@ -25,16 +25,16 @@ export type GatewayProgram = Program<Gateway, Message, never, never, never, Effe
 
 export function gatewayProgram(
   next: NodeId,
-  { queueMax, markFrom, ticksEach }: QueueSetting,
+  { queueMax, markThreshold, serviceTicks }: QueueSetting,
 ): GatewayProgram {
-  const wait: Effects = setTimer('forward', ticksEach);
+  const service: Effects = setTimer('forward', serviceTicks);
 
   function enqueue({ self, queue }: Gateway, packet: Packet): GatewayStep | undefined {
     if (queue.length >= queueMax) return undefined;
-    const waiting = { ...packet, marked: queue.length >= markFrom };
+    const queued = { ...packet, marked: queue.length >= markThreshold };
     return {
-      state: { self, queue: [...queue, waiting] },
-      effects: queue.length === 0 ? [wait] : [],
+      state: { self, queue: [...queue, queued] },
+      effects: queue.length === 0 ? [service] : [],
     };
   }
 
@@ -45,7 +45,7 @@ export function gatewayProgram(
       state: { self, queue: others },
       effects: [
         send({ ...first, source: self, dest: next }),
-        ...(others.length === 0 ? [] : [wait]),
+        ...(others.length === 0 ? [] : [service]),
       ],
     };
   }

@@ -1,27 +1,27 @@
 /**
- * What a sender makes of an acknowledgement, or of none: RFC 5681 and RFC 6582. The window is not inflated during recovery, as
- * it is there. Each duplicate counts as a packet that has left the network instead, which admits the same packets.
+ * A sender's reaction to ACKs, ECN marks and timeouts: RFC 5681 and RFC 6582. Fast recovery does not inflate the window. Each
+ * duplicate ACK counts as a packet that has left the network instead, which admits the same packets.
  */
-import { afterRoundTrip, afterTimeout } from '../lib/retransmission-time.ts';
+import { afterRetransmission, afterRoundTrip, afterTimeout } from '../lib/retransmission-time.ts';
 import type { Ack } from './message.ts';
-import { type Flow, inflight, type Place, type Turn } from './sender.ts';
+import { type Context, type Flow, highestSent, inflight, type Transition } from './sender.ts';
 
-type Heard = Pick<Ack, 'acked' | 'marked'>;
+type Feedback = Pick<Ack, 'acked' | 'marked'>;
 
-export function hear(flow: Flow, heard: Heard, place: Place): Turn {
-  if (heard.acked <= flow.acked)
-    return isLoss(flow, heard, place) ? threeDup(flow, place) : dupAck(flow, heard);
-  const isMarked = heard.marked && heard.acked > flow.recover && !isReacting(flow);
-  return (isMarked ? ecnMark : ack)(flow, heard, place);
+export function receiveAck(flow: Flow, feedback: Feedback, context: Context): Transition {
+  if (feedback.acked <= flow.acked)
+    return isLoss(flow, feedback, context) ? threeDup(flow, context) : dupAck(flow, feedback);
+  const isMarked = feedback.marked && feedback.acked > flow.recover && !isReacting(flow);
+  return (isMarked ? ecnMark : ack)(flow, feedback, context);
 }
 
-/** The window has been reduced, and is not to grow or to be reduced again. */
+/** The window was reduced, and neither grows nor shrinks until `recover` is acknowledged. */
 function isReacting({ phase }: Flow): boolean {
   return phase === 'reduced' || phase === 'recovery';
 }
 
-/** Those are acknowledged, and their round trip may be measured. */
-function learned(flow: Flow, { acked }: Heard, { now, timeout }: Place): Flow {
+/** Advances the cumulative acknowledgement, and takes an RTT sample if it covers the timed packet. */
+function acknowledged(flow: Flow, { acked }: Feedback, { now, timeout }: Context): Flow {
   const { measured } = flow.time;
   const isMeasured = measured !== undefined && acked >= measured.end;
   return {
@@ -34,24 +34,24 @@ function learned(flow: Flow, { acked }: Heard, { now, timeout }: Place): Flow {
 }
 
 /**
- * In recovery, an acknowledgement of less than all that was sent before it names the next packet that is lost.
+ * In fast recovery, a partial ACK shows that the next packet is lost too.
  *
  * @spec CongestionControl!Ack
  */
-export function ack(flow: Flow, heard: Heard, place: Place): Turn {
+export function ack(flow: Flow, feedback: Feedback, context: Context): Transition {
   const { phase, recover, dups } = flow;
-  const after = learned(flow, heard, place);
-  const isOver = phase === 'timeout' ? heard.acked > recover : heard.acked >= recover;
+  const after = acknowledged(flow, feedback, context);
+  const isOver = phase === 'timeout' ? feedback.acked > recover : feedback.acked >= recover;
   if (phase === 'recovery' && !isOver) {
-    const left = Math.max(0, dups + 1 - (heard.acked - flow.acked));
-    return { flow: { ...after, dups: departed(left, after) }, sends: [heard.acked + 1] };
+    const left = Math.max(0, dups + 1 - (feedback.acked - flow.acked));
+    return { flow: { ...after, dups: departed(left, after) }, sends: [feedback.acked + 1] };
   }
-  const window = isReacting(flow) ? flow.window : grown(flow, heard, place);
+  const window = isReacting(flow) ? flow.window : grown(flow, feedback, context);
   return { flow: { ...after, window, phase: isOver ? 'open' : phase }, sends: [] };
 }
 
-/** A window that is not used up says nothing about the network, and does not grow. */
-function grown(flow: Flow, { acked }: Heard, { controller, windowMax, now }: Place) {
+/** The window of an application-limited sender does not grow, because the network has not been tested with it. */
+function grown(flow: Flow, { acked }: Feedback, { controller, windowMax, now }: Context) {
   const { window, time } = flow;
   if (inflight(flow) + 1 <= window.cwnd) return window;
   const trip = time.smoothed?.trip ?? 0;
@@ -59,76 +59,73 @@ function grown(flow: Flow, { acked }: Heard, { controller, windowMax, now }: Pla
   return { ...next, cwnd: Math.min(next.cwnd, windowMax) };
 }
 
-/** What duplicates have admitted beyond the window does not count: RFC 5681, section 3.2. */
-function reduced({ window, sent, acked }: Flow, { controller }: Place, cwndMin?: number) {
+/** Packets that duplicate ACKs admitted beyond the window do not count: RFC 5681, section 3.2. */
+function reduced({ window, sent, acked }: Flow, { controller }: Context, cwndMin?: number) {
   return controller.reduce(window, Math.min(window.cwnd, sent - acked), cwndMin);
 }
 
 /**
- * The queue is long, and nothing is lost yet. Marks shrink a window down to one packet: RFC 9438, section 4.6.
+ * A reduction without a loss. Marks shrink a window down to one packet: RFC 9438, section 4.6.
  *
  * @spec CongestionControl!EcnMark
  */
-export function ecnMark(flow: Flow, heard: Heard, place: Place): Turn {
-  const after = learned(flow, heard, place);
-  const window = reduced(flow, place, 1);
+export function ecnMark(flow: Flow, feedback: Feedback, context: Context): Transition {
+  const after = acknowledged(flow, feedback, context);
+  const window = reduced(flow, context, 1);
   return { flow: { ...after, window, phase: 'reduced', recover: after.sent }, sends: [] };
 }
 
-/** At least one packet is missing, or there would be no duplicates. */
+/** Limits a count of duplicate ACKs to the outstanding packets, less the missing one. */
 function departed(count: number, { sent, acked }: Flow): number {
   return Math.max(0, Math.min(count, sent - acked - 1));
 }
 
-/** After a timeout packets are sent again that had arrived. The duplicates that answer them tell of no loss. */
-function isLoss(flow: Flow, { acked }: Heard, { duplicates }: Place): boolean {
+/** After a timeout, needless retransmissions cause duplicate ACKs that show no loss (RFC 6582, section 4). */
+function isLoss(flow: Flow, { acked }: Feedback, { duplicateThreshold }: Context): boolean {
   const { phase, dups } = flow;
-  const isThird = departed(dups + 1, flow) === duplicates;
-  return acked === flow.acked && isThird && (phase === 'open' || phase === 'reduced');
+  const isAtThreshold = departed(dups + 1, flow) === duplicateThreshold;
+  return acked === flow.acked && isAtThreshold && (phase === 'open' || phase === 'reduced');
 }
 
 /**
- * Nothing new. One that was overtaken on its way says less than is known.
+ * An ACK below the cumulative acknowledgement was reordered, and does not count.
  *
  * @spec CongestionControl!DupAck
  */
-export function dupAck(flow: Flow, { acked }: Heard): Turn {
+export function dupAck(flow: Flow, { acked }: Feedback): Transition {
   const dups = acked === flow.acked ? departed(flow.dups + 1, flow) : flow.dups;
   return { flow: { ...flow, dups }, sends: [] };
 }
 
-const everSent = ({ sent, recover }: Flow) => Math.max(sent, recover);
-
 /**
- * Fast retransmit: the packet is sent again before the timer fires.
+ * Fast retransmit, and the start of fast recovery.
  *
  * @spec CongestionControl!ThreeDup
  */
-export function threeDup(flow: Flow, place: Place): Turn {
-  // Karn's rule: a packet that is sent again measures no round trip.
-  const { measured: _, ...time } = flow.time;
-  const window = flow.phase === 'open' ? reduced(flow, place) : flow.window;
+export function threeDup(flow: Flow, context: Context): Transition {
+  const time = afterRetransmission(flow.time);
+  const window = flow.phase === 'open' ? reduced(flow, context) : flow.window;
   return {
     flow: {
       ...flow,
       window,
       time,
-      dups: place.duplicates,
+      dups: context.duplicateThreshold,
       phase: 'recovery',
-      recover: everSent(flow),
+      recover: highestSent(flow),
     },
     sends: [flow.acked + 1],
   };
 }
 
 /**
- * Nothing is heard any more. What is under way is taken for lost, and the sender begins again with a single packet.
+ * The retransmission timeout. All packets in flight count as lost, and slow start begins again with one packet.
  *
  * @spec CongestionControl!Rto
  */
-export function rto(flow: Flow, place: Place): Turn {
+export function rto(flow: Flow, context: Context): Transition {
   const { acked, recover } = flow;
-  const window = acked >= recover ? reduced(flow, place) : flow.window;
+  const window = acked >= recover ? reduced(flow, context) : flow.window;
   const first = acked + 1;
   return {
     flow: {
@@ -136,9 +133,9 @@ export function rto(flow: Flow, place: Place): Turn {
       sent: first,
       dups: 0,
       phase: 'timeout',
-      recover: everSent(flow),
-      window: place.controller.restart(window),
-      time: afterTimeout(flow.time, place.timeout),
+      recover: highestSent(flow),
+      window: context.controller.restart(window),
+      time: afterTimeout(flow.time, context.timeout),
     },
     sends: [first],
   };

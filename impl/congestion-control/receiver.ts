@@ -1,31 +1,28 @@
-/**
- * The server puts packets in order, and answers each with the last one before a gap. It drops what is behind a gap after a while.
- */
-
-import { mapValues, withEntry } from '../lib/collections/sorted-map.ts';
+/** The server reassembles each client's packets, and answers each with a cumulative ACK. Out-of-order packets expire. */
+import { withEntry } from '../lib/collections/sorted-map.ts';
 import { cancelTimer, send, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import type { Bytes, NodeId, Program, Step } from '../protocol.ts';
-import { checksumOf, type Effects, type Message, noBytes, type Packet } from './message.ts';
+import { checksumOf, type Effects, emptyChecksum, type Message, type Packet } from './message.ts';
 
-/** What has come from one sender. */
+/** The reassembly state of one sender's latest connection. */
 export interface Inbox {
   readonly connection: number;
-  /** This packet has arrived, and all before it. */
+  /** All packets up to this number have arrived. */
   readonly acked: number;
-  /** Packets behind a gap, all of them in the window. */
-  readonly ahead: ReadonlyMap<number, Bytes>;
+  /** Packets after a gap, within the receive window. */
+  readonly outOfOrder: ReadonlyMap<number, Bytes>;
   readonly checksum: number;
 }
 
 export interface ServerSetting {
   /** Packets of other senders are dropped, since each sender takes memory. Default: any sender is accepted. */
   readonly clients?: { has(name: NodeId): boolean };
-  /** There is room for so many packets behind the last one in order. */
+  /** The receive window, in packets. */
   readonly windowMax: number;
   readonly packetBytes: number;
-  /** Packets behind a gap are kept for so many ticks after the last of them. Longer than any sender's timeout. */
-  readonly patience: number;
+  /** How long out-of-order packets are kept after a sender's last packet. It should exceed the longest RTO. */
+  readonly reassemblyTicks: number;
 }
 
 export interface Server {
@@ -35,7 +32,7 @@ export interface Server {
 
 export type ServerProgram = Program<Server, Message, never, never, never, Effects>;
 
-/** A sender that keeps to the window sends nothing else. The rest is dropped, or else it could fill the memory. */
+/** A correct sender's packets always fit. Others are dropped, because they could fill the memory. */
 function fits(
   { acked }: Inbox,
   { sender, number, bytes }: Packet,
@@ -46,23 +43,27 @@ function fits(
   return isInWindow && bytes.length <= setting.packetBytes;
 }
 
-function take(inbox: Inbox, { number, bytes }: Packet): Inbox {
+function reassemble(inbox: Inbox, { number, bytes }: Packet): Inbox {
   if (number <= inbox.acked) return inbox;
-  const ahead = new Map(inbox.ahead).set(number, bytes);
+  const outOfOrder = new Map(inbox.outOfOrder).set(number, bytes);
   let { acked, checksum } = inbox;
   for (;;) {
-    const due = ahead.get(acked + 1);
-    if (due === undefined) return { ...inbox, acked, checksum, ahead };
+    const due = outOfOrder.get(acked + 1);
+    if (due === undefined) return { ...inbox, acked, checksum, outOfOrder };
     acked += 1;
-    ahead.delete(acked);
+    outOfOrder.delete(acked);
     checksum = checksumOf(due, checksum);
   }
 }
 
-/** For the packet before a gap, if there is one. */
-function wait(sender: NodeId, { ahead }: Inbox, { patience }: ServerSetting): Effects {
+/** The timer runs while there is a gap. */
+function reassemblyTimer(
+  sender: NodeId,
+  { outOfOrder }: Inbox,
+  { reassemblyTicks }: ServerSetting,
+): Effects {
   const timer = `discard ${sender}`;
-  return ahead.size > 0 ? setTimer(timer, patience) : cancelTimer(timer);
+  return outOfOrder.size > 0 ? setTimer(timer, reassemblyTicks) : cancelTimer(timer);
 }
 
 /** @spec CongestionControl!Receive */
@@ -73,31 +74,31 @@ export function receive(
 ): Step<Server, Effects> | undefined {
   const { sender, connection, marked } = packet;
   const known = state.inboxes.get(sender);
-  // The sender has begun anew since.
+  // The packet belongs to an earlier connection.
   if (known !== undefined && connection < known.connection) return undefined;
-  const empty: Inbox = { connection, acked: 0, ahead: new Map(), checksum: noBytes };
+  const empty: Inbox = { connection, acked: 0, outOfOrder: new Map(), checksum: emptyChecksum };
   const before = known?.connection === connection ? known : empty;
   if (!fits(before, packet, setting)) return undefined;
-  const inbox = take(before, packet);
+  const inbox = reassemble(before, packet);
   const { acked, checksum } = inbox;
   return {
     state: { ...state, inboxes: withEntry(state.inboxes, sender, inbox) },
     effects: [
-      wait(sender, inbox, setting),
+      reassemblyTimer(sender, inbox, setting),
       send({ type: 'Ack', source: state.self, dest: sender, connection, acked, marked, checksum }),
     ],
   };
 }
 
 /**
- * The gap stays open: the sender may be gone. One that is still there sends the packets again.
+ * The gap was not filled in time, so the sender may be gone. A live sender retransmits the discarded packets.
  *
  * @spec CongestionControl!Discard
  */
-export function discard(state: Server, sender: NodeId): Step<Server, Effects> {
-  const inboxes = mapValues(state.inboxes, (inbox, name) =>
-    name === sender ? { ...inbox, ahead: new Map() } : inbox,
-  );
+export function discard(state: Server, sender: NodeId): Step<Server, Effects> | undefined {
+  const inbox = state.inboxes.get(sender);
+  if (inbox === undefined) return undefined;
+  const inboxes = withEntry(state.inboxes, sender, { ...inbox, outOfOrder: new Map() });
   return { state: { ...state, inboxes }, effects: [] };
 }
 

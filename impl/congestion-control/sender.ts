@@ -1,9 +1,9 @@
 /**
- * The sending half of a flow. A window says how many packets may be under way. The sender tells its controller of signs of
- * congestion, and only of the first in each window of packets.
+ * The sender of a flow. The congestion window limits its packets in flight. The controller learns only of the first loss or mark in
+ * each window of packets.
  */
 import type { Limits, RetransmissionTime } from '../lib/retransmission-time.ts';
-import type { Controller, Window } from './controller.ts';
+import { afterIdle, type Controller, type Window } from './controller.ts';
 
 /** The fields are the variables of CongestionControl.tla. */
 export interface Flow {
@@ -18,30 +18,30 @@ export interface Flow {
 }
 
 export interface FlowSetting {
-  /** The first window. */
-  readonly firstWindow: number;
-  /** The receiver has room for so many packets. */
+  /** In packets. */
+  readonly initialWindow: number;
+  /** The receive window, in packets. */
   readonly windowMax: number;
-  /** So many equal acknowledgements tell of a loss. */
-  readonly duplicates: number;
-  /** How long to wait for an acknowledgement, in milliseconds. */
+  /** The number of duplicate ACKs that trigger a fast retransmit. */
+  readonly duplicateThreshold: number;
+  /** The bounds of the retransmission timeout (RTO), in milliseconds. */
   readonly timeout: Limits;
 }
 
-/** How a sender is set up, and when something happens. */
-export interface Place extends FlowSetting {
+/** The sender's options, and the time of a step. */
+export interface Context extends FlowSetting {
   readonly controller: Controller;
   /** In milliseconds. */
   readonly now: number;
 }
 
-export interface Turn {
+export interface Transition {
   readonly flow: Flow;
   /** The numbers of the packets to send. */
   readonly sends: readonly number[];
 }
 
-export function newFlow({ firstWindow, windowMax, timeout }: FlowSetting): Flow {
+export function newFlow({ initialWindow, windowMax, timeout }: FlowSetting): Flow {
   return {
     written: 0,
     sent: 0,
@@ -49,7 +49,7 @@ export function newFlow({ firstWindow, windowMax, timeout }: FlowSetting): Flow 
     dups: 0,
     phase: 'open',
     recover: 0,
-    window: { cwnd: firstWindow, ssthresh: windowMax, credit: 0 },
+    window: { cwnd: initialWindow, ssthresh: windowMax, credit: 0 },
     time: { timeout: timeout.least },
   };
 }
@@ -59,17 +59,22 @@ export function write(flow: Flow, count: number): Flow {
   return { ...flow, written: flow.written + count };
 }
 
-/** A duplicate was sent for another packet, which has therefore left the network. */
+/** Each duplicate ACK shows that a packet has left the network. */
 export function inflight({ sent, acked, dups }: Flow): number {
   return sent - acked - dups;
 }
 
+/** `sent` goes back at a timeout, and `recover` then has the highest number. */
+export function highestSent({ sent, recover }: Flow): number {
+  return Math.max(sent, recover);
+}
+
 /**
- * All that the window admits.
+ * Sends all that both windows admit.
  *
  * @spec CongestionControl!Send
  */
-export function send(flow: Flow, { windowMax, now }: Place): Turn {
+export function send(flow: Flow, { windowMax, now }: Context): Transition {
   const { acked, written, window, dups } = flow;
   const last = Math.min(written, acked + windowMax, acked + dups + Math.floor(window.cwnd));
   if (last <= flow.sent) return { flow, sends: [] };
@@ -81,14 +86,11 @@ export function send(flow: Flow, { windowMax, now }: Place): Turn {
 }
 
 /**
- * RFC 5681, section 4.1: after an idle RTO the window says nothing about the network, and would be sent as one burst.
+ * RFC 5681, section 4.1: after an idle RTO the window is out of date, and would be sent as one burst.
  *
  * @spec CongestionControl!IdleRestart
  */
-export function idleRestart(flow: Flow, { firstWindow }: FlowSetting): Flow {
-  const { ssthresh, curve } = flow.window;
-  // CUBIC begins a new stage, or it would jump back to the old window.
-  const kept = curve && { curve: { peak: curve.peak, prior: curve.prior } };
+export function idleRestart(flow: Flow, { initialWindow }: FlowSetting): Flow {
   const phase = flow.phase === 'timeout' ? 'timeout' : 'open';
-  return { ...flow, phase, window: { cwnd: firstWindow, ssthresh, credit: 0, ...kept } };
+  return { ...flow, phase, window: afterIdle(flow.window, initialWindow) };
 }

@@ -1,17 +1,17 @@
 /**
- * Each message carries a tag that only its sender and its receiver can make. A message with another tag is ignored. The
- * attacker can still send copies of old messages, and the perfect link knows those.
+ * Each message carries a tag: a message authentication code (MAC) that only its sender and its receiver can compute. A message with
+ * a wrong tag is dropped. An attacker can still replay messages, which the perfect link deduplicates.
  */
 import { send } from '../lib/effects.ts';
 import type { Effect, Envelope, Program, Step } from '../protocol.ts';
 import type { DiskRecord, LinkEffect, Message, Send } from './message.ts';
 import type { Link, LinkProgram } from './perfect-link.ts';
 
-/** Cryptography comes from a library: impl/runtime/hmac.ts has HMAC-SHA-256. */
+/** impl/runtime/hmac.ts implements this with HMAC-SHA-256. */
 export interface Keys {
-  /** Covers all that the message says. Made with the key that its sender and its receiver share. */
+  /** The MAC of all fields, under the key that the sender and the receiver share. */
   tagOf(message: Envelope): string;
-  /** Message and tag may come from anybody, and be anything. */
+  /** Both arguments are untrusted. */
   isTagOf(message: Envelope, tag: unknown): boolean;
 }
 
@@ -30,15 +30,16 @@ export function authenticatedLink(link: LinkProgram, keys: Keys): AuthenticatedP
     ...step,
     effects: step.effects.map(withTag),
   });
-  const ifAny = (step: Step<Link, LinkEffect> | undefined) => step && withTags(step);
+  const ifEnabled = (step: Step<Link, LinkEffect> | undefined) => step && withTags(step);
   return {
     ...link,
     start: (...given) => withTags(link.start(...given)),
-    call: (state, operation) => ifAny(link.call(state, operation)),
-    timeout: (state, timer) => ifAny(link.timeout(state, timer)),
+    call: (state, operation) => ifEnabled(link.call(state, operation)),
+    timeout: (state, timer) => ifEnabled(link.timeout(state, timer)),
     receive(state, { tag, ...message }) {
-      if (!keys.isTagOf(message, tag)) return undefined;
-      return ifAny(link.receive(state, message));
+      // A message for another node has a valid tag too, and an attacker may redirect it.
+      if (message.dest !== state.self || !keys.isTagOf(message, tag)) return undefined;
+      return ifEnabled(link.receive(state, message));
     },
   };
 }

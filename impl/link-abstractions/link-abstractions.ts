@@ -1,5 +1,5 @@
-/** Nodes with a link from each to each, configured. */
-
+/** A group of nodes with an authenticated perfect link between each pair. */
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { Protocol } from '../protocol.ts';
 import { type AuthenticatedProgram, authenticatedLink, type Keys } from './authenticated-link.ts';
@@ -7,8 +7,10 @@ import type { Setting } from './message.ts';
 import { perfectLink } from './perfect-link.ts';
 import { linkAbstractionsShapes } from './shapes.ts';
 
-/** Clients are the nodes themselves. */
+/** Every node is a client. Throws RangeError if an option is out of range. */
 export function linkAbstractions(setting: Setting, keys: Keys): Protocol<AuthenticatedProgram> {
+  const [first, longest] = setting.timeoutTicks;
+  checkPositive({ window: setting.window, 'timeoutTicks[0]': first, 'timeoutTicks[1]': longest });
   const program = authenticatedLink(perfectLink(setting), keys);
   const { nodes } = setting;
   return validated(

@@ -1,15 +1,16 @@
-/** What two nodes say to each other, what they write on their disks, and what all of them agree on beforehand. */
+/** The messages, durable records and options of the links. */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
+/** All nodes must have the same. */
 export interface Setting {
   readonly nodes: readonly NodeId[];
-  /** So many messages may wait for one receiver. It remembers no more than this, whatever order they come in. */
+  /** The limit on a sender's unacknowledged messages for one receiver, and so on the receiver's deduplication state. */
   readonly window: number;
-  /** How long a sender waits until it sends again: each time twice as long, up to the second number. */
-  readonly pauseTicks: readonly [first: number, longest: number];
+  /** The retransmission timeout. It doubles with each retransmission, up to the second number. */
+  readonly timeoutTicks: readonly [first: number, longest: number];
 }
 
-/** A message of the application. Its sender counts its messages for each receiver, and begins with 1 in each epoch. */
+/** A message of the application. The sender numbers its messages for each receiver, from 1 in each epoch. */
 export interface Data extends Envelope {
   readonly type: 'Data';
   readonly epoch: number;
@@ -17,7 +18,7 @@ export interface Data extends Envelope {
   readonly text: string;
 }
 
-/** Of this epoch, all messages up to this number are delivered. */
+/** A cumulative acknowledgement: all messages of this epoch up to this number are delivered. */
 export interface Ack extends Envelope {
   readonly type: 'Ack';
   readonly epoch: number;
@@ -27,26 +28,24 @@ export interface Ack extends Envelope {
 export type Message = Data | Ack;
 
 export type DiskRecord =
-  /** The node has started once more. */
   | { readonly type: 'started'; readonly epoch: number }
-  /** The application has it. What that changes there belongs into the same record. */
+  /** The delivery to the application. Its effects on the application's state belong in the same record. */
   | ({ readonly type: 'delivered' } & Pick<Data, 'source' | 'epoch' | 'number' | 'text'>)
-  /** All that the records so far have said. */
+  /** A snapshot that replaces all earlier records. */
   | { readonly type: 'so far'; readonly epoch: number; readonly seen: ReadonlyMap<NodeId, Seen> };
 
-/** What a receiver remembers of one sender, to tell new messages from old ones. */
+/** A receiver's deduplication state for the newest epoch of one sender. */
 export interface Seen {
   readonly epoch: number;
-  /** All messages up to this one are delivered, */
+  /** All messages up to this number are delivered. */
   readonly upTo: number;
-  /** and these, which came early. */
+  /** The delivered numbers after a gap. */
   readonly early: readonly number[];
 }
 
-/** A client is told that its message will be delivered, unless this node crashes. */
 export type LinkEffect = Effect<Message, DiskRecord, null>;
 
-/** What an application wants. */
+/** The application's operation. `ok` means that the message will be delivered, unless this node crashes first. */
 export interface Send {
   readonly type: 'send';
   readonly dest: NodeId;

@@ -1,8 +1,7 @@
 /**
- * The receiver's side, and the node as a whole. A message is delivered once: its number is remembered in the record that
- * delivers it. The acknowledgement leaves when that record is durable.
+ * The receiver, and the node as a whole. One record both delivers a message and stores its number for deduplication. The
+ * acknowledgement is sent only when that record is durable.
  */
-
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { complete, persist, send as sendMessage } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -16,20 +15,22 @@ export interface Link extends Sender {
 
 type LinkStep = Step<Link, LinkEffect>;
 
-/** What is remembered of the epoch of this message. A newer epoch begins with nothing. */
+/** The deduplication state for a message's sender. It is empty if the message begins a newer epoch. */
 function seenOf({ seen }: Link, { source, epoch }: Pick<Data, 'source' | 'epoch'>): Seen {
   const known = seen.get(source);
   return known === undefined || epoch > known.epoch ? { epoch, upTo: 0, early: [] } : known;
 }
 
 /**
- * A message of an older epoch may have been delivered: nobody remembers. A number beyond the window is a lie of its sender,
- * who could fill this node's memory with such numbers.
+ * A message of an older epoch is dropped, because it may have been delivered. Only a faulty sender uses a number outside the window,
+ * or a fraction, and it could fill this node's memory with them.
  */
 function isNew(state: Link, { source, epoch, number }: Data): boolean {
   const seen = seenOf(state, { source, epoch });
   const isInWindow = number > seen.upTo && number <= seen.upTo + state.setting.window;
-  return epoch === seen.epoch && isInWindow && !seen.early.includes(number);
+  return (
+    epoch === seen.epoch && Number.isInteger(number) && isInWindow && !seen.early.includes(number)
+  );
 }
 
 /** @spec PerfectLink!Deliver */
@@ -40,8 +41,8 @@ export function deliver(state: Link, message: Data): LinkStep | undefined {
   return { state: withRecord(state, record), effects: [persist(record)] };
 }
 
-/** Also for an old message: its acknowledgement may be lost. */
-function take(state: Link, message: Data): LinkStep {
+/** A duplicate is acknowledged too, because the first acknowledgement may be lost. */
+function receiveData(state: Link, message: Data): LinkStep {
   const step = deliver(state, message) ?? { state, effects: [] };
   const { source: dest, dest: source } = message;
   const { epoch, upTo } = seenOf(step.state, message);
@@ -49,7 +50,7 @@ function take(state: Link, message: Data): LinkStep {
   return { ...step, effects: [...step.effects, sendMessage(ack)] };
 }
 
-/** What a record means: also how the state is found again after a crash. */
+/** Applies a record, when it is written and in recovery. */
 function withRecord(state: Link, record: DiskRecord): Link {
   switch (record.type) {
     case 'started':
@@ -63,16 +64,19 @@ function withRecord(state: Link, record: DiskRecord): Link {
   }
 }
 
-/** This number may close the gap behind which others wait. */
+/** The number may fill a gap, so that `upTo` also covers early numbers. */
 function withNumber({ epoch, upTo, early }: Seen, number: number): Seen {
-  const all = [...early, number];
+  const all = new Set([...early, number]);
   let last = upTo;
-  while (all.includes(last + 1)) last += 1;
-  return { epoch, upTo: last, early: all.filter((other) => other > last) };
+  while (all.has(last + 1)) last += 1;
+  return { epoch, upTo: last, early: [...all].filter((other) => other > last) };
 }
 
-/** The first start and every other one.
- *  @spec PerfectLink!Restart */
+/**
+ * Every start, including the first, begins a new epoch.
+ *
+ * @spec PerfectLink!Restart
+ */
 export function restart(empty: Link, records: readonly DiskRecord[]): LinkStep {
   const before = records.reduce(withRecord, empty);
   const record = { type: 'started', epoch: before.epoch + 1 } as const;
@@ -87,10 +91,10 @@ function call(state: Link, operation: Send): LinkStep {
   return { ...step, effects: [...step.effects, complete(outcome)] };
 }
 
-/** A message that can never be acknowledged would be sent for ever. */
+/** A message for an unknown node would be retransmitted for ever. */
 function refusal(state: Link, dest: NodeId): string | undefined {
-  if (dest === state.self || !state.setting.nodes.includes(dest)) return 'no link leads there';
-  return hasRoom(state, dest) ? undefined : 'too many messages wait';
+  if (dest === state.self || !state.setting.nodes.includes(dest)) return 'there is no such peer';
+  return hasRoom(state, dest) ? undefined : 'the window is full';
 }
 
 export type LinkProgram = Required<
@@ -105,14 +109,14 @@ export function perfectLink(setting: Setting): LinkProgram {
     setting,
     self,
     epoch: 0,
-    lines: new Map(),
+    outboxes: new Map(),
     seen: new Map(),
   });
   return {
     start: (self, records) => restart(emptyLink(self), records),
     call,
     receive: (state, message) =>
-      message.type === 'Data' ? take(state, message) : forget(state, message),
+      message.type === 'Data' ? receiveData(state, message) : forget(state, message),
     timeout: retransmit,
     compacted(self, records) {
       const { epoch, seen } = records.reduce(withRecord, emptyLink(self));

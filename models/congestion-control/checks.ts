@@ -1,4 +1,4 @@
-/** What a sender did in a scenario, in words. */
+/** Assertions of scenarios: a sender's packets, windows, timers and results. */
 import type { FinishedRun, RunCheck } from 'lockstep/model';
 import type { Transfer } from '../../impl/congestion-control/client.ts';
 import type { Message } from '../../impl/congestion-control/message.ts';
@@ -9,7 +9,7 @@ function compare(what: string, seen: readonly unknown[], wanted: readonly unknow
   return seen.join() === wanted.join() ? undefined : `${what}: ${seen.join(', ')}`;
 }
 
-/** The numbers of all packets that it sent, in their order. */
+/** The numbers of all packets that a client sent, in order. */
 export const sending =
   (client: string, ...wanted: readonly number[]): RunCheck =>
   ({ steps }) => {
@@ -22,28 +22,28 @@ export const sending =
     return compare(`${client} sent`, numbers, wanted);
   };
 
-/** The numbers of the packets that the server keeps behind a gap. */
+/** The numbers of the packets that the server holds out of order. */
 export const keeping =
   (client: string, ...wanted: readonly number[]): RunCheck =>
   ({ world }) => {
     const server = world.nodes.get('server')?.state as Server;
-    const kept = [...(server.inboxes.get(client)?.ahead.keys() ?? [])];
+    const kept = [...(server.inboxes.get(client)?.outOfOrder.keys() ?? [])];
     return compare(`the server keeps of ${client}`, kept, wanted);
   };
 
-/** The results of the clients' calls of their transfers: `alice: ab` if that has arrived. */
-export const telling =
+/** The result of each transfer: `alice: ab` if that text has arrived. */
+export const results =
   (...wanted: readonly string[]): RunCheck =>
   ({ world }) => {
-    const told = world.history.map(({ process, operation, outcome }) => {
+    const seen = world.history.map(({ process, operation, outcome }) => {
       if (outcome?.type !== 'ok') return `${process} ${outcome?.reason ?? 'waits'}`;
       return `${process}: ${(operation as Transfer).bytes}`;
     });
-    return compare('told', told, wanted);
+    return compare('results', seen, wanted);
   };
 
-/** How long it waits for an acknowledgement, in ticks, each time that it begins to. */
-export const waiting =
+/** The length of each retransmission timer that a client sets. */
+export const timeouts =
   (client: string, ...wanted: readonly number[]): RunCheck =>
   ({ steps }) => {
     const waits = steps.flatMap(({ node, effects }) =>
@@ -56,7 +56,7 @@ export const waiting =
     return compare(`${client} waits`, waits, wanted);
   };
 
-/** Its phase and its window, whenever one of them changes. */
+/** A client's phase and window, whenever one of them changes. */
 export const windows =
   (client: string, ...wanted: readonly string[]): RunCheck =>
   ({ steps }: FinishedRun) => {

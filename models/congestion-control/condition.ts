@@ -1,13 +1,23 @@
 /**
- * What clients rely on, and others on the network. A client that is told that all has arrived can compare the checksum. And
- * whatever controller it has, it keeps to the window, and reacts once to what was in flight together.
+ * The guarantees to clients and to other flows. A completed transfer returns the checksum of its bytes. With any controller, a sender
+ * stays within its window, and reduces it at most once for each window of packets.
  */
 import type { Applied, Condition, FinishedRun, RecordedOperation } from 'lockstep/model';
 import type { Client, Transfer } from '../../impl/congestion-control/client.ts';
-import { checksumOf, noBytes, type Transferred } from '../../impl/congestion-control/message.ts';
+import type { Transferred } from '../../impl/congestion-control/message.ts';
 import { type Flow, inflight } from '../../impl/congestion-control/sender.ts';
 
-export const carefulTransfers: Condition = {
+const emptyChecksum = 0x811c9dc5;
+
+/** FNV-1a by its definition, so that a bug in the code's version does not hide. The result is a signed 32-bit integer. */
+function checksumOf(bytes: string, before: number): number {
+  let sum = before;
+  for (const unit of bytes.split(''))
+    sum = Number(BigInt.asIntN(32, (BigInt(sum) ^ BigInt(unit.charCodeAt(0))) * 16_777_619n));
+  return sum;
+}
+
+export const intactTransfers: Condition = {
   name: 'intact transfers within the congestion window',
   judge({ world, steps }: FinishedRun) {
     const words = wrongChecksum(world.history) ?? wrongWindow(steps);
@@ -16,13 +26,13 @@ export const carefulTransfers: Condition = {
   },
 };
 
-/** The part of `carefulTransfers` that needs no steps. */
+/** The part of `intactTransfers` that needs no steps. */
 export const rightChecksums: Condition = {
   name: 'right checksums',
-  judge: ({ world }) => carefulTransfers.judge({ world, steps: [] }),
+  judge: ({ world }) => intactTransfers.judge({ world, steps: [] }),
 };
 
-/** The server counts on from transfer to transfer, and begins anew with each connection. */
+/** A checksum covers all transfers of a connection. A crash between two calls is not in the history, so either start is accepted. */
 function wrongChecksum(history: readonly RecordedOperation[]): string | undefined {
   const last = new Map<string, number>();
   for (const { process, operation, outcome } of history) {
@@ -32,9 +42,11 @@ function wrongChecksum(history: readonly RecordedOperation[]): string | undefine
     }
     const { bytes } = operation as Transfer;
     const { checksum } = outcome.output as Transferred;
-    const possible = [noBytes, last.get(process) ?? noBytes].map((sum) => checksumOf(bytes, sum));
+    const possible = [emptyChecksum, last.get(process) ?? emptyChecksum].map((sum) =>
+      checksumOf(bytes, sum),
+    );
     if (!possible.includes(checksum))
-      return `something else has arrived: ${process} wrote ${JSON.stringify(bytes)}`;
+      return `wrong checksum: ${process} wrote ${JSON.stringify(bytes)}`;
     last.set(process, checksum);
   }
   return undefined;
@@ -47,7 +59,7 @@ function wrongWindow(steps: readonly Applied[]): string | undefined {
       ({ nodes }) => nodes.get(node)?.state as Client | undefined,
     );
     if (from === undefined || to === undefined || to.flow.written === 0) continue;
-    const broken = from.connection === to.connection && promiseBroken(from.flow, to.flow);
+    const broken = from.connection === to.connection && violatedProperty(from.flow, to.flow);
     if (broken) return `${broken}: the window of ${node} was ${from.flow.window.cwnd}`;
   }
   return undefined;
@@ -55,8 +67,8 @@ function wrongWindow(steps: readonly Applied[]): string | undefined {
 
 const isReacting = ({ phase }: Flow) => phase === 'reduced' || phase === 'recovery';
 
-/** By the names that the specification has for them. */
-export function promiseBroken(from: Flow, to: Flow): string | undefined {
+/** The name of the specification's property that this change of a flow violates. */
+export function violatedProperty(from: Flow, to: Flow): string | undefined {
   const [before, after] = [from.window, to.window];
   const isSending = to.sent > Math.max(from.sent, to.acked);
   if (after.cwnd < 1) return 'CwndAtLeastOneInv';

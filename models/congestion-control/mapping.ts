@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/congestion-control and specs/congestion-control/CongestionControl.tla meet. The specification looks at
- * one sender, and at its last connection. Packets of others, and of earlier connections, only take room in the queue.
+ * The refinement mapping to specs/congestion-control/CongestionControl.tla. It follows alice's latest connection. Packets of other
+ * senders and of earlier connections only take room in the queue.
  */
 import {
   type ActionOf,
@@ -16,12 +16,24 @@ import type { Ack, Message, Packet } from '../../impl/congestion-control/message
 import type { Gateway } from '../../impl/congestion-control/queue.ts';
 import type { Server } from '../../impl/congestion-control/receiver.ts';
 import type { Flow } from '../../impl/congestion-control/sender.ts';
+import { reusing } from '../lib/reusing.ts';
 
 const spec = defineSignature({
   module: 'CongestionControl',
   variables: [
-    ...(['written', 'sent', 'acked', 'dups', 'phase', 'recover'] as const),
-    ...(['cwnd', 'ssthresh', 'credit', 'data', 'queue', 'acks', 'received'] as const),
+    'written',
+    'sent',
+    'acked',
+    'dups',
+    'phase',
+    'recover',
+    'cwnd',
+    'ssthresh',
+    'credit',
+    'data',
+    'queue',
+    'acks',
+    'received',
   ],
   actions: {
     Write: ['count'],
@@ -38,8 +50,8 @@ const spec = defineSignature({
     DropTail: [],
     Receive: [],
     Discard: [],
-    DisturbData: ['road'],
-    DisturbAcks: ['road'],
+    DisturbData: ['link'],
+    DisturbAcks: ['link'],
   },
 });
 type Mapped = MappedOf<typeof spec>;
@@ -48,7 +60,7 @@ type Action = ActionOf<typeof spec>;
 const watched = 'alice';
 
 export const mapping = spec.mapping({
-  abstraction(world) {
+  abstraction: reusing((world) => {
     const { flow, connection } = clientOf(world, watched);
     const { window, written, sent, acked, dups, phase, recover } = flow;
     const { cwnd, ssthresh, credit } = window;
@@ -66,10 +78,10 @@ export const mapping = spec.mapping({
       cwnd,
       ssthresh,
       credit,
-      ...roadsIn(world),
-      received: new Set([...inOrder, ...(isKnown ? inbox.ahead.keys() : [])]),
+      ...channelsIn(world),
+      received: new Set([...inOrder, ...(isKnown ? inbox.outOfOrder.keys() : [])]),
     };
-  },
+  }),
 
   actions: {
     call: ({ before, after }) => {
@@ -91,14 +103,14 @@ export const mapping = spec.mapping({
   },
 });
 
-/** A client that is down has forgotten its connection, as one has that begins. */
+/** A client that is down has no connection, like one that has just started. */
 export function clientOf({ nodes, protocol }: World, name: string): Client {
   const state = nodes.get(name)?.state ?? protocol.program(name).start(name, [], new Map()).state;
   return state as Client;
 }
 
-/** What is under way of the watched connection. */
-function roadsIn(world: World) {
+/** The packets and ACKs in flight of the watched connection. */
+function channelsIn(world: World) {
   const { flow, connection } = clientOf(world, watched);
   const isOurs = (one: Packet | Ack) =>
     flow.written > 0 &&
@@ -121,7 +133,7 @@ function roadsIn(world: World) {
 const answerOf = ({ acked, marked }: Ack) => ({ acked, marked });
 
 function disturbed({ event, after }: MappingContext<LossOrCopy>): Mapped {
-  const { data, acks } = roadsIn(after);
+  const { data, acks } = channelsIn(after);
   return event.message.type === 'Ack' ? ['DisturbAcks', acks] : ['DisturbData', data];
 }
 type LossOrCopy = Extract<MappingContext['event'], { type: 'drop' | 'duplicate' }>;
@@ -129,33 +141,33 @@ type LossOrCopy = Extract<MappingContext['event'], { type: 'drop' | 'duplicate' 
 const sendsFrom = (sent: number, { sent: last }: Flow): readonly Action[] =>
   Array.from({ length: Math.max(0, last - sent) }, () => ['Send']);
 
-/** What arrives may have overtaken others. */
+/** A message that arrives may have overtaken others. */
 function arrived(context: MappingContext<Extract<MappingContext['event'], { type: 'deliver' }>>) {
   const { before, after } = context;
   const message = context.event.message as Message;
-  const { data, acks } = roadsIn(before);
+  const { data, acks } = channelsIn(before);
   if (message.type === 'Ack')
-    return [...overtaken('DisturbAcks', acks, answerOf(message)), ...heard(before, after)];
+    return [...overtaken('DisturbAcks', acks, answerOf(message)), ...reaction(before, after)];
   if (message.dest === 'server') return [['Receive'] as const];
   return [...overtaken('DisturbData', data, message.number), queued(before, after)];
 }
 
 function overtaken<T>(
   action: 'DisturbData' | 'DisturbAcks',
-  road: readonly T[],
+  channel: readonly T[],
   first: T,
 ): readonly Action[] {
-  const at = road.findIndex((one) => keyOf(one) === keyOf(first));
-  return at < 1 ? [] : [[action, [first, ...road.toSpliced(at, 1)]]];
+  const at = channel.findIndex((one) => keyOf(one) === keyOf(first));
+  return at < 1 ? [] : [[action, [first, ...channel.toSpliced(at, 1)]]];
 }
 
 function queued(before: World, after: World): Action {
-  const [from, to] = [roadsIn(before).queue, roadsIn(after).queue];
+  const [from, to] = [channelsIn(before).queue, channelsIn(after).queue];
   if (to.length === from.length) return ['DropTail'];
   return [to.at(-1)?.marked ? 'Mark' : 'Enqueue'];
 }
 
-function heard(before: World, after: World): readonly Action[] {
+function reaction(before: World, after: World): readonly Action[] {
   const [from, to] = [clientOf(before, watched).flow, clientOf(after, watched).flow];
   const sends = sendsFrom(Math.max(from.sent, to.acked), to);
   if (to.acked > from.acked) return [[to.recover > from.recover ? 'EcnMark' : 'Ack'], ...sends];

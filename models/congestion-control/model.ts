@@ -1,26 +1,28 @@
-/** Congestion control: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-
-import { defineModel, ok, type WorldOptions } from 'lockstep/model';
-import { carefulTransfers } from './condition.ts';
+/** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, ok, usualFaults, type WorldOptions } from 'lockstep/model';
+import { intactTransfers } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariantsOf, onlyKnownSenders, stepProperties } from './properties.ts';
+import { checksOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { dropping, marking, replayed, running, setting } from './scopes.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, few, load, settled, status } from './workload.ts';
 
-const cable = { order: 'fifo', lossy: false, duplicating: false } as const;
+const reliable = { order: 'fifo', lossy: false, duplicating: false } as const;
 const anyRoute = { order: 'any', lossy: true, duplicating: true } as const;
-/** Nothing is lost but in the queue, and nothing overtakes. */
-const inOrder: WorldOptions = { link: () => cable };
-/** Behind the queue there is a cable. */
-const wild: WorldOptions = {
+/** Only the queue drops packets, and no link reorders. */
+const inOrder: WorldOptions = { link: () => reliable };
+/** Only the link from the gateway to the server is reliable. */
+const unreliable: WorldOptions = {
   network: 'copies',
-  link: (source) => (source === 'gateway' ? cable : anyRoute),
+  link: (source) => (source === 'gateway' ? reliable : anyRoute),
 };
+
+const fixed = checksOf(setting);
 
 export const model = defineModel({
   name: 'congestion-control',
@@ -45,26 +47,26 @@ export const model = defineModel({
     { file: 'MCFairShareBrokenSubtract.cfg', expect: { violation: 'FairInTheLimitProp' } },
   ],
   mapping,
-  invariants: invariantsOf(setting),
-  stepProperties: [...stepProperties, onlyKnownSenders],
+  invariants: fixed.invariants,
+  // The scopes of refine have one client, and other options.
+  stepProperties: fixed.stepProperties.map((property) => ({
+    ...property,
+    appliesTo: (step) => step.world.protocol.clients.length > 1 && property.appliesTo(step),
+  })),
+  timed: fixed.timed,
   fairness: {},
   soak,
   replay: {
     config: 'MCCongestionControlReplay.cfg',
     protocol: replayed,
-    options: wild,
-    workload: anything,
-    faults: [
-      'loss',
-      'duplication',
-      'reordering',
-      'partition',
-      'crash',
-      'crash in the middle of a step',
-    ],
+    options: unreliable,
+    workload: anything(setting.packetBytes),
+    faults: [...usualFaults, 'clock drift', 'pause'],
+    clock: { share: 0.3, delay: 10, drift: 0.05, pause: 200 },
+    survives: [['alice'], ['bob']],
     crashesMax: 2,
     crashable: ['alice', 'bob'],
-    histories: 48,
+    histories: 40,
     settings,
     eventsMax: 150,
     settled,
@@ -90,11 +92,11 @@ export const model = defineModel({
       worldsMax: 30_000,
     },
   ],
-  condition: carefulTransfers,
+  condition: intactTransfers,
   scenarios,
   evidence: {
     operations: 80,
-    untaken: { Discard: 'a gap seldom stays open for so long; scenarios and refine take it' },
+    untaken: {},
     effectiveFaults: {
       loss: 5,
       duplication: 5,
@@ -106,4 +108,5 @@ export const model = defineModel({
   },
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,4 +1,4 @@
-/** Bugs with a history: windows that shrink too often, too little or to nothing, and windows that grow for no reason. */
+/** Known bugs: windows that shrink too often, too little or to zero, and windows that grow without evidence. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const reaction = 'impl/congestion-control/reaction.ts';
@@ -10,29 +10,34 @@ const receiver = 'impl/congestion-control/receiver.ts';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'the first new acknowledgement ends the recovery',
+    name: 'a partial ACK ends fast recovery',
     source: 'Fall and Floyd, Simulation-based Comparisons of Tahoe, Reno and SACK TCP, 1996',
+    harm: 'Two losses in one window halve it twice or cost a timeout, so the transfer slows down.',
     code: [
       patch(
         reaction,
         'ack',
-        `phase === 'timeout' ? heard.acked > recover : heard.acked >= recover`,
-        `phase !== 'timeout' || heard.acked > recover`,
+        `phase === 'timeout' ? feedback.acked > recover : feedback.acked >= recover`,
+        `phase !== 'timeout' || feedback.acked > recover`,
       ),
     ],
-    shownBy: 'two packets of one window are lost: the window is halved once',
     spec: brokenSpec('MCCongestionControlBrokenReno.cfg', 'HalveOncePerWindowProp'),
+    shownBy: 'two losses in one window halve it once',
   },
   {
-    name: 'each mark halves the window',
+    name: 'every ECN mark halves the window',
     source: 'RFC 3168, section 6.1.2: once for each window of data',
-    code: [patch(reaction, 'hear', ' && heard.acked > flow.recover && !isReacting(flow)', '')],
+    harm: 'One long queue shrinks the window to a single packet, and the link goes idle.',
+    code: [
+      patch(reaction, 'receiveAck', ' && feedback.acked > flow.recover && !isReacting(flow)', ''),
+    ],
     shownBy: 1,
     spec: brokenSpec('MCCongestionControlBrokenEachMark.cfg', 'HalveOncePerWindowProp'),
   },
   {
-    name: 'the window shrinks to nothing',
+    name: 'the window can shrink to zero',
     source: 'RFC 5681, equation 4: the threshold is at least two packets',
+    harm: 'The sender never sends again, and its transfer hangs.',
     code: [
       patch(
         newReno,
@@ -41,40 +46,37 @@ export const mutants: readonly Mutant[] = [
         'half), ssthresh: half',
       ),
     ],
-    shownBy: 'refine',
     spec: brokenSpec('MCCongestionControlBrokenNoFloor.cfg', 'AvoidsCollapseProp'),
+    shownBy: 'refine',
   },
   {
-    name: 'the timer fires once, and is not set again',
+    name: 'the retransmission timer is not restarted after a timeout',
     source: 'RFC 6298, section 5.6',
-    code: [
-      patch(
-        client,
-        'clientProgram',
-        'return wait(follow(state, rto(state.flow, placeOf(state, home)), home), home);',
-        'return follow(state, rto(state.flow, placeOf(state, home)), home);',
-      ),
-    ],
-    shownBy: 'the link is down for a while: one packet asks again and again whether it is back',
+    harm: 'If a retransmission is lost too, the transfer hangs for ever.',
+    code: [patch(client, 'clientProgram', 'return withTimer(', 'return ((step) => step)(')],
     spec: brokenSpec('MCCongestionControlBrokenNoTimer.cfg', 'AvoidsCollapseProp'),
+    shownBy: 'during an outage, one packet is retransmitted with exponential backoff',
   },
   {
-    name: 'after a timeout the window stays as it is',
+    name: 'a timeout does not reduce the window',
     source: 'Nagle, RFC 896, 1984: congestion collapse',
-    code: [patch(reaction, 'rto', 'place.controller.restart(window)', 'flow.window')],
-    shownBy: 'the link is down for a while: one packet asks again and again whether it is back',
+    harm: 'Senders retransmit whole windows into a congested network, until little new data arrives.',
+    code: [patch(reaction, 'rto', 'context.controller.restart(window)', 'flow.window')],
     spec: brokenSpec('MCCongestionControlBrokenNoRestart.cfg', 'SsthreshRuleProp'),
+    shownBy: 'a timeout restarts slow start with one packet',
   },
   {
-    name: 'a window grows that is not used up',
+    name: 'the window grows while the sender is application-limited',
     source: 'RFC 7661; RFC 9002, section 7.8',
+    harm: 'A later transfer starts with a burst that overflows the shared queue.',
     code: [patch(reaction, 'grown', 'if (inflight(flow) + 1 <= window.cwnd) return window;', '')],
-    shownBy: 'short transfers do not open the window',
     spec: brokenSpec('MCCongestionControlBrokenIdleGrowth.cfg', 'GrowthIsEarnedProp'),
+    shownBy: 'short transfers do not open the window',
   },
   {
-    name: 'each acknowledgement opens the window, whatever it says',
+    name: 'duplicate ACKs grow the window',
     source: 'Savage et al., TCP Congestion Control with a Misbehaving Receiver, 1999',
+    harm: 'A receiver that repeats its ACKs takes the bandwidth of all other flows.',
     code: [
       patch(
         reaction,
@@ -84,12 +86,13 @@ export const mutants: readonly Mutant[] = [
          return { flow: { ...flow, dups, window }, sends: [] };`,
       ),
     ],
-    shownBy: 'refine',
     spec: brokenSpec('MCCongestionControlBrokenAnyAck.cfg', 'GrowthIsEarnedProp'),
+    shownBy: 'three duplicate ACKs trigger a fast retransmit',
   },
   {
-    name: 'duplicates behind a timeout are taken for a loss',
+    name: 'duplicate ACKs after a timeout count as a new loss',
     source: 'RFC 6582, section 4: duplicates after a timeout',
+    harm: 'Packets that have already arrived are retransmitted, and waste the link.',
     code: [
       patch(
         reaction,
@@ -98,52 +101,65 @@ export const mutants: readonly Mutant[] = [
         `phase !== 'recovery'`,
       ),
     ],
-    shownBy:
-      'the timer fires too early: what is sent twice is answered with duplicates, and these tell of no loss',
+    shownBy: 'duplicate ACKs after a spurious timeout show no loss',
   },
   {
-    name: 'the sender does not ask whether the receiver has room',
+    name: 'the sender ignores the receive window',
     source: 'RFC 5681, section 3.1: the smaller of both windows',
+    harm: 'The server drops packets that have already crossed the bottleneck.',
     code: [patch(sender, 'send', 'acked + windowMax, ', '')],
-    shownBy: 57,
+    shownBy: 14,
     spec: brokenSpec('MCCongestionControlBrokenNoRoom.cfg', 'BoundedMemoryInv'),
   },
   {
-    name: 'the server waits for ever for the packet before a gap',
-    source: 'RFC 1122, section 3.3.2: whatever waits for a missing part needs a timeout',
-    code: [patch(receiver, 'wait', 'ahead.size > 0', 'false')],
-    shownBy: 'Alice crashes, and a packet is missing: the server does not wait for it for ever',
+    name: 'out-of-order packets never expire',
+    source: 'RFC 1122, section 3.3.2: the reassembly timeout',
+    harm: "The packets of senders that have gone stay in the server's memory for ever.",
+    code: [patch(receiver, 'reassemblyTimer', 'outOfOrder.size > 0', 'false')],
+    shownBy: 'out-of-order packets of a crashed sender expire',
   },
   {
-    name: 'CUBIC forgets where the loss was',
+    name: 'CUBIC forgets the window of the last loss',
     source: 'RFC 9438, section 4.7',
+    harm: 'After each loss the sender needs much longer to regain its rate.',
     code: [
       patch(cubic, 'reduce', 'curve: { peak, prior: cwnd }', 'curve: { peak: 0, prior: cwnd }'),
     ],
-    shownBy: 'CUBIC: the window comes back to where the loss was, and then goes beyond it',
+    shownBy: 'CUBIC returns to the window of the last loss, and then exceeds it',
   },
   {
-    name: 'packets that are sent again after a timeout give RTT samples',
-    source:
-      'RFC 6298, section 3 (Karn). The acknowledgement of the first copy makes the RTO far too short',
+    name: 'retransmissions after a timeout give RTT samples',
+    source: 'RFC 6298, section 3 (Karn)',
+    harm: 'The RTO becomes far too short, and spurious timeouts slow the transfer down.',
     code: [patch(sender, 'send', ' && last > flow.recover', '')],
+    shownBy: 'duplicate ACKs after a spurious timeout show no loss',
   },
   {
-    name: 'a sender keeps its window while it is idle, and then bursts',
+    name: 'an idle sender keeps its window',
     source: 'RFC 5681, section 4.1',
-    code: [patch(client, 'end', 'hasGrown(state, home)', 'false')],
-    shownBy: 'soak',
+    harm: 'After a pause, a whole old window is sent at once and overflows the queue.',
+    code: [patch(client, 'end', 'hasGrown(state, options)', 'false')],
+    shownBy: 'an idle sender returns to the initial window',
   },
   {
-    name: 'marks never shrink a window below two packets',
+    name: 'ECN marks never shrink a window below two packets',
     source: 'RFC 9438, section 4.6',
-    code: [patch(reaction, 'ecnMark', 'reduced(flow, place, 1)', 'reduced(flow, place)')],
+    harm: 'With many senders the queue stays long, and every transfer is delayed.',
+    code: [patch(reaction, 'ecnMark', 'reduced(flow, context, 1)', 'reduced(flow, context)')],
     shownBy: 3,
   },
   {
-    name: 'the server keeps state for any name in a packet',
+    name: 'the server keeps state for any sender name',
     source: 'RFC 4987: state for unverified senders exhausts memory',
+    harm: "Packets with invented names exhaust the server's memory.",
     code: [patch(receiver, 'fits', 'setting.clients?.has(sender) === false', 'false')],
-    shownBy: 1,
+    shownBy: 'short transfers do not open the window',
+  },
+  {
+    name: 'an ACK of a packet that was never sent is accepted',
+    source: 'Savage et al., 1999: optimistic acknowledgements',
+    harm: 'A transfer is reported as complete although its packets were never sent.',
+    code: [patch(client, 'receiveFeedback', 'message.acked > highestSent(flow)', 'false')],
+    shownBy: 'slow start doubles the window in each round trip',
   },
 ];

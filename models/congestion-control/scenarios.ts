@@ -1,4 +1,5 @@
-/** Scenarios of one sender: how its window opens, and what it makes of losses, marks and silence. */
+/** Scenarios of one sender: how its window grows, and how it reacts to losses, marks and timeouts. */
+
 import {
   arrive,
   crash,
@@ -10,7 +11,13 @@ import {
   scenario,
   timer,
 } from 'lockstep/model';
-import { keeping, sending, telling, waiting, windows } from './checks.ts';
+import {
+  congestionControl,
+  type Setting,
+} from '../../impl/congestion-control/congestion-control.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
+import { keeping, results, sending, timeouts, windows } from './checks.ts';
+import { setting } from './scopes.ts';
 import { settled, transfer } from './workload.ts';
 
 const times = (count: number, moves: Moves): Moves => Array(count).fill(moves).flat();
@@ -25,14 +32,14 @@ const answer = (client = 'alice') => arrive(`Ack server ${client}`);
 const trip = (client = 'alice'): Moves => [...pass(client), ...answer(client)];
 const lost = lose('Packet alice gateway');
 
-/** So many packets of Bob take a second there and back. */
+/** This many packets of bob make a round trip of one second. */
 const round = (count: number): Moves => [
   ...times(count, pass('bob')),
   ...times(5, [timer('bob', 'beat')]),
   ...times(count, answer('bob')),
 ];
 
-/** The second packet is quicker than the first. */
+/** The second packet overtakes the first. */
 const overtaking: Moves = [
   ({ network }) =>
     network.inFlight
@@ -48,38 +55,46 @@ const opened = ['open 2', 'open 3', 'open 4', 'open 5', 'open 6', 'open 7', 'ope
 
 /** 26 packets. */
 const text = 'abcdefghijklmnopqrstuvwxyz'.repeat(2);
-/** Six packets have arrived, and the window is as large as it can be: packets 7 to 14 are in flight. */
+/** Six packets have arrived, and the window is 8: packets 7 to 14 are in flight. */
 const open: Moves = [transfer('alice', text), ...times(6, trip())];
 
 export const scenarios: readonly Scenario[] = [
-  scenario('slow start: with each round trip the window doubles')
+  scenario('slow start doubles the window in each round trip')
     .from('RFC 5681, section 3.1')
     .play(transfer('alice', text))
     .play(times(2, pass()), times(2, answer()), times(4, pass()), times(4, answer()))
     .check(windows('alice', ...opened), sending('alice', ...upTo(14))),
-  scenario('a packet is lost: three duplicates bring it back before the timer fires')
-    .from('RFC 5681, section 3.2: fast retransmit and fast recovery')
+  scenario('three duplicate ACKs trigger a fast retransmit')
+    .from('RFC 5681, section 3.2; RFC 3042')
+    .play(transfer('alice', 'abcdefgh'), lost, times(4, trip()))
+    .check(sending('alice', 1, 2, 3, 4, 1), results('alice: abcdefgh')),
+  scenario('a timeout restarts slow start with one packet')
+    .from('Jacobson, Congestion Avoidance and Control, 1988')
+    .play(transfer('alice', text), trip(), times(3, lost), timer('alice', 'retry'))
+    .check(windows('alice', 'open 2', 'open 3', 'timeout 1'), sending('alice', 1, 2, 3, 4, 2)),
+  scenario('fast recovery keeps packets flowing after a loss')
+    .from('RFC 5681, section 3.2')
     .play(open, lost, times(7, pass()), times(7, answer()), times(4, trip()))
     .check(windows('alice', ...opened, 'recovery 4', 'open 4'))
-    // The first duplicates say that two packets have left, and two more may go.
+    // Limited transmit: each of the first two duplicate ACKs admits a new packet.
     .check(sending('alice', ...upTo(16), 7, 17, 18, 19, 20, 21))
-    // Duplicates do not put off the timer.
-    .check(waiting('alice', ...Array(9).fill(100))),
-  scenario('two packets of one window are lost: the window is halved once')
-    .from('RFC 6582: Reno halved it twice, and often ended in a timeout')
+    // Duplicate ACKs do not restart the timer.
+    .check(timeouts('alice', ...Array(9).fill(100))),
+  scenario('two losses in one window halve it once')
+    .from('RFC 6582')
     .play(open, lost, pass(), lost, times(5, pass()), times(6, answer()), times(8, trip()))
     .check(windows('alice', ...opened, 'recovery 4', 'open 4'))
     .check(sending('alice', ...upTo(16), 7, 17, 18, 9, 19, 20, 21, 22, 23, 24)),
-  scenario('the last packet is lost: no duplicate tells of it, and the timer has to')
+  scenario('the loss of the last packet needs a timeout')
     .from('RFC 6298, section 5')
     .play(transfer('alice', 'abcd'), trip(), lost, timer('alice', 'retry'), trip())
     .check(
       windows('alice', 'open 2', 'open 3', 'timeout 1', 'timeout 2'),
       sending('alice', 1, 2, 2),
     )
-    .check(telling('alice: abcd')),
-  scenario('the link is down for a while: one packet asks again and again whether it is back')
-    .from('Jacobson, Congestion Avoidance and Control, 1988: the collapse of 1986')
+    .check(results('alice: abcd')),
+  scenario('during an outage, one packet is retransmitted with exponential backoff')
+    .from('Jacobson, Congestion Avoidance and Control, 1988')
     .play(open, times(8, lost), times(2, [timer('alice', 'retry'), ...lost]))
     .play(timer('alice', 'retry'), times(12, trip()))
     .check(
@@ -97,7 +112,7 @@ export const scenarios: readonly Scenario[] = [
     )
     .check(sending('alice', ...upTo(14), 7, 7, ...upTo(24).slice(6)))
     .check(
-      waiting(
+      timeouts(
         'alice',
         ...Array(7).fill(100),
         200,
@@ -106,15 +121,15 @@ export const scenarios: readonly Scenario[] = [
         ...Array(4).fill(100),
       ),
     ),
-  scenario('the queue is long: a mark halves the window before anything is lost')
+  scenario('an ECN mark halves the window without a loss')
     .from('RFC 3168')
     .play(open, times(4, arrive('Packet alice gateway')))
     .play(times(4, [timer('gateway', 'forward'), ...arrive('Packet gateway server')]))
     .play(times(4, answer()), times(10, trip()))
     .check(windows('alice', ...opened, 'open 9', 'open 10', 'open 11', 'reduced 5', 'open 5'))
     .check(sending('alice', ...upTo(25))),
-  scenario('the queue is full: four packets are dropped, and come back one with each round trip')
-    .from('drop tail')
+  scenario('four dropped packets are retransmitted, one in each round trip')
+    .from('RFC 6582')
     .play(open, times(8, arrive('Packet alice gateway')))
     .play(times(4, [timer('gateway', 'forward'), ...arrive('Packet gateway server')]))
     .play(times(4, answer()), times(16, trip()))
@@ -131,50 +146,50 @@ export const scenarios: readonly Scenario[] = [
       ),
     )
     .check(sending('alice', ...upTo(20), 11, 21, 12, 22, 23, 13, 24, 25, 26, 14)),
-  scenario('a packet is overtaken by two others, and nothing is sent again')
-    .from('RFC 5681, section 3.2: why it takes three duplicates')
+  scenario('two duplicate ACKs from reordering cause no retransmission')
+    .from('RFC 5681, section 3.2')
     .play(open, times(2, overtaking), times(2, answer()), times(1, trip()))
     .check(windows('alice', ...opened, 'open 9'), sending('alice', ...upTo(18))),
-  scenario(
-    'the timer fires too early: what is sent twice is answered with duplicates, and these tell of no loss',
-  )
-    .from('RFC 6582, section 4: duplicates after a timeout')
+  scenario('duplicate ACKs after a spurious timeout show no loss')
+    .from('RFC 6582, section 4')
     .play(open, times(8, pass()), timer('alice', 'retry'), times(8, answer()), times(6, trip()))
     .check(
       windows('alice', ...opened, 'timeout 1', 'timeout 2', 'timeout 3', 'timeout 4', 'timeout 5'),
     )
     .check(sending('alice', ...upTo(14), ...upTo(25).slice(6))),
+  scenario('an idle sender returns to the initial window')
+    .from('RFC 5681, section 4.1')
+    .play(transfer('alice', 'abcd'), times(2, trip()), timer('alice', 'idle'))
+    .check(windows('alice', 'open 2', 'open 3', 'open 2')),
   scenario('short transfers do not open the window')
-    .from('RFC 9002, section 7.8: a window that is not used up')
+    .from('RFC 9002, section 7.8')
     .play(times(3, [transfer('alice', 'a'), ...trip()]))
     .check(windows('alice', 'open 2'), sending('alice', 1, 2, 3)),
-  scenario('Alice gives up: the server takes nothing of it for her next transfer')
-    .from('packets of an earlier connection')
+  scenario('a new connection takes no packets of an abandoned one')
+    .from('RFC 9293, section 3.4')
     .play(transfer('alice', 'abcd'), giveUp('alice'), transfer('alice', 'efg'), times(4, trip()))
-    .check(sending('alice', 1, 2, 1, 2), telling('alice gave up', 'alice: efg')),
-  scenario('a packet of an earlier connection comes late: the server goes on with the later one')
-    .from('packets of an earlier connection')
+    .check(sending('alice', 1, 2, 1, 2), results('alice gave up', 'alice: efg')),
+  scenario('a late packet of an earlier connection is dropped')
+    .from('RFC 9293, section 3.4')
     .play(transfer('alice', 'ab'), giveUp('alice'), transfer('alice', 'cdef'))
     .play(overtaking, answer(), pass(), trip())
-    .check(telling('alice gave up', 'alice: cdef')),
-  scenario('Alice crashes, and a packet is missing: the server does not wait for it for ever')
-    .from('RFC 1122, section 3.3.2: whatever waits for a missing part needs a timeout')
+    .check(results('alice gave up', 'alice: cdef')),
+  scenario('out-of-order packets of a crashed sender expire')
+    .from('RFC 1122, section 3.3.2')
     .play(transfer('alice', 'abcd'), lost, pass(), crash('alice'))
     .settle()
-    .check((run) => settled(run.world, run)),
-  scenario('the server waits no longer for a packet: Alice sends again what was behind it')
-    .from('RFC 2018, section 8: a receiver may discard what it has not acknowledged')
+    .check(({ world }) => settled(world)),
+  scenario('a sender retransmits the packets that the server has discarded')
+    .from('RFC 2018, section 8')
     .play(transfer('alice', 'abcdef'), lost, pass(), timer('server', 'discard alice'))
     .play(timer('alice', 'retry'))
     .settle()
-    .check(sending('alice', 1, 2, 1, 2, 3), telling('alice: abcdef')),
-  scenario(
-    'the server restarts: of packets that it cannot place it keeps no more than fit in the window',
-  )
-    .from('RFC 9293, section 3.10.7.4: segments outside the window are dropped')
+    .check(sending('alice', 1, 2, 1, 2, 3), results('alice: abcdef')),
+  scenario('a restarted server buffers at most a window')
+    .from('RFC 9293, section 3.10.7.4')
     .play(transfer('bob', text), times(8, trip('bob')), reboot('server'), times(10, pass('bob')))
     .check(keeping('bob', 9, 10, 11, 12, 13, 14, 15, 16)),
-  scenario('CUBIC: the window comes back to where the loss was, and then goes beyond it')
+  scenario('CUBIC returns to the window of the last loss, and then exceeds it')
     .from('RFC 9438, section 4.2')
     .play(transfer('bob', text.repeat(2)), round(2), round(4), lose('Packet bob gateway'))
     .play(round(7), round(4), trip('bob'), round(4), round(5), round(2))
@@ -201,8 +216,8 @@ export const scenarios: readonly Scenario[] = [
       ),
     )
     .check(sending('bob', ...upTo(16), 7, ...upTo(37).slice(16))),
-  scenario('CUBIC: a window that does not come back to its peak leaves room for others')
-    .from('RFC 9438, section 4.7: fast convergence')
+  scenario('CUBIC lowers its peak if it did not reach the last one')
+    .from('RFC 9438, section 4.7')
     .play(transfer('bob', text.repeat(2)), round(2), round(4), lose('Packet bob gateway'))
     .play(round(7), round(4), lose('Packet bob gateway'), round(4), round(3))
     .play(round(3), round(4), round(2))
@@ -226,7 +241,7 @@ export const scenarios: readonly Scenario[] = [
         'open 5.2535',
       ),
     ),
-  scenario('CUBIC: after a timeout there is no loss to come back to, and a curve of its own begins')
+  scenario('CUBIC starts a new curve after a timeout')
     .from('RFC 9438, section 4.8')
     .play(transfer('bob', text), times(2, lose('Packet bob gateway')), timer('bob', 'retry'))
     .play(round(1), round(2), round(2), round(2))
@@ -244,4 +259,16 @@ export const scenarios: readonly Scenario[] = [
         'open 4.553',
       ),
     ),
+  refusedOptions<Partial<Setting>>(
+    (options) => congestionControl({ ...setting, ...options }),
+    [
+      [{ queueMax: 0 }, 'queueMax must be a whole number'],
+      [{ timeout: { least: 0, most: 1 } }, 'timeout.least must be a whole number'],
+      [{ timeout: { least: 1, most: 1.5 } }, 'timeout.most must be a whole number'],
+      [{ markThreshold: -1 }, 'must not be negative'],
+      [{ clockTicks: -1 }, 'must not be negative'],
+      [{ initialWindow: 17 }, 'initialWindow must be at most windowMax'],
+      [{ timeout: { least: 2, most: 1 } }, 'timeout.least must be at most timeout.most'],
+    ],
+  ),
 ];

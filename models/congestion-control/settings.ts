@@ -1,26 +1,57 @@
-/** The settings that replay draws: windows, the threshold of fast retransmit, and queues that mark early or never. */
-import { defineSettings } from 'lockstep/model';
-import { congestionControl } from '../../impl/congestion-control/congestion-control.ts';
-import { invariantsOf } from './properties.ts';
-import { setting } from './scopes.ts';
+/** The settings that replay draws: two to four senders with similar names, windows, queues, timeouts and clocks. */
+import { defineSettings, similarNames } from 'lockstep/model';
+import {
+  congestionControl,
+  type Setting,
+} from '../../impl/congestion-control/congestion-control.ts';
+import { cubic } from '../../impl/congestion-control/cubic.ts';
+import { newReno } from '../../impl/congestion-control/new-reno.ts';
+import { checksOf } from './properties.ts';
+import { anything } from './workload.ts';
 
 export const settings = defineSettings({
-  histories: 16,
+  histories: 72,
   draw: (fc) =>
     fc.record({
-      firstWindow: fc.constantFrom(4, 1, 6),
-      windowMax: fc.constantFrom(16, 6),
-      duplicates: fc.constantFrom(1, 2, 3),
-      queueMax: fc.constantFrom(8, 2),
-      markFrom: fc.constantFrom(8, 1),
+      // Few combinations, since each compiles the specification again.
+      windows: fc.constantFrom(
+        { initialWindow: 4, windowMax: 16, duplicateThreshold: 3 },
+        { initialWindow: 1, windowMax: 2, duplicateThreshold: 1 },
+        { initialWindow: 1, windowMax: 16, duplicateThreshold: 2 },
+        { initialWindow: 6, windowMax: 6, duplicateThreshold: 2 },
+        { initialWindow: 3, windowMax: 5, duplicateThreshold: 1 },
+        { initialWindow: 10, windowMax: 16, duplicateThreshold: 3 },
+      ),
+      others: fc.constantFrom(1, 1, 1, 2, 3),
+      names: similarNames(fc, 4, { stem: 'alice', separators: ' .' }),
+      packetBytes: fc.constantFrom(2, 1, 3),
+      queueMax: fc.constantFrom(8, 1, 2, 20),
+      markThreshold: fc.constantFrom(8, 1, 3),
+      serviceTicks: fc.constantFrom(10, 3),
+      timeout: fc.record({
+        least: fc.constantFrom(1_000, 655),
+        most: fc.constantFrom(8_000, 2_500),
+      }),
+      tickMillis: fc.constantFrom(10, 7),
+      clockTicks: fc.constantFrom(20, 45),
+      reassemblyTicks: fc.constantFrom(2_000, 150),
     }),
-  scope: (drawn) => ({
-    protocol: congestionControl({ ...setting, ...drawn }),
-    invariants: invariantsOf({ ...setting, ...drawn }),
-    constants: {
-      FirstWindow: drawn.firstWindow,
-      MaxWindow: drawn.windowMax,
-      Duplicates: drawn.duplicates,
-    },
-  }),
+  scope({ windows, others, names, ...rest }) {
+    // The specification follows alice, who has NewReno.
+    const cubics = names.filter((name) => name !== 'alice').slice(0, others);
+    const clients = new Map([['alice', newReno], ...cubics.map((name) => [name, cubic] as const)]);
+    const setting: Setting = { ...windows, ...rest, clients };
+    return {
+      protocol: congestionControl(setting),
+      workload: anything(setting.packetBytes),
+      crashable: [...clients.keys()],
+      survives: [cubics.slice(0, 1), ['alice']],
+      ...checksOf(setting),
+      constants: {
+        FirstWindow: windows.initialWindow,
+        MaxWindow: windows.windowMax,
+        Duplicates: windows.duplicateThreshold,
+      },
+    };
+  },
 });

@@ -7,21 +7,23 @@ import {
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
 import { rightChecksums } from './condition.ts';
-import { invariantsOf, stepProperties, timedOf } from './properties.ts';
+import { checksOf, stepRules } from './properties.ts';
 import { setting as small } from './scopes.ts';
 
 interface Drawn {
   readonly senders: number;
   readonly queueMax: number;
   readonly marks: boolean;
-  readonly firstWindow: number;
+  readonly initialWindow: number;
 }
 
 const packetsMax = 16;
-/** The least and the longest RTO, in ticks. */
+/** The estimated size of a packet or ACK. */
+const messageBytes = 100;
+/** The minimum and maximum RTO, in ticks. */
 const [least, most] = [15, 60];
 
-function settingOf({ senders, queueMax, marks, firstWindow }: Drawn): Setting {
+function settingOf({ senders, queueMax, marks, initialWindow }: Drawn): Setting {
   const clients = [
     ['alice', newReno],
     ['bob', cubic],
@@ -30,13 +32,13 @@ function settingOf({ senders, queueMax, marks, firstWindow }: Drawn): Setting {
   return {
     ...small,
     clients: new Map(clients.slice(0, senders)),
-    firstWindow,
+    initialWindow,
     queueMax,
-    markFrom: marks ? queueMax / 2 : queueMax,
+    markThreshold: marks ? queueMax / 2 : queueMax,
     timeout: { least: least * small.tickMillis, most: most * small.tickMillis },
-    beat: 3,
-    ticksEach: 1,
-    patience: 2 * most,
+    clockTicks: 3,
+    serviceTicks: 1,
+    reassemblyTicks: 2 * most,
   };
 }
 
@@ -49,7 +51,7 @@ export const soak = defineSoak<Drawn>({
       senders: fc.constantFrom(2, 3),
       queueMax: fc.constantFrom(4, 8),
       marks: fc.boolean(),
-      firstWindow: fc.constantFrom(1, 2, 4),
+      initialWindow: fc.constantFrom(1, 2, 4),
     }),
   cluster: (drawn) => congestionControl(settingOf(drawn)),
   load({ random, sequence }) {
@@ -63,9 +65,9 @@ export const soak = defineSoak<Drawn>({
   survives: ['packet loss'],
   recoversFrom: ['network outage', 'node down'],
   runs: 4,
-  invariants: (drawn) => invariantsOf(settingOf(drawn)),
-  stepProperties,
-  timed: (drawn) => timedOf(settingOf(drawn)),
+  invariants: (drawn) => checksOf(settingOf(drawn)).invariants,
+  stepProperties: (drawn) => stepRules(settingOf(drawn)),
+  timed: (drawn) => checksOf(settingOf(drawn)).timed,
   condition: rightChecksums,
   bounds: {
     recoveryTicks: (drawn) => 3 * transferTicks(drawn),
@@ -74,6 +76,11 @@ export const soak = defineSoak<Drawn>({
     errorRate: 0,
     // Three messages for a packet, half of `packetsMax` in a transfer, and at most one copy of each.
     messagesPerOperation: 3 * packetsMax,
+    bytesPerOperation: 3 * packetsMax * messageBytes,
+    // A loss may cost a timeout, after which a window is sent once more.
+    messagesPerOperationWithFault: 4.5 * packetsMax,
+    bytesPerOperationWithFault: 4.5 * packetsMax * messageBytes,
+    errorRateWithFault: 0,
     // One packet for each RTO of a sender, after one window.
     messagesPerTickInOutage: ({ senders }) => senders * (2 / least + (3 * packetsMax) / 200),
     messagesPerTickAtRest: 0,

@@ -1,13 +1,5 @@
-/** What clients transfer. */
-import {
-  call,
-  type Event,
-  type FinishedRun,
-  freeClients,
-  giveUpAfter,
-  type NodeWorld,
-  type World,
-} from 'lockstep/model';
+/** The clients' transfers, and what must hold once a history has settled. */
+import { call, type Event, freeClients, giveUpAfter, type World } from 'lockstep/model';
 import type { Client, Transfer } from '../../impl/congestion-control/client.ts';
 import type { Gateway } from '../../impl/congestion-control/queue.ts';
 import type { Server } from '../../impl/congestion-control/receiver.ts';
@@ -18,15 +10,21 @@ const letters = 'abcdefghijklmnopqrstuvwxyz'.repeat(2);
 export const transfer = (client: string, bytes: string): Event =>
   call(client, { type: 'transfer', bytes } satisfies Transfer);
 
-/** Of up to 20 packets. */
-export const anything = (world: World): readonly Event[] => [
-  ...freeClients(world, 5).flatMap((client) =>
-    [0, 1, 9, 24, 40].map((length) => transfer(client, letters.slice(0, length))),
-  ),
-  ...giveUpAfter(world, 120),
-];
+/** Distinct texts of up to 20 packets, whose last packet is full or not. */
+export const anything =
+  (packetBytes: number) =>
+  (world: World): readonly Event[] => {
+    const text = `${world.history.length}€${letters.repeat(packetBytes)}`;
+    const lengths = [0, 1, 4 * packetBytes + 1, 12 * packetBytes, 20 * packetBytes];
+    return [
+      ...freeClients(world, 5).flatMap((client) =>
+        lengths.map((length) => transfer(client, text.slice(0, length))),
+      ),
+      ...giveUpAfter(world, world.time % 4 === 0 ? 30 : 120),
+    ];
+  };
 
-/** Alice transfers so many packets, at once or one after another. */
+/** Alice transfers this many packets, in one transfer or several. */
 export const few =
   (packets: number) =>
   (world: World): readonly Event[] => {
@@ -36,41 +34,26 @@ export const few =
     );
   };
 
-/** Texts of up to 100 packets, again and again. */
+/** An endless load, with texts of up to about 100 packets. */
 export const load = (world: World): readonly Event[] =>
   freeClients(world).flatMap((client) =>
     [1, 100, 3_000].map((length) => transfer(client, letters.repeat(length))),
   );
 
-/** Every transfer has ended, and nothing is left of it: no timer, and no packet that the server still waits with. */
-export function settled({ nodes, history }: World, { steps }: FinishedRun): string | undefined {
+/** Every transfer has ended, no timer runs, and the server holds no out-of-order packet. */
+export function settled({ nodes, history }: World): string | undefined {
   const open = history.find(({ outcome }) => outcome === undefined);
   if (open !== undefined) return `${open.process} waits: AvoidsCollapseProp`;
   const busy = [...nodes].find(([, { timers }]) => timers.size > 0);
   if (busy !== undefined) return `${busy[0]} still has a timer: NoIdleTimer`;
   const server = nodes.get('server')?.state as Server;
-  const [kept] = [...server.inboxes].filter(([, { ahead }]) => ahead.size > 0);
-  if (kept !== undefined) return `the server keeps packets of ${kept[0]}: BoundedMemory`;
-  return steps
-    .map(({ node, after }) => (node === 'server' ? keptInVain(after) : undefined))
-    .find(Boolean);
-}
-
-/** The server keeps packets behind a gap and no others, and has a timer as long as it keeps some. */
-function keptInVain({ nodes }: World): string | undefined {
-  const { state, timers } = nodes.get('server') as NodeWorld;
-  for (const [sender, { acked, ahead }] of (state as Server).inboxes) {
-    if ([...ahead.keys()].some((number) => number <= acked))
-      return `the server keeps packets of ${sender} that are in order: BoundedMemory`;
-    if (timers.has(`discard ${sender}`) !== ahead.size > 0)
-      return `the server has a timer for ${sender} and no packets, or packets and no timer: NoIdleTimer`;
-  }
-  return undefined;
+  const [kept] = [...server.inboxes].filter(([, { outOfOrder }]) => outOfOrder.size > 0);
+  return kept && `the server keeps packets of ${kept[0]}: BoundedMemory`;
 }
 
 export function status(state: Client | Gateway | Server): string {
-  if ('queue' in state) return `${state.queue.length} packets wait`;
-  if ('inboxes' in state) return `hears of ${state.inboxes.size} senders`;
+  if ('queue' in state) return `${state.queue.length} packets queued`;
+  if ('inboxes' in state) return `receives from ${state.inboxes.size} senders`;
   const { phase, window } = state.flow;
   return `${phase}, with a window of ${Math.floor(window.cwnd)}`;
 }

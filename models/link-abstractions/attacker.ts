@@ -1,6 +1,6 @@
 /**
- * Tags without cryptography, and an attacker. A tag is what it covers, with the names of the two nodes whose key made it.
- * Mallory sees every message and sends what she likes in anybody's name, but the only tags she has are those that she saw.
+ * Symbolic MACs, and an attacker. A tag is the text of the fields that it covers, with the names of the two nodes that share the key.
+ * Mallory sees every message and can send any message in any name, but has only the tags that she has seen.
  */
 import {
   type Envelope,
@@ -12,13 +12,14 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Keys, Tagged } from '../../impl/link-abstractions/authenticated-link.ts';
+import { cached } from '../lib/cached.ts';
 
-/** `alice+bob: bob 1 1 alice a1 Data`: whose key it is, and the fields in the order of their names. */
+/** `alice+bob: bob 1 1 alice a1 Data`: the owners of the key, and the fields sorted by name. */
 function symbolicTag(message: Envelope): string {
-  const fields = Object.entries(message).sort(([one], [other]) => (one < other ? -1 : 1));
+  const entries = Object.entries(message).sort(([one], [other]) => (one < other ? -1 : 1));
   // A space within a text must not end a field.
-  const said = fields.map(([, value]) => String(value).replace(/[\\ ]/g, '\\$&'));
-  return `${[message.source, message.dest].sort().join('+')}: ${said.join(' ')}`;
+  const fields = entries.map(([, value]) => String(value).replace(/[\\ ]/g, '\\$&'));
+  return `${[message.source, message.dest].sort().join('+')}: ${fields.join(' ')}`;
 }
 
 export const symbolicKeys: Keys = {
@@ -30,14 +31,14 @@ type Attack =
   | { readonly type: 'repeat'; readonly message: Tagged }
   | { readonly type: 'forge'; readonly change: Change; readonly message: Tagged };
 
-/** If it names no tag, the old one stays. */
+/** The fields that a forgery changes. Without `tag`, the old tag stays. */
 type Change = { readonly [Field in 'source' | 'dest' | 'text' | 'tag']?: string } & {
   readonly [Field in 'epoch' | 'number' | 'upTo']?: number;
 };
 
 const mallory = 'mallory';
 
-/** She notes what she has forged, for the conditions. */
+/** Mallory records her forgeries, so that checks can tell them from genuine messages. */
 const attacker: Program<null, Envelope, Envelope, never, Attack> = {
   start: () => ({ state: null, effects: [] }),
   receive: () => undefined,
@@ -55,7 +56,7 @@ const attacker: Program<null, Envelope, Envelope, never, Attack> = {
   },
 };
 
-/** The same nodes on a network that belongs to Mallory. */
+/** The protocol with Mallory as a further node. */
 export function attacked(protocol: Protocol): Protocol {
   return {
     ...protocol,
@@ -72,25 +73,30 @@ export function isForged(world: World): boolean {
   return forgedIn(world).length > 0;
 }
 
-/** What the nodes have sent themselves. */
+/** The messages that the nodes themselves have sent. */
 export function genuineIn(world: World): readonly Tagged[] {
-  const { network } = world;
-  const forged = new Set(forgedIn(world).map(keyOf));
-  return (network.everSent as readonly Tagged[]).filter((message) => !forged.has(keyOf(message)));
+  const forged = keysOf(forgedIn(world) as readonly Tagged[]);
+  const sent = world.network.everSent as readonly Tagged[];
+  return forged.size === 0 ? sent : sent.filter((message) => !forged.has(keyOfMessage(message)));
 }
+
+const keyOfMessage = cached((message: Tagged) => keyOf(message));
+const keysOf = cached((messages: readonly Tagged[]) => new Set(messages.map(keyOfMessage)));
+
+export const hasAttacker = ({ nodes }: World): boolean => nodes.has(mallory);
 
 export const repeat = (message: Tagged): Event => input(mallory, { type: 'repeat', message });
 export const forge = (message: Tagged, change: Change): Event =>
   input(mallory, { type: 'forge', change, message });
 
-/** Its sender lies himself, and has the key. */
-export function lie({ tag: _, ...message }: Tagged, change: Change): Event {
-  const said = { ...message, ...change };
-  const tag = symbolicTag(said);
-  return forge({ ...said, tag }, { tag });
+/** A message of a Byzantine sender, which has the key. */
+export function misbehave({ tag: _, ...message }: Tagged, change: Change): Event {
+  const fields = { ...message, ...change };
+  const tag = symbolicTag(fields);
+  return forge({ ...fields, tag }, { tag });
 }
 
-/** All that can be made of this message. */
+/** The replay of a message, and its forgeries. */
 export function attacksWith(message: Tagged, others: readonly string[]): readonly Event[] {
   const { source, dest, epoch } = message;
   const changes: readonly Change[] = [

@@ -1,6 +1,6 @@
 /**
- * What applications rely on, judged by what they said and what each was given. In these runs each sender says a text once, so
- * a text that is given twice is a duplicate.
+ * The guarantees to applications, checked on their sends and deliveries. In these runs every text is sent once, so a text that is
+ * delivered twice is a duplicate.
  */
 import {
   type Condition,
@@ -29,8 +29,8 @@ function isOf(
   dest: NodeId,
   text: string,
 ) {
-  const said = operation as Send;
-  return process === source && said.dest === dest && said.text === text;
+  const sent = operation as Send;
+  return process === source && sent.dest === dest && sent.text === text;
 }
 
 const invented = (world: World): Wrong =>
@@ -42,7 +42,7 @@ const invented = (world: World): Wrong =>
         ),
     );
     return (
-      made && ['no creation', `${node} was given '${made.text}', which ${made.source} has not sent`]
+      made && ['no creation', `${node} delivered '${made.text}', which ${made.source} has not sent`]
     );
   });
 
@@ -50,10 +50,10 @@ const repeated = (world: World): Wrong =>
   eachNode(world, (node) => {
     const given = deliveredTo(world, node).map(({ source, text }) => `'${text}' of ${source}`);
     const again = given.find((one, i) => given.indexOf(one) < i);
-    return again === undefined ? undefined : ['no duplication', `${node} was given ${again} twice`];
+    return again === undefined ? undefined : ['no duplication', `${node} delivered ${again} twice`];
   });
 
-/** Of two messages on one link, the one that was sent first is given first. */
+/** Of two messages on one link, the one that was sent first is delivered first. */
 const overtaken = (world: World): Wrong =>
   eachNode(world, (node) => {
     const turnOf = (source: NodeId, text: string) =>
@@ -66,17 +66,17 @@ const overtaken = (world: World): Wrong =>
           (other) => other.source === source && turnOf(source, other.text) > turnOf(source, text),
         );
       if (later !== undefined)
-        return ['in order', `${node} was given '${later.text}' before '${text}'`];
+        return ['in order', `${node} delivered '${later.text}' before '${text}'`];
     }
     return undefined;
   });
 
-function condition(name: string, ...promises: readonly ((world: World) => Wrong)[]): Condition {
+function condition(name: string, ...properties: readonly ((world: World) => Wrong)[]): Condition {
   return {
     name,
     judge({ world }) {
-      for (const promise of promises) {
-        const wrong = promise(world);
+      for (const property of properties) {
+        const wrong = property(world);
         if (wrong !== undefined) return { verdict: 'violation', broken: wrong[0], words: wrong[1] };
       }
       return { verdict: 'ok' };
@@ -84,10 +84,10 @@ function condition(name: string, ...promises: readonly ((world: World) => Wrong)
   };
 }
 
-/** At any time; that everything arrives in the end is for `settled` to say. */
+/** The safety properties. `settled` checks reliable delivery. */
 export const perfectLinks = condition('a perfect link', invented, repeated);
 
-/** The next stronger condition: what TCP gives on one connection. */
+/** The next stronger condition: FIFO order, as on one TCP connection. */
 export const perfectLinksInOrder = condition(
   'a perfect link in order',
   invented,
@@ -95,19 +95,20 @@ export const perfectLinksInOrder = condition(
   overtaken,
 );
 
-/** When the faults have stopped: each message is delivered whose sender has not crashed since. */
+/** Once the faults have stopped, a message is delivered unless its sender has crashed since, or its receiver stays down. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const lost = world.history.find((entry) => {
     const { dest, text } = entry.operation as Send;
     return (
       entry.outcome?.type === 'ok' &&
+      linkOf(world, dest) !== undefined &&
       !hasCrashedSince(run, entry) &&
       !deliveredTo(world, dest).some((one) => one.source === entry.process && one.text === text)
     );
   });
-  if (lost === undefined) return remembersTooMuch(world) ?? idleTimer(run);
+  if (lost === undefined) return idleTimer(run);
   const { dest, text } = lost.operation as Send;
-  return `${dest} is never given '${text}' of ${lost.process}: ReliableDeliveryProp`;
+  return `${dest} never delivers '${text}' of ${lost.process}: ReliableDeliveryProp`;
 }
 
 function hasCrashedSince({ steps }: FinishedRun, { process, invoke }: RecordedOperation): boolean {
@@ -115,16 +116,4 @@ function hasCrashedSince({ steps }: FinishedRun, { process, invoke }: RecordedOp
     ({ node, before, after }) =>
       node === process && before.time >= invoke && after.nodes.get(node)?.up === false,
   );
-}
-
-/** A number is remembered by itself only while an earlier one is missing. */
-function remembersTooMuch(world: World): string | undefined {
-  for (const node of world.protocol.clients) {
-    for (const [source, { upTo, early }] of linkOf(world, node)?.seen ?? []) {
-      const old = early.find((number) => number <= upTo + 1);
-      if (old !== undefined)
-        return `${node} still remembers message ${old} of ${source}: BoundedMemory`;
-    }
-  }
-  return undefined;
 }

@@ -1,7 +1,9 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Automatic mutants that change no behaviour, each with the reason. The keys are those of `mutants --automatic`. */
 export const equivalents: Readonly<Record<string, string>> = {
   'perfect-link.ts withNumber: ...early, number => number, ...early':
-    'the numbers that came early have no order',
+    'the order of the early numbers is never read',
   'perfect-link.ts call: ...step.effects, complete(outcome) => complete(outcome), ...step.effects':
-    'a sender that crashes in between has promised nothing',
+    'nothing is guaranteed if the sender crashes in between',
+  'stubborn-link.ts send: sendMessage(message), ...timer => ...timer, sendMessage(message)':
+    'a crash in between loses the timer anyway',
 };

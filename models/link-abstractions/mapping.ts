@@ -1,10 +1,9 @@
 /**
- * Where the world of impl/link-abstractions and specs/link-abstractions/PerfectLink.tla meet. The specification knows no
- * attacker: whatever she does must look like a bad network.
+ * The refinement mappings to specs/link-abstractions/PerfectLink.tla and AuthenticatedLink.tla, which have the same variables.
+ * PerfectLink has no attacker, so every attack must look like a faulty network.
  */
 import {
   defineSignature,
-  type MappedOf,
   type MappingContext,
   type NodeId,
   stutter,
@@ -12,61 +11,80 @@ import {
 } from 'lockstep/model';
 import type { Data, DiskRecord, Send } from '../../impl/link-abstractions/message.ts';
 import type { Link } from '../../impl/link-abstractions/perfect-link.ts';
+import { cached } from '../lib/cached.ts';
+import { reusing } from '../lib/reusing.ts';
 import { genuineIn } from './attacker.ts';
 
-const spec = defineSignature({
-  module: 'PerfectLink',
-  variables: ['epoch', 'last', 'sent', 'kept', 'seen', 'delivered'],
-  actions: { Send: ['p', 'q', 't'], Deliver: ['m'], Forget: ['m'], Restart: ['p'] },
+type Named = Pick<Data, 'source' | 'dest' | 'epoch' | 'number' | 'text'>;
+
+const named = cached(
+  ({ source, dest, epoch, number, text }: Named): Named => ({ source, dest, epoch, number, text }),
+);
+const nameOf = cached(({ source, epoch, number }: Named) => ({ source, epoch, number }));
+
+const abstraction = reusing((world) => {
+  const { clients } = world.protocol;
+  const ofEach = <T>(value: (node: NodeId) => T) =>
+    new Map(clients.map((node) => [node, value(node)]));
+  return {
+    epoch: ofEach((node) => epochOf(world, node)),
+    last: ofEach((node) => ofEach((dest) => linkOf(world, node)?.outboxes.get(dest)?.last ?? 0)),
+    sent: new Set(genuineIn(world).flatMap((one) => (one.type === 'Data' ? [named(one)] : []))),
+    kept: new Set(clients.flatMap((node) => unackedAt(world, node)).map(named)),
+    seen: ofEach((node) => namesIn(deliveredTo(world, node))),
+    delivered: ofEach((node) => deliveredTo(world, node)),
+  };
 });
-type Mapped = MappedOf<typeof spec>;
 
-export const mapping = spec.mapping({
-  abstraction: (world) => {
-    const { clients } = world.protocol;
-    const ofEach = <T>(value: (node: NodeId) => T) =>
-      new Map(clients.map((node) => [node, value(node)]));
-    return {
-      epoch: ofEach((node) => epochOf(world, node)),
-      last: ofEach((node) => ofEach((dest) => linkOf(world, node)?.lines.get(dest)?.last ?? 0)),
-      sent: new Set(genuineIn(world).flatMap((one) => (one.type === 'Data' ? [named(one)] : []))),
-      kept: new Set(clients.flatMap((node) => keptOf(world, node)).map(named)),
-      seen: ofEach((node) => new Set(newestOf(deliveredTo(world, node)).map(nameOf))),
-      delivered: ofEach((node) => deliveredTo(world, node)),
-    };
-  },
+const variables = ['epoch', 'last', 'sent', 'kept', 'seen', 'delivered'] as const;
+const shared = { Send: ['p', 'q', 't'], Forget: ['m'], Restart: ['p'] } as const;
 
-  actions: {
-    call({ node, event, effects }) {
+/** The rules of both mappings, which differ in the name of the delivery. */
+function rulesWith<const Deliver extends string>(deliver: Deliver) {
+  return {
+    call({
+      node,
+      event,
+      effects,
+    }: MappingContext<Extract<MappingContext['event'], { type: 'call' }>>) {
       const { dest, text } = event.operation as Send;
-      return effects.some(({ kind }) => kind === 'send') ? ['Send', node, dest, text] : stutter;
+      return effects.some(({ kind }) => kind === 'send')
+        ? [['Send', node, dest, text] as const]
+        : [];
     },
-    deliver: (context) => [...delivered(context), ...forgotten(context)],
-    // The next epoch begins with the crash: nothing can happen before the node is back.
-    crash: ({ node, before }) =>
-      before.protocol.clients.includes(node) ? ['Restart', node] : stutter,
+    deliver: (context: MappingContext) => [
+      ...newlyDelivered(context).map((message) => [deliver, message] as const),
+      ...newlyAcked(context).map((message) => ['Forget', named(message)] as const),
+    ],
+    // The next epoch begins with the crash, since a node that is down takes no step.
+    crash: ({ node }: MappingContext) => ['Restart', node] as const,
     restart: stutter,
     timer: stutter,
     input: stutter,
-  },
-});
-
-type Action = Extract<Mapped, readonly [string, ...unknown[]]>;
-
-function delivered({ node, before, after }: MappingContext): readonly Action[] {
-  const known = deliveredTo(before, node).length;
-  return deliveredTo(after, node)
-    .slice(known)
-    .map((message) => ['Deliver', message] as const);
+  } as const;
 }
 
-/** A node that dies forgets everything, and that is another action. */
-function forgotten({ node, before, after }: MappingContext): readonly Action[] {
+export const mapping = defineSignature({
+  module: 'PerfectLink',
+  variables,
+  actions: { ...shared, Deliver: ['m'] },
+}).mapping({ abstraction, actions: rulesWith('Deliver') });
+
+export const authenticatedMapping = defineSignature({
+  module: 'AuthenticatedLink',
+  variables,
+  actions: { ...shared, DeliverTagged: ['m'] },
+}).mapping({ abstraction, actions: rulesWith('DeliverTagged') });
+
+export function newlyDelivered({ node, before, after }: MappingContext): readonly Named[] {
+  return deliveredTo(after, node).slice(deliveredTo(before, node).length);
+}
+
+/** Empty if the node has crashed, which is another action. */
+export function newlyAcked({ node, before, after }: MappingContext): readonly Data[] {
   if (linkOf(after, node) === undefined) return [];
-  const kept = keptOf(after, node);
-  return keptOf(before, node)
-    .filter((message) => !kept.includes(message))
-    .map((message) => ['Forget', named(message)] as const);
+  const unacked = unackedAt(after, node);
+  return unackedAt(before, node).filter((message) => !unacked.includes(message));
 }
 
 /** Undefined while the node is down. */
@@ -79,35 +97,30 @@ function recordsOf({ nodes }: World, node: NodeId): readonly DiskRecord[] {
 }
 
 function epochOf(world: World, node: NodeId): number {
-  const starts = recordsOf(world, node).filter(({ type }) => type === 'started').length;
-  return linkOf(world, node)?.epoch ?? starts + 1;
+  const starts = (): number =>
+    recordsOf(world, node).filter(({ type }) => type === 'started').length;
+  return linkOf(world, node)?.epoch ?? starts() + 1;
 }
 
-function keptOf(world: World, node: NodeId): readonly Data[] {
-  return [...(linkOf(world, node)?.lines.values() ?? [])].flatMap(({ kept }) => kept);
+export function unackedAt(world: World, node: NodeId): readonly Data[] {
+  return [...(linkOf(world, node)?.outboxes.values() ?? [])].flatMap(({ unacked }) => unacked);
 }
 
-type Named = Pick<Data, 'source' | 'dest' | 'epoch' | 'number' | 'text'>;
+const deliveries = new WeakMap<readonly DiskRecord[], readonly Named[]>();
 
-function named({ source, dest, epoch, number, text }: Named): Named {
-  return { source, dest, epoch, number, text };
+/** The messages delivered at a node, in order. They come from its records, so they are known while it is down. */
+export function deliveredTo(world: World, dest: NodeId): readonly Named[] {
+  const records = recordsOf(world, dest);
+  const known =
+    deliveries.get(records) ??
+    records.flatMap((record) => (record.type === 'delivered' ? [named({ ...record, dest })] : []));
+  deliveries.set(records, known);
+  return known;
 }
 
-function nameOf({ source, epoch, number }: Named) {
-  return { source, epoch, number };
-}
-
-/** What the application of a node was given, in order: its disk tells, also while it is down. */
-export function deliveredTo(world: World, node: NodeId): readonly Named[] {
-  return recordsOf(world, node).flatMap((record) =>
-    record.type === 'delivered' ? [named({ ...record, dest: node })] : [],
-  );
-}
-
-/** Those of older epochs need not be remembered. */
-function newestOf(messages: readonly Named[]): readonly Named[] {
-  return messages.filter(
-    ({ source, epoch }) =>
-      !messages.some((other) => other.source === source && other.epoch > epoch),
-  );
-}
+/** The names of each sender's newest epoch. */
+const namesIn = cached((messages: readonly Named[]) => {
+  const isNewest = ({ source, epoch }: Named): boolean =>
+    !messages.some((other) => other.source === source && other.epoch > epoch);
+  return new Set(messages.filter(isNewest).map(nameOf));
+});

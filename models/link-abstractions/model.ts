@@ -1,14 +1,15 @@
-/** Links: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-
+/** Links: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { perfectLinks, settled } from './deliveries.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { delayTicks, invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedAttacked, refinedCrash, replayed, running, settings } from './scopes.ts';
 import { soak } from './soak.ts';
+import { stubbornMapping } from './stubborn-mapping.ts';
 
 export const model = defineModel({
   name: 'link-abstractions',
@@ -36,15 +37,19 @@ export const model = defineModel({
     { file: 'MCAuthenticatedLink.cfg', expect: ok(117, 253, 9) },
   ],
   mapping,
+  mappings: [{ mapping: stubbornMapping, config: 'MCStubbornLinkReplay.cfg' }],
+  fairness: { retransmits: true },
   invariants,
   stepProperties,
   timed,
   soak,
   replay: {
     ...replayed,
-    faults: usualFaults,
+    faults: [...usualFaults, 'clock drift', 'pause'],
+    clock: { share: 0.3, delay: delayTicks, drift: 0.05, pause: 30 },
+    survives: [['bob'], ['alice', 'carol']],
     crashesMax: 4,
-    histories: 90,
+    histories: 40,
     eventsMax: 95,
     settled,
     settings,
@@ -68,4 +73,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

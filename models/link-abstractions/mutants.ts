@@ -1,11 +1,11 @@
-/** Bugs with a history: how a message is lost, repeated or invented after all. */
+/** Known bugs of links, each of which loses, duplicates or invents a message, or leaves a resource unbounded. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const authenticated = 'impl/link-abstractions/authenticated-link.ts';
 const perfect = 'impl/link-abstractions/perfect-link.ts';
 const stubborn = 'impl/link-abstractions/stubborn-link.ts';
 
-/** The tag is made of this, and not of the whole message. */
+/** The MAC covers this expression instead of the whole message. */
 function covering(part: string): NonNullable<Mutant['code']> {
   return [
     patch(authenticated, 'authenticatedLink', 'keys.tagOf(message)', `keys.tagOf(${part})`),
@@ -17,15 +17,17 @@ const ends = '[message.source, message.dest].sort()';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'a message is sent once',
-    source: 'a network that works well enough in tests',
+    name: 'a message is never retransmitted',
+    source: 'Deutsch, Fallacies of Distributed Computing: the network is reliable',
+    harm: 'A lost message is never delivered, although its send succeeded.',
     code: [patch(stubborn, 'retransmit', '[...copies, ', '[')],
-    shownBy: 'the message is lost, again and again, and Alice waits longer each time',
+    shownBy: 'a message and an acknowledgement are lost',
     spec: brokenSpec('MCStubbornLinkBrokenSentOnce.cfg', 'StubbornDeliveryProp'),
   },
   {
-    name: 'the receiver remembers in memory what was delivered',
-    source: 'a table of duplicates that a restart empties',
+    name: 'the deduplication table is volatile',
+    source: 'state lost in a restart',
+    harm: 'After the receiver restarts, its application gets a message twice.',
     code: [
       patch(
         perfect,
@@ -34,55 +36,81 @@ export const mutants: readonly Mutant[] = [
         '{ ...records.reduce(withRecord, empty), seen: empty.seen }',
       ),
     ],
-    shownBy: 'Bob crashes, and still knows which messages he was given',
+    shownBy: 'deduplication survives a crash of the receiver',
     spec: brokenSpec('MCPerfectLinkBrokenForgetful.cfg', 'NoDuplicationInv'),
   },
   {
-    name: 'after a crash the numbers begin again, in the same epoch',
-    source: 'RFC 9293, section 3.4.3: new messages are taken for old ones',
+    name: 'a restarted sender keeps its epoch',
+    source: 'RFC 9293, section 3.4.3',
+    harm: 'New messages are acknowledged as duplicates, and are never delivered.',
     code: [patch(perfect, 'restart', 'before.epoch + 1', 'Math.max(before.epoch, 1)')],
-    shownBy: 'Alice crashes and counts from 1 again, and Bob sees that the message is new',
+    shownBy: 'a restarted sender counts from 1 in a new epoch',
     spec: brokenSpec('MCPerfectLinkBrokenSameEpoch.cfg', 'NewNamesInv'),
   },
   {
-    name: 'the receiver remembers fewer messages than can overtake another one',
+    name: 'an acknowledgement of an old epoch is accepted',
+    source: 'a stale reply accepted',
+    harm: 'The sender stops retransmitting a message that was never delivered.',
+    code: [patch(stubborn, 'forget', 'epoch !== state.epoch', 'false')],
+    shownBy: 'an acknowledgement of an old epoch is ignored',
+  },
+  {
+    name: 'the deduplication window is smaller than the reordering',
     source: 'RFC 4303, section 3.4.3: the size of the anti-replay window',
+    harm: 'A message that overtook others is delivered twice.',
     code: [patch(perfect, 'withNumber', '[...early, number]', '[...early.slice(1), number]')],
-    shownBy: 'three messages come in the wrong order, and each of them twice',
+    shownBy: 'three messages arrive in reverse order, and twice',
   },
   {
-    name: 'the receiver remembers any number that a sender makes up',
-    source: 'memory that grows with what strangers say',
+    name: 'the receiver stores numbers beyond the window',
+    source: 'unbounded growth',
+    harm: "One faulty sender exhausts the receiver's memory.",
     code: [patch(perfect, 'isNew', ' && number <= seen.upTo + state.setting.window', '')],
-    shownBy:
-      'Alice has the key and lies about her numbers, and Bob does not remember what cannot be',
+    shownBy: 'a Byzantine sender uses a number beyond the window',
   },
   {
-    name: 'the acknowledgement leaves before the message is on the disk',
-    source: 'a crash in between: the sender has forgotten the message, and nobody has it',
+    name: 'the receiver stores fractional numbers',
+    source: 'unvalidated input',
+    harm: "One faulty sender exhausts the receiver's memory from within the window.",
+    code: [patch(perfect, 'isNew', 'Number.isInteger(number)', 'true')],
+    shownBy: 'a message is delivered and acknowledged',
+  },
+  {
+    name: 'the acknowledgement is sent before the delivery is durable',
+    source: 'effects in the wrong order',
+    harm: 'If the receiver crashes in between, the message is lost although both nodes recover.',
     code: [
       patch(
         perfect,
-        'take',
+        'receiveData',
         '[...step.effects, sendMessage(ack)]',
         '[sendMessage(ack), ...step.effects]',
       ),
     ],
-    shownBy: 'Bob dies with the message in his hands, and Alice sends it again',
+    shownBy: 'the receiver crashes between its record and its acknowledgement',
     spec: brokenSpec('MCPerfectLinkBrokenTooSoon.cfg', 'KeptInv'),
   },
   {
-    name: 'the tag covers neither epoch nor number',
-    source: 'a replay: an old message with a new number is a new message',
+    name: 'every new message restarts the retransmission timer',
+    source: 'RFC 6298, section 5.1',
+    harm: 'While the application keeps sending, a lost message is not retransmitted.',
+    code: [patch(stubborn, 'send', 'unacked.length === 0', 'true')],
+    shownBy: 'three messages arrive in reverse order, and twice',
+  },
+  {
+    name: 'the MAC covers neither epoch nor number',
+    source: 'a replay attack',
+    harm: 'An attacker can have any old message delivered again.',
     code: covering('{ ...message, epoch: 0, number: 0 }'),
-    shownBy: 'Mallory sends an old message once more, and then with a new number',
+    shownBy: 'an attacker replays a message, and then changes its number',
     spec: brokenSpec('MCAuthenticatedLinkBrokenReplayed.cfg', 'AuthenticityInv'),
   },
   {
-    name: 'the tag does not say who is the sender and who the receiver',
-    source: 'a reflection: both directions have the same key',
+    name: 'the MAC does not cover the direction',
+    source: 'a reflection attack',
+    harm: 'A node delivers its own message as one from its peer.',
     code: covering(`{ ...message, source: ${ends}[0], dest: ${ends}[1] }`),
-    shownBy: 'Mallory sends Alice her own message, in the name of Bob',
+    shownBy: 'an attacker reflects a message to its sender',
     spec: brokenSpec('MCAuthenticatedLinkBrokenReflected.cfg', 'AuthenticityInv'),
   },
 ];

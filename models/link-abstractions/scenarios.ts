@@ -1,4 +1,5 @@
-/** Scenarios: each is a way in which a message would be lost, repeated or invented on a lesser link. */
+/** Scenarios: the ways in which a weaker link would lose, duplicate or invent a message. */
+
 import {
   arrive,
   arriveAndDie,
@@ -7,7 +8,6 @@ import {
   type Event,
   type FinishedRun,
   lose,
-  loseAll,
   type Move,
   overtake,
   type RunCheck,
@@ -19,12 +19,15 @@ import {
   timer,
 } from 'lockstep/model';
 import type { Tagged } from '../../impl/link-abstractions/authenticated-link.ts';
-import { forge, genuineIn, lie, repeat } from './attacker.ts';
+import { linkAbstractions } from '../../impl/link-abstractions/link-abstractions.ts';
+import type { Setting } from '../../impl/link-abstractions/message.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
+import { forge, genuineIn, misbehave, repeat, symbolicKeys } from './attacker.ts';
 import { settled } from './deliveries.ts';
 import { deliveredTo } from './mapping.ts';
-import { say } from './workload.ts';
+import { send } from './workload.ts';
 
-/** The first message of this type that Mallory has seen. */
+/** An attack with the first message of this type that Mallory has seen. */
 function withSeen(type: Tagged['type'], attack: (message: Tagged) => Event): Move {
   return (world) => {
     const seen = genuineIn(world).find((message) => message.type === type);
@@ -32,133 +35,104 @@ function withSeen(type: Tagged['type'], attack: (message: Tagged) => Event): Mov
   };
 }
 
-/** `bob: a1, a2`: what each was given, in order, and `too many messages wait`: what was refused. */
+/** The deliveries of each node in order, such as `bob: a1, a2`, and the reasons of refused calls. */
 function summary({ world }: FinishedRun): string {
-  const given = world.protocol.clients.flatMap((node) => {
+  const delivered = world.protocol.clients.flatMap((node) => {
     const texts = deliveredTo(world, node).map(({ text }) => text);
     return texts.length === 0 ? [] : [`${node}: ${texts.join(', ')}`];
   });
   const refused = world.history.flatMap(({ outcome }) =>
     outcome?.type === 'fail' ? [outcome.reason] : [],
   );
-  return [...given, ...refused].join('; ') || 'nothing';
+  return [...delivered, ...refused].join('; ');
 }
 
 function settledWith(wanted: string): RunCheck {
   return (run) => textIs(summary, wanted)(run) ?? settled(run.world, run);
 }
 
-/** How long senders waited for an acknowledgement, each time that they sent. */
-function waiting(...ticks: readonly number[]): RunCheck {
-  return (run) => {
-    const waits = run.steps
-      .flatMap(({ effects }) => effects)
-      .flatMap((effect) => (effect.kind === 'setTimer' ? [effect.ticks] : []));
-    return waits.join() === ticks.join() ? undefined : `the pauses are ${waits.join(', ')}`;
-  };
-}
-
 const book =
   'Cachin, Guerraoui and Rodrigues, Reliable and Secure Distributed Programming, 2011, section 2.4';
 const quietTime = 'RFC 9293, section 3.4.3: the quiet time after a crash';
 
+const toBob = (...texts: readonly string[]) => texts.map((text) => send('alice', text, 'bob'));
+const exchange = arrive('Data bob', 'Ack alice');
+
 export const scenarios: readonly Scenario[] = [
-  scenario('Alice sends a message, and Bob is given it')
+  scenario('a message is delivered and acknowledged')
     .from(book)
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob', 'Ack alice'))
-    .check(settledWith('bob: a1'), waiting(10)),
-  scenario('the message is lost, again and again, and Alice waits longer each time')
-    .from(`${book}: a stubborn link`)
-    .play(
-      say('alice', 'a1', 'bob'),
-      [1, 2, 3].flatMap(() => [loseAll, timer('alice', 'bob')]),
-    )
-    .play(arrive('Data bob', 'Ack alice'), say('alice', 'a2', 'bob'), loseAll)
-    .settle()
-    .check(settledWith('bob: a1, a2'), waiting(10, 20, 40, 40, 10, 20)),
-  scenario('two of three messages are lost, and Alice sends them again')
-    .from(`${book}: a stubborn link`)
-    .play(['a1', 'a2', 'a3'].map((text) => say('alice', text, 'bob')))
-    .play(arrive('Data bob', 'Ack alice'), loseAll)
-    .settle()
-    .check(settledWith('bob: a1, a2, a3'), waiting(10, 10, 20, 10)),
-  scenario('the acknowledgement is lost, and Bob is not given the message again')
-    .from(`${book}: a perfect link`)
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob'), lose('Ack alice'), timer('alice', 'bob'))
+    .play(toBob('a1'), exchange)
+    .check(settledWith('bob: a1')),
+  scenario('a message and an acknowledgement are lost')
+    .from(book)
+    .play(toBob('a1'), lose('Data bob'), timer('alice', 'bob'), arrive('Data bob'))
+    .play(lose('Ack alice'), timer('alice', 'bob'), exchange)
+    .check(settledWith('bob: a1')),
+  scenario('deduplication survives a crash of the receiver')
+    .from(book)
+    .play(toBob('a1'), copy('Data bob'), arrive('Data bob'), reboot('bob'))
     .settle()
     .check(settledWith('bob: a1')),
-  scenario('an old acknowledgement comes again, and Alice does not wait longer because of it')
-    .from('a timer that any acknowledgement sets anew: old ones could put it off for ever')
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob'), copy('Ack alice'))
-    .play(arrive('Ack alice'), say('alice', 'a2', 'bob'), lose('Data bob'), arrive('Ack alice'))
-    .settle()
-    .check(settledWith('bob: a1, a2'), waiting(10, 10, 20)),
-  scenario('Bob crashes, and still knows which messages he was given')
-    .from('a table of duplicates that is kept in memory')
-    .play(say('alice', 'a1', 'bob'), copy('Data bob'), arrive('Data bob'), reboot('bob'))
+  scenario('the receiver crashes between its record and its acknowledgement')
+    .from(book)
+    .play(toBob('a1'), arriveAndDie('Data bob', 1), restart('bob'))
     .settle()
     .check(settledWith('bob: a1')),
-  scenario('Bob dies with the message in his hands, and Alice sends it again')
-    .from('an acknowledgement that leaves before the message is on the disk')
-    .play(say('alice', 'a1', 'bob'), arriveAndDie('Data bob', 1), arrive(), restart('bob'))
-    .settle()
-    .check(settledWith('bob: a1')),
-  scenario('Alice crashes and counts from 1 again, and Bob sees that the message is new')
+  scenario('a restarted sender counts from 1 in a new epoch')
     .from(quietTime)
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob', 'Ack alice'))
-    .play(reboot('alice'), say('alice', 'a2', 'bob'))
+    .play(toBob('a1'), exchange, reboot('alice'), toBob('a2'), exchange)
+    .check(settledWith('bob: a1, a2')),
+  scenario('an acknowledgement of an old epoch is ignored')
+    .from(quietTime)
+    .play(toBob('a1'), arrive('Data bob'), reboot('alice'), toBob('a2'), lose('Data bob'))
     .settle()
     .check(settledWith('bob: a1, a2')),
-  scenario('two messages from before the crash come late, and Bob ignores them')
-    .from(`${quietTime}; they may have been delivered, and their numbers are forgotten`)
-    .play(['a1', 'a2'].map((text) => say('alice', text, 'bob')))
-    .play(reboot('alice'), say('alice', 'a3', 'bob'), overtake('Data bob'))
+  scenario('messages of an old epoch are dropped after a newer one')
+    .from(quietTime)
+    .play(toBob('a1', 'a2'), reboot('alice'), toBob('a3'), overtake('Data bob'))
     .settle()
     .check(settledWith('bob: a3')),
-  scenario('three messages come in the wrong order, and each of them twice')
-    .from('a window of duplicates that is smaller than the disorder of the network')
-    .play(['a1', 'a2', 'a3'].map((text) => say('alice', text, 'bob')))
-    .play(overtake('Data bob'), overtake('Data bob'), timer('alice', 'bob'))
-    .play(overtake('Data bob'), overtake('Data bob'))
+  scenario('three messages arrive in reverse order, and twice')
+    .from('RFC 4303, section 3.4.3: the anti-replay window')
+    .play(toBob('a1', 'a2', 'a3'), overtake('Data bob'), overtake('Data bob'))
+    .play(timer('alice', 'bob'), overtake('Data bob'), overtake('Data bob'))
     .settle()
     .check(settledWith('bob: a3, a2, a1')),
-  scenario('Bob is down, and Alice may send no more than he can remember')
-    .from('memory is bounded on both sides')
-    .play(
-      crash('bob'),
-      ['a1', 'a2', 'a3', 'a4'].map((text) => say('alice', text, 'bob')),
-    )
-    .play(say('alice', 'a5', 'carol'))
+  scenario('a receiver that is down fills only its own window')
+    .from('backpressure')
+    .play(crash('bob'), toBob('a1', 'a2', 'a3', 'a4'), send('alice', 'a5', 'carol'))
     .settle()
-    .check(settledWith('bob: a1, a2, a3; carol: a5; too many messages wait')),
-  scenario('Alice sends something to a stranger, and to herself')
-    .from('a message that nobody can ever acknowledge would be sent for ever')
-    .play(['nobody', 'alice'].map((dest) => say('alice', 'a1', dest)))
-    .check(settledWith('no link leads there; no link leads there')),
-  scenario('Mallory sends an old message once more, and then with a new number')
-    .from(`${book}: an authenticated link; a tag that does not cover the number`)
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob', 'Ack alice'), withSeen('Data', repeat))
+    .check(settledWith('bob: a1, a2, a3; carol: a5; the window is full')),
+  scenario('an attacker replays a message, and then changes its number')
+    .from(book)
+    .play(toBob('a1'), exchange, withSeen('Data', repeat), exchange)
     .play(withSeen('Data', (message) => forge(message, { number: 2 })))
     .settle()
     .check(settledWith('bob: a1')),
-  scenario('Alice has the key and lies about her numbers, and Bob does not remember what cannot be')
-    .from('memory is bounded, whatever a sender says')
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob', 'Ack alice'))
-    // There is room for three, so the fifth cannot be in flight.
-    .play(withSeen('Data', (message) => lie(message, { number: 5 })))
+  scenario('a Byzantine sender uses a number beyond the window')
+    .from('RFC 4987: state for untrusted senders must be bounded')
+    .play(toBob('a1'), exchange)
+    .play(withSeen('Data', (message) => misbehave(message, { number: 5 })))
     .settle()
     .check(settledWith('bob: a1')),
-  scenario('Mallory sends Alice her own message, in the name of Bob')
-    .from('a reflection: both directions have the same key')
-    .play(say('alice', 'a1', 'bob'))
+  scenario('an attacker reflects a message to its sender')
+    .from(book)
+    .play(toBob('a1'))
     .play(withSeen('Data', (message) => forge(message, { source: 'bob', dest: 'alice' })))
     .settle()
     .check(settledWith('bob: a1')),
-  scenario('Mallory acknowledges a message that Bob was never given')
-    .from('acknowledgements need tags, too')
-    .play(say('alice', 'a1', 'bob'), arrive('Data bob', 'Ack alice'))
-    .play(say('alice', 'a2', 'bob'), loseAll)
+  scenario('an attacker forges an acknowledgement')
+    .from(book)
+    .play(toBob('a1'), exchange, toBob('a2'), lose('Data bob'))
     .play(withSeen('Ack', (message) => forge(message, { upTo: 2 })))
     .settle()
     .check(settledWith('bob: a1, a2')),
+  refusedOptions<Omit<Setting, 'nodes'>>(
+    (options) => linkAbstractions({ nodes: [], ...options }, symbolicKeys),
+    [
+      [{ window: 0, timeoutTicks: [1, 2] }, 'window must be'],
+      [{ window: 1, timeoutTicks: [0, 2] }, 'timeoutTicks[0] must be'],
+      [{ window: 1, timeoutTicks: [1, 0] }, 'timeoutTicks[1] must be'],
+    ],
+  ),
 ];

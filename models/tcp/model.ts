@@ -8,6 +8,7 @@ import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { nearbySegments } from './nearby-segments.ts';
 import { invariants, stepProperties, timersMatch } from './properties.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
@@ -53,7 +54,7 @@ export const model = defineModel({
     { mapping: congestionMapping, config: 'MCTcpCongestionReplay.cfg' },
   ],
   invariants,
-  stepProperties: [...stepProperties, timersMatch],
+  stepProperties: [...stepProperties, timersMatch, nearbySegments],
   timed,
   fairness: {
     waived: {

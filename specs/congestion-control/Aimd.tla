@@ -1,20 +1,19 @@
 -------------------------------- MODULE Aimd --------------------------------
 (***************************************************************************)
-(* What a sender owes to others on the network: its window grows by one,   *)
-(* and shrinks to half or less (additive increase, multiplicative          *)
-(* decrease).  FairShare.tla shows what comes of it.                       *)
+(* Additive increase, multiplicative decrease (AIMD): a sender's window    *)
+(* grows by one packet, and shrinks to half or less.  FairShare.tla shows  *)
+(* that this leads to equal shares.                                        *)
 (*                                                                         *)
-(* After a sign of congestion the sender reacts until all is acknowledged  *)
-(* that was under way.  In that time its window does not grow, and does    *)
-(* not shrink again.  A timeout ends it: the sender begins anew.           *)
+(* After a loss or a mark, the window neither grows nor shrinks until the  *)
+(* packets then in flight are acknowledged.  A timeout restarts it.        *)
 (***************************************************************************)
 EXTENDS Integers
 
 CONSTANT FirstWindow
 
 VARIABLES
-    window,     \* how many packets may be under way
-    reacting    \* there was a sign of congestion
+    window,     \* the limit on the packets in flight
+    reacting    \* a loss or mark is being recovered from
 
 vars == <<window, reacting>>
 
@@ -35,9 +34,9 @@ Decrease ==
 
 Recover == reacting /\ reacting' = FALSE /\ UNCHANGED window
 
-BeginAnew == window' \in {1, FirstWindow} /\ reacting' = FALSE
+Restart == window' \in {1, FirstWindow} /\ reacting' = FALSE
 
-Next == Increase \/ Decrease \/ Recover \/ BeginAnew
+Next == Increase \/ Decrease \/ Recover \/ Restart
 
 Spec == Init /\ [][Next]_vars
 

@@ -1,38 +1,37 @@
 ------------------------- MODULE CongestionControl -------------------------
 (***************************************************************************)
-(* A sender finds out how much it may send through a queue that it shares  *)
-(* with others.  TCP's slow start, congestion avoidance, fast retransmit   *)
-(* and fast recovery: RFC 5681 and RFC 6582 (NewReno).  A queue can also   *)
-(* mark packets before it has to drop any (RFC 3168).                      *)
+(* One NewReno sender and a shared bottleneck queue: slow start, congestion*)
+(* avoidance, fast retransmit and fast recovery (RFC 5681, RFC 6582).  With*)
+(* ECN, the queue marks packets before it has to drop any (RFC 3168).      *)
 (*                                                                         *)
-(* Of the others nothing is seen here but that the queue may be full.      *)
-(* FairShare.tla shows what becomes of several senders.                    *)
+(* Other senders appear only as a queue that may be full.  FairShare.tla   *)
+(* has several senders.                                                    *)
 (*                                                                         *)
-(* Not modelled: time.  The timer may fire while anything is not           *)
-(* acknowledged, and nothing is said about how fast the sender is.         *)
+(* Not modelled: time.  The retransmission timer may expire whenever a     *)
+(* packet is unacknowledged.                                               *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS
-    MaxPacket,      \* a bound: so many packets are sent
-    FirstWindow,    \* the sender begins with this window
-    MaxWindow,      \* the receiver has room for so many packets
-    Duplicates,     \* so many equal acknowledgements tell of a loss: 3
-    Room,           \* so many packets always find room in the queue
-    MarkFrom        \* a packet that finds so many in it may be marked
+    MaxPacket,      \* a bound on the packets of a connection
+    FirstWindow,    \* the initial window
+    MaxWindow,      \* the receive window
+    Duplicates,     \* the number of duplicate ACKs that show a loss: 3
+    Room,           \* a queue of at least this length may drop
+    MarkFrom        \* a queue of at least this length may mark
 
 VARIABLES
-    written,    \* how many packets the user wants to send
-    sent,       \* the last packet that was sent.  A timeout goes back
-    acked,      \* the last packet that is acknowledged, with all before it
-    dups,       \* how often that was said again
-    phase,      \* "open", or how the sender has learned of congestion
-    recover,    \* the last packet that had been sent by then
-    cwnd,       \* the congestion window: so many packets may be under way
-    ssthresh,   \* up to here the window grows fast
-    credit,     \* packets acknowledged since it last grew slowly
+    written,    \* the number of packets that the user has written
+    sent,       \* the last packet sent; a timeout moves it back
+    acked,      \* the cumulative acknowledgement
+    dups,       \* the number of duplicate ACKs
+    phase,      \* "open", "reduced" (by a mark), "recovery" or "timeout"
+    recover,    \* the last packet sent before the last loss or mark
+    cwnd,       \* the congestion window
+    ssthresh,   \* the slow start threshold
+    credit,     \* packets acknowledged in congestion avoidance since it grew
     data,       \* packets on their way to the queue
-    queue,      \* packets in it, and on their way to the receiver
+    queue,      \* packets in the queue, or on their way to the receiver
     acks,       \* acknowledgements on their way back
     received    \* the numbers of the packets that have arrived
 
@@ -55,21 +54,20 @@ Init ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The window.                                                             *)
+(* The congestion window.                                                  *)
 (***************************************************************************)
-\* A duplicate was sent for another packet, which has left the network.
+\* Each duplicate ACK shows that a packet has left the network.
 Inflight == sent - acked - dups
 
-\* Slow start: one more for each acknowledgement, so twice as many with each
-\* round trip.  Then one more with each round trip.  A window that is not used
-\* up tells nothing about the network, and does not grow.
+\* Slow start adds a packet for each ACK, and congestion avoidance one for
+\* each RTT.  A window that is not full is untested, and does not grow.
 Grow(count) ==
     IF Inflight < cwnd THEN UNCHANGED window
     ELSE IF cwnd >= ssthresh /\ credit + count < cwnd
     THEN credit' = credit + count /\ UNCHANGED <<cwnd, ssthresh>>
     ELSE cwnd' = Min(cwnd + 1, MaxWindow) /\ credit' = 0 /\ UNCHANGED ssthresh
 
-\* What duplicates have admitted beyond the window does not count.
+\* Packets that duplicate ACKs admitted beyond the window do not count.
 Half == Max(Min(cwnd, sent - acked) \div 2, 2)
 
 Reduce == ssthresh' = Half /\ cwnd' = Min(cwnd, Half) /\ credit' = 0
@@ -83,9 +81,9 @@ ReduceOnMark == ssthresh' = Half /\ cwnd' = HalfOnMark /\ credit' = 0
 (***************************************************************************)
 (* The sender.                                                             *)
 (***************************************************************************)
-Post(number) == data' = Append(data, number)
+Transmit(number) == data' = Append(data, number)
 
-\* The user waits until all is acknowledged, and then goes on.
+\* The user writes again when all packets are acknowledged.
 Write(count) ==
     /\ acked = written
     /\ written + count <= MaxPacket
@@ -98,76 +96,74 @@ Send ==
     /\ Inflight < cwnd
     /\ sent - acked < MaxWindow
     /\ sent' = sent + 1
-    /\ Post(sent + 1)
+    /\ Transmit(sent + 1)
     /\ UNCHANGED <<written, acked, dups, phase, recover, window>>
     /\ UNCHANGED <<queue, acks, received>>
 
-Heard == Head(acks)
-Hear == acks # <<>> /\ acks' = Tail(acks)
+NextAck == Head(acks)
+TakeAck == acks # <<>> /\ acks' = Tail(acks)
 
 IsReacting == phase \in {"reduced", "recovery"}
 
-\* All marks that come back until `recover' is passed are one sign.
-IsSign == Heard.marked /\ Heard.acked > recover /\ ~IsReacting
+\* All marks until `recover' is passed count as one congestion event.
+IsNewMark == NextAck.marked /\ NextAck.acked > recover /\ ~IsReacting
 
-\* At least one packet is missing, or there would be no duplicates.
+\* Duplicate ACKs are limited to the outstanding packets, less the lost one.
 Departed(count, outstanding) == Max(0, Min(count, outstanding - 1))
 
-\* All is acknowledged that had been sent when the sender began to react.
-\* After a timeout that may be what had arrived before.
-IsOver == IF phase = "timeout" THEN Heard.acked > recover
-                               ELSE Heard.acked >= recover
+\* The ACK covers all packets sent before the loss.  After a timeout it must
+\* cover more, because needless retransmissions cause duplicates of it.
+IsOver == IF phase = "timeout" THEN NextAck.acked > recover
+                               ELSE NextAck.acked >= recover
 
-\* In recovery, an acknowledgement of less than that names the next packet
-\* that is lost.
+\* In fast recovery, a partial ACK shows that the next packet is lost too.
 Ack ==
-    /\ Hear /\ Heard.acked > acked /\ ~IsSign
-    /\ LET count == Heard.acked - acked
+    /\ TakeAck /\ NextAck.acked > acked /\ ~IsNewMark
+    /\ LET count == NextAck.acked - acked
            isPartial == phase = "recovery" /\ ~IsOver
        IN  /\ phase' = IF IsOver THEN "open" ELSE phase
            /\ dups' = IF isPartial
-                THEN Departed(dups + 1 - count, sent - Heard.acked) ELSE 0
-           /\ IF isPartial THEN Post(Heard.acked + 1) ELSE UNCHANGED data
+                THEN Departed(dups + 1 - count, sent - NextAck.acked) ELSE 0
+           /\ IF isPartial THEN Transmit(NextAck.acked + 1) ELSE UNCHANGED data
            /\ IF IsReacting THEN UNCHANGED window ELSE Grow(count)
-    /\ acked' = Heard.acked
-    /\ sent' = Max(sent, Heard.acked)
+    /\ acked' = NextAck.acked
+    /\ sent' = Max(sent, NextAck.acked)
     /\ UNCHANGED <<written, recover, queue, received>>
 
 EcnMark ==
-    /\ Hear /\ Heard.acked > acked /\ IsSign
-    /\ acked' = Heard.acked
-    /\ sent' = Max(sent, Heard.acked)
+    /\ TakeAck /\ NextAck.acked > acked /\ IsNewMark
+    /\ acked' = NextAck.acked
+    /\ sent' = Max(sent, NextAck.acked)
     /\ dups' = 0
     /\ phase' = "reduced" /\ recover' = sent'
     /\ ReduceOnMark
     /\ UNCHANGED <<written, data, queue, received>>
 
-\* After a timeout packets are sent again that had arrived.  The duplicates
-\* that answer them tell of no loss.
+\* Duplicate ACKs after a timeout show no new loss: RFC 6582, section 4.
 IsLoss ==
-    /\ Heard.acked = acked
+    /\ NextAck.acked = acked
     /\ Departed(dups + 1, sent - acked) = Duplicates
     /\ phase \in {"open", "reduced"}
 
-\* Nothing new.  One that was overtaken on its way says less than is known.
+\* An ACK below the cumulative acknowledgement was reordered, and is ignored.
 DupAck ==
-    /\ Hear /\ Heard.acked <= acked /\ ~IsLoss
-    /\ dups' = IF Heard.acked < acked THEN dups
+    /\ TakeAck /\ NextAck.acked <= acked /\ ~IsLoss
+    /\ dups' = IF NextAck.acked < acked THEN dups
                                      ELSE Departed(dups + 1, sent - acked)
     /\ UNCHANGED <<written, sent, acked, phase, recover, window>>
     /\ UNCHANGED <<data, queue, received>>
 
-\* Fast retransmit: the packet is sent again before the timer fires.
+\* Fast retransmit, and the start of fast recovery.
 ThreeDup ==
-    /\ Hear /\ Heard.acked <= acked /\ IsLoss
+    /\ TakeAck /\ NextAck.acked <= acked /\ IsLoss
     /\ dups' = Duplicates
     /\ phase' = "recovery" /\ recover' = Max(sent, recover)
-    /\ Post(acked + 1)
+    /\ Transmit(acked + 1)
     /\ IF phase = "open" THEN Reduce ELSE UNCHANGED window
     /\ UNCHANGED <<written, sent, acked, queue, received>>
 
-\* Nothing is heard any more.  What is under way is taken for lost, and the
-\* sender begins again with a single packet.
+\* The retransmission timeout.  All packets in flight count as lost, and slow
+\* start begins again with one packet.
 Rto ==
     /\ acked < sent
     /\ ssthresh' = IF acked >= recover THEN Half ELSE ssthresh
@@ -175,7 +171,7 @@ Rto ==
     /\ dups' = 0
     /\ phase' = "timeout" /\ recover' = Max(sent, recover)
     /\ sent' = acked + 1
-    /\ Post(acked + 1)
+    /\ Transmit(acked + 1)
     /\ UNCHANGED <<written, acked, queue, acks, received>>
 
 \* Nothing was sent for an RTO, so the window would be sent as one burst.
@@ -186,8 +182,8 @@ IdleRestart ==
     /\ phase' = IF IsReacting THEN "open" ELSE phase
     /\ UNCHANGED <<numbers, recover, ssthresh, network, received>>
 
-\* The user gives up, or the sender crashes.  What follows is another
-\* connection, to which old packets mean nothing.
+\* The user gives up, or the sender crashes.  The next connection ignores
+\* the old packets.
 BeginAnew ==
     /\ written' = 0 /\ sent' = 0 /\ acked' = 0 /\ dups' = 0
     /\ phase' = "open" /\ recover' = 0
@@ -197,7 +193,7 @@ BeginAnew ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The queue, and the receiver behind it.                                  *)
+(* The bottleneck queue, and the receiver.                                 *)
 (***************************************************************************)
 Arrive == data # <<>> /\ data' = Tail(data)
 
@@ -228,8 +224,8 @@ Receive ==
             [acked |-> InOrder(received'), marked |-> Head(queue).marked])
     /\ UNCHANGED <<sender, data>>
 
-\* A gap stays open for long: the sender may be gone.  The receiver does not
-\* keep what is behind it.  A sender that is still there sends it again.
+\* Out-of-order packets expire, because the sender may be gone.  A live sender
+\* retransmits them.
 Discard ==
     /\ received # 1..InOrder(received)
     /\ received' = 1..InOrder(received)
@@ -237,22 +233,22 @@ Discard ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Faults.  Networks lose packets, double them, and let them overtake.     *)
+(* Faults: loss, duplication and reordering.                               *)
 (***************************************************************************)
-Without(road, i) == SubSeq(road, 1, i - 1) \o SubSeq(road, i + 1, Len(road))
-Insert(road, i, packet) ==
-    SubSeq(road, 1, i - 1) \o <<packet>> \o SubSeq(road, i, Len(road))
+Without(link, i) == SubSeq(link, 1, i - 1) \o SubSeq(link, i + 1, Len(link))
+Insert(link, i, packet) ==
+    SubSeq(link, 1, i - 1) \o <<packet>> \o SubSeq(link, i, Len(link))
 
-Disturbed(road) ==
-    LET Place == DOMAIN road
-    IN  {Without(road, i) : i \in Place}
-        \cup {Insert(road, j + 1, road[i]) : i, j \in Place}
-        \cup {Insert(Without(road, i), j, road[i]) : i, j \in Place}
+Disturbed(link) ==
+    LET Index == DOMAIN link
+    IN  {Without(link, i) : i \in Index}
+        \cup {Insert(link, j + 1, link[i]) : i, j \in Index}
+        \cup {Insert(Without(link, i), j, link[i]) : i, j \in Index}
 
-DisturbData(road) ==
-    data' = road /\ UNCHANGED <<sender, queue, acks, received>>
-DisturbAcks(road) ==
-    acks' = road /\ UNCHANGED <<sender, data, queue, received>>
+DisturbData(link) ==
+    data' = link /\ UNCHANGED <<sender, queue, acks, received>>
+DisturbAcks(link) ==
+    acks' = link /\ UNCHANGED <<sender, data, queue, received>>
 
 ----------------------------------------------------------------------------
 Next ==
@@ -260,8 +256,8 @@ Next ==
     \/ Send \/ Ack \/ EcnMark \/ DupAck \/ ThreeDup \/ Rto
     \/ IdleRestart \/ BeginAnew
     \/ Enqueue \/ Mark \/ DropTail \/ Receive \/ Discard
-    \/ \E road \in Disturbed(data) : DisturbData(road)
-    \/ \E road \in Disturbed(acks) : DisturbAcks(road)
+    \/ \E link \in Disturbed(data) : DisturbData(link)
+    \/ \E link \in Disturbed(acks) : DisturbAcks(link)
 
 Spec == Init /\ [][Next]_vars
 

@@ -1,7 +1,7 @@
 -------------------- MODULE CongestionControlProperties --------------------
 (***************************************************************************)
-(* What CongestionControl.tla promises, and what it needs for packets to   *)
-(* arrive at last.                                                         *)
+(* The properties of CongestionControl.tla, and the fairness that progress *)
+(* needs.                                                                  *)
 (***************************************************************************)
 EXTENDS CongestionControl
 
@@ -21,54 +21,55 @@ Aimd == INSTANCE Aimd WITH window <- cwnd, reacting <- IsReacting
 
 RefinesAimd == Aimd!Spec
 
-\* There is always room for one packet, or nobody would hear of better times.
+\* The window always admits a packet, or no ACK could ever open it again.
 CwndAtLeastOneInv == cwnd >= 1
 
-\* The receiver has room for every packet that arrives.
+\* Every packet that arrives is within the receive window.
 BoundedMemoryInv == \A n \in received : n <= InOrder(received) + MaxWindow
 
-\* Nothing is sent that the window does not admit.
+\* A sender sends only within its congestion window.
 InflightLeCwndProp ==
     [][sent' > Max(sent, acked') => Inflight' <= cwnd']_vars
 
-\* A threshold becomes smaller only when all is acknowledged that had been
-\* sent when it became smaller before.
+\* The threshold shrinks at most once for each window of packets.
 HalveOncePerWindowProp == [][ssthresh' < ssthresh => acked' >= recover]_vars
 
+\* The window does not grow during recovery.
 NoGrowthInRecoveryProp == [][IsReacting => cwnd' <= cwnd]_vars
 
 \* A window grows because packets of a full window have arrived.
 GrowthIsEarnedProp ==
     [][cwnd' > cwnd => acked' > acked /\ Inflight >= cwnd]_vars
 
-\* A timeout says that nothing is known of the network any more.
+\* A timeout leaves a window of one packet.
 SsthreshRuleProp ==
     [][phase' = "timeout" /\ phase # "timeout" =>
             cwnd' = 1 /\ ssthresh' <= Max(2, cwnd)]_vars
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Packets are lost only where the queue is full, the timer waits long     *)
-(* enough, and nobody gives up or is idle for long.                        *)
+(* For liveness: only the queue drops packets, no timeout is spurious, and *)
+(* the user does not give up.                                              *)
 (***************************************************************************)
-Listen == Ack \/ EcnMark \/ DupAck \/ ThreeDup
+Feedback == Ack \/ EcnMark \/ DupAck \/ ThreeDup
 
 RtoInTime == data \o queue = <<>> /\ acks = <<>> /\ Rto
 
-Stay ==
+LiveNext ==
     \/ \E count \in Packet : Write(count)
-    \/ Send \/ Listen \/ RtoInTime
+    \/ Send \/ Feedback \/ RtoInTime
     \/ Enqueue \/ Mark \/ DropTail \/ Receive \/ Discard
 
 Fairness ==
     /\ WF_vars(Send) /\ WF_vars(Enqueue \/ DropTail) /\ WF_vars(Receive)
-    /\ WF_vars(Listen) /\ WF_vars(RtoInTime)
+    /\ WF_vars(Feedback) /\ WF_vars(RtoInTime)
 
-FairSpec == Init /\ [][Stay]_vars /\ Fairness
+FairSpec == Init /\ [][LiveNext]_vars /\ Fairness
 
+\* Every fast recovery ends.
 LeavesRecoveryProp == phase = "recovery" ~> phase # "recovery"
 
-\* However much is dropped, something new arrives in the end.
+\* However many packets the queue drops, all are eventually acknowledged.
 AvoidsCollapseProp == \A n \in Packet : written >= n ~> acked >= n
 
 ----------------------------------------------------------------------------

@@ -1,25 +1,24 @@
 ----------------------------- MODULE FairShare -----------------------------
 (***************************************************************************)
-(* Why senders come to equal shares, though none knows of the others.      *)
+(* Why AIMD converges to equal shares, although no sender knows the others.*)
 (* Chiu and Jain, "Analysis of the Increase and Decrease Algorithms for    *)
 (* Congestion Avoidance in Computer Networks", 1989.                       *)
 (*                                                                         *)
-(* All senders have the same round trip, and learn of congestion together. *)
-(* An increase leaves the gap between two windows as it is.  A decrease    *)
-(* halves it.                                                              *)
+(* All senders have the same RTT, and detect congestion together.  An      *)
+(* increase keeps the difference of two windows, and a decrease halves it. *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
-    Senders,    \* so many there are
-    Capacity    \* the link and its queue hold so many packets
+    Senders,    \* the number of senders
+    Capacity    \* the packets that the link and its queue hold
 
 VARIABLE cwnd
 
 Sender == 1..Senders
 Max(m, n) == IF m > n THEN m ELSE n
 
-\* All packets that are under way.
+\* The number of packets in flight.
 Total == Cardinality(UNION {{n} \X (1..cwnd[n]) : n \in Sender})
 
 Init == cwnd \in [Sender -> 1..Capacity]
@@ -38,6 +37,7 @@ Next == Increase \/ Decrease
 Spec == Init /\ [][Next]_cwnd /\ WF_cwnd(Next)
 
 ----------------------------------------------------------------------------
+\* Eventually, the windows differ by at most one packet.
 FairInTheLimitProp == <>[](\A m, n \in Sender : cwnd[m] - cwnd[n] <= 1)
 
 \* A decrease leaves half of the capacity in use.  So a queue that is as long

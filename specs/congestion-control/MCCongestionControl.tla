@@ -1,29 +1,29 @@
 ------------------------ MODULE MCCongestionControl ------------------------
 (***************************************************************************)
-(* For the models in MCCongestionControl*.cfg: bounds, and the bugs that   *)
-(* the MCCongestionControlBroken*.cfg put in the place of a definition.    *)
+(* Bounds for MCCongestionControl*.cfg, and the faulty definitions that    *)
+(* MCCongestionControlBroken*.cfg substitute.                              *)
 (***************************************************************************)
 EXTENDS CongestionControlProperties
 
-\* For what does not happen in a model.
+\* These disable an action.
 Never == FALSE /\ UNCHANGED vars
-Undisturbed(road) == {}
+Undisturbed(link) == {}
 
-\* The user has one text, and wants no more.
+\* The user writes once.
 AllAtOnce == {MaxPacket}
 
-\* A timer that fires too early sends one more packet each time.
-FewUnderWay == Len(data) + Len(queue) + Len(acks) <= 3
+\* A spurious timeout sends one more packet each time.
+FewInFlight == Len(data) + Len(queue) + Len(acks) <= 3
 
 ----------------------------------------------------------------------------
 \* Reno: the first new acknowledgement ends the recovery.
-AnyNewIsOver == TRUE
+AnyNewAck == TRUE
 
-\* Each mark is a sign of its own.
-AnyMarkIsSign == Heard.marked
+\* Each mark counts as a congestion event.
+AnyMark == NextAck.marked
 
-\* Half of nothing is nothing.
-HalfWithoutFloor == Min(cwnd, sent - acked) \div 2
+\* The window can shrink to zero.
+HalfWithoutMinimum == Min(cwnd, sent - acked) \div 2
 
 \* A timeout sends the oldest packet again, and changes nothing else.
 RtoWithWindow ==
@@ -31,25 +31,25 @@ RtoWithWindow ==
     /\ dups' = 0
     /\ phase' = "timeout" /\ recover' = Max(sent, recover)
     /\ sent' = acked + 1
-    /\ Post(acked + 1)
+    /\ Transmit(acked + 1)
     /\ UNCHANGED <<written, acked, window, queue, acks, received>>
 
-\* The sender asks for its own window alone.
-SendWithoutRoom ==
+\* The sender ignores the receive window.
+SendPastReceiver ==
     /\ sent < written
     /\ Inflight < cwnd
     /\ sent' = sent + 1
-    /\ Post(sent + 1)
+    /\ Transmit(sent + 1)
     /\ UNCHANGED <<written, acked, dups, phase, recover, window>>
     /\ UNCHANGED <<queue, acks, received>>
 
-\* The window grows however few packets are under way.
+\* The window grows although it is not full.
 GrowAnyway(count) ==
     cwnd' = Min(cwnd + 1, MaxWindow) /\ UNCHANGED <<ssthresh, credit>>
 
-\* The window grows with each acknowledgement, whatever it says.
+\* Duplicate ACKs grow the window too.
 DupAckGrows ==
-    /\ Hear /\ Heard.acked <= acked /\ ~IsLoss
+    /\ TakeAck /\ NextAck.acked <= acked /\ ~IsLoss
     /\ cwnd' = Min(cwnd + 1, MaxWindow)
     /\ UNCHANGED <<numbers, phase, recover, ssthresh, credit>>
     /\ UNCHANGED <<data, queue, received>>

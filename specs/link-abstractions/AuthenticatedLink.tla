@@ -1,23 +1,22 @@
 ------------------------- MODULE AuthenticatedLink -------------------------
 (***************************************************************************)
-(* The network belongs to an attacker, who reads every message and sends   *)
-(* anything in the name of anybody.  So each message carries a tag (HMAC)  *)
-(* that only the two nodes with the same key can make.                     *)
+(* An authenticated perfect link.  An attacker reads every message, and can*)
+(* send any message in any name.  So each message carries a tag: a MAC     *)
+(* under a key that its two nodes share.                                   *)
 (* Cachin, Guerraoui and Rodrigues, 2011, section 2.4.                     *)
 (*                                                                         *)
-(* The tag is symbolic: it is what it covers.  The attacker cannot make    *)
-(* one, but can copy it and put it on another message.  What is left is    *)
-(* what any bad network does: lose, repeat and delay.  That is what        *)
-(* RefinesPerfectLink says.                                                *)
+(* The tag is symbolic: it equals the fields that it covers.  The attacker *)
+(* cannot compute one, but can copy one to another message.  That leaves   *)
+(* loss, duplication and delay, as RefinesPerfectLink says.                *)
 (*                                                                         *)
-(* Not modelled: the tags of acknowledgements, and nodes that lie.         *)
+(* Not modelled: the tags of acknowledgements, and Byzantine nodes.        *)
 (***************************************************************************)
 EXTENDS PerfectLink
 
-\* All of the message.
+\* The tag covers all fields.
 Tag(m) == m
 
-\* Any message whatever, with a tag that somebody has made.
+\* Any message arrives, with the tag of a message that a node has sent.
 DeliverTagged(m) ==
     /\ m.source # m.dest
     /\ \E original \in sent : Tag(original) = Tag(m)
@@ -31,7 +30,7 @@ AttackedNext ==
 
 AttackedSpec == Init /\ [][AttackedNext]_vars
 
-\* What a node is given in somebody's name, that node has sent.
+\* A delivered message was sent by the node that it names.
 AuthenticityInv == NoCreationInv
 
 \* The attacker can do no more than the network.

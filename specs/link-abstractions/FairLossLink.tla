@@ -1,15 +1,14 @@
 ---------------------------- MODULE FairLossLink ----------------------------
 (***************************************************************************)
-(* The network as it is.  A message may be lost, and it may arrive twice   *)
-(* or late.  One thing can be relied on: a message that is sent again and  *)
-(* again does arrive.                                                      *)
+(* A fair-loss link: the network.  It may lose, duplicate and delay a      *)
+(* message, but a message that is sent infinitely often arrives.           *)
 (* Cachin, Guerraoui and Rodrigues, "Introduction to Reliable and Secure   *)
 (* Distributed Programming", 2011, section 2.4.                            *)
 (***************************************************************************)
 CONSTANT Message
 
 VARIABLES
-    wire,        \* the messages that are under way
+    wire,        \* the messages in flight
     received     \* the messages that have arrived at least once
 
 vars == <<wire, received>>
@@ -24,7 +23,7 @@ Send(m) ==
     /\ wire' = wire \cup {m}
     /\ UNCHANGED received
 
-\* Another copy may still be under way.
+\* Another copy may still be in flight.
 Receive(m) ==
     /\ m \in wire
     /\ received' = received \cup {m}
@@ -39,14 +38,14 @@ Next == \E m \in Message : Send(m) \/ Receive(m) \/ Lose(m)
 
 Spec == Init /\ [][Next]_vars
 
-\* Loss is fair: nobody loses every copy for ever.
+\* The network does not lose every copy for ever.
 FairSpec == Spec /\ \A m \in Message : SF_vars(Receive(m))
 
 ----------------------------------------------------------------------------
-\* Nothing arrives that was not under way.
+\* Only a message in flight arrives.
 NoInventionProp == [][received' \subseteq received \cup wire]_vars
 
-\* A message that is under way again and again arrives.
+\* A message that is in flight infinitely often arrives.
 FairLossProp ==
     \A m \in Message : []<>(m \in wire) => <>(m \in received)
 

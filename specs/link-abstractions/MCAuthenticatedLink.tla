@@ -1,7 +1,6 @@
 ------------------------ MODULE MCAuthenticatedLink ------------------------
 (***************************************************************************)
-(* For the models in MCAuthenticatedLink*.cfg: symmetry, and tags that     *)
-(* cover too little.                                                       *)
+(* Symmetry, and the tags that MCAuthenticatedLinkBroken*.cfg substitute.  *)
 (***************************************************************************)
 EXTENDS AuthenticatedLink, TLC
 

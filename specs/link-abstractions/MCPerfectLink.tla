@@ -1,13 +1,13 @@
 --------------------------- MODULE MCPerfectLink ---------------------------
 (***************************************************************************)
-(* For the models in MCPerfectLink*.cfg: symmetry, and the bugs that the   *)
-(* MCPerfectLinkBroken*.cfg put in the place of an action.                 *)
+(* Symmetry, and the faulty actions that MCPerfectLinkBroken*.cfg          *)
+(* substitute.                                                             *)
 (***************************************************************************)
 EXTENDS PerfectLink, TLC
 
 Symmetric == Permutations(Node) \cup Permutations(Text)
 
-\* For the small models of the code: one crash of all nodes together.
+\* For refinement: one crash in the whole run.
 FirstCrash(p) == \A q \in Node : epoch[q] = 1
 
 ----------------------------------------------------------------------------
@@ -15,7 +15,7 @@ FirstCrash(p) == \A q \in Node : epoch[q] = 1
 (* Bugs.                                                                   *)
 (***************************************************************************)
 
-\* What was delivered is remembered in memory only.
+\* The deduplication table is volatile.
 RestartWithoutMemory(p) ==
     /\ MayCrash(p)
     /\ epoch' = [epoch EXCEPT ![p] = @ + 1]
@@ -24,7 +24,7 @@ RestartWithoutMemory(p) ==
     /\ seen' = [seen EXCEPT ![p] = {}]
     /\ UNCHANGED <<sent, delivered>>
 
-\* The numbers begin again, and the epoch stays.
+\* The numbers restart, and the epoch stays.
 RestartInSameEpoch(p) ==
     /\ last' = [last EXCEPT ![p] = [q \in Node |-> 0]]
     /\ kept' = {m \in kept : m.source # p}
@@ -36,7 +36,7 @@ ForgetUndelivered(m) ==
     /\ kept' = kept \ {m}
     /\ UNCHANGED <<epoch, last, sent, seen, delivered>>
 
-\* The application keeps in memory what it was given.
+\* The application's deliveries are volatile.
 RestartWithoutDelivered(p) ==
     /\ MayCrash(p)
     /\ epoch' = [epoch EXCEPT ![p] = @ + 1]
@@ -54,7 +54,7 @@ DebugInOrder ==
         IN  m.source = other.source /\ m.epoch = other.epoch /\ i < j
                 => m.number < other.number
 
-\* ... and a message that its sender kept in memory is lost with it.
+\* ... and a message is lost when its sender crashes.
 DebugNothingLost == \A m \in sent : m \in kept \/ m \in Given(m.dest)
 
 ============================================================================

@@ -1,33 +1,31 @@
 ---------------------------- MODULE PerfectLink ----------------------------
 (***************************************************************************)
-(* A stubborn link delivers a message again and again.  Here the receiver  *)
-(* remembers what it was given, so each message is delivered once.  The    *)
-(* sender stops when the message is acknowledged.                          *)
-(* Cachin, Guerraoui and Rodrigues, 2011, section 2.4; nodes that crash    *)
-(* and come back are ours.                                                 *)
+(* A perfect link: a stubborn link with deduplication at the receiver, so  *)
+(* that each message is delivered once.  Nodes may crash and recover.      *)
+(* Cachin, Guerraoui and Rodrigues, 2011, section 2.4.                     *)
 (*                                                                         *)
-(* A message is known by its sender, a number and an epoch.  The sender    *)
-(* counts in memory, so after a crash it begins with 1 again.  The epoch   *)
-(* is on its disk, and tells new messages from old ones.                   *)
+(* A message is named by its sender, an epoch and a sequence number.  The  *)
+(* numbers are volatile, and begin at 1 after a crash.  The epoch is       *)
+(* durable, and distinguishes new messages from old ones.                  *)
 (*                                                                         *)
-(* Not modelled: copies and losses.  What was sent can arrive at any time, *)
-(* twice or never.  An acknowledgement is no message here, since what it   *)
-(* says stays true however late it comes.                                  *)
+(* Not modelled: the network.  A sent message can arrive at any time, twice*)
+(* or never.  Acknowledgements are not messages here, because they stay    *)
+(* true however late they arrive.                                          *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
     Node,
-    Text,        \* what can be said; each text once, to tell them apart
-    MaxEpoch     \* a bound: a node crashes less often than this
+    Text,        \* the payloads; each is sent once, so that it is unique
+    MaxEpoch     \* a bound on the starts of a node
 
 VARIABLES
     epoch,       \* how many times each node has started (on disk)
     last,        \* last[p][q]: the last number that p has used for q
     sent,        \* all messages that were ever sent
-    kept,        \* those that are sent again until they are acknowledged
-    seen,        \* of each node, the names that it remembers (on disk)
-    delivered    \* of each node, what its application was given (on disk)
+    kept,        \* the unacknowledged ones, which are retransmitted
+    seen,        \* each node's deduplication table of names (on disk)
+    delivered    \* each node's delivered messages, in order (on disk)
 
 vars == <<epoch, last, sent, kept, seen, delivered>>
 
@@ -64,7 +62,7 @@ Send(p, q, t) ==
         /\ kept' = kept \cup {m}
         /\ UNCHANGED <<epoch, seen, delivered>>
 
-\* A message of an old epoch may have been delivered and forgotten.
+\* A message of an old epoch may have been delivered, so it is dropped.
 IsNew(m) ==
     /\ Name(m) \notin seen[m.dest]
     /\ \A name \in seen[m.dest] :
@@ -86,7 +84,7 @@ IsOldest(m) ==
         other.source = m.source /\ other.dest = m.dest
             => other.number >= m.number
 
-\* An acknowledgement has come.  It covers all messages up to a number.
+\* Acknowledgements are cumulative, so the oldest message goes first.
 Forget(m) ==
     /\ m \in kept
     /\ IsOldest(m)
@@ -96,7 +94,7 @@ Forget(m) ==
 
 MayCrash(p) == epoch[p] < MaxEpoch
 
-\* What was in memory is gone.
+\* A crash loses the sequence numbers and the unacknowledged messages.
 Restart(p) ==
     /\ MayCrash(p)
     /\ epoch' = [epoch EXCEPT ![p] = @ + 1]
@@ -111,8 +109,11 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* The stubborn link below brings what is kept.
-FairSpec == Spec /\ WF_vars(\E m \in kept : Deliver(m))
+\* The stubborn link retransmits, and every copy is acknowledged.
+Fairness == /\ WF_vars(\E m \in kept : Deliver(m))
+            /\ WF_vars(\E m \in kept : Forget(m))
+
+FairSpec == Spec /\ Fairness
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -132,12 +133,12 @@ NewNamesInv ==
     \A m, other \in sent :
         m.dest = other.dest /\ Name(m) = Name(other) => m = other
 
-\* A message is sent again until it is delivered, or its sender crashes.
+\* A message is retransmitted until it is delivered, or its sender crashes.
 KeptInv ==
     \A m \in sent :
         m \in kept \/ m \in Given(m.dest) \/ m.epoch < epoch[m.source]
 
-\* What was delivered stays delivered.
+\* A delivery is never undone.
 DeliveredGrowsProp ==
     [][\A p \in Node :
         /\ Len(delivered[p]) <= Len(delivered'[p])
@@ -152,9 +153,12 @@ ReliableDeliveryProp ==
                 /\ m.text = t
                 /\ m \in Given(m.dest) \/ m.epoch < epoch[m.source]
 
+\* Retransmission ends.
+QuiescenceProp == <>[](kept = {})
+
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Refinement: of the link below, and of what this link is for.            *)
+(* Refinement of the stubborn link below, and of the ideal channel.        *)
 (***************************************************************************)
 TextsOf(messages) == {m.text : m \in messages}
 
@@ -169,7 +173,7 @@ Ideal == INSTANCE Channel
 RefinesStubbornLink == Stubborn!Spec
 RefinesChannel == Ideal!Spec
 
-\* Where nobody crashes, everything is delivered.
+\* Without crashes, every message is delivered.
 RefinesFairChannel == Ideal!FairSpec
 
 ============================================================================

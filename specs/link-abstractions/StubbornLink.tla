@@ -1,13 +1,13 @@
 ---------------------------- MODULE StubbornLink ----------------------------
 (***************************************************************************)
-(* The sender keeps each message, and sends it again until it is told to   *)
-(* stop.  So the message arrives, and probably more than once.             *)
+(* A stubborn link: the sender retransmits each message until the layer    *)
+(* above stops it.  So the message arrives, possibly more than once.       *)
 (* Cachin, Guerraoui and Rodrigues, 2011, section 2.4.                     *)
 (***************************************************************************)
 CONSTANT Message
 
 VARIABLES
-    kept,        \* the messages that the sender sends again and again
+    kept,        \* the messages that the sender retransmits
     wire,        \* as in FairLossLink
     received     \* as in FairLossLink
 
@@ -34,7 +34,7 @@ Retransmit(m) ==
     /\ FairLoss!Send(m)
     /\ UNCHANGED kept
 
-\* The link above has heard enough, or the sender has crashed.
+\* The messages are acknowledged, or the sender has crashed.
 Stop(messages) ==
     /\ kept' = kept \ messages
     /\ UNCHANGED <<wire, received>>

@@ -7,17 +7,17 @@ import { newReno } from '../../../impl/congestion-control/new-reno.ts';
 const first = { cwnd: 10, ssthresh: 1_000_000, credit: 0 };
 const acked = { count: 1, now: 0, trip: 100 };
 
-test('the first window is ten packets, or 14,600 bytes, or two packets (RFC 6928, section 2)', () => {
+test('the initial window is ten packets, or 14,600 bytes, or two packets (RFC 6928, section 2)', () => {
   expect([536, 1_460, 2_000, 9_000].map(initialWindow)).toEqual([10, 10, 7, 2]);
 });
 
-test('a loss halves what is under way, to two packets at least (RFC 5681, equation 4)', () => {
+test('a loss halves the flight size, to two packets at least (RFC 5681, equation 4)', () => {
   const after = (flight: number) => newReno.reduce({ ...first, cwnd: 20 }, flight);
   expect([20, 9, 3].map((flight) => after(flight).cwnd)).toEqual([10, 4, 2]);
   expect(after(20).ssthresh).toBe(10);
 });
 
-test('behind the threshold a window of ten needs ten packets to grow (RFC 5681, section 3.1)', () => {
+test('in congestion avoidance a window of ten needs ten packets to grow (RFC 5681, section 3.1)', () => {
   let window = { ...first, ssthresh: 10 };
   for (let packet = 1; packet <= 9; packet++) window = newReno.grow(window, acked);
   expect(window.cwnd).toBe(10);
@@ -41,7 +41,7 @@ test('CUBIC keeps seven tenths, and aims lower if it did not come back (RFC 9438
   expect([twice.cwnd, twice.curve?.peak, twice.curve?.prior]).toEqual([56, 68, 80]);
 });
 
-test('behind a timeout CUBIC begins a curve of its own (RFC 9438, section 4.8)', () => {
+test('after a timeout CUBIC begins a curve of its own (RFC 9438, section 4.8)', () => {
   const restarted = cubic.restart(cubic.reduce({ ...first, cwnd: 100 }, 100));
   expect([restarted.cwnd, restarted.ssthresh]).toEqual([1, 70]);
   const { curve } = cubic.grow({ ...restarted, cwnd: 70 }, acked);
@@ -60,7 +60,7 @@ function between(controller: Controller, peak: number, { every, trip }: Losses) 
   return { average: sent / round, last: window.cwnd };
 }
 
-/** One packet in so many, and so many milliseconds there and back. */
+/** One packet in `every` is lost, and the RTT is `trip` milliseconds. */
 interface Losses {
   readonly every: number;
   readonly trip: number;
@@ -74,7 +74,7 @@ test.each([
   { name: 'CUBIC', controller: cubic, trip: 100, every: 100_000, average: 1_054, share: 0.925 },
   { name: 'CUBIC', controller: cubic, trip: 10, every: 10_000, average: 120, share: 0.85 },
 ])(
-  '$name has a window of $average where one packet in $every is lost, $trip ms there and back',
+  '$name has a window of $average where one packet in $every is lost, at an RTT of $trip ms',
   (row) => {
     const peak = row.average / row.share;
     const { average, last } = between(row.controller, peak, row);

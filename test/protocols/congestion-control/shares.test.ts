@@ -1,20 +1,23 @@
-/** Two to four senders share a link: each gets its part, and the link stays busy. The figures in the README are from here. */
+/** Two to four senders share a link: each gets its part, and the link stays busy. The figures in the README come from these tests. */
 import { expect, test } from 'vitest';
 import { cubic } from '../../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../../impl/congestion-control/new-reno.ts';
+import {
+  contest,
+  fairness,
+  received,
+  usedShare,
+  windowsChart,
+} from '../../../models/congestion-control/shares.ts';
 import { isWhole } from '../../effort.ts';
 import { columns } from '../../figures/chart.ts';
 import { figureUnder } from '../../figures/figure-under.ts';
-import { contest, fairness, received, usedShare, windowsOf } from './shares.ts';
 
 const readme = 'specs/congestion-control/README.md';
 
-test('Bob comes ten seconds later, and soon has as large a window as Alice', () => {
-  const run = contest({ senders: 2, controller: newReno, apart: 10_000, until: 40_000 });
-  const chart = columns({
-    alice: windowsOf(run, 'alice', 40),
-    bob: windowsOf(run, 'bob', 40),
-  });
+test.runIf(isWhole)('a sender that starts ten seconds later soon has an equal window', () => {
+  const initial = Object.entries(windowsChart.parameters).map(([name, one]) => [name, one.initial]);
+  const chart = columns(windowsChart.compute(Object.fromEntries(initial)));
   expect(chart).toBe(figureUnder(readme, 'Two senders share a link'));
 });
 

@@ -1,15 +1,15 @@
-/** What random histories do not ask, since there each text is another one, and each node has an ordinary name. */
+/** What random histories do not cover: repeated texts, odd names and a large window. */
 import { expect, test } from 'vitest';
 import { arrive, copy } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { linkAbstractions } from '../../../impl/link-abstractions/link-abstractions.ts';
 import { symbolicKeys } from '../../../models/link-abstractions/attacker.ts';
 import { deliveredTo, linkOf } from '../../../models/link-abstractions/mapping.ts';
-import { say } from '../../../models/link-abstractions/workload.ts';
+import { send } from '../../../models/link-abstractions/workload.ts';
 import { Stage } from './stage.ts';
 
 test('a text that is sent twice is delivered twice, and a copy is not', () => {
-  const again = say('alice', 'hello', 'bob');
+  const again = send('alice', 'hello', 'bob');
   const stage = new Stage().play(again, ...copy('Data bob'), ...arrive('Data bob'), again).settle();
   expect(stage.given('bob')).toEqual(['hello', 'hello']);
 });
@@ -17,10 +17,10 @@ test('a text that is sent twice is delivered twice, and a copy is not', () => {
 test('nodes may have the names of members of JavaScript objects, and texts may be empty', () => {
   const nodes = ['constructor', '__proto__'];
   const stage = new Stage();
-  const setting = { nodes, window: 2, pauseTicks: [10, 40] } as const;
+  const setting = { nodes, window: 2, timeoutTicks: [10, 40] } as const;
   stage.world = createWorld(linkAbstractions(setting, symbolicKeys), { strict: true });
   stage
-    .play(say('constructor', '', '__proto__'), say('__proto__', '\u20ac', 'constructor'))
+    .play(send('constructor', '', '__proto__'), send('__proto__', '\u20ac', 'constructor'))
     .settle();
   expect(nodes.map((node) => deliveredTo(stage.world, node).map(({ text }) => text))).toEqual([
     ['\u20ac'],
@@ -28,12 +28,12 @@ test('nodes may have the names of members of JavaScript objects, and texts may b
   ]);
 });
 
-test('a thousand messages that wait for one are remembered as one number when it comes', () => {
-  const setting = { nodes: ['alice', 'bob'], window: 1_000, pauseTicks: [10, 40] } as const;
+test('999 early numbers collapse into one when the gap is filled', () => {
+  const setting = { nodes: ['alice', 'bob'], window: 1_000, timeoutTicks: [10, 40] } as const;
   const stage = new Stage();
   stage.world = createWorld(linkAbstractions(setting, symbolicKeys));
   const texts = Array.from({ length: 1_000 }, (_, i) => `a${i + 1}`);
-  stage.play(...texts.map((text) => say('alice', text, 'bob')));
+  stage.play(...texts.map((text) => send('alice', text, 'bob')));
   const [first, ...others] = stage.world.network.inFlight;
   for (const message of others) stage.take({ type: 'deliver', message });
   expect(linkOf(stage.world, 'bob')?.seen.get('alice')?.early).toHaveLength(999);

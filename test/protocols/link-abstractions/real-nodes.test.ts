@@ -8,10 +8,10 @@ import { openNode, type RealNode } from '../../../impl/runtime/node.ts';
 import { temporaryFolder } from '../../runtime/temporary-folder.ts';
 
 const nodes = ['alice', 'bob', 'carol'];
-const setting = { nodes, window: 10, pauseTicks: [5, 20] } as const;
-const patience = { timeout: 30_000, interval: 5 };
+const setting = { nodes, window: 10, timeoutTicks: [5, 20] } as const;
+const waiting = { timeout: 30_000, interval: 5 };
 
-/** All have the same key but Carol, who has only found out how the others talk. */
+/** Carol has a wrong key. */
 function protocolOf(self: string) {
   const key = Buffer.alloc(32, self === 'carol' ? 'another key' : 'our key');
   return linkAbstractions(
@@ -54,9 +54,9 @@ test('a message arrives once, and one with a wrong tag does not', async () => {
   const hello = { type: 'send', dest: 'bob', text: 'hello \ud83d' };
   expect(await carol.call(hello)).toEqual({ type: 'ok', output: null });
   // She has sent it again, and that copy was not lost.
-  const pauseOf = (node: RealNode) => linkOf(node).lines.get('bob')?.pauseTicks;
-  await vi.waitFor(() => expect(pauseOf(carol)).toBe(20), patience);
+  const timeoutOf = (node: RealNode) => linkOf(node).outboxes.get('bob')?.timeoutTicks;
+  await vi.waitFor(() => expect(timeoutOf(carol)).toBe(20), waiting);
   expect(await alice.call(hello)).toEqual({ type: 'ok', output: null });
-  await vi.waitFor(() => expect(linkOf(alice).lines.get('bob')?.kept).toEqual([]), patience);
+  await vi.waitFor(() => expect(linkOf(alice).outboxes.get('bob')?.unacked).toEqual([]), waiting);
   expect(linkOf(bob).seen).toEqual(new Map([['alice', { epoch: 1, upTo: 1, early: [] }]]));
 });

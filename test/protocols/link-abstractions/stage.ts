@@ -25,7 +25,7 @@ export class Stage extends PlainStage {
     return deliveredTo(this.world, node).map(({ text }) => text);
   }
 
-  /** What would be if the disk of this node said something else. */
+  /** What would be if the disk of this node sent something else. */
   rewrite(node: string, edit: (records: readonly DiskRecord[]) => readonly DiskRecord[]): this {
     const before = this.world.nodes.get(node);
     if (before === undefined) throw new Error(`there is no ${node}`);

@@ -1,4 +1,4 @@
-/** What clients and others rely on is seen to break, each part of it by a bug of its own; and what is more than can be promised. */
+/** Each part of the condition is seen to fail on a planted bug, and the next stronger condition on a generated history. */
 import { expect, test } from 'vitest';
 import type { Condition, FinishedRun } from '../../../harness/conformance/condition.ts';
 import { played } from '../../../harness/conformance/moves.ts';
@@ -10,28 +10,28 @@ import type { Gateway } from '../../../impl/congestion-control/queue.ts';
 import type { Server, ServerProgram } from '../../../impl/congestion-control/receiver.ts';
 import type { Flow } from '../../../impl/congestion-control/sender.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
-import { carefulTransfers } from '../../../models/congestion-control/condition.ts';
+import { intactTransfers } from '../../../models/congestion-control/condition.ts';
 import { model } from '../../../models/congestion-control/model.ts';
 import { scenarios } from '../../../models/congestion-control/scenarios.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
-const { protocol: honest, options } = model.replay;
+const { protocol: correct, options } = model.replay;
 
-/** What is broken in the scenario that begins with these words, if this node runs another program. */
+/** The violated property in the scenario that begins with these words, if this node runs another program. */
 function brokenIn(name: string, node: string, program: Protocol['program']): string | undefined {
-  const other = (one: string) => (one === node ? program(one) : honest.program(one));
+  const other = (one: string) => (one === node ? program(one) : correct.program(one));
   const { events = [] } = scenarios.find((scenario) => scenario.name.startsWith(name)) ?? {};
   const moves = events.filter((event) => event !== 'settle');
-  const run = played(createWorld({ ...honest, program: other }, options), moves);
-  const verdict = carefulTransfers.judge(run as FinishedRun);
+  const run = played(createWorld({ ...correct, program: other }, options), moves);
+  const verdict = intactTransfers.judge(run as FinishedRun);
   return verdict.verdict === 'violation' ? verdict.broken : undefined;
 }
 
-/** Alice thinks something else about her flow after an acknowledgement. */
-const thinking =
+/** A client whose flow is changed after each ACK. */
+const tampered =
   (change: (from: Flow, to: Flow) => Flow): Protocol['program'] =>
   (node) => {
-    const program = honest.program(node) as ClientProgram;
+    const program = correct.program(node) as ClientProgram;
     return {
       ...program,
       receive(state: Client, message: Message) {
@@ -47,13 +47,13 @@ const withWindow = (flow: Flow, cwnd: number): Flow => ({
   window: { ...flow.window, cwnd },
 });
 
-test('an honest run keeps all of it', () => {
-  expect(brokenIn('two packets', 'alice', honest.program)).toBeUndefined();
+test('an unchanged run is ok', () => {
+  expect(brokenIn('two packets', 'alice', correct.program)).toBeUndefined();
 });
 
 test('a server that takes a packet twice is noticed', () => {
   const twice: Protocol['program'] = (node) => {
-    const program = honest.program(node) as ServerProgram;
+    const program = correct.program(node) as ServerProgram;
     return {
       ...program,
       receive(state: Server, message: Message) {
@@ -62,7 +62,7 @@ test('a server that takes a packet twice is noticed', () => {
       },
     };
   };
-  expect(brokenIn('short transfers', 'server', twice)).toBe('something else has arrived');
+  expect(brokenIn('short transfers', 'server', twice)).toBe('wrong checksum');
 });
 
 test.each([
@@ -91,11 +91,11 @@ test.each([
         ? { ...to, window: { ...to.window, ssthresh: 2 } }
         : to,
   ],
-])('%s is missed', (name, scenario, change) => {
-  expect(brokenIn(scenario, 'alice', thinking(change))).toBe(name);
+])('a violation of %s is noticed', (name, scenario, change) => {
+  expect(brokenIn(scenario, 'alice', tampered(change))).toBe(name);
 });
 
-/** More than a sender can promise: its window shrinks at once, and what is under way does not. */
+/** The window shrinks at once, but the packets in flight do not. */
 function isOverfull({ nodes, network }: World): boolean {
   const alice = nodes.get('alice')?.state as Client | undefined;
   const gateway = nodes.get('gateway')?.state as Gateway;
@@ -110,17 +110,17 @@ function isOverfull({ nodes, network }: World): boolean {
 }
 
 const neverTooMany: Condition = {
-  name: 'a window that holds all',
+  name: 'packets in flight fit the window',
   judge: ({ steps }) =>
     steps.some(({ after }) => isOverfull(after))
       ? {
           verdict: 'violation',
-          broken: 'a window that holds all',
-          words: 'more is under way than the window',
+          broken: 'packets in flight fit the window',
+          words: 'more packets are in flight than the window',
         }
       : { verdict: 'ok' },
 };
 
-test('the next stronger condition fails in a generated history: the window shrinks, and is too small for what is under way', () => {
-  expect(brokenByChance(model.replay, neverTooMany)).toBe('a window that holds all');
+test('the next stronger condition fails in a generated history: the window shrinks, and is too small for the packets in flight', () => {
+  expect(brokenByChance(model.replay, neverTooMany)).toBe('packets in flight fit the window');
 });

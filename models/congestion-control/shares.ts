@@ -1,37 +1,40 @@
-/** Senders that share a link on one exact clock: 100 packets a second, 100 ms there and back, and a queue for ten packets. */
-import { type TimedRun, timedRun } from '../../../harness/simulation/timed-run.ts';
-import type { Client, Transfer } from '../../../impl/congestion-control/client.ts';
-import { congestionControl } from '../../../impl/congestion-control/congestion-control.ts';
-import type { Controller } from '../../../impl/congestion-control/controller.ts';
+/** Senders that share a link on one exact clock: 100 packets a second, an RTT of 100 ms, and a queue of ten packets by default. */
+import { type Chart, type TimedRun, timedRun } from 'lockstep/model';
+import type { Client, Transfer } from '../../impl/congestion-control/client.ts';
+import { congestionControl } from '../../impl/congestion-control/congestion-control.ts';
+import type { Controller } from '../../impl/congestion-control/controller.ts';
+import { cubic } from '../../impl/congestion-control/cubic.ts';
+import { newReno } from '../../impl/congestion-control/new-reno.ts';
 
 const names = ['alice', 'bob', 'carol', 'dave'];
-/** It takes so many ticks to send a packet on, and a tick is a millisecond. */
-const ticksEach = 10;
+/** A tick is a millisecond. */
+const serviceTicks = 10;
 const delays = { Packet: 45, Ack: 45 };
 
 interface Contest {
   readonly senders: number;
   readonly controller: Controller;
-  /** From one sender's beginning to the next. */
+  /** The time between the starts of two senders. */
   readonly apart: number;
   readonly until: number;
+  readonly queueMax?: number;
 }
 
-export function contest({ senders, controller, apart, until }: Contest): TimedRun {
+export function contest({ senders, controller, apart, until, queueMax = 10 }: Contest): TimedRun {
   const clients = names.slice(0, senders);
   const protocol = congestionControl({
     clients: new Map(clients.map((name) => [name, controller])),
-    firstWindow: 2,
+    initialWindow: 2,
     windowMax: 100,
-    duplicates: 3,
+    duplicateThreshold: 3,
     packetBytes: 1,
     timeout: { least: 200, most: 8_000 },
     tickMillis: 1,
-    beat: 20,
-    queueMax: 10,
-    markFrom: 10,
-    ticksEach,
-    patience: 20_000,
+    clockTicks: 20,
+    queueMax,
+    markThreshold: queueMax,
+    serviceTicks,
+    reassemblyTicks: 20_000,
   });
   const endless: Transfer = { type: 'transfer', bytes: 'x'.repeat(until) };
   return timedRun(protocol, {
@@ -40,7 +43,6 @@ export function contest({ senders, controller, apart, until }: Contest): TimedRu
       at: index * apart,
       event: { type: 'call', node, operation: endless },
     })),
-    // Behind the queue there is a cable.
     delay: ({ type, source }) => (source === 'gateway' ? 10 : delays[type as keyof typeof delays]),
   });
 }
@@ -60,18 +62,34 @@ export function received(run: TimedRun, from: number, to: number): readonly numb
 
 /** The share of the link that was in use. */
 export function usedShare(packets: readonly number[], millis: number): number {
-  return (packets.reduce((sum, one) => sum + one, 0) * ticksEach) / millis;
+  return (packets.reduce((sum, one) => sum + one, 0) * serviceTicks) / millis;
 }
 
-/** Jain, Chiu and Hawe, 1984: 1 if all have the same, and one in n if one sender has everything. */
+/** Jain's fairness index: 1 if all shares are equal, and 1/n if one sender has everything. */
 export function fairness(packets: readonly number[]): number {
   const sum = packets.reduce((total, one) => total + one, 0);
   return sum ** 2 / (packets.length * packets.reduce((total, one) => total + one ** 2, 0));
 }
 
 /** The window of a sender at the end of each second. */
-export function windowsOf(run: TimedRun, client: string, seconds: number): readonly number[] {
+function windowsOf(run: TimedRun, client: string, seconds: number): readonly number[] {
   return Array.from({ length: seconds }, (_, second) => {
     return flowAt(run, client, 1_000 * (second + 1))?.window.cwnd ?? 0;
   });
 }
+
+export const windowsChart: Chart = {
+  name: 'windows',
+  column: '1 second',
+  unit: 'packets in the congestion window',
+  parameters: {
+    queue: { label: 'queue length', min: 2, max: 30, step: 2, initial: 10 },
+    start: { label: "bob's start, in seconds", min: 0, max: 30, step: 5, initial: 10 },
+    cubic: { label: 'NewReno (0) or CUBIC (1)', min: 0, max: 1, step: 1, initial: 0 },
+  },
+  compute({ queue: queueMax = 10, start = 10, cubic: isCubic }) {
+    const controller = isCubic ? cubic : newReno;
+    const run = contest({ senders: 2, controller, queueMax, apart: 1_000 * start, until: 40_000 });
+    return { alice: windowsOf(run, 'alice', 40), bob: windowsOf(run, 'bob', 40) };
+  },
+};

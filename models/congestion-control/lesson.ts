@@ -1,0 +1,54 @@
+/** The picture of congestion control for the study site: the congestion windows over time, each sender's packets, and the queue. */
+import type { Lesson } from 'lockstep/model';
+import type { Client } from '../../impl/congestion-control/client.ts';
+import type { Gateway } from '../../impl/congestion-control/queue.ts';
+import type { Flow } from '../../impl/congestion-control/sender.ts';
+import { windowsChart } from './shares.ts';
+
+function phaseOf({ phase, window }: Flow): string {
+  if (phase === 'recovery') return 'fast recovery';
+  if (phase === 'reduced') return 'reduced by ECN';
+  return window.cwnd < window.ssthresh ? 'slow start' : 'congestion avoidance';
+}
+
+function spansOf({ acked, sent, written }: Flow) {
+  const spans = [
+    { text: 'acked', from: 1, to: acked + 1, tone: 'solid' },
+    { text: 'in flight', from: acked + 1, to: sent + 1, tone: 'pending' },
+    { text: 'waiting', from: sent + 1, to: written + 1, tone: 'faint' },
+  ] as const;
+  return spans.filter(({ from, to }) => to > from);
+}
+
+export const lesson: Lesson = {
+  picture({ nodes, protocol }) {
+    const flows = protocol.clients.map((name) => ({
+      name,
+      flow: (nodes.get(name)?.state as Client | undefined)?.flow,
+    }));
+    const windows = flows.map(({ name, flow }) => [
+      name,
+      Math.round(100 * (flow?.window.cwnd ?? 0)) / 100,
+    ]);
+    const rows = flows.map(({ name, flow }) => ({
+      label: name,
+      note: flow ? phaseOf(flow) : 'down',
+      spans: flow ? spansOf(flow) : [],
+    }));
+    const queue = (nodes.get('gateway')?.state as Gateway | undefined)?.queue;
+    const cells = (queue ?? []).map(({ sender, number, marked }) => ({
+      text: marked ? `${number} ECN` : `${number}`,
+      group: sender,
+    }));
+    return [
+      { kind: 'series', title: 'Congestion window', values: Object.fromEntries(windows) },
+      { kind: 'window', title: 'Packets by number', rows },
+      {
+        kind: 'queue',
+        title: 'Bottleneck queue',
+        rows: [{ label: 'gateway', ...(!queue && { note: 'down' }), cells }],
+      },
+    ];
+  },
+  charts: [windowsChart],
+};

@@ -48,7 +48,7 @@ const withWindow = (flow: Flow, cwnd: number): Flow => ({
 });
 
 test('an unchanged run is ok', () => {
-  expect(brokenIn('two packets', 'alice', correct.program)).toBeUndefined();
+  expect(brokenIn('two losses', 'alice', correct.program)).toBeUndefined();
 });
 
 test('a server that takes a packet twice is noticed', () => {
@@ -76,16 +76,16 @@ test.each([
     'slow start',
     (_: Flow, to: Flow) => (to.acked === 6 ? { ...to, sent: 20 } : to),
   ],
-  ['GrowthIsEarnedProp', 'two packets', (_: Flow, to: Flow) => withWindow(to, to.window.cwnd + 1)],
+  ['GrowthIsEarnedProp', 'two losses', (_: Flow, to: Flow) => withWindow(to, to.window.cwnd + 1)],
   [
     'NoGrowthInRecoveryProp',
-    'two packets',
+    'two losses',
     (from: Flow, to: Flow) =>
       from.phase === 'recovery' && to.acked > from.acked ? withWindow(to, 9) : to,
   ],
   [
     'HalveOncePerWindowProp',
-    'two packets',
+    'two losses',
     (from: Flow, to: Flow) =>
       from.phase === 'recovery' && to.acked > from.acked
         ? { ...to, window: { ...to.window, ssthresh: 2 } }

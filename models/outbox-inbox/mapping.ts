@@ -1,24 +1,20 @@
-/**
- * Where the world of impl/outbox-inbox and specs/outbox-inbox/OutboxInbox.tla meet. Each durable record is one action, so
- * what an event is in the spec can be read off its effects; what is on its way between two nodes is nothing to it.
- */
+/** The mapping to OutboxInbox.tla. Each durable record is one action, and messages in flight are not part of the state. */
 import {
   type ActionOf,
   defineSignature,
-  type Effect,
   inferred,
   type MappedOf,
+  type MappingContext,
   stutter,
   type World,
 } from 'lockstep/model';
-import type {
-  BrokerRecord,
-  OrderEvent,
-  ShopRecord,
-  WarehouseRecord,
-} from '../../impl/outbox-inbox/message.ts';
-import type { Shop, ShopInput } from '../../impl/outbox-inbox/shop.ts';
-import { ordersOf } from './scopes.ts';
+import type { QueueRecord } from '../../impl/message-broker/message.ts';
+import { eventOf } from '../../impl/outbox-inbox/events-queue.ts';
+import type { OrderEvent, ShopRecord, WarehouseRecord } from '../../impl/outbox-inbox/message.ts';
+import type { ShopInput } from '../../impl/outbox-inbox/shop.ts';
+import type { Shop } from '../../impl/outbox-inbox/shop-state.ts';
+import { foldRecords } from '../lib/fold-records.ts';
+import { ordersOf } from './settings.ts';
 
 const spec = defineSignature({
   module: 'OutboxInbox',
@@ -34,72 +30,78 @@ const spec = defineSignature({
     Crash: [],
   },
 });
-type Mapped = MappedOf<typeof spec>;
 type Action = ActionOf<typeof spec>;
-type LogRecord = ShopRecord | BrokerRecord | WarehouseRecord;
+type LogRecord = ShopRecord | QueueRecord | WarehouseRecord;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const applied = changesOf(world, 'warehouse');
+    const placed = changesOf(world, 'shop');
+    const applied = byOrder(world, changesOf(world, 'warehouse'));
+    const numbers = [...recordsOf(world, 'shop', 'begun'), ...placed].map(({ number }) => number);
     return {
-      last: recordsOf(world, 'shop', 'begun').at(-1)?.number ?? 0,
-      open: new Set([...openIn(world).values()].map(({ event }) => named(event))),
-      placed: byOrder(world, changesOf(world, 'shop')),
+      last: Math.max(0, ...numbers),
+      open: new Set([...openIn(world).values()].map(({ event }) => named(world, event))),
+      placed: byOrder(world, placed),
       done: recordsOf(world, 'shop', 'marked').at(-1)?.number ?? 0,
-      broker: keptIn(world),
-      inbox: new Map(
-        ordersOf(world).map((order) => [
-          order,
-          applied.findLast((event) => event.order === order)?.version ?? 0,
-        ]),
-      ),
-      applied: byOrder(world, applied),
+      broker: new Set(queuedIn(world).map((event) => named(world, event))),
+      inbox: new Map([...applied].map(([order, events]) => [order, events.at(-1)?.version ?? 0])),
+      applied,
     };
   },
-
   actions: {
     deliver: written,
     timer: written,
-    input: ({ before, event }) => {
-      const { type, order } = event.input as ShopInput;
-      if (type === 'change') return ['Begin', order];
-      const found = openIn(before).get(order);
-      return found === undefined ? stutter : ['Abort', named(found.event)];
+    input(context) {
+      const { type, order } = context.event.input as ShopInput;
+      if (type === 'change') return written(context);
+      const found = openIn(context.before).get(order);
+      return found === undefined ? stutter : ['Abort', named(context.before, found.event)];
     },
     crash: ({ node }) => (node === 'shop' ? ['Crash'] : stutter),
-    // What a client wants is nothing to the databases until its request arrives.
-    call: stutter,
-    restart: stutter,
   },
 });
 
-function written({ effects }: { readonly effects: readonly Effect[] }): Mapped {
-  return effects.flatMap((effect): readonly Action[] =>
-    effect.kind === 'persist' ? [actionOf(effect.record as LogRecord)] : [],
+function written(context: MappingContext): MappedOf<typeof spec> {
+  const { effects, node, after } = context;
+  const records = effects.flatMap((one) =>
+    one.kind === 'persist' ? [one.record as LogRecord] : [],
   );
+  const [first] = effects;
+  // With log tailing, a transaction begins without a record.
+  if (node === 'shop' && first?.kind === 'setTimer') return ['Begin', orderOf(after, first.timer)];
+  return records.flatMap((record) => actionsOf(record, context));
 }
 
-/** Records that name no event leave it to the engine to find the one. */
-function actionOf(record: LogRecord): Action {
+/** The engine finds the event of a record that names none. */
+function actionsOf(record: LogRecord, { before, after }: MappingContext): readonly Action[] {
   switch (record.type) {
     case 'begun':
-      return ['Begin', inferred];
+      return [['Begin', inferred]];
     case 'placed':
-      return ['Commit', named(record.event)];
+      return [
+        ['Commit', named(before, openIn(before).get(record.event.order)?.event ?? record.event)],
+      ];
     case 'marked':
-      return ['Mark', inferred];
-    case 'kept':
-      return ['Publish', named(record.event)];
-    case 'acknowledged':
-      return ['Acknowledge', inferred];
+      return [['Mark', inferred]];
+    case 'sent':
+      return [['Publish', named(after, eventOf(record.letter))]];
+    case 'acknowledged': {
+      const event = sentIn(before)[record.number - 1];
+      const hasCopy = queuedIn(after).some(({ number }) => number === event?.number);
+      return event === undefined || hasCopy ? [] : [['Acknowledge', named(after, event)]];
+    }
     case 'applied':
-      return ['Handle', named(record.event)];
+      return [['Handle', named(after, record.event)]];
+    default:
+      return [];
   }
 }
 
-/** The spec does not know what a change says. */
-function named({ number, order, version }: OrderEvent) {
-  return { number, order, version };
+/** The specification has fixed names for the orders that a setting draws, and no values. */
+const orderOf = (world: World, order: string): string => `o${ordersOf(world).indexOf(order) + 1}`;
+
+function named(world: World, { number, order, version }: OrderEvent) {
+  return { number, order: orderOf(world, order), version };
 }
 
 export function shopOf({ nodes }: World): Shop | undefined {
@@ -111,31 +113,36 @@ export function openIn(world: World): Shop['open'] {
 }
 
 function byOrder(world: World, events: readonly OrderEvent[]) {
-  const of = (order: string) => events.filter((event) => event.order === order).map(named);
-  return new Map(ordersOf(world).map((order) => [order, of(order)]));
+  return new Map(
+    ordersOf(world).map((order) => [
+      orderOf(world, order),
+      events.filter((event) => event.order === order).map((event) => named(world, event)),
+    ]),
+  );
 }
 
-/** What the broker was given since it was last acknowledged. */
-export function keptIn(world: World): ReadonlySet<ReturnType<typeof named>> {
-  const kept = new Map<number, OrderEvent>();
-  for (const record of logOf(world, 'broker') as readonly BrokerRecord[]) {
-    if (record.type === 'kept') kept.set(record.event.number, record.event);
-    else kept.delete(record.number);
-  }
-  return new Set([...kept.values()].map(named));
+const foldSent = foldRecords<readonly OrderEvent[], QueueRecord>([], (events, record) =>
+  record.type === 'sent' ? [...events, eventOf(record.letter)] : events,
+);
+const sentIn = (world: World) => foldSent(logOf(world, 'broker'));
+
+/** The broker's unacknowledged events, copies included. */
+export function queuedIn(world: World): readonly OrderEvent[] {
+  const done = new Set(recordsOf(world, 'broker', 'acknowledged').map(({ number }) => number));
+  return sentIn(world).filter((_, index) => !done.has(index + 1));
 }
 
 function logOf({ nodes }: World, node: string): readonly LogRecord[] {
   return (nodes.get(node)?.records ?? []) as readonly LogRecord[];
 }
 
-type Written<Type extends LogRecord['type']> = Extract<LogRecord, { type: Type }>;
-
 function recordsOf<Type extends LogRecord['type']>(world: World, node: string, type: Type) {
-  return logOf(world, node).filter((record): record is Written<Type> => record.type === type);
+  return logOf(world, node).filter(
+    (record): record is LogRecord & { type: Type } => record.type === type,
+  );
 }
 
-/** The changes that a database has made, in this order. */
+/** The changes that a database has committed, in that order. */
 export function changesOf(world: World, node: 'shop' | 'warehouse'): readonly OrderEvent[] {
   const type = node === 'shop' ? 'placed' : 'applied';
   return recordsOf(world, node, type).map(({ event }) => event);

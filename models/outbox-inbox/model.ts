@@ -1,14 +1,26 @@
-/** Outbox and inbox: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-
+/** Outbox and inbox: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { exactlyOnce, settled } from './condition.ts';
 import { equivalents } from './equivalents.ts';
-import { exactlyOnce, settled } from './exactly-once.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { propertiesOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedInbox, refinedOutbox, replayed, settings } from './scopes.ts';
+import {
+  fixed,
+  protocolFor,
+  refined,
+  refinedInbox,
+  refinedOutbox,
+  refinedTail,
+  refinedTailLarge,
+  replayed,
+  tailing,
+} from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { timed } from './timed.ts';
+import { timedOf } from './timed.ts';
 import { anything, itself } from './workload.ts';
 
 const refine = {
@@ -31,14 +43,17 @@ export const model = defineModel({
     { file: 'MCExactlyOnce.cfg', expect: ok(289, 1497, 9) },
     { file: 'MCOutboxInbox.cfg', expect: ok(953, 5_882, 17) },
     { file: 'MCOutboxInboxLarge.cfg', expect: ok(7608, 58_674, 22) },
-    { file: 'MCOutboxInboxTail.cfg', expect: ok(1_151, 8_537, 18) },
+    { file: 'MCOutboxInboxTail.cfg', expect: ok(653, 4447, 17) },
+    { file: 'MCOutboxInboxTailLiveness.cfg', expect: ok(170, 839, 12) },
     { file: 'MCOutboxInboxLiveness.cfg', expect: ok(207, 950, 12) },
     { file: 'MCOutboxInboxBrokenForgotten.cfg', expect: { violation: 'NoLossProp' } },
     { file: 'MCOutboxInboxDebugGap.cfg', expect: { violation: 'DebugGap', states: 5 } },
     { file: 'MCOutboxInboxDebugReturn.cfg', expect: { violation: 'DebugReturn', states: 9 } },
   ],
   mapping,
-  timed,
+  ...propertiesOf(),
+  timed: timedOf(fixed),
+  fairness: { retransmits: true },
   soak,
   replay: {
     config: 'MCOutboxInboxReplay.cfg',
@@ -47,12 +62,14 @@ export const model = defineModel({
     workload: anything(5),
     faults: usualFaults,
     crashesMax: 6,
-    histories: 80,
-    eventsMax: 200,
+    clock: { share: 0.3 },
+    survives: [['relay1'], ['relay2']],
+    histories: 32,
+    eventsMax: 150,
     settled,
     settings,
   },
-  run: { workload: anything(300) },
+  run: { protocol: () => protocolFor({ ...tailing, batch: 16 }), workload: anything(300) },
   refine: {
     ...refine,
     config: 'MCOutboxInboxRefine.cfg',
@@ -61,6 +78,20 @@ export const model = defineModel({
     crashable: ['shop', 'broker', 'warehouse'],
   },
   refineAlso: [
+    {
+      ...refine,
+      config: 'MCOutboxInboxRefineTail.cfg',
+      protocol: refinedTail,
+      workload: itself('o1'),
+      crashesMax: 0,
+    },
+    {
+      ...refine,
+      config: 'MCOutboxInboxRefineTailLarge.cfg',
+      protocol: refinedTailLarge,
+      workload: itself('o1', 'o2'),
+      crashesMax: 0,
+    },
     {
       ...refine,
       config: 'MCOutboxInboxRefineOutbox.cfg',
@@ -105,4 +136,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -1,111 +1,102 @@
-/** Bugs with a history: how changes are lost, doubled and invented between two databases, in the code and in the spec. */
+/** Known and plausible bugs that lose, repeat or invent changes, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const shop = 'impl/outbox-inbox/shop.ts';
-const relay = 'impl/outbox-inbox/relay.ts';
 const warehouse = 'impl/outbox-inbox/warehouse.ts';
 const book = 'Richardson 2018, section';
+const crashes = 'the warehouse crashes before it acknowledges, and applies the change once';
+const slowRelay = 'a slow relay publishes an event again, long after it was acknowledged';
+const nextVersion = 'event.version !== versionOf(state, event.order) + 1';
 
 /** The shop publishes the event by itself. */
 const publishes = `send({ type: 'Publish', source: state.setting.shop, dest: state.setting.broker,
-  events: [event], last: event.number })`;
+  events: [{ ...event, number }], last: number })`;
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'the relay reads past a transaction that is open',
+    name: 'a polling relay reads past an open transaction',
     source: 'Dudycz, How Postgres sequences issues can impact your messaging guarantees, 2022',
-    code: [patch(shop, 'read', '.filter(({ number }) => number < horizon)', '')],
-    shownBy: 'the gap: Bob commits before Alice, and the relay does not read past her lower number',
+    harm: 'A confirmed change never reaches the warehouse, and nothing reports an error.',
+    code: [patch('impl/outbox-inbox/capture.ts', 'poll', 'relay, horizon)', 'relay)')],
+    shownBy: 'Bob commits before Alice, and the relay does not read past her lower number',
     spec: brokenSpec('MCOutboxInboxBrokenPastOpen.cfg', 'NoLossInv'),
   },
   {
-    name: 'the shop commits, and publishes then, without an outbox',
+    name: 'the shop publishes after its commit, without an outbox',
     source: `${book} 3.3.7: the dual write`,
+    harm: 'A crash between the two writes leaves a change that the warehouse never gets.',
     code: [
       patch(
-        shop,
+        'impl/outbox-inbox/shop-state.ts',
         'withRecord',
-        '[...unread(state), record.event].sort((one, other) => one.number - other.number)',
+        'withEntry(state.outbox, number, event)',
         'state.outbox',
       ),
-      patch(
-        shop,
-        'commit',
-        `persist(record)`,
-        `persist(record), ${publishes.replaceAll('event', 'record.event').replace('record.events', 'events')}`,
-      ),
+      patch(shop, 'commit', 'persist(record)', `persist(record), ${publishes}`),
     ],
-    shownBy: 'the dual write that loses a message: the shop dies between the change and its event',
+    shownBy: 'the shop crashes right after the commit, and the event is still published',
     spec: brokenSpec('MCOutboxInboxBrokenDualWrite.cfg', 'NoLossInv'),
   },
   {
     name: 'the shop publishes inside the transaction',
     source: `${book} 3.3.7: the dual write`,
-    code: [patch(shop, 'begin', `persist(record)`, `persist(record), ${publishes}`)],
-    shownBy: 'the dual write that invents a message: the shop dies before the change is made',
+    harm: 'The warehouse applies a change that the shop has rolled back.',
+    code: [patch(shop, 'begin', 'persist(record)', `persist(record), ${publishes}`)],
+    shownBy: 'the shop crashes before the commit, and no event is published',
     spec: brokenSpec('MCOutboxInboxBrokenGhost.cfg', 'NoGhostInv'),
   },
   {
-    name: 'an event leaves the outbox before the broker has it',
-    source: `${book} 3.3.7: the relay publishes first, and deletes then`,
+    name: 'the cursor moves before the broker has the event',
+    source: `${book} 3.3.7: the relay must publish before it deletes`,
+    harm: 'One lost message between the relay and the broker loses a change for good.',
     code: [
       patch(
-        relay,
-        'passOn',
-        'effects: [',
-        `effects: [send({ type: 'Poll', source, dest: setting.shop, published: last }), `,
+        'impl/outbox-inbox/relay.ts',
+        'publish',
+        'effects: [batch]',
+        `effects: [send({ type: 'Poll', source, dest: setting.shop, published: last }), batch]`,
       ),
     ],
     shownBy: 'refine',
     spec: brokenSpec('MCOutboxInboxBrokenMarkRead.cfg', 'NoLossInv'),
   },
   {
-    name: 'the warehouse handles whatever arrives',
+    name: 'the warehouse has no deduplication',
     source: `${book} 3.3.6: duplicate messages`,
-    code: [
-      patch(
-        warehouse,
-        'handle',
-        'if (event.version !== versionOf(state, event.order) + 1) return undefined;',
-        '',
-      ),
-    ],
-    shownBy:
-      'the warehouse dies between the change and the acknowledgement, and makes the change once',
+    harm: 'A redelivered event is applied a second time.',
+    code: [patch(warehouse, 'handle', nextVersion, 'false')],
+    shownBy: crashes,
     spec: brokenSpec('MCOutboxInboxBrokenNoInbox.cfg', 'AtMostOnceEffectInv'),
   },
   {
-    name: 'the inbox lets a change overtake the one before it',
-    source: 'several relays or consumers share the events of one order',
+    name: 'the inbox accepts any later version',
+    source: 'several relays or consumers share the events of one aggregate',
+    harm: 'An event that was overtaken is taken for a duplicate, and its change is lost.',
     code: [
-      patch(
-        warehouse,
-        'handle',
-        'event.version !== versionOf(state, event.order) + 1',
-        'event.version <= versionOf(state, event.order)',
-      ),
+      patch(warehouse, 'handle', nextVersion, 'event.version <= versionOf(state, event.order)'),
     ],
-    shownBy: 'a change overtakes the one before it, and waits with the broker',
+    shownBy: 'an event overtakes its predecessor, and waits in the broker',
     spec: brokenSpec('MCOutboxInboxBrokenAnyOrder.cfg', 'PerAggregateOrderInv'),
   },
   {
-    name: 'the change is durable and its version is not',
-    source: `${book} 3.3.6: the id of the message is recorded in the transaction that handles it`,
+    name: 'the inbox is not written atomically with the change',
+    source: `${book} 3.3.6: the message id belongs in the transaction that handles it`,
+    harm: 'After a crash the warehouse applies the same change again.',
     code: [
       patch(
         warehouse,
         'handle',
-        `persist(record)`,
-        `{ kind: 'persist', record: { ...record, event: { ...event, version: event.version - 1 } } }`,
+        'persist(record)',
+        'persist({ ...record, event: { ...event, version: event.version - 1 } })',
       ),
     ],
-    shownBy:
-      'the warehouse dies between the change and the acknowledgement, and makes the change once',
+    shownBy: crashes,
     spec: brokenSpec('MCOutboxInboxBrokenTwoSteps.cfg', 'InboxPurgeSafeInv'),
   },
   {
-    name: 'the inbox forgets events that can still arrive',
-    source: 'an inbox that is purged sooner than the last copy of its events',
+    name: 'the inbox is purged while duplicates can still arrive',
+    source: 'a retention period that is shorter than the delay of a relay',
+    harm: 'An old event is applied again, and overwrites the order.',
     code: [
       patch(
         warehouse,
@@ -114,30 +105,42 @@ export const mutants: readonly Mutant[] = [
         'new Map([[order, { version, value }]])',
       ),
     ],
-    shownBy: 'a relay that was slow publishes an event again, long after it was acknowledged',
+    shownBy: slowRelay,
     spec: brokenSpec('MCOutboxInboxBrokenPurged.cfg', 'AtMostOnceEffectInv'),
   },
   {
-    name: 'an event is acknowledged before it is handled',
-    source: 'automatic acknowledgement, such as enable.auto.commit of Kafka: at most once',
+    name: 'an event is acknowledged before it is applied',
+    source: 'automatic acknowledgement, such as enable.auto.commit in Kafka',
+    harm: 'A crash of the warehouse loses a change that the broker has already deleted.',
     code: [
       patch(
         warehouse,
-        'handle',
-        `persist(record), acknowledgement(state, event.number)`,
-        `acknowledgement(state, event.number), persist(record)`,
+        'onDeliver',
+        '...step.effects, acknowledgement(message)',
+        'acknowledgement(message), ...step.effects',
       ),
     ],
+    shownBy: crashes,
     spec: brokenSpec('MCOutboxInboxBrokenAutoAcknowledge.cfg', 'NoLossInv'),
   },
   {
-    name: 'a request that comes again is done again',
-    source: 'Helland, Life beyond Distributed Transactions, CIDR 2007: messages that are retried',
+    name: 'a retried request is committed again',
+    source: 'Helland, Life beyond Distributed Transactions, CIDR 2007',
+    harm: 'One change of a client is made twice in both databases.',
     code: [patch(shop, 'serve', "if (status === 'new')", 'if (true)')],
+    shownBy: 'a reply is lost, and the retried change is committed once',
+  },
+  {
+    name: 'a commit is not streamed to the relays that tail the log',
+    source: 'a lost wake-up',
+    harm: 'Every event waits for the next keep-alive of a relay.',
+    code: [patch('impl/outbox-inbox/capture.ts', 'stream', '[...state.tailing]', '[]')],
+    shownBy: 'refine',
   },
   {
     name: 'the warehouse never compacts its records',
-    source: 'unbounded logs: the disk and the restart time grow with every change',
+    source: 'an unbounded log',
+    harm: 'The disk and the restart time of the warehouse grow with every change.',
     code: [
       patch(
         warehouse,

@@ -1,82 +1,92 @@
-/** The worlds in which shop and warehouse are looked at, and the orders that each of them has. */
-import { defineSettings, type NodeId, nodeNames, type Protocol, type World } from 'lockstep/model';
-import type { Broker, BrokerProgram } from '../../impl/outbox-inbox/broker.ts';
-import type { BrokerRecord, Message } from '../../impl/outbox-inbox/message.ts';
-import { outboxInbox } from '../../impl/outbox-inbox/outbox-inbox.ts';
+/** The clusters in which outbox and inbox are checked. */
+import { type Effect, nodeNames, type Protocol, type Step } from 'lockstep/model';
+import type { Options, Ticks } from '../../impl/outbox-inbox/message.ts';
+import { outboxInbox, type Parties } from '../../impl/outbox-inbox/outbox-inbox.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
 
-const nodes = { shop: 'shop', broker: 'broker', warehouse: 'warehouse', batch: 2 };
-
-/** Batches are smaller than what may wait. */
-export const replayed = outboxInbox({
-  ...nodes,
-  relays: ['relay1', 'relay2'],
-  clients: ['alice', 'bob', 'carol'],
-});
-
-export const settings = defineSettings({
-  histories: 16,
-  draw: (fc) => fc.record({ batch: fc.constantFrom(1, 3, 16), relays: fc.constantFrom(1, 3) }),
-  scope: ({ batch, relays }) => ({
-    protocol: outboxInbox({
-      ...nodes,
-      batch,
-      relays: nodeNames('relay', relays),
-      clients: replayed.clients,
-    }),
-    survives: relays > 1 ? [['relay1', 'relay2']] : [],
-  }),
-});
-
-/** Without clients: the shop changes orders by itself. The broker takes so many events; those that come again count. */
-function alone(transactionsMax: number, eventsMax: number): Protocol {
-  const protocol = outboxInbox({ ...nodes, transactionsMax, relays: ['relay1'], clients: [] });
-  const program: Protocol['program'] = (node) => {
-    const honest = protocol.program(node);
-    return node === nodes.broker ? limited(honest as BrokerProgram, eventsMax) : honest;
-  };
-  return { ...protocol, program };
+export interface Cluster extends Options {
+  readonly ticks: Ticks;
+  readonly batch: number;
+  readonly relays: number;
+  readonly orders: readonly string[];
 }
 
-type LimitedBroker = Broker & { readonly taken: number };
+export const documented: Options & Pick<Cluster, 'ticks'> = {
+  capture: 'polling',
+  delivery: 'push',
+  backlogMax: 1_000,
+  ticks: { transaction: 2, retry: 20, again: 10, visibility: 30 },
+};
 
-/** It counts the records, so it does not compact them. */
-function limited({ compacted: _, ...broker }: BrokerProgram, eventsMax: number) {
-  const count = (records: readonly unknown[]) =>
-    records.filter((record) => (record as BrokerRecord).type === 'kept').length;
-  return {
+/** Stored event lists run in this cluster, so it keeps the default protocol. */
+export const fixed: Cluster = { ...documented, batch: 2, relays: 2, orders: ['o1', 'o2', 'o3'] };
+
+export const clients = ['alice', 'bob', 'carol'];
+
+export function protocolFor(cluster: Cluster, more: Partial<Parties> = {}): Protocol {
+  const { capture, delivery, backlogMax, batch, relays, ticks } = cluster;
+  return outboxInbox({
+    ...withoutDefaults({ capture, delivery, backlogMax }, documented),
+    ticks: withoutDefaults(ticks, documented.ticks),
+    shop: 'shop',
+    broker: 'broker',
+    warehouse: 'warehouse',
+    batch,
+    relays: nodeNames('relay', relays),
+    clients,
+    ...more,
+  });
+}
+
+export const replayed = protocolFor(fixed);
+
+export const tailing: Cluster = { ...fixed, capture: 'tailing', delivery: 'pull' };
+
+const typesIn = (records: readonly unknown[]) =>
+  records.map((record) => (record as { readonly type: string }).type);
+const writtenBy = (effects: readonly Effect[]) =>
+  typesIn(effects.flatMap((effect) => (effect.kind === 'persist' ? [effect.record] : [])));
+
+/** The shop changes orders by itself. The broker stores two events and makes two deliveries with a receipt, repeats included. */
+function bounded(cluster: Cluster, transactionsMax: number): Protocol {
+  const protocol = protocolFor({ ...cluster, relays: 1 }, { transactionsMax, clients: [] });
+  // It counts its records, so it does not compact them.
+  const { compacted: _, ...broker } = protocol.program('broker');
+  const counted = (step: Step<object>, types: readonly string[]) => {
+    const [sent, received] = ['sent', 'received'].map((type) =>
+      types.filter((one) => one === type),
+    );
+    const written = [...(sent ?? []), ...(received ?? [])];
+    const isOver = Math.max(sent?.length ?? 0, received?.length ?? 0) > 2;
+    return isOver ? undefined : { ...step, state: { ...step.state, written } };
+  };
+  const limited: ReturnType<Protocol['program']> = {
     ...broker,
-    start(self: NodeId, records: readonly BrokerRecord[]) {
-      const step = broker.start(self, records, new Map());
-      return { ...step, state: { ...step.state, taken: count(records) } };
-    },
-    receive(state: LimitedBroker, message: Message) {
+    start: (self, records, files) =>
+      counted(broker.start(self, records, files), typesIn(records)) as Step<object>,
+    receive(state, message) {
       const step = broker.receive(state, message);
-      if (step === undefined) return undefined;
-      const written = step.effects.flatMap((effect) =>
-        effect.kind === 'persist' ? [effect.record] : [],
-      );
-      const taken = state.taken + count(written);
-      return taken > eventsMax ? undefined : { ...step, state: { ...step.state, taken } };
+      return step && counted(step, [...state.written, ...writtenBy(step.effects)]);
     },
   };
+  return { ...protocol, program: (node) => (node === 'broker' ? limited : protocol.program(node)) };
 }
 
 /** One change, which can be published again. */
-export const refined = alone(1, 2);
+export const refined = bounded(fixed, 1);
 
 /** Two changes of one order. */
-export const refinedInbox = alone(2, 2);
+export const refinedInbox = bounded(fixed, 2);
 
-/** The same, with a warehouse that hears nothing. */
+/** Two changes of any orders, and a warehouse that receives nothing. */
 export const refinedOutbox: Protocol = {
   ...refinedInbox,
   program(node) {
     const program = refinedInbox.program(node);
-    return node === nodes.warehouse ? { ...program, receive: () => undefined } : program;
+    return node === 'warehouse' ? { ...program, receive: () => undefined } : program;
   },
 };
 
-export function ordersOf({ protocol }: World): readonly string[] {
-  if (protocol.clients.length > 0) return ['o1', 'o2', 'o3'];
-  return protocol === refinedOutbox ? ['o1', 'o2'] : ['o1'];
-}
+/** Log tailing and the broker's own protocol, with two changes of one order, or of any. */
+export const refinedTail = bounded(tailing, 2);
+export const refinedTailLarge = bounded(tailing, 2);

@@ -1,21 +1,23 @@
-/** The soak of outbox and inbox: clients change a few orders, and the database rolls some transactions back. */
-import { defineSoak, nodeNames, type SoakView, sameData } from 'lockstep/model';
-import type { Broker } from '../../impl/outbox-inbox/broker.ts';
-import { type Change, ticks } from '../../impl/outbox-inbox/message.ts';
-import { outboxInbox } from '../../impl/outbox-inbox/outbox-inbox.ts';
-import { type Shop, unread } from '../../impl/outbox-inbox/shop.ts';
+/** The soak: clients change a few orders, and the database rolls some transactions back. */
+import { defineSoak, type SoakView, sameData } from 'lockstep/model';
+import type { Broker } from '../../impl/message-broker/broker-state.ts';
+import type { Change } from '../../impl/outbox-inbox/message.ts';
+import type { Shop } from '../../impl/outbox-inbox/shop-state.ts';
 import type { Warehouse } from '../../impl/outbox-inbox/warehouse.ts';
+import { propertiesOf, queuedAt } from './properties.ts';
+import { type Cluster, clients, protocolFor } from './scopes.ts';
+import { drawCluster } from './settings.ts';
+import { timedOf } from './timed.ts';
 import { rollBack } from './workload.ts';
 
-const clients = ['alice', 'bob', 'carol'];
-const orders = ['o', 'o1', 'o10'];
 const roundTrip = 2;
-/** A relay carries at least one event in two round trips. The load is less than half of that, so a backlog drains. */
-const thinkTicks = [20, 30] as const;
-const phaseTicks = 200;
+/** A full queue passes `backlogMax` messages in an interval, and each relay sends its own copy. The load is below half of that. */
+const thinkTicks = [60, 70] as const;
+const phaseTicks = 500;
 
 /** An attempt finds the order locked by each other client, and one is rolled back. */
-const callTicks = clients.length * ticks.retry + ticks.transaction + roundTrip;
+const callTicks = ({ ticks }: Cluster): number =>
+  clients.length * ticks.retry + ticks.transaction + roundTrip;
 
 /** The number of committed changes that the warehouse lacks. */
 function lag({ state }: SoakView): number {
@@ -26,28 +28,46 @@ function lag({ state }: SoakView): number {
   );
 }
 
-export const soak = defineSoak({
-  draw: (fc) => fc.record({ batch: fc.constantFrom(1, 2, 16), relays: fc.constantFrom(2, 3) }),
-  cluster: ({ batch, relays }) =>
-    outboxInbox({
-      shop: 'shop',
-      broker: 'broker',
-      warehouse: 'warehouse',
-      batch,
-      relays: nodeNames('relay', relays),
-      clients,
-    }),
-  load: ({ random, sequence }): Change => ({
+/** The relays and the warehouse, or the gateway's window, each repeat once in an interval. */
+const idleRate = ({ relays, ticks }: Cluster, others = 1): number =>
+  (relays + others) / ticks.again;
+
+/** Two for the call; for each relay four to publish and three to deliver; and the idle requests while a client thinks. */
+const messagesOf = (cluster: Cluster): number =>
+  2 + 7 * cluster.relays + (idleRate(cluster) * thinkTicks[1]) / clients.length;
+
+/** A relay whose events are not confirmed repeats a read and a publication in each interval. */
+const messagesWithFault = (cluster: Cluster): number =>
+  messagesOf(cluster) +
+  (idleRate(cluster, 2 * cluster.relays + cluster.batch) * thinkTicks[1]) / clients.length;
+
+export const soak = defineSoak<Cluster, Set<string>>({
+  // The values whose first transaction was rolled back.
+  memory: () => new Set(),
+  draw: (fc) =>
+    drawCluster(fc).map((cluster) => ({
+      ...cluster,
+      relays: 2,
+      backlogMax: Math.max(4, cluster.backlogMax),
+    })),
+  cluster: (cluster) => protocolFor(cluster),
+  load: ({ random, sequence, setting }): Change => ({
     type: 'change',
-    order: random.pick(orders),
+    order: random.pick(setting.orders),
     value: `v${sequence}`,
   }),
   thinkTicks,
-  operator: ({ state }) =>
+  operator: ({ state, memory }) =>
     [...(state<Shop>('shop')?.open ?? [])]
-      .filter(([, { event }]) => event.number % 10 === 0)
-      .map(([order]) => rollBack(order)),
+      .filter(([, { event }]) => event.value.endsWith('0') && !memory.has(event.value))
+      .map(([order, { event }]) => {
+        memory.add(event.value);
+        return rollBack(order);
+      }),
   ticks: phaseTicks,
+  timed: timedOf,
+  invariants: (cluster) => propertiesOf(cluster).invariants,
+  stepProperties: (cluster) => propertiesOf(cluster).stepProperties,
   // Clients depend on the shop alone.
   survives: [
     { kind: 'node down', name: 'relay down', among: ['relay1', 'relay2'] },
@@ -61,26 +81,22 @@ export const soak = defineSoak({
     {
       name: 'the warehouse catches up to within a change of each client',
       // A backlog drains at least as fast as it grew.
-      withinTicks: phaseTicks + 2 * ticks.again,
+      withinTicks: ({ ticks }) => phaseTicks + ticks.visibility + 2 * ticks.again,
       holds: (view) => lag(view) <= clients.length || `it lacks ${lag(view)} changes`,
     },
     {
       name: 'both databases are equal, and no event is left between them',
       at: 'rest',
-      holds({ state }) {
-        const shop = state<Shop>('shop') as Shop;
-        return (
-          sameData(shop.rows, state<Warehouse>('warehouse')?.rows) &&
-          unread(shop).length === 0 &&
-          state<Broker>('broker')?.kept.length === 0
-        );
-      },
+      holds: ({ state }) =>
+        sameData(state<Shop>('shop')?.rows, state<Warehouse>('warehouse')?.rows) &&
+        state<Shop>('shop')?.outbox.size === 0 &&
+        queuedAt(state<Broker>('broker')).length === 0,
     },
     {
       name: 'the version of an order counts its confirmed changes, and at most the unanswered ones too',
       at: 'rest',
-      holds: ({ state, world }) =>
-        orders.every((order) => {
+      holds: ({ state, world, setting }) =>
+        setting.orders.every((order) => {
           const calls = world.history.filter(
             ({ operation }) => (operation as Change).order === order,
           );
@@ -91,15 +107,19 @@ export const soak = defineSoak({
     },
   ],
   bounds: {
-    recoveryTicks: thinkTicks[1] + ticks.retry + callTicks,
+    recoveryTicks: (cluster) => thinkTicks[1] + cluster.ticks.retry + callTicks(cluster),
     failoverTicks: callTicks,
     starvationTicks: callTicks,
     errorRate: 0,
-    // Two for the call; for each relay four to publish, two to deliver, and its idle polls; and a redelivery.
-    messagesPerOperation: ({ relays }) => 2 + relays * (4 + 2 + 1) + 2,
-    messagesPerTickInOutage: ({ relays, batch }) =>
-      (relays + batch) / ticks.again + clients.length / ticks.retry,
-    messagesPerTickAtRest: ({ relays }) => (1.1 * relays) / ticks.again,
+    errorRateWithFault: 0,
+    messagesPerOperation: messagesOf,
+    messagesPerOperationWithFault: messagesWithFault,
+    // A message has an envelope and one event, each of at most 100 bytes, or during a fault a whole batch.
+    bytesPerOperation: (cluster) => 200 * messagesOf(cluster),
+    bytesPerOperationWithFault: (cluster) => 100 * (1 + cluster.batch) * messagesWithFault(cluster),
+    messagesPerTickInOutage: (cluster) =>
+      1.1 * (idleRate(cluster, cluster.batch) + clients.length / cluster.ticks.retry),
+    messagesPerTickAtRest: (cluster) => 1.1 * idleRate(cluster),
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,

@@ -1,22 +1,19 @@
 /**
- * What the agency knows: each saga that has not ended, and the last request of each client. All of it follows from the
- * records that it has written.
+ * The agency's state: the open sagas, and the last request of each client. It is event-sourced: a restart replays the records.
  */
-
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
-import type { AgencyRecord, Asker, Ending, Setting, Trip } from './message.ts';
+import type { AgencyRecord, Ending, Plan, Requester, Setting } from './message.ts';
 
-export interface Saga {
+export interface Saga extends Plan {
   readonly number: number;
-  readonly asker: Asker;
-  readonly trip: Trip;
+  readonly asker: Requester;
   readonly phase: 'forward' | 'paid' | 'back';
-  /** So many steps were asked for. */
+  /** How many steps of `trip` were requested. */
   readonly asked: number;
-  /** What the client will be told. */
+  /** The result that the client will get. */
   readonly result: Ending['result'];
-  /** The steps that are compensated or confirmed. Not durable: after a crash the companies tell it again. */
+  /** The steps that are compensated, confirmed or issued. Volatile: after a crash the commands are repeated. */
   readonly closed: readonly number[];
 }
 
@@ -30,7 +27,7 @@ export interface Agency {
   readonly setting: Setting;
   /** The number of the last saga. */
   readonly last: number;
-  /** Those that have not ended, oldest first. */
+  /** The open sagas, oldest first. */
   readonly sagas: readonly Saga[];
   /** The last request of each client. */
   readonly requests: RequestTable<Request>;
@@ -50,6 +47,20 @@ export function mayGiveUp(saga: Saga): boolean {
   return saga.phase === 'forward' && !isAtPivot(saga);
 }
 
+/** The steps that need a command now. After the last of them is closed, the saga has ended. */
+export function dueSteps(saga: Saga): readonly number[] {
+  const { phase, asked, afterPivot = [], compensation } = saga;
+  if (phase === 'forward') return [asked];
+  const closed = new Set(saga.closed);
+  const count = phase === 'paid' ? asked + afterPivot.length : asked;
+  const open = Array.from({ length: count }, (_, index) => index + 1).filter(
+    (step) => !closed.has(step),
+  );
+  if (phase === 'back') return compensation === 'reverse' ? open.slice(-1) : open;
+  const unconfirmed = open.filter((step) => step <= asked);
+  return unconfirmed.length > 0 ? unconfirmed : open.slice(0, 1);
+}
+
 export function oldestOf({ sagas, last }: Agency): number {
   return sagas[0]?.number ?? last + 1;
 }
@@ -63,7 +74,7 @@ export function withSaga(state: Agency, saga: Saga): Agency {
   return { ...state, sagas };
 }
 
-/** What a record means: also how the state is found again after a crash. */
+/** Applies a record, when it is written and again at a restart. */
 export function withRecord(state: Agency, record: AgencyRecord | AgencySnapshot): Agency {
   if (record.type === 'snapshot')
     return {
@@ -88,11 +99,11 @@ export function withRecord(state: Agency, record: AgencyRecord | AgencySnapshot)
 }
 
 function withNew(state: Agency, record: Extract<AgencyRecord, { type: 'begun' }>): Agency {
-  const { saga: number, asker, trip } = record;
+  const { type: _, saga: number, asker, ...plan } = record;
   const saga: Saga = {
     number,
     asker,
-    trip,
+    ...plan,
     phase: 'forward',
     asked: 1,
     result: 'booked',
@@ -106,7 +117,7 @@ function withNew(state: Agency, record: Extract<AgencyRecord, { type: 'begun' }>
   };
 }
 
-/** Its client may have gone on to another request. */
+/** The client may have made a newer request, whose entry must stay. */
 function withEnding(state: Agency, { number, asker, result, asked: steps }: Saga): Agency {
   const { client, request } = asker;
   const isLast = state.requests.get(client)?.number === request;

@@ -1,8 +1,7 @@
 /**
- * The agency is the orchestrator. It writes down where each saga is before a command leaves, and goes on from there after a
- * crash. It repeats its commands until they are answered, and never takes silence for a failure.
+ * The agency is the orchestrator. A saga's progress is durable before its command is sent, so it resumes after a crash. Commands
+ * are repeated until they are answered, and a timeout is never taken for a failure.
  */
-
 import { isNewRequest } from '../lib/client/request-table.ts';
 import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
 import { timerParts } from '../lib/timer-name.ts';
@@ -10,6 +9,7 @@ import type { Program, Step } from '../protocol.ts';
 import {
   type Agency,
   type AgencySnapshot,
+  dueSteps,
   isAtPivot,
   mayGiveUp,
   oldestOf,
@@ -18,24 +18,32 @@ import {
   withRecord,
   withSaga,
 } from './agency-state.ts';
-import {
-  type AgencyRecord,
-  type Asker,
-  type Message,
-  type MessageOf,
-  type SagaEffect,
-  type Setting,
-  type StepId,
-  ticks,
+import type {
+  AgencyRecord,
+  Message,
+  MessageOf,
+  Requester,
+  SagaEffect,
+  Setting,
+  StepId,
 } from './message.ts';
 
 type AgencyStep = Step<Agency, SagaEffect> | undefined;
 
 /** @spec Saga!Begin */
-export function begin(state: Agency, { source, request, trip }: MessageOf<'Book'>): AgencyStep {
+export function begin(state: Agency, message: MessageOf<'Book'>): AgencyStep {
+  const { source: client, request, trip, afterPivot = [] } = message;
+  const { compensation = state.setting.compensation } = message;
   const saga = state.last + 1;
   if (saga - oldestOf(state) >= state.setting.sagasMax) return undefined;
-  return move(state, { type: 'begun', saga, asker: { client: source, request }, trip });
+  return move(state, {
+    type: 'begun',
+    saga,
+    asker: { client, request },
+    trip,
+    afterPivot,
+    compensation,
+  });
 }
 
 /** @spec Saga!Advance */
@@ -44,7 +52,7 @@ export function advance(state: Agency, saga: Saga): AgencyStep {
   return move(state, { type: 'advanced', saga: saga.number });
 }
 
-/** From here on the trip is booked, whatever happens.
+/** The pivot has committed, so the saga only goes forward.
  *  @spec Saga!Decide */
 export function decide(state: Agency, saga: Saga): AgencyStep {
   return move(state, { type: 'decided', saga: saga.number });
@@ -56,7 +64,7 @@ export function turnBack(state: Agency, saga: Saga, result: 'refused' | 'conflic
 }
 
 /**
- * Nobody knows whether the step was done, or will be: it is compensated, too. At the pivot the saga has no such choice.
+ * The step has timed out. It may have been done, or may still be, so it is compensated too. The pivot never times out.
  * @spec Saga!GiveUp
  */
 export function giveUp(state: Agency, saga: Saga): AgencyStep {
@@ -64,15 +72,16 @@ export function giveUp(state: Agency, saga: Saga): AgencyStep {
   return move(state, { type: 'turned back', saga: saga.number, result: 'too slow' });
 }
 
-/** Every company that was asked knows how it ended.
+/** Every requested step is compensated, or every step is complete.
  *  @spec Saga!End */
-export function end(state: Agency, { number, closed, asked, asker }: Saga): AgencyStep {
-  if (closed.length < asked) return undefined;
+export function end(state: Agency, saga: Saga): AgencyStep {
+  const { number, asker } = saga;
+  if (dueSteps(saga).length > 0) return undefined;
   const record = { type: 'ended', saga: number } as const;
   const next = withRecord(state, record);
   return {
     state: next,
-    effects: [persist(record), cancelTimer(`retry ${number}`), ...answer(next, asker)],
+    effects: [persist(record), cancelTimer(`retry ${number}`), ...reply(next, asker)],
   };
 }
 
@@ -80,48 +89,39 @@ export function end(state: Agency, { number, closed, asked, asker }: Saga): Agen
 function move(state: Agency, record: AgencyRecord): AgencyStep {
   const next = withRecord(state, record);
   const saga = sagaOf(next, record.saga);
-  return { state: next, effects: [persist(record), ...(saga ? work(next, saga) : [])] };
+  return { state: next, effects: [persist(record), ...(saga ? resume(next, saga) : [])] };
 }
 
-/** What a saga is at, from now on. */
-function work(state: Agency, saga: Saga): readonly SagaEffect[] {
-  const patience = `patience ${saga.number}`;
+/** Sends the due commands, and starts or cancels the step's timeout. Stored event lists know its timer as `patience`. */
+function resume(state: Agency, saga: Saga): readonly SagaEffect[] {
+  const timer = `patience ${saga.number}`;
+  const timeout = mayGiveUp(saga)
+    ? setTimer(timer, state.setting.ticks.timeout)
+    : cancelTimer(timer);
+  return [...sendDue(state, saga), timeout];
+}
+
+function sendDue(state: Agency, saga: Saga): readonly SagaEffect[] {
   return [
-    ...ask(state, saga),
-    mayGiveUp(saga) ? setTimer(patience, ticks.patience) : cancelTimer(patience),
+    ...dueSteps(saga).flatMap((step) => command(state, saga, step)),
+    setTimer(`retry ${saga.number}`, state.setting.ticks.retry),
   ];
 }
 
-/** Now, and from time to time. */
-function ask(state: Agency, saga: Saga): readonly SagaEffect[] {
-  return [
-    ...saga.trip.flatMap((_, index) => command(state, saga, index + 1)),
-    setTimer(`retry ${saga.number}`, ticks.retry),
-  ];
-}
-
-/** On the way forward the last step is asked for; then all of them are closed, at the same time. */
 function command(state: Agency, saga: Saga, step: number): readonly SagaEffect[] {
-  const { number, trip, phase, asked, closed } = saga;
-  const wanted = trip[step - 1];
-  if (wanted === undefined || step > asked || closed.includes(step)) return [];
+  const { number, trip, afterPivot, phase } = saga;
+  const wanted = trip[step - 1] ?? afterPivot?.[step - 1 - trip.length];
+  if (wanted === undefined) return [];
   const { company: dest, item, amount } = wanted;
-  const content = {
-    source: state.setting.agency,
-    dest,
-    saga: number,
-    step,
-    item,
-    amount,
-    oldest: oldestOf(state),
-  };
-  if (phase !== 'forward')
-    return [send({ type: phase === 'paid' ? 'Confirm' : 'GiveBack', ...content })];
-  return step === asked ? [send({ type: 'Take', ...content, isPivot: isAtPivot(saga) })] : [];
+  const source = state.setting.agency;
+  const content = { source, dest, saga: number, step, item, amount, oldest: oldestOf(state) };
+  if (phase === 'forward') return [send({ type: 'Take', ...content, isPivot: isAtPivot(saga) })];
+  if (phase === 'back') return [send({ type: 'GiveBack', ...content })];
+  return [send({ type: step > trip.length ? 'Issue' : 'Confirm', ...content })];
 }
 
-/** A company has done what it was asked for last, or refused it. What it says of earlier steps is old. */
-function hear(
+/** The outcome of the step that was requested last. A reply about an earlier step is stale. */
+function onOutcome(
   state: Agency,
   { type, saga: number, step }: MessageOf<'Taken' | 'Refused' | 'Conflict'>,
 ): AgencyStep {
@@ -131,35 +131,38 @@ function hear(
   return advance(state, saga) ?? decide(state, saga);
 }
 
+/** Sends the command that has waited for this step, if there is one. */
 function close(state: Agency, { saga: number, step }: StepId): AgencyStep {
   const saga = sagaOf(state, number);
   if (saga === undefined || saga.closed.includes(step)) return undefined;
-  const closer = { ...saga, closed: [...saga.closed, step] };
-  return end(state, closer) ?? { state: withSaga(state, closer), effects: [] };
+  const next = { ...saga, closed: [...saga.closed, step] };
+  const sent = new Set(dueSteps(saga));
+  const effects = dueSteps(next).flatMap((due) => (sent.has(due) ? [] : command(state, next, due)));
+  return end(state, next) ?? { state: withSaga(state, next), effects };
 }
 
 /** A duplicate request gets the same reply again, and a stale one gets none. */
 function serve(state: Agency, message: MessageOf<'Book'>): AgencyStep {
   const { source: client, request } = message;
   if (isNewRequest(state.requests, client, request)) return begin(state, message);
-  return { state, effects: answer(state, { client, request }) };
+  return { state, effects: reply(state, { client, request }) };
 }
 
-/** Nothing as long as the saga is under way. */
-function answer(
+/** There is no reply while the saga is open. */
+function reply(
   { requests, setting }: Agency,
-  { client: dest, request }: Asker,
+  { client: dest, request }: Requester,
 ): readonly SagaEffect[] {
   const last = requests.get(dest);
   if (last?.number !== request || last.ending === undefined) return [];
   return [send({ type: 'Ended', source: setting.agency, dest, request, ending: last.ending })];
 }
 
-function fire(state: Agency, timer: string): AgencyStep {
+function onTimer(state: Agency, timer: string): AgencyStep {
   const [due, number] = timerParts(timer);
   const saga = sagaOf(state, Number(number));
   if (saga === undefined) return undefined;
-  return due === 'patience' ? giveUp(state, saga) : { state, effects: ask(state, saga) };
+  return due === 'patience' ? giveUp(state, saga) : { state, effects: sendDue(state, saga) };
 }
 
 export type AgencyProgram = Program<
@@ -176,7 +179,7 @@ export function agencyProgram(setting: Setting): AgencyProgram {
   return {
     start(_self, records) {
       const state = records.reduce(withRecord, empty);
-      return { state, effects: state.sagas.flatMap((saga) => work(state, saga)) };
+      return { state, effects: state.sagas.flatMap((saga) => resume(state, saga)) };
     },
     compacted(_self, records) {
       const { last, sagas, requests } = records.reduce(withRecord, empty);
@@ -189,13 +192,13 @@ export function agencyProgram(setting: Setting): AgencyProgram {
         case 'Taken':
         case 'Refused':
         case 'Conflict':
-          return hear(state, message);
+          return onOutcome(state, message);
         case 'Closed':
           return close(state, message);
         default:
           return undefined;
       }
     },
-    timeout: fire,
+    timeout: onTimer,
   };
 }

@@ -3,15 +3,7 @@ import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
 import { complete } from '../lib/effects.ts';
 import type { GiveUp, Outcome, Program } from '../protocol.ts';
-import {
-  type Availability,
-  type Ending,
-  type Message,
-  type Operation,
-  type SagaEffect,
-  type Setting,
-  ticks,
-} from './message.ts';
+import type { Availability, Ending, Message, Operation, SagaEffect, Setting } from './message.ts';
 
 export type Client = ClientState<Operation>;
 
@@ -21,12 +13,14 @@ function outcome({ number }: Client, message: Message): Outcome<Ending | Availab
   return { type: 'ok', output: message.type === 'Ended' ? message.ending : message.seen };
 }
 
-/** A request that is not possible would never get a reply. */
-function isPossible(operation: Operation, { companies }: Setting): boolean {
+/** An invalid request would never get a reply. A retriable step cannot be refused, so its item must exist. */
+function isValid(operation: Operation, { companies }: Setting): boolean {
   if (operation.type === 'look') return companies.has(operation.company);
+  const { trip, afterPivot = [] } = operation;
   return (
-    operation.trip.length > 0 &&
-    operation.trip.every(
+    trip.length > 0 &&
+    afterPivot.every(({ company, item }) => companies.get(company)?.has(item)) &&
+    [...trip, ...afterPivot].every(
       ({ company, amount }) => companies.has(company) && Number.isSafeInteger(amount) && amount > 0,
     )
   );
@@ -37,17 +31,17 @@ export type ClientProgram = Program<Client, Message, BlockTaken, Operation, Give
 export function clientProgram(setting: Setting): ClientProgram {
   const client = retryingClient<Client, Message, Ending | Availability>({
     initial: {},
-    retryTicks: ticks.retry,
+    retryTicks: setting.ticks.retry,
     request: ({ self: source, number: request }, open) =>
       open.type === 'book'
-        ? { type: 'Book', source, dest: setting.agency, request, trip: open.trip }
+        ? { ...open, type: 'Book', source, dest: setting.agency, request }
         : { type: 'Look', source, dest: open.company, request, item: open.item },
     outcome,
   });
   return {
     ...client,
     call(state, operation) {
-      if (isPossible(operation, setting)) return client.call(state, operation);
+      if (isValid(operation, setting)) return client.call(state, operation);
       return { state, effects: [complete({ type: 'fail', reason: 'the request makes no sense' })] };
     },
   };

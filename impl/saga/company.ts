@@ -1,8 +1,7 @@
 /**
- * A company and its database. It carries out each command once, however often and however late it arrives. What a saga has
- * taken is held until the saga has ended: it is neither free nor sold, and who needs to know which has to wait.
+ * A company is a participant with its own database. Its commands are idempotent, however often and however late they arrive.
+ * What a saga takes before its pivot is held (the semantic lock): it is neither free nor sold, and other sagas wait for it.
  */
-
 import { mapValues, withEntry } from '../lib/collections/sorted-map.ts';
 import { persist, send } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
@@ -20,13 +19,13 @@ import type {
 export interface Company {
   readonly self: NodeId;
   readonly shelf: ReadonlyMap<string, Availability>;
-  /** What became of each step, in the order in which they came here. */
+  /** The last record of each step of the sagas in the window. */
   readonly steps: readonly CompanyRecord[];
   /** Sagas before this one have ended, and are forgotten. */
   readonly oldest: number;
 }
 
-type Command = MessageOf<'Take' | 'GiveBack' | 'Confirm'>;
+type Command = MessageOf<'Take' | 'GiveBack' | 'Confirm' | 'Issue'>;
 type CompanyStep = Step<Company, SagaEffect> | undefined;
 
 /** @spec Saga!Take */
@@ -38,7 +37,7 @@ export function take(state: Company, command: MessageOf<'Take'>): CompanyStep {
 }
 
 /**
- * What other sagas hold may come back, so a step that needs it gets no answer, and comes again.
+ * What other sagas hold may be given back. A step that needs it gets no reply, and is retried.
  * @spec Saga!Refuse
  */
 export function refuse(state: Company, command: MessageOf<'Take'>): CompanyStep {
@@ -71,7 +70,7 @@ function obtainable(
 }
 
 /**
- * The compensation. Where there is nothing to undo, the command is still under way: the mark keeps it from being done.
+ * The compensation. If there is nothing to undo, the command may still be in flight, and a tombstone rejects it.
  * @spec Saga!GiveBack
  */
 export function giveBack(state: Company, command: MessageOf<'GiveBack'>): CompanyStep {
@@ -85,12 +84,18 @@ export function confirm(state: Company, command: MessageOf<'Confirm'>): CompanyS
   return markOf(state, command) === 'held' ? write(state, command, 'final') : undefined;
 }
 
+/** A retriable step needs no stock, so it cannot be refused.
+ *  @spec Saga!Issue */
+export function issue(state: Company, command: MessageOf<'Issue'>): CompanyStep {
+  return markOf(state, command) === undefined ? write(state, command, 'issued') : undefined;
+}
+
 /** The mark and the item's count are one transaction. */
 function write(state: Company, command: Command, mark: Mark): CompanyStep {
   const { saga, step, item, amount } = command;
   const record = { mark, saga, step, item, amount, oldest: state.oldest };
   const next = withRecord(state, record);
-  return { state: next, effects: [persist(record), ...answer(next, command)] };
+  return { state: next, effects: [persist(record), ...reply(next, command)] };
 }
 
 const closed = {
@@ -99,22 +104,23 @@ const closed = {
   refused: 'Closed',
   conflict: 'Closed',
 } as const;
-const answers: {
+const replies: {
   readonly [Type in Command['type']]: {
     readonly [M in Mark]?: 'Taken' | 'Refused' | 'Conflict' | 'Closed';
   };
 } = {
-  // Who has compensated a step does not wait for it any more.
+  // A step that was compensated needs no reply: the agency no longer waits for it.
   Take: { held: 'Taken', final: 'Taken', refused: 'Refused', conflict: 'Conflict' },
   GiveBack: closed,
   Confirm: { final: 'Closed' },
+  Issue: { issued: 'Closed' },
 };
 
-/** What is written down is the answer, each time the command comes. */
-function answer(state: Company, command: Command): readonly SagaEffect[] {
+/** The reply follows from the durable mark, so a repeated command gets the same one. */
+function reply(state: Company, command: Command): readonly SagaEffect[] {
   const { source: dest, saga, step } = command;
   const mark = markOf(state, command);
-  const type = mark && answers[command.type][mark];
+  const type = mark && replies[command.type][mark];
   return type === undefined ? [] : [send({ type, source: state.self, dest, saga, step })];
 }
 
@@ -128,8 +134,8 @@ function availabilityOf({ shelf }: Company, item: string): Availability {
   return shelf.get(item) ?? nothing;
 }
 
-/** Where a step with this mark has its amount. */
-function placeOf(mark: Mark | undefined): keyof Availability {
+/** The count that includes the amount of a step with this mark. */
+function placeOf(mark: Mark | undefined): 'free' | 'held' | 'sold' {
   if (mark === 'held') return 'held';
   return mark === 'final' ? 'sold' : 'free';
 }
@@ -140,8 +146,12 @@ function withRecord(before: Company, record: CompanyRecord): Company {
   const others = state.steps.filter((one) => one.saga !== saga || one.step !== step);
   const [from, to] = [placeOf(markOf(state, record)), placeOf(mark)];
   const steps = [...others, record];
-  if (from === to) return { ...state, steps };
   const count = availabilityOf(state, item);
+  if (mark === 'issued') {
+    const issued = (count.issued ?? 0) + amount;
+    return { ...state, steps, shelf: withEntry(state.shelf, item, { ...count, issued }) };
+  }
+  if (from === to) return { ...state, steps };
   const taken = { ...count, [from]: count[from] - amount };
   return {
     ...state,
@@ -151,26 +161,26 @@ function withRecord(before: Company, record: CompanyRecord): Company {
 }
 
 function withSnapshot(empty: Company, { taken, steps, oldest }: CompanySnapshot): Company {
-  const shelf = taken.reduce((all, [item, held, sold]) => {
+  const shelf = taken.reduce((all, [item, held, sold, issued]) => {
     const free = availabilityOf(empty, item).free - held - sold;
-    return withEntry(all, item, { free, held, sold });
+    return withEntry(all, item, { free, held, sold, ...(issued && { issued }) });
   }, empty.shelf);
   return { ...empty, shelf, steps, oldest };
 }
 
-/** What has ended is forgotten: the counts know all that matters of it, and late commands are known by their number. */
+/** Drops the steps of sagas that have ended. Their late commands are recognized by the saga's number. */
 function forget(state: Company, { oldest }: Pick<Command, 'oldest'>): Company {
   if (oldest <= state.oldest) return state;
   return { ...state, oldest, steps: state.steps.filter(({ saga }) => saga >= oldest) };
 }
 
-function obey(before: Company, command: Command): CompanyStep {
+function onCommand(before: Company, command: Command): CompanyStep {
   const state = forget(before, command);
   if (command.saga < state.oldest) return undefined;
-  return carryOut(state, command) ?? { state, effects: answer(state, command) };
+  return execute(state, command) ?? { state, effects: reply(state, command) };
 }
 
-function carryOut(state: Company, command: Command): CompanyStep {
+function execute(state: Company, command: Command): CompanyStep {
   switch (command.type) {
     case 'Take':
       return take(state, command) ?? refuse(state, command) ?? conflict(state, command);
@@ -178,10 +188,12 @@ function carryOut(state: Company, command: Command): CompanyStep {
       return giveBack(state, command);
     case 'Confirm':
       return confirm(state, command);
+    case 'Issue':
+      return issue(state, command);
   }
 }
 
-/** Anybody may look. It costs no lock, and nobody waits for it. */
+/** A read takes no lock, and waits for none. */
 function show(state: Company, { source: dest, request, item }: MessageOf<'Look'>): CompanyStep {
   const seen = availabilityOf(state, item);
   return { state, effects: [send({ type: 'Seen', source: state.self, dest, request, seen })] };
@@ -213,7 +225,9 @@ export function companyProgram(stock: ReadonlyMap<string, number>): CompanyProgr
     start: (self, records) => ({ state: recover(self, records), effects: [] }),
     compacted(self, records) {
       const { shelf: counts, steps, oldest } = recover(self, records);
-      const taken = [...counts].map(([item, { held, sold }]) => [item, held, sold] as const);
+      const taken = [...counts].map(
+        ([item, { held, sold, issued = 0 }]) => [item, held, sold, issued] as const,
+      );
       return [{ type: 'snapshot', taken, steps, oldest }];
     },
     receive(state, message) {
@@ -221,7 +235,8 @@ export function companyProgram(stock: ReadonlyMap<string, number>): CompanyProgr
         case 'Take':
         case 'GiveBack':
         case 'Confirm':
-          return obey(state, message);
+        case 'Issue':
+          return onCommand(state, message);
         case 'Look':
           return show(state, message);
         default:

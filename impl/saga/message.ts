@@ -1,26 +1,38 @@
 /**
- * What clients, agency and companies say to each other. A trip is a list of steps, and each step takes so many of one item
- * from one company: seats, rooms, or money on a card. The last step is the pivot.
+ * The messages, records and options of clients, the agency (the orchestrator) and the companies (the participants). Each step
+ * of a trip takes an amount of one item from one company: seats, rooms, or money on a card.
  */
-
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
 export interface Wanted {
   readonly company: NodeId;
-  /** Any text. What the company does not have is sold out. */
+  /** Any text. An item that the company does not stock is sold out. */
   readonly item: string;
   readonly amount: number;
 }
 
 export type Trip = readonly Wanted[];
 
+/** `reverse`: one compensation at a time, the last step first. `parallel`: all at once, for steps that are independent. */
+export type CompensationOrder = 'reverse' | 'parallel';
+
+/** The definition of one saga. */
+export interface Plan {
+  /** The compensatable steps, and then the pivot. */
+  readonly trip: Trip;
+  /** The retriable steps, such as issuing a ticket. They run in order after the pivot, use no stock, and cannot be refused. */
+  readonly afterPivot?: Trip;
+  /** Default: that of the agency. */
+  readonly compensation?: CompensationOrder;
+}
+
 export type Operation =
-  | { readonly type: 'book'; readonly trip: Trip }
+  | (Plan & { readonly type: 'book' })
   | { readonly type: 'look'; readonly company: NodeId; readonly item: string };
 
 /**
- * How a saga ended, and how many of its steps were asked for. `refused`: the item of the last of them is sold out. `too slow`: that
+ * How a saga ended, and how many steps of `trip` were requested. `refused`: the item of the last of them is sold out. `too slow`: that
  * step timed out. `conflict`: the pivot needed what a younger saga holds. After these two, the same trip may succeed later.
  */
 export interface Ending {
@@ -33,15 +45,27 @@ export interface Availability {
   readonly free: number;
   readonly held: number;
   readonly sold: number;
+  /** The amount that retriable steps have issued. Absent if there were none. */
+  readonly issued?: number;
 }
 
-/** What every node knows. */
+export interface Ticks {
+  /** The interval at which clients and the agency repeat their requests. */
+  readonly retry: number;
+  /** How long the agency waits for a step before the pivot. */
+  readonly timeout: number;
+}
+
+export const defaultTicks: Ticks = { retry: 20, timeout: 100 };
+
 export interface Setting {
   readonly agency: NodeId;
-  /** Of each company, how many of each item it has. */
+  /** Each company's stock, by item. The items of retriable steps are listed too, usually with 0. */
   readonly companies: ReadonlyMap<NodeId, ReadonlyMap<string, number>>;
-  /** So many sagas may begin before the oldest one has ended: this bounds what companies have to remember. */
+  /** The window: how far new sagas may be ahead of the oldest open one. It bounds what companies must remember. */
   readonly sagasMax: number;
+  readonly compensation: CompensationOrder;
+  readonly ticks: Ticks;
 }
 
 /** One step of one saga. Sagas are numbered in the order in which they begin, and steps from 1. */
@@ -53,14 +77,14 @@ export interface StepId {
 interface Command extends StepId {
   readonly item: string;
   readonly amount: number;
-  /** The oldest saga that has not ended. No company is ever asked about an older one, except by a late message. */
+  /** The oldest saga that has not ended. A command of an older one is a delayed duplicate. */
   readonly oldest: number;
 }
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
 export type Message =
-  | Of<'Book', { request: number; trip: Trip }>
+  | Of<'Book', Plan & { request: number }>
   | Of<'Ended', { request: number; ending: Ending }>
   | Of<'Take', Command & { readonly isPivot: boolean }>
   | Of<'Taken', StepId>
@@ -69,28 +93,27 @@ export type Message =
   | Of<'Conflict', StepId>
   /** The compensation. */
   | Of<'GiveBack', Command>
-  /** The trip is paid: the company sends the ticket. */
+  /** The pivot has committed, so the semantic lock is released. */
   | Of<'Confirm', Command>
+  /** A retriable step. */
+  | Of<'Issue', Command>
+  /** The reply to `GiveBack`, `Confirm` and `Issue`. */
   | Of<'Closed', StepId>
   | Of<'Look', { request: number; item: string }>
   | Of<'Seen', { request: number; seen: Availability }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;
 
-/** Who is told how the saga ended. */
-export interface Asker {
+/** The client request that a saga answers. */
+export interface Requester {
   readonly client: NodeId;
   readonly request: number;
 }
 
 export type AgencyRecord =
-  | {
-      readonly type: 'begun';
-      readonly saga: number;
-      readonly asker: Asker;
-      readonly trip: Trip;
-    }
-  /** The next step is asked for. */
+  /** Without `compensation`, the order is `parallel`. */
+  | (Plan & { readonly type: 'begun'; readonly saga: number; readonly asker: Requester })
+  /** The next step is requested. */
   | { readonly type: 'advanced'; readonly saga: number }
   /** The pivot is done. */
   | { readonly type: 'decided'; readonly saga: number }
@@ -101,22 +124,22 @@ export type AgencyRecord =
     }
   | { readonly type: 'ended'; readonly saga: number };
 
-/** `held` is the semantic lock. `void`: compensated before it was done. */
-export type Mark = 'held' | 'final' | 'refused' | 'conflict' | 'returned' | 'void';
+/** `held` is the semantic lock. `void` is a tombstone: the compensation came before its command. */
+export type Mark = 'held' | 'final' | 'refused' | 'conflict' | 'returned' | 'void' | 'issued';
 
 /** A transaction of a company: the step has this mark now, and the item's count is changed with it. */
 export interface CompanyRecord extends StepId {
   readonly mark: Mark;
   readonly item: string;
   readonly amount: number;
-  /** As the company knew it by then: what it had forgotten stays forgotten after a crash. */
+  /** The oldest open saga, as the company knew it. It lets the company reject late commands after a crash. */
   readonly oldest: number;
 }
 
 /** Replaces all records of a company before it. The free count follows from the configured stock. */
 export interface CompanySnapshot {
   readonly type: 'snapshot';
-  readonly taken: readonly (readonly [item: string, held: number, sold: number])[];
+  readonly taken: readonly (readonly [item: string, held: number, sold: number, issued?: number])[];
   readonly steps: readonly CompanyRecord[];
   readonly oldest: number;
 }
@@ -126,6 +149,3 @@ export type SagaEffect = Effect<
   AgencyRecord | CompanyRecord | BlockTaken,
   Ending | Availability
 >;
-
-/** In ticks. A saga that is not patient gives up more trips; nothing else depends on them. */
-export const ticks = { retry: 20, patience: 100 } as const;

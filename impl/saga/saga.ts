@@ -1,23 +1,33 @@
-/** An agency that books trips, and the companies at which it does, configured. */
-
+/** An agency that books trips, and the companies that sell their parts. */
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AgencyProgram, agencyProgram } from './agency.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type CompanyProgram, companyProgram } from './company.ts';
-import type { Setting } from './message.ts';
+import { type CompensationOrder, defaultTicks, type Setting, type Ticks } from './message.ts';
 import { sagaShapes } from './shapes.ts';
 
 export type SagaProgram = AgencyProgram | CompanyProgram | ClientProgram;
 
-/** There may be any number of clients, and nobody has to know them. */
-export interface Parties extends Setting {
+/** The servers need not know the clients. */
+export interface Parties extends Omit<Setting, 'compensation' | 'ticks'> {
+  /** For the trips that name no order. Default: `parallel`. */
+  readonly compensation?: CompensationOrder;
+  readonly ticks?: Partial<Ticks>;
   readonly clients: readonly NodeId[];
 }
 
-export function saga({ clients, ...setting }: Parties): Protocol<SagaProgram> {
+/** Throws RangeError for an invalid option. */
+export function saga({
+  clients,
+  compensation = 'parallel',
+  ...given
+}: Parties): Protocol<SagaProgram> {
+  const setting = { ...given, compensation, ticks: { ...defaultTicks, ...given.ticks } };
+  checkPositive({ sagasMax: setting.sagasMax, ...setting.ticks });
   const programs = new Map<string, SagaProgram>([
     [setting.agency, agencyProgram(setting)],
     ...[...setting.companies].map(([name, stock]) => [name, companyProgram(stock)] as const),

@@ -1,6 +1,6 @@
 /**
- * What travellers and companies rely on. A trip that was booked is booked at every company, once; one that was not is booked
- * at none. What was seen as sold stays sold, and who was told that something is sold out was told the truth.
+ * What clients and companies rely on. A booked trip has taken effect once at every company, and a cancelled one at none. An
+ * item that was read as sold stays sold, and a refusal means that the item really is sold out.
  */
 import {
   type Condition,
@@ -8,70 +8,80 @@ import {
   idleTimer,
   openOperations,
   type RecordedOperation,
+  sameData,
   type World,
 } from 'lockstep/model';
 import type { Company } from '../../impl/saga/company.ts';
 import type { Availability, Ending, Operation } from '../../impl/saga/message.ts';
-import { companiesOf, sagasIn, takenIn } from './mapping.ts';
-import { amountOf, boundsOf } from './scopes.ts';
+import { sagasIn, takenIn } from './mapping.ts';
+import { clusterOf, nameOf, retriable, stepFor, stockOf } from './scopes.ts';
 
-type Wrong = readonly [broken: string, words: string] | undefined;
+type Problem = readonly [broken: string, words: string] | undefined;
 
-/** What somebody was told of an item, and when: between these two events. */
-interface Sight {
+/** The counts of an item, read between two events. */
+interface Reading {
   readonly item: string;
   readonly from: number;
   readonly until: number;
   readonly seen: Availability;
 }
 
-/** At any time; that nothing stays held is for `settled` to say. */
+/** Holds at any time. `settled` checks that nothing stays held. */
 export const wholeTrips: Condition = {
   name: 'atomic, with each step applied once',
   judge({ world }) {
     const { history } = world;
-    const sights = [...history.flatMap(sightIn), ...books(world)];
-    const wrong =
-      first(sights, (sight) => miscounted(world, sight)) ??
-      first(sights, (sight) => untrue(history, sight)) ??
-      first(sights, (sight) => takenBack(sights, sight)) ??
+    const readings = [...history.flatMap(readingIn), ...books(world)];
+    const problem =
+      first(readings, (reading) => miscounted(world, reading)) ??
+      first(readings, (reading) => contradictsTrips(history, reading)) ??
+      first(readings, (reading) => takenBack(readings, reading)) ??
       first(history, (entry) => refusedTooSoon(world, entry));
-    if (wrong === undefined) return { verdict: 'ok' };
-    const [broken, words] = wrong;
+    if (problem === undefined) return { verdict: 'ok' };
+    const [broken, words] = problem;
     return { verdict: 'violation', broken, words };
   },
 };
 
-function first<T>(all: readonly T[], wrongWith: (one: T) => Wrong): Wrong {
+function first<T>(all: readonly T[], problemOf: (one: T) => Problem): Problem {
   for (const one of all) {
-    const wrong = wrongWith(one);
-    if (wrong !== undefined) return wrong;
+    const problem = problemOf(one);
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }
 
-function sightIn(entry: RecordedOperation): readonly Sight[] {
+function readingIn(entry: RecordedOperation): readonly Reading[] {
   const { invoke: from, return: until, outcome } = entry;
   const operation = entry.operation as Operation;
   if (operation.type !== 'look' || outcome?.type !== 'ok' || until === undefined) return [];
-  return [{ item: operation.item, from, until, seen: outcome.output as Availability }];
+  return [{ item: operation.item, from, until, seen: normalized(outcome.output as Availability) }];
 }
 
-/** What the companies' books say when the run is over. */
-function books(world: World): readonly Sight[] {
-  return boundsOf(world).items.map((item) => {
-    const taken = takenIn(world, item);
-    const [held, sold] = [taken.held * amountOf(item), taken.sold * amountOf(item)];
-    const seen = { free: stockOf(world, item) - held - sold, held, sold };
+/** What was issued counts as sold from a stock of 0. */
+function normalized({ free, held, sold, issued = 0 }: Availability): Availability {
+  return { free: free - issued, held, sold: sold + issued };
+}
+
+/** The counts at the end of the run, according to the companies' records. */
+function books(world: World): readonly Reading[] {
+  const cluster = clusterOf(world);
+  return [...cluster.items, ...retriable].map((name) => {
+    const { item, amount } = stepFor(name, cluster);
+    const taken = takenIn(world, name);
+    const [held, sold] = [taken.held * amount, taken.sold * amount];
+    const seen = { free: stockOf(name, cluster) - held - sold, held, sold };
     return { item, from: world.time, until: world.time, seen };
   });
 }
 
-const stockOf = (world: World, item: string) => boundsOf(world).stock * amountOf(item);
-
-function miscounted(world: World, { item, seen }: Sight): Wrong {
+function miscounted(world: World, { item, seen }: Reading): Problem {
   const { free, held, sold } = seen;
-  const isRight = free + held + sold === stockOf(world, item) && Math.min(free, held, sold) >= 0;
+  const cluster = clusterOf(world);
+  const name = nameOf(item, cluster);
+  const stock = [...cluster.items, ...retriable].includes(name) ? stockOf(name, cluster) : 0;
+  const isOversold = free < 0 && !retriable.includes(name);
+  const isRight = free + held + sold === stock && Math.min(held, sold) >= 0 && !isOversold;
   return isRight
     ? undefined
     : [
@@ -80,8 +90,11 @@ function miscounted(world: World, { item, seen }: Sight): Wrong {
       ];
 }
 
-/** As many are sold as trips are booked: those that were confirmed before, and perhaps those that nobody knows of. */
-function untrue(history: readonly RecordedOperation[], { item, from, until, seen }: Sight): Wrong {
+/** The sold amount covers the trips that were booked before the read, and at most those whose outcome is unknown too. */
+function contradictsTrips(
+  history: readonly RecordedOperation[],
+  { item, from, until, seen }: Reading,
+): Problem {
   let [least, most] = [0, 0];
   for (const { operation, invoke, return: ended = Infinity, outcome } of history) {
     const result = outcome?.type === 'ok' ? (outcome.output as Ending).result : outcome?.type;
@@ -97,18 +110,23 @@ function untrue(history: readonly RecordedOperation[], { item, from, until, seen
 
 /** Describes how an item's count at the end of a run contradicts the trips that were booked. */
 export function soldWrongly(world: World, item: string, seen: Availability): string | undefined {
-  return untrue(world.history, { item, from: Infinity, until: Infinity, seen })?.[1];
+  return contradictsTrips(world.history, {
+    item,
+    from: Infinity,
+    until: Infinity,
+    seen: normalized(seen),
+  })?.[1];
 }
 
 function wantedIn(operation: Operation, item: string): number {
   if (operation.type !== 'book') return 0;
-  return operation.trip
+  return [...operation.trip, ...(operation.afterPivot ?? [])]
     .filter((wanted) => wanted.item === item)
     .reduce((sum, { amount }) => sum + amount, 0);
 }
 
-function takenBack(sights: readonly Sight[], { item, from, seen }: Sight): Wrong {
-  const before = sights.find(
+function takenBack(readings: readonly Reading[], { item, from, seen }: Reading): Problem {
+  const before = readings.find(
     (one) => one.item === item && one.until < from && one.seen.sold > seen.sold,
   );
   return (
@@ -117,35 +135,38 @@ function takenBack(sights: readonly Sight[], { item, from, seen }: Sight): Wrong
 }
 
 /** What is sold stays sold. So at the end there must still be too little for the steps that a refused trip had asked for. */
-function refusedTooSoon(world: World, { operation, outcome }: RecordedOperation): Wrong {
+function refusedTooSoon(world: World, { operation, outcome }: RecordedOperation): Problem {
   const asked = operation as Operation;
   if (asked.type !== 'book' || outcome?.type !== 'ok') return undefined;
   const { result, steps } = outcome.output as Ending;
   const wanted = asked.trip[steps - 1];
   if (result !== 'refused' || wanted === undefined) return undefined;
   const { item } = wanted;
-  const amount = wantedIn({ ...asked, trip: asked.trip.slice(0, steps) }, item);
-  const left = stockOf(world, item) - takenIn(world, item).sold * amountOf(item);
+  const amount = wantedIn({ type: 'book', trip: asked.trip.slice(0, steps) }, item);
+  const name = nameOf(item, clusterOf(world));
+  const left = stockOf(name, clusterOf(world)) - takenIn(world, name).sold * wanted.amount;
   if (left < amount) return undefined;
-  return ['no dirty refusals', `somebody was told that there is no ${item}, and there is`];
+  return ['no dirty refusals', `a trip was refused, but '${item}' is not sold out`];
 }
 
-/** What has ended is forgotten when the next command comes. */
-function remembersTooMuch(world: World): boolean {
-  return companiesOf(world).some((company) => {
-    const state = world.nodes.get(company)?.state as Company | undefined;
-    return state?.steps.some(({ saga }) => saga < state.oldest);
-  });
+/** Reads every count back from the companies' memory, and compares it with their records. */
+function misremembered(world: World): string | undefined {
+  const cluster = clusterOf(world);
+  return books(world).find(({ item, seen }) => {
+    const { company } = stepFor(nameOf(item, cluster), cluster);
+    const count = (world.nodes.get(company)?.state as Company | undefined)?.shelf.get(item);
+    return count !== undefined && !sameData(normalized(count), seen);
+  })?.item;
 }
 
-/** When the faults have stopped: everybody has an answer, and companies hold nothing. */
+/** After the faults: every call has returned, every saga has ended, and nothing is held. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
-  if (open !== undefined) return `${open.process} waits for an answer: EverySagaEndsProp`;
+  if (open !== undefined) return `${open.process} gets no reply: EverySagaEndsProp`;
   if (sagasIn(world).some(({ phase }) => !['new', 'booked', 'cancelled'].includes(phase)))
     return 'a saga does not end: EverySagaEndsProp';
-  const held = boundsOf(world).items.find((item) => takenIn(world, item).held > 0);
-  if (held !== undefined) return `the ${held} is held for nobody: AllOrNothingInv`;
-  if (remembersTooMuch(world)) return 'a company remembers trips that have ended: BoundedMemory';
-  return idleTimer(run);
+  const held = clusterOf(world).items.find((item) => takenIn(world, item).held > 0);
+  if (held !== undefined) return `the ${held} is held for no saga: AllOrNothingInv`;
+  const item = misremembered(world);
+  return item === undefined ? idleTimer(run) : `the count of '${item}' differs from its records`;
 }

@@ -1,11 +1,11 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Automatic mutants that change no behaviour, by the names that `mutants --automatic` prints, each with the reason. */
 
-const noOrder = 'a list that is only asked whether something is in it';
+const noOrder = 'the order of this list is never used';
 
 export const equivalents: Readonly<Record<string, string>> = {
   'company.ts companyProgram.recover: 0 => 1': 'the first saga has number 1',
   'company.ts forget: oldest <= state.oldest => oldest < state.oldest':
-    'what is older is forgotten already',
+    'the older steps are already dropped',
   'agency-state.ts oldestOf: 1 => 2':
     'without sagas the number is only compared, to see whether the next one is too far ahead: it is not',
   'agency.ts giveUp: !mayGiveUp(saga) => false':

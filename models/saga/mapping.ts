@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/saga and specs/saga/Saga.tla meet. Each durable record is one action, and the state follows from
- * the records alone: what is on its way is nothing to the specification.
+ * The mapping to Saga.tla. Each durable record is one action, and the state follows from the records alone. The specification
+ * counts steps, not amounts.
  */
 import {
   type ActionOf,
@@ -16,9 +16,10 @@ import type {
   CompanyRecord,
   Mark,
   Message,
-  Trip,
+  Plan,
 } from '../../impl/saga/message.ts';
-import { boundsOf } from './scopes.ts';
+import { cached } from '../lib/cached.ts';
+import { type Cluster, clusterOf, nameOf } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'Saga',
@@ -35,13 +36,14 @@ const spec = defineSignature({
     Conflict: ['g', 'k'],
     GiveBack: ['g', 'k'],
     Confirm: ['g', 'k'],
+    Issue: ['g', 'k'],
   },
 });
 type Mapped = MappedOf<typeof spec>;
 type Action = ActionOf<typeof spec>;
 
-/** What the records say of a saga. */
-export interface Told {
+/** A saga, according to the records. */
+interface Logged {
   readonly plan: readonly string[];
   readonly phase: string;
   readonly asked: number;
@@ -56,7 +58,7 @@ export const mapping = spec.mapping({
       phase: sagas.map(({ phase }) => phase),
       asked: sagas.map(({ asked }) => asked),
       did: sagas.map(({ did }) => did),
-      free: new Map(boundsOf(world).items.map((item) => [item, freeIn(world, item)])),
+      free: new Map(clusterOf(world).items.map((item) => [item, freeIn(world, item)])),
     };
   },
 
@@ -70,21 +72,21 @@ export const mapping = spec.mapping({
   },
 });
 
-function written({ event, effects }: MappingContext): Mapped {
+function written({ event, effects, after }: MappingContext): Mapped {
   return effects.flatMap((effect): readonly Action[] => {
     if (effect.kind !== 'persist') return [];
     const record = effect.record as AgencyRecord | CompanyRecord;
-    if ('type' in record) return [actionOfAgency(record)];
+    if ('type' in record) return [actionOfAgency(record, clusterOf(after))];
     const asked = event.type === 'deliver' ? (event.message as Message).type : 'Take';
     return [[actionOfCompany(record, asked), record.saga, record.step]];
   });
 }
 
-function actionOfAgency(record: AgencyRecord): Action {
+function actionOfAgency(record: AgencyRecord, cluster: Cluster): Action {
   const { saga } = record;
   switch (record.type) {
     case 'begun':
-      return ['Begin', saga, itemsOf(record.trip)];
+      return ['Begin', saga, itemsOf(record, cluster)];
     case 'advanced':
       return ['Advance', saga];
     case 'decided':
@@ -97,38 +99,43 @@ function actionOfAgency(record: AgencyRecord): Action {
 }
 
 function actionOfCompany({ mark }: CompanyRecord, asked: Message['type']) {
-  if (asked === 'GiveBack' || asked === 'Confirm') return asked;
+  if (asked === 'GiveBack' || asked === 'Confirm' || asked === 'Issue') return asked;
   if (mark === 'conflict') return 'Conflict';
   return mark === 'refused' ? 'Refuse' : 'Take';
 }
 
-const itemsOf = (trip: Trip) => trip.map(({ item }) => item);
+function itemsOf({ trip, afterPivot = [] }: Plan, cluster: Cluster): readonly string[] {
+  return [...trip, ...afterPivot].map(({ item }) => nameOf(item, cluster));
+}
 
 function freeIn(world: World, item: string): number {
   const { held, sold } = takenIn(world, item);
-  return boundsOf(world).stock - held - sold;
+  return clusterOf(world).stock - held - sold;
 }
 
-const notBegun: Told = { plan: [], phase: 'new', asked: 0, did: [] };
+const notBegun: Logged = { plan: [], phase: 'new', asked: 0, did: [] };
 
-/** As many as the specification has; those that have not begun are behind the others. */
-export function sagasIn(world: World): readonly Told[] {
-  const sagas = Array.from({ length: boundsOf(world).sagas }, () => notBegun);
+/** As many as the specification has. Those that have not begun come last. */
+export function sagasIn(world: World): readonly Logged[] {
+  const sagas = Array.from({ length: clusterOf(world).sagas }, () => notBegun);
   for (const record of recordsOf<AgencyRecord>(world, 'agency')) {
     const before = sagas[record.saga - 1] ?? notBegun;
-    sagas[record.saga - 1] = moved(before, record);
+    sagas[record.saga - 1] = moved(before, record, clusterOf(world));
   }
   for (const { saga, step, mark } of marksIn(world)) {
     const before = sagas[saga - 1] ?? notBegun;
-    sagas[saga - 1] = { ...before, did: Object.assign([...before.did], { [step - 1]: mark }) };
+    sagas[saga - 1] = {
+      ...before,
+      did: Object.assign([...before.did], { [step - 1]: mark === 'issued' ? 'final' : mark }),
+    };
   }
   return sagas;
 }
 
-function moved(before: Told, record: AgencyRecord): Told {
+function moved(before: Logged, record: AgencyRecord, cluster: Cluster): Logged {
   switch (record.type) {
     case 'begun': {
-      const plan = itemsOf(record.trip);
+      const plan = itemsOf(record, cluster);
       return { plan, phase: 'forward', asked: 1, did: plan.map(() => 'nothing') };
     }
     case 'advanced':
@@ -142,11 +149,11 @@ function moved(before: Told, record: AgencyRecord): Told {
   }
 }
 
-/** How many steps hold the item or have bought it: counted as its company does, so that what is done twice counts twice. */
-export function takenIn(world: World, item: string): Omit<Availability, 'free'> {
-  const marks = marksIn(world).filter((record) => record.item === item);
+/** How many steps hold the item, and how many have bought or issued it. Records are counted, so a step that is done twice counts twice. */
+export function takenIn(world: World, item: string): Pick<Availability, 'held' | 'sold'> {
+  const marks = marksIn(world).filter((record) => nameOf(record.item, clusterOf(world)) === item);
   const count = (mark: Mark) => marks.filter((record) => record.mark === mark).length;
-  const sold = count('final');
+  const sold = count('final') + count('issued');
   const bought = marks.filter((record, at) => record.mark === 'final' && wasHeld(marks, at));
   return { held: count('held') - count('returned') - bought.length, sold };
 }
@@ -156,14 +163,14 @@ function wasHeld(marks: readonly CompanyRecord[], at: number): boolean {
   return marks.slice(0, at).some((one) => one.saga === saga && one.step === step);
 }
 
-export function companiesOf({ protocol }: World): readonly string[] {
+function companiesOf({ protocol }: World): readonly string[] {
   return protocol.nodes.filter((node) => node !== 'agency' && !protocol.clients.includes(node));
 }
 
-/** What all companies have written down, of each company in its order. */
-export function marksIn(world: World): readonly CompanyRecord[] {
-  return companiesOf(world).flatMap((company) => recordsOf<CompanyRecord>(world, company));
-}
+/** The records of all companies, each company's in their order. */
+const marksIn = cached((world: World): readonly CompanyRecord[] =>
+  companiesOf(world).flatMap((company) => recordsOf<CompanyRecord>(world, company)),
+);
 
 function recordsOf<T>({ nodes }: World, node: string): readonly T[] {
   return (nodes.get(node)?.records ?? []) as readonly T[];

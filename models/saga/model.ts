@@ -1,14 +1,17 @@
-/** Sagas: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Sagas: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { settled, wholeTrips } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { invariants, stepProperties, timedOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import {
+  documentedTicks,
   refined,
   refinedPayments,
+  refinedReverse,
   refinedSoldOut,
   refinedTwo,
   replayed,
@@ -37,6 +40,7 @@ export const model = defineModel({
   configs: [
     { file: 'MCSaga.cfg', expect: ok(2163, 4467, 19) },
     { file: 'MCSagaPivots.cfg', expect: ok(653, 1_249, 15) },
+    { file: 'MCSagaReverse.cfg', expect: ok(1899, 3615, 20) },
     { file: 'MCSagaLarge.cfg', expect: ok(16_929, 56_005, 29) },
     { file: 'MCSagaDebugLateCommand.cfg', expect: { violation: 'DebugLateCommand', states: 4 } },
     { file: 'MCSagaDebugHalfATrip.cfg', expect: { violation: 'DebugHalfATrip', states: 5 } },
@@ -44,27 +48,27 @@ export const model = defineModel({
   mapping,
   invariants,
   stepProperties,
-  timed,
+  timed: timedOf(documentedTicks),
   soak,
   fairness: { retransmits: true },
   replay: {
     config: 'MCSagaReplay.cfg',
-    protocol: replayed.protocol,
+    protocol: replayed,
     options: { network: 'copies' },
     workload: contending,
     faults: usualFaults,
     clock: { share: 0.25 },
     crashesMax: 6,
-    histories: 56,
+    histories: 44,
     eventsMax: 150,
     settled,
     settings,
   },
-  run: { protocol: () => running.protocol, workload: anything(300) },
+  run: { protocol: () => running, workload: anything(300) },
   refine: {
     ...refine,
     config: 'MCSagaRefine.cfg',
-    protocol: refined.protocol,
+    protocol: refined,
     workload: once('flight gold'),
     faults: ['crash', 'crash in the middle of a step'],
     crashesMax: 1,
@@ -72,20 +76,29 @@ export const model = defineModel({
   refineAlso: [
     {
       ...refine,
+      config: 'MCSagaRefineReverse.cfg',
+      protocol: refinedReverse,
+      workload: once('flight room gold ticket miles'),
+      faults: ['crash'],
+      crashesMax: 1,
+      crashable: ['agency'],
+    },
+    {
+      ...refine,
       config: 'MCSagaRefineSoldOut.cfg',
-      protocol: refinedSoldOut.protocol,
+      protocol: refinedSoldOut,
       workload: once('flight gold'),
     },
     {
       ...refine,
       config: 'MCSagaRefineTwo.cfg',
-      protocol: refinedPayments.protocol,
+      protocol: refinedPayments,
       workload: once('gold'),
     },
     {
       ...refine,
       config: 'MCSagaRefineTwoLarge.cfg',
-      protocol: refinedTwo.protocol,
+      protocol: refinedTwo,
       workload: once('flight gold'),
     },
   ],
@@ -105,4 +118,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

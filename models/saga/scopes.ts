@@ -1,91 +1,109 @@
-/** The worlds in which trips are booked: what companies have, and what a trip may consist of. */
-import type { World } from 'lockstep/model';
-import type { Trip } from '../../impl/saga/message.ts';
-import { type Parties, saga } from '../../impl/saga/saga.ts';
+/** The clusters in which trips are booked: what companies stock, and what a trip may consist of. */
+import type { Protocol, World } from 'lockstep/model';
+import type { CompensationOrder, Ticks, Trip, Wanted } from '../../impl/saga/message.ts';
+import { saga } from '../../impl/saga/saga.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
 
-const price = 100;
-
-/** Who has the item, and how much of it one trip takes. The airline rents cars as well. */
-const offers: Readonly<Record<string, Trip[number]>> = {
-  flight: { company: 'airline', item: 'flight', amount: 1 },
-  room: { company: 'hotel', item: 'room', amount: 1 },
-  car: { company: 'airline', item: 'car', amount: 1 },
-  gold: { company: 'bank', item: 'gold', amount: price },
-  silver: { company: 'bank', item: 'silver', amount: price },
-};
-
-/** `flight room gold`: the card is the last one. */
-export function tripOf(words: string): Trip {
-  return words.split(' ').flatMap((item) => offers[item] ?? []);
-}
-
-/** How much of it one trip takes. */
-export const amountOf = (item: string) => offers[item]?.amount ?? 0;
-
-/** Each of these items is there for so many trips. */
-function partiesWith(items: string, trips: number): Omit<Parties, 'clients' | 'sagasMax'> {
-  const companies = new Map<string, ReadonlyMap<string, number>>();
-  for (const { company, item, amount } of tripOf(items))
-    companies.set(company, new Map(companies.get(company)).set(item, trips * amount));
-  return { agency: 'agency', companies };
-}
-
-/** As in the .cfg of the scope. */
-export interface Bounds {
+export interface Cluster {
+  /** The specification's names of the items that are in stock. */
   readonly items: readonly string[];
+  /** For how many steps each item suffices. */
   readonly stock: number;
+  /** The amount of a step, except on a card. If it is above 1, each stock has a remainder that is too small for a step. */
+  readonly unit: number;
+  /** The names of the airline's items `flight` and `car` in the code. */
+  readonly names: readonly string[];
+  readonly sagasMax: number;
+  readonly compensation: CompensationOrder;
+  readonly ticks: Ticks;
+  readonly clients: readonly string[];
+  /** The specification's constant `Sagas`. */
   readonly sagas: number;
 }
 
-function scope(items: string, stock: number, parties: Omit<Parties, 'agency' | 'companies'>) {
-  const protocol = saga({ ...partiesWith(items, stock), ...parties });
-  return { protocol, items: items.split(' '), stock };
-}
+export const documentedTicks: Ticks = { retry: 20, timeout: 100 };
 
-export const replayed = {
-  ...scope('flight room car gold silver', 2, { clients: ['alice', 'bob', 'carol'], sagasMax: 4 }),
+/** The items of retriable steps. */
+export const retriable = ['ticket', 'miles'];
+
+/** Stored event lists run in this cluster, so it keeps the default order of compensations. */
+export const fixed: Cluster = {
+  items: ['flight', 'room', 'car', 'gold', 'silver'],
+  stock: 2,
+  unit: 1,
+  names: ['flight', 'car'],
+  sagasMax: 4,
+  compensation: 'parallel',
+  ticks: documentedTicks,
+  clients: ['alice', 'bob', 'carol'],
   sagas: 18,
 };
 
-function scarceWith(sagasMax: number): typeof replayed {
-  const { clients } = replayed.protocol;
-  return { ...replayed, ...scope(replayed.items.join(' '), 1, { clients, sagasMax }) };
+/** The step for an item of the specification. */
+export function stepFor(name: string, { unit, names }: Cluster = fixed): Wanted {
+  if (name === 'gold' || name === 'silver') return { company: 'bank', item: name, amount: 100 };
+  const company = { room: 'hotel', miles: 'bank' }[name] ?? 'airline';
+  return { company, item: names[fixed.names.indexOf(name)] ?? name, amount: unit };
 }
 
-/** One of each item, by `sagasMax`. */
-export const scarce = { 2: scarceWith(2), 3: scarceWith(3) };
+/** The specification's name of an item of the code. */
+export function nameOf(item: string, { names }: Cluster): string {
+  return fixed.names[names.indexOf(item)] ?? item;
+}
 
-/** Enough for a cluster that runs for a while. */
-export const running = {
-  ...scope('flight room car gold silver', 500, {
-    clients: replayed.protocol.clients,
-    sagasMax: 100,
-  }),
+export function stockOf(name: string, cluster: Cluster): number {
+  if (retriable.includes(name)) return 0;
+  return cluster.stock * stepFor(name, cluster).amount + cluster.unit - 1;
+}
+
+export const tripOf = (names: readonly string[], cluster?: Cluster): Trip =>
+  names.map((name) => stepFor(name, cluster));
+
+const clusters = new WeakMap<Protocol, Cluster>();
+
+export function protocolFor(cluster: Cluster, services: readonly string[] = retriable): Protocol {
+  const { clients, sagasMax, compensation } = cluster;
+  const companies = new Map<string, ReadonlyMap<string, number>>();
+  for (const name of [...cluster.items, ...services]) {
+    const { company, item } = stepFor(name, cluster);
+    companies.set(company, new Map(companies.get(company)).set(item, stockOf(name, cluster)));
+  }
+  const protocol = saga({
+    ...withoutDefaults({ compensation }, { compensation: 'parallel' }),
+    ticks: withoutDefaults(cluster.ticks, documentedTicks),
+    agency: 'agency',
+    companies,
+    clients,
+    sagasMax,
+  });
+  clusters.set(protocol, cluster);
+  return protocol;
+}
+
+export function clusterOf({ protocol }: World): Cluster {
+  return clusters.get(protocol) ?? fixed;
+}
+
+export const replayed = protocolFor(fixed);
+
+/** Enough stock for a cluster that runs for a while. */
+export const running = protocolFor({
+  ...fixed,
+  stock: 500,
+  sagasMax: 100,
+  compensation: 'reverse',
   sagas: 0,
-};
+});
 
-const alone = { clients: ['alice'], sagasMax: 1 };
-const together = { clients: ['alice', 'bob'], sagasMax: 2 };
+const alone = { ...fixed, items: ['flight', 'gold'], stock: 1, clients: ['alice'], sagas: 1 };
+const together = { ...alone, clients: ['alice', 'bob'], sagas: 2 };
 
 /** One trip, with a step that can be compensated. */
-export const refined = { ...scope('flight gold', 1, alone), sagas: 1 };
-/** There is no seat. */
-export const refinedSoldOut = { ...scope('flight gold', 0, alone), sagas: 1 };
+export const refined = protocolFor(alone, []);
+export const refinedSoldOut = protocolFor({ ...alone, stock: 0 }, []);
+/** One trip with two steps before the pivot, and two after it. */
+export const refinedReverse = protocolFor({ ...alone, items: ['flight', 'room', 'gold'] });
 /** Two sagas of one step, and money for one. */
-export const refinedPayments = { ...scope('gold', 1, together), sagas: 2 };
+export const refinedPayments = protocolFor({ ...together, items: ['gold'] }, []);
 /** Two trips, and one seat. */
-export const refinedTwo = { ...scope('flight gold', 1, together), sagas: 2 };
-
-const others = [
-  running,
-  scarce[2],
-  scarce[3],
-  refined,
-  refinedSoldOut,
-  refinedPayments,
-  refinedTwo,
-];
-
-export function boundsOf({ protocol }: World): Bounds {
-  return others.find((one) => one.protocol === protocol) ?? replayed;
-}
+export const refinedTwo = protocolFor(together, []);

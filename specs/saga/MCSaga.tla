@@ -3,7 +3,7 @@
 (* For the models in MCSaga*.cfg: which trips there are, and the bugs that *)
 (* the MCSagaBroken*.cfg put in the place of an action.                    *)
 (***************************************************************************)
-EXTENDS Saga
+EXTENDS SagaProperties
 
 CONSTANTS flight, room, car, gold, silver
 
@@ -14,16 +14,23 @@ PaymentOnly == {<<gold>>}
 BothWays == {<<flight, room, gold>>, <<room, flight, gold>>}
 \* The pivot of each wants what the other one holds.
 CrossedPivots == {<<flight, room>>, <<room, flight>>}
-\* Of some parts, in some order, with one of two cards; or free seats and rooms.
+WithTicket == {<<flight, room, gold, "ticket", "miles">>}
+BothWithTicket == {Append(wanted, "ticket") : wanted \in BothWays}
+\* The trips of random histories.
 AnyTrip ==
     LET Parts == {<<>>, <<flight>>, <<room>>, <<car>>, <<flight, room>>,
                   <<room, flight>>, <<flight, room, car>>}
     IN  {Append(parts, card) : parts \in Parts, card \in {gold, silver}}
         \cup {<<flight>>, <<flight, room>>, <<room, flight>>}
         \cup {<<flight, flight>>, <<flight, flight, gold>>}
+        \cup WithTicket \cup BothWithTicket
+        \cup {<<flight, gold, "ticket">>, <<gold, "miles", "miles">>}
+
+\* In random histories, the trips with retriable steps ask for reverse order.
+ReverseOrRetriable(g) == Reverse \/ Pivot(g) < Len(plan[g])
 
 ----------------------------------------------------------------------------
-\* The company does not know a command that comes again.
+\* The participant is not idempotent.
 TakeAgain(g, k) ==
     /\ k \in 1..asked[g]
     /\ did[g][k] \in {"nothing", "held"}
@@ -32,7 +39,7 @@ TakeAgain(g, k) ==
     /\ free' = [free EXCEPT ![plan[g][k]] = @ - 1]
     /\ UNCHANGED <<plan, phase, asked>>
 
-\* It forgets a compensation for which there was nothing to undo.
+\* A compensation with nothing to undo leaves no tombstone.
 TakeLate(g, k) ==
     /\ k \in 1..asked[g]
     /\ did[g][k] \in {"nothing", "void"}
@@ -41,7 +48,7 @@ TakeLate(g, k) ==
     /\ free' = [free EXCEPT ![plan[g][k]] = @ - 1]
     /\ UNCHANGED <<plan, phase, asked>>
 
-\* There is no lock: what is done is final for everybody who looks.
+\* There is no lock: every step is final at once.
 TakeUnlocked(g, k) ==
     /\ k \in 1..asked[g]
     /\ did[g][k] = "nothing"
@@ -61,28 +68,33 @@ RefuseAtOnce(g, k) ==
 \* A pivot waits for any saga.
 NeverConflict(g, k) == FALSE
 
-\* A timeout is taken for a failure: the last step was not done, it seems.
+\* A timeout is taken for a failure: the step that timed out is not compensated.
 EndTooSoon(g) ==
-    /\ phase[g] \in {"back", "paid"}
-    /\ \A k \in 1..(asked[g] - 1) : did[g][k] \notin {"nothing", "held"}
-    /\ phase' = [phase EXCEPT ![g] = IF @ = "paid" THEN "booked"
-                                                   ELSE "cancelled"]
+    /\ phase[g] = "back"
+    /\ \A k \in 1..(asked[g] - 1) : IsClosed(g, k)
+    /\ phase' = [phase EXCEPT ![g] = "cancelled"]
     /\ UNCHANGED <<plan, asked, did, free>>
 
-\* Also at the pivot.
+\* The pivot times out, too.
 GiveUpAnywhere(g) ==
     /\ phase[g] = "forward"
     /\ phase' = [phase EXCEPT ![g] = "back"]
     /\ UNCHANGED <<plan, asked, did, free>>
 
-\* The whole plan is compensated, whatever was asked for.
+\* The whole plan is compensated, whatever was requested.
 GiveBackAll(g, k) ==
     /\ phase[g] = "back"
     /\ did[g][k] = "nothing"
     /\ did' = [did EXCEPT ![g][k] = "void"]
     /\ UNCHANGED <<plan, phase, asked, free>>
 
-\* Sagas wait for ever.
-PatientSpec == Spec /\ CompanyFairness /\ AgencyFairness
+\* Compensations do not wait for each other.
+AnyOrder(g, k) == TRUE
+
+\* The retriable steps are sent together with the pivot.
+WithPivot(g, k) == asked[g] = Pivot(g)
+
+\* Steps have no timeout.
+NoTimeoutSpec == Spec /\ CompanyFairness /\ AgencyFairness
 
 =============================================================================

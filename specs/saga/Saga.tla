@@ -1,38 +1,40 @@
 -------------------------------- MODULE Saga --------------------------------
 (***************************************************************************)
-(* A trip is booked at companies that share no database: a flight, a       *)
-(* hotel, a car, and then the card is charged.  Each step is a local       *)
-(* transaction of one company.  An agency (the orchestrator) asks for one  *)
-(* step after the other.  Garcia-Molina and Salem, "Sagas", SIGMOD 1987;   *)
-(* Richardson, "Microservices Patterns", 2018, chapter 4.                  *)
+(* A trip is booked at companies that share no database.  Each step is a   *)
+(* local transaction of one company, and an agency (the orchestrator)      *)
+(* requests one step after the other.  Garcia-Molina and Salem, "Sagas",   *)
+(* SIGMOD 1987; Richardson, "Microservices Patterns", 2018, chapter 4.     *)
 (*                                                                         *)
-(* The last step of a plan is the pivot.  Until it is done the saga can    *)
-(* turn back, and its steps are compensated.  Once it is done the saga     *)
-(* only goes forward: each company is told to send its ticket until it     *)
-(* has.                                                                    *)
+(* A plan has compensatable steps, then the pivot, then retriable steps.   *)
+(* Until the pivot commits, the saga can turn back and run compensating    *)
+(* transactions, in reverse order or in parallel.  After it the saga only  *)
+(* goes forward: the semantic locks are released, and the retriable steps  *)
+(* run in order.                                                           *)
 (*                                                                         *)
-(* There are no messages here.  The agency writes down what it asks for    *)
-(* before it asks, and asks again until it is answered.  So a command may  *)
-(* arrive at any time after that, or again, or never; and an answer tells  *)
-(* what the company has written down.  All variables are on disk: a crash  *)
-(* changes none of them.                                                   *)
+(* There are no messages here.  A request is durable before it is sent,    *)
+(* and is repeated until it is answered, so a command may arrive at any    *)
+(* later time, again, or never.  A reply tells what the company has        *)
+(* committed.  All variables are durable, so a crash changes none.         *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
-    Item,     \* what companies sell; the money on a card is an item, too
-    Stock,    \* so many there are of each
-    Plan,     \* the trips that clients want: sequences of items
-    Sagas     \* a bound: so many trips are begun
+    Item,       \* what companies sell; the money on a card is an item, too
+    Retriable,  \* what they issue without stock, such as tickets
+    Stock,      \* the initial amount of each item
+    Plan,       \* the trips: items, followed by retriable steps
+    Reverse,    \* whether compensations run in reverse order
+    Sagas       \* a bound: the number of sagas
 
-ASSUME \A wanted \in Plan : wanted \in Seq(Item) /\ wanted # <<>>
+ASSUME \A wanted \in Plan :
+    wanted \in Seq(Item \cup Retriable) /\ wanted # <<>>
 
 VARIABLES
-    plan,     \* of each saga, what it wants
-    phase,    \* of each saga, where the agency is
-    asked,    \* of each saga, how many of its steps were asked for
-    did,      \* of each step, what its company has written down
-    free      \* of each item, how many are left
+    plan,     \* the steps of each saga
+    phase,    \* the agency's phase of each saga
+    asked,    \* how many steps up to the pivot were requested
+    did,      \* the mark that each step has at its company
+    free      \* the remaining stock of each item
 
 vars == <<plan, phase, asked, did, free>>
 
@@ -42,7 +44,9 @@ Phase == {"new", "forward", "back", "cancelled", "paid", "booked"}
 \* "void" was compensated before it was done.  "conflict": see Conflict.
 Mark == {"nothing", "held", "final", "refused", "conflict", "returned", "void"}
 
-Pivot(g) == Len(plan[g])
+Pivot(g) == Cardinality({k \in DOMAIN plan[g] : plan[g][k] \in Item})
+InReverse(g) == Reverse
+IsClosed(g, k) == did[g][k] \notin {"nothing", "held"}
 
 \* How many steps have taken one of these, and are marked so.
 Count(item, marks) ==
@@ -99,8 +103,8 @@ TurnBack(g) ==
     /\ phase' = [phase EXCEPT ![g] = "back"]
     /\ UNCHANGED <<plan, asked, did, free>>
 
-\* A timeout: nobody knows whether the step was done, or will be.  So it is
-\* compensated as well.  The pivot has no compensation: it has to answer.
+\* A timeout: the step may have been done, or may still be, so it is
+\* compensated too.  The pivot has no compensation, and never times out.
 GiveUp(g) ==
     /\ phase[g] = "forward"
     /\ asked[g] < Pivot(g)
@@ -109,7 +113,8 @@ GiveUp(g) ==
 
 End(g) ==
     /\ phase[g] \in {"back", "paid"}
-    /\ \A k \in 1..asked[g] : did[g][k] \notin {"nothing", "held"}
+    /\ \A k \in 1..(IF phase[g] = "paid" THEN Len(plan[g]) ELSE asked[g]) :
+        IsClosed(g, k)
     /\ phase' = [phase EXCEPT ![g] = IF @ = "paid" THEN "booked"
                                                    ELSE "cancelled"]
     /\ UNCHANGED <<plan, asked, did, free>>
@@ -153,10 +158,13 @@ Conflict(g, k) ==
     /\ did' = [did EXCEPT ![g][k] = "conflict"]
     /\ UNCHANGED <<plan, phase, asked, free>>
 
-\* The compensation.  It leaves a mark also where there is nothing to undo.
+LaterAreClosed(g, k) == \A j \in (k + 1)..asked[g] : IsClosed(g, j)
+
+\* The compensation.  If there is nothing to undo, it leaves a tombstone.
 GiveBack(g, k) ==
     /\ phase[g] = "back"
     /\ k \in 1..asked[g]
+    /\ InReverse(g) => LaterAreClosed(g, k)
     /\ \/ /\ did[g][k] = "held"
           /\ did' = [did EXCEPT ![g][k] = "returned"]
           /\ free' = [free EXCEPT ![plan[g][k]] = @ + 1]
@@ -165,11 +173,20 @@ GiveBack(g, k) ==
           /\ UNCHANGED free
     /\ UNCHANGED <<plan, phase, asked>>
 
-\* The company sends its ticket, and the lock is gone.
+\* The semantic lock is released.
 Confirm(g, k) ==
     /\ phase[g] = "paid"
     /\ k \in 1..asked[g]
     /\ did[g][k] = "held"
+    /\ did' = [did EXCEPT ![g][k] = "final"]
+    /\ UNCHANGED <<plan, phase, asked, free>>
+
+MayIssue(g, k) == phase[g] = "paid" /\ \A j \in 1..(k - 1) : IsClosed(g, j)
+
+\* A retriable step cannot be refused.  It is repeated until it is done.
+Issue(g, k) ==
+    /\ k > Pivot(g) /\ did[g][k] = "nothing"
+    /\ MayIssue(g, k)
     /\ did' = [did EXCEPT ![g][k] = "final"]
     /\ UNCHANGED <<plan, phase, asked, free>>
 
@@ -180,7 +197,7 @@ Next ==
         \/ Advance(g) \/ Decide(g) \/ TurnBack(g) \/ GiveUp(g) \/ End(g)
         \/ \E k \in DOMAIN plan[g] :
             \/ Take(g, k) \/ Refuse(g, k) \/ Conflict(g, k)
-            \/ GiveBack(g, k) \/ Confirm(g, k)
+            \/ GiveBack(g, k) \/ Confirm(g, k) \/ Issue(g, k)
 
 Spec == Init /\ [][Next]_vars
 
@@ -189,72 +206,16 @@ CompanyFairness ==
     \A g \in Saga :
         /\ WF_vars(\E k \in DOMAIN plan[g] :
             Take(g, k) \/ Refuse(g, k) \/ Conflict(g, k))
-        /\ WF_vars(\E k \in DOMAIN plan[g] : GiveBack(g, k) \/ Confirm(g, k))
+        /\ WF_vars(\E k \in DOMAIN plan[g] :
+            GiveBack(g, k) \/ Confirm(g, k) \/ Issue(g, k))
 
 AgencyFairness ==
     \A g \in Saga :
         WF_vars(Advance(g) \/ Decide(g) \/ TurnBack(g) \/ End(g))
 
-\* A saga that waits for ever gives up.
-Patience == \A g \in Saga : WF_vars(GiveUp(g))
+\* A step that waits for ever times out.
+TimeoutFairness == \A g \in Saga : WF_vars(GiveUp(g))
 
-FairSpec == Spec /\ CompanyFairness /\ AgencyFairness /\ Patience
-
-----------------------------------------------------------------------------
-Marks(g) == {did[g][k] : k \in DOMAIN did[g]}
-
-\* A saga that has ended took effect whole, or not at all.
-AllOrNothingInv ==
-    \A g \in Saga :
-        /\ phase[g] = "booked" => Marks(g) = {"final"}
-        /\ phase[g] = "cancelled" => Marks(g) \cap {"held", "final"} = {}
-
-\* What is gone from the stock is what the steps have taken, once each.
-ExactlyOncePerStepInv ==
-    \A item \in Item : free[item] = Stock - Count(item, {"held", "final"})
-
-\* Nothing is compensated that was not asked for ...
-CompensationOnlyAfterPossibleExecInv ==
-    \A g \in Saga : \A k \in DOMAIN did[g] :
-        did[g][k] \in {"returned", "void"} => k <= asked[g]
-
-\* ... or that belongs to a trip that was paid.
-AfterPivotNoCompensationInv ==
-    \A g \in Saga :
-        "final" \in Marks(g) => Marks(g) \cap {"returned", "void"} = {}
-
-\* Who is told of final bookings is told of trips that were paid, and who is
-\* refused would have been refused whatever becomes of the others.
-NoDirtyReadUnderSemanticLockInv ==
-    \A g \in Saga : \A k \in 1..Pivot(g) :
-        LET wanted == Cardinality({j \in 1..k : plan[g][j] = plan[g][k]})
-        IN  /\ did[g][k] = "final" => did[g][Pivot(g)] = "final"
-            /\ did[g][k] = "refused" =>
-                Count(plan[g][k], {"final"}) + wanted > Stock
-
-\* Also when two sagas wait for what the other one holds.
-EverySagaEndsProp ==
-    \A g \in Saga :
-        phase[g] = "forward" ~> phase[g] \in {"booked", "cancelled"}
-
-Steps(g, mark) == {k \in DOMAIN did[g] : did[g][k] = mark}
-Fate(g) ==
-    IF Steps(g, "final") # {} THEN "whole"
-    ELSE IF phase[g] \in {"back", "cancelled"} THEN "nothing" ELSE "open"
-
-SagaIsolation == INSTANCE SagaIsolation WITH
-    Step    <- UNION {DOMAIN wanted : wanted \in Plan},
-    fate    <- [g \in Saga |-> Fate(g)],
-    pending <- [g \in Saga |-> Steps(g, "held")],
-    final   <- [g \in Saga |-> Steps(g, "final")]
-
-RefinesSagaIsolation == SagaIsolation!Spec
-
-----------------------------------------------------------------------------
-\* Expected to fail: a command arrives after its compensation ...
-DebugLateCommand == \A g \in Saga : "void" \notin Marks(g)
-
-\* ... and others see half a trip.
-DebugHalfATrip == \A g \in Saga : ~({"held", "final"} \subseteq Marks(g))
+FairSpec == Spec /\ CompanyFairness /\ AgencyFairness /\ TimeoutFairness
 
 =============================================================================

@@ -1,9 +1,9 @@
 --------------------------- MODULE SagaIsolation ---------------------------
 (***************************************************************************)
-(* What others may see of a saga: it is atomic, and it is not isolated.    *)
-(* Its steps appear one by one, marked as pending, and may vanish again.   *)
-(* The mark is the semantic lock: what is final stays, so nobody who       *)
-(* relies on it relies on something that is taken back.                    *)
+(* What others may see of a saga: it is atomic, but not isolated.  Its     *)
+(* steps appear one by one, marked as pending, and may vanish again.  That *)
+(* mark is the semantic lock.  A final step stays, so a reader that relies *)
+(* only on final steps makes no dirty read.                                *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -21,7 +21,7 @@ Init ==
     /\ pending = [g \in Saga |-> {}]
     /\ final = [g \in Saga |-> {}]
 
-\* Also when the saga has come to nothing: a command can be late.
+\* A late command can appear even in a saga that was abandoned.
 Appear(g, k) ==
     /\ fate[g] # "whole"
     /\ k \notin pending[g]
@@ -43,6 +43,13 @@ Settle(g, k) ==
     /\ final' = [final EXCEPT ![g] = @ \cup {k}]
     /\ UNCHANGED fate
 
+\* A retriable step is final at once.
+Follow(g, k) ==
+    /\ fate[g] = "whole"
+    /\ final[g] = 1..(k - 1)
+    /\ final' = [final EXCEPT ![g] = @ \cup {k}]
+    /\ UNCHANGED <<fate, pending>>
+
 Abandon(g) ==
     /\ fate[g] = "open"
     /\ fate' = [fate EXCEPT ![g] = "nothing"]
@@ -58,7 +65,8 @@ Next ==
     \E g \in Saga :
         \/ Abandon(g)
         \/ \E k \in Step :
-            Appear(g, k) \/ Decide(g, k) \/ Settle(g, k) \/ Vanish(g, k)
+            \/ Appear(g, k) \/ Decide(g, k) \/ Settle(g, k)
+            \/ Follow(g, k) \/ Vanish(g, k)
 
 Spec == Init /\ [][Next]_vars
 

@@ -37,7 +37,7 @@ export interface Mutant {
  * @param name The function or method to change.
  * @param find Text that occurs exactly once in that function.
  * @param replace The text that takes its place.
- * @example patch('impl/saga/agency.ts', 'end', 'closed.length < asked', 'closed.length < asked - 1')
+ * @example patch('impl/saga/agency-state.ts', 'oldestOf', 'sagas[0]', 'sagas.at(-1)')
  */
 export function patch(file: string, name: string, find: string, replace: string): CodePatch {
   return { file, function: name, find, replace };

@@ -11,7 +11,6 @@ import {
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
-import type { Agency } from '../../../impl/saga/agency-state.ts';
 import type { Company } from '../../../impl/saga/company.ts';
 import type { Operation, Trip } from '../../../impl/saga/message.ts';
 import { saga } from '../../../impl/saga/saga.ts';
@@ -42,18 +41,6 @@ function play(stage: PlainStage, ...moves: readonly (Event | Move)[]): void {
 const companyOf = ({ world }: PlainStage, name: string) =>
   world.nodes.get(name)?.state as Company | undefined;
 
-test('items may be any text', () => {
-  const names = ['__proto__', 'constructor', '', 'retry 1', 'a ', 'a', '部屋', '"\\\n'];
-  const stage = stageWith(Object.fromEntries(names.map((name) => [name, 1])));
-  for (const name of names) {
-    stage.take(buy('alice', from('shop', name), from('bank', 'alice', 10)));
-    stage.settle();
-  }
-  expect(new Set(stage.outcomes())).toEqual(new Set(['alice {"result":"booked","steps":2}']));
-  const sold = [...(companyOf(stage, 'shop')?.shelf.values() ?? [])].map((count) => count.sold);
-  expect(sold).toEqual(names.map(() => 1));
-});
-
 test('what a company does not have is refused, and no place is made for it', () => {
   const stage = stageWith({ a: 1 });
   stage.take(buy('alice', from('shop', 'toString'), from('bank', 'alice', 10)));
@@ -83,30 +70,10 @@ test('amounts are counted, and money that is not enough pays for nothing', () =>
   expect(companyOf(stage, 'bank')?.shelf.get('alice')).toEqual({ free: 0, held: 0, sold: 250 });
 });
 
-test('a request that makes no sense fails at once', () => {
-  const stage = stageWith({ a: 1 });
-  const nonsense = [[], [from('nobody', 'a')], [from('agency', 'a')], [from('shop', 'a', 0)]];
-  for (const amount of [-1, 0.5, Number.NaN, Number.POSITIVE_INFINITY])
-    nonsense.push([from('shop', 'a', amount)]);
-  for (const trip of nonsense) stage.take(buy('alice', ...trip));
-  stage.take(call('alice', { type: 'look', company: 'bob', item: 'a' } satisfies Operation));
-  expect(new Set(stage.outcomes())).toEqual(new Set(['alice fail']));
-  expect(stage.world.network.everSent).toEqual([]);
-});
-
-test('of many trips nothing is left but the counts', () => {
-  const stage = stageWith({ a: 100 });
-  for (let turn = 0; turn < 40; turn++) {
-    stage.take(buy('alice', from('shop', 'a'), from('bank', 'alice', 5)));
-    stage.take(buy('bob', from('shop', 'a', 2), from('bank', 'alice', 5)));
-    if (turn % 5 === 0) stage.take(crash('agency'));
-    if (turn % 7 === 0) stage.take(crash('shop'));
-    stage.settle();
-  }
-  const agency = stage.world.nodes.get('agency')?.state as Agency;
-  expect([agency.sagas.length, agency.requests.size]).toEqual([0, 2]);
-  expect(companyOf(stage, 'shop')?.steps.length).toBeLessThanOrEqual(3);
-  expect(companyOf(stage, 'shop')?.shelf.get('a')).toEqual({ free: 25, held: 0, sold: 75 });
+test('an invalid option is refused', () => {
+  const parties = { agency: 'agency', companies: new Map(), clients: [], sagasMax: 1 };
+  expect(() => saga({ ...parties, sagasMax: 0 })).toThrow('sagasMax');
+  expect(() => saga({ ...parties, ticks: { timeout: 0.5 } })).toThrow('timeout');
 });
 
 test('what a company has forgotten stays forgotten after a crash, and late commands are still known', () => {

@@ -1,4 +1,4 @@
-/** What clients rely on is seen to break, each part of it by a bug of its own; and what is more than sagas can promise. */
+/** Each part of the condition fails for a bug of its own, and the next stronger condition, isolation, fails without one. */
 import { expect, test } from 'vitest';
 import { freeClients } from '../../../harness/conformance/clients.ts';
 import type { Condition, FinishedRun } from '../../../harness/conformance/condition.ts';
@@ -21,7 +21,7 @@ import { book, look } from '../../../models/saga/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 import { PlainStage } from '../../stage.ts';
 
-const honest = replayed.protocol;
+const honest = replayed;
 const seats = companyProgram(new Map([['flight', 2]]));
 
 /** The airline hears something else than what it is told. */
@@ -33,7 +33,7 @@ function withAirline(
   return new PlainStage(createWorld({ ...honest, program }, { strict: true }), mapping);
 }
 
-const goOn = work(...honest.nodes);
+const deliverAll = work(...honest.nodes);
 const giveUp = timer('agency', 'patience 1');
 
 function play(stage: PlainStage, ...moves: readonly (Event | Move)[]): PlainStage {
@@ -58,7 +58,7 @@ const takenBack: readonly (Event | Move)[] = [
   giveUp,
 ];
 
-/** The answer to whoever looks, as it would be if there were no held seats. */
+/** The answer to a read, as it would be if there were no held seats. */
 function showWrongly(wrong: (seen: Availability) => Availability) {
   return withAirline((state, message) => {
     if (message.type !== 'Look') return seats.receive(state, message);
@@ -74,9 +74,9 @@ test('an honest run keeps all of it', () => {
   const stage = play(
     showWrongly((seen) => seen),
     ...takenBack,
-    goOn,
+    deliverAll,
     look('bob', 'flight'),
-    goOn,
+    deliverAll,
   );
   expect(broken(stage)).toBeUndefined();
   expect(settled(stage.world, stage)).toBeUndefined();
@@ -88,13 +88,13 @@ test('an honest run keeps all of it', () => {
 });
 
 test('without a semantic lock Bob sees a seat as sold that is given back', () => {
-  const stage = play(showWrongly(heldAsSold), ...takenBack, goOn);
+  const stage = play(showWrongly(heldAsSold), ...takenBack, deliverAll);
   expect(broken(stage)).toBe('all or nothing');
 });
 
-test('also where nobody knows what became of the trip', () => {
-  const lostPatience: Event = { type: 'input', node: 'alice', input: { type: 'give up' } };
-  const stage = play(showWrongly(heldAsSold), ...takenBack, lostPatience, goOn);
+test('that dirty read is noticed even if the trip has no known outcome', () => {
+  const clientGivesUp: Event = { type: 'input', node: 'alice', input: { type: 'give up' } };
+  const stage = play(showWrongly(heldAsSold), ...takenBack, clientGivesUp, deliverAll);
   expect(broken(stage)).toBe('no dirty reads');
 });
 
@@ -106,17 +106,17 @@ test('a seat that is counted twice is noticed', () => {
   expect(broken(stage)).toBe('nothing lost, nothing sold twice');
 });
 
-test('a ticket that is promised and not sent is noticed', () => {
+test('a confirmation that is acknowledged but not committed is noticed', () => {
   const stage = withAirline((state, message) => {
     const step = seats.receive(state, message);
     if (message.type !== 'Confirm' || step === undefined) return step;
     return { state, effects: step.effects.filter(({ kind }) => kind === 'send') };
   });
-  play(stage, book('alice', 'flight silver'), goOn);
+  play(stage, book('alice', 'flight silver'), deliverAll);
   expect(broken(stage)).toBe('all or nothing');
 });
 
-test('who is refused for what others hold was refused too soon', () => {
+test('a refusal for an item that others only hold is noticed', () => {
   const stage = withAirline((state, message) => {
     if (message.type !== 'Take') return seats.receive(state, message);
     const step = seats.receive({ ...state, steps: [] }, message);
@@ -132,23 +132,23 @@ test('who is refused for what others hold was refused too soon', () => {
     ...arrive(`Book ${client}`, 'Take'),
   ];
   play(stage, ...hold('alice'), ...hold('bob'), ...hold('carol'), ...arrive('Refused'));
-  play(stage, giveUp, goOn);
+  play(stage, giveUp, deliverAll);
   expect(broken(stage)).toBe('no dirty refusals');
 });
 
-test('a company that forgets a compensation holds a seat for nobody', () => {
+test('a company that forgets a compensation holds a seat for no saga', () => {
   const stage = withAirline((state, message) => {
     const step = seats.receive(state, message);
     return message.type === 'GiveBack' ? step && { ...step, state } : step;
   });
   play(stage, book('alice', 'flight silver'), ...arrive('Book'), giveUp);
-  play(stage, ...arrive('GiveBack', 'Take'), goOn);
-  expect(settled(stage.world, stage)).toBe('the flight is held for nobody: AllOrNothingInv');
+  play(stage, ...arrive('GiveBack', 'Take'), deliverAll);
+  expect(settled(stage.world, stage)).toBe('the flight is held for no saga: AllOrNothingInv');
 });
 
 type Seen = 'booked' | 'not booked' | number;
 
-/** More than sagas can promise: a trip is there at all companies in one moment. */
+/** More than sagas guarantee: a trip is there at all companies in one moment. */
 const inOneMoment: SequentialObject<ReadonlyMap<string, number>, Operation, Seen> = {
   name: 'trips in one moment',
   initial: new Map(),
@@ -184,7 +184,7 @@ test('Bob sees that the card is charged and the seat is not sold: sagas are not 
   const stage = new PlainStage(createWorld(honest, { strict: true }), mapping);
   play(stage, book('alice', 'flight silver'), ...arrive('Book', 'Take', 'Taken', 'Take'));
   play(stage, look('bob', 'silver'), ...arrive('Look', 'Seen'));
-  play(stage, look('bob', 'flight'), ...arrive('Look', 'Seen'), goOn);
+  play(stage, look('bob', 'flight'), ...arrive('Look', 'Seen'), deliverAll);
   expect(isolated.judge(stage).verdict).toBe('violation');
   expect(wholeTrips.judge(stage)).toEqual({ verdict: 'ok' });
 });

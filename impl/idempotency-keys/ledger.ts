@@ -1,6 +1,6 @@
 /**
- * What the database has on its disk, and in memory. Keys and balances are in it together, so that one transaction changes
- * both: that is what makes a charge happen once.
+ * The database's state and records. Keys and balances are in one database, so one transaction changes both. That is what makes
+ * a charge happen only once.
  */
 import { entriesFrom, sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { persist } from '../lib/effects.ts';
@@ -8,7 +8,7 @@ import { asText } from '../lib/validation/shape.ts';
 import type { Step } from '../protocol.ts';
 import { type Change, idOf, type KeyEffect, type Receipt, type Transaction } from './message.ts';
 
-/** What is known of a key until it expires. */
+/** The deduplication entry of a key, until it expires. */
 interface Row {
   readonly account: string;
   readonly until: number;
@@ -24,12 +24,11 @@ export interface Database {
   /** What each account owes. */
   readonly balances: ReadonlyMap<string, number>;
   readonly rows: ReadonlyMap<string, Row>;
-  /** Keys on which a server is at work, as far as can be known. */
+  /** The keys for which a server holds a lease. */
   readonly leased: ReadonlySet<string>;
 }
 
-/** After its first start. */
-export const first: Database = {
+export const emptyDatabase: Database = {
   today: 0,
   charges: 0,
   balances: new Map(),
@@ -60,8 +59,8 @@ export function restored(records: readonly DatabaseRecord[]): Database {
   return records.reduce<Database>((state, record) => {
     if (!('type' in record)) return record.reduce(change, state);
     const { type: _, ...stored } = record;
-    return { ...first, ...stored };
-  }, first);
+    return { ...emptyDatabase, ...stored };
+  }, emptyDatabase);
 }
 
 export function compacted(records: readonly DatabaseRecord[]): readonly Snapshot[] {
@@ -73,7 +72,7 @@ export function commit(state: Database, record: Transaction): Step<Database, Key
   return { state: record.reduce(change, state), effects: [persist(record)] };
 }
 
-/** What a change means: also how the state is found again after a crash. */
+/** Applies a change, when it is committed and again at a restart. */
 export function change(state: Database, made: Change): Database {
   const { rows, balances } = state;
   switch (made.type) {

@@ -3,7 +3,7 @@
 import { fields, integer, name, text, variants } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
-import type { DayIsOver } from './database.ts';
+import type { NextDay } from './database.ts';
 import type { Key, Operation } from './message.ts';
 
 export function idempotencyKeysShapes(database: NodeId, clients: readonly NodeId[]): Shapes {
@@ -14,7 +14,7 @@ export function idempotencyKeysShapes(database: NodeId, clients: readonly NodeId
     }),
     inputs: [
       [clients, giveUp],
-      [[database], variants<DayIsOver>({ 'next day': {} })],
+      [[database], variants<NextDay>({ 'next day': {} })],
     ],
   } satisfies Shapes;
 }

@@ -1,39 +1,158 @@
-/** Checks of what the specification leaves out: the length of a lease, and the expiry of all keys. */
+/** What the specification leaves out: all keys but one, the quota, the client's outcomes, leases and backoff. */
 import {
-  type NodeInvariant,
+  type NodeStep,
   nodeInvariant,
   notBefore,
+  sameData,
+  stepProperty,
   type TimedProperty,
   within,
 } from 'lockstep/model';
+import type { Client } from '../../impl/idempotency-keys/client.ts';
 import type { Database } from '../../impl/idempotency-keys/ledger.ts';
-import { daysMax, ticks } from '../../impl/idempotency-keys/message.ts';
+import type { ChargeRequest, Message } from '../../impl/idempotency-keys/message.ts';
+import { observing } from '../lib/observing.ts';
+import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { nameOf } from './mapping.ts';
+import { type Cluster, clients, prices } from './scopes.ts';
 
+const { received, sent } = messageReaders<Message>();
 const isDatabase = (_: unknown, node: string): boolean => node === 'database';
 
-export const invariants: readonly NodeInvariant[] = [
-  nodeInvariant<Database>(
-    'only keys that are valid today are stored',
-    isDatabase,
-    ({ rows, today }) =>
-      [...rows.values()].every(({ until }) => until >= today && until <= today + daysMax),
-  ),
-  nodeInvariant<Database>('a key with a receipt has no lease', isDatabase, ({ rows, leased }) =>
-    [...leased].every((id) => rows.get(id)?.receipt === undefined),
-  ),
-];
+function requestIn(step: NodeStep): (ChargeRequest & { readonly type: string }) | undefined {
+  return received(step, 'Begin') ?? received(step, 'Apply');
+}
 
-const lease = {
-  appliesTo: isDatabase,
-  pending: ({ leased }: Database) => leased,
-  ticks: ticks.lease,
+export function keysOf({ rows }: Database, account: string): number {
+  return [...rows.values()].filter((row) => row.account === account).length;
+}
+
+/** The README's table of responses. */
+function responseTo(
+  { type, key, fingerprint }: ChargeRequest & { readonly type: string },
+  database: Database,
+  { daysMax, keysMax }: Cluster,
+): string {
+  const row = database.rows.get(nameOf(key));
+  if (key.until < database.today || key.until > database.today + daysMax) return 'expired';
+  if (row !== undefined && row.fingerprint !== fingerprint) return 'refused';
+  if (row?.receipt !== undefined || type === 'Apply') return 'receipt';
+  if (row === undefined && keysOf(database, key.account) >= keysMax) return 'full';
+  return database.leased.has(nameOf(key)) ? 'busy' : 'Work';
+}
+
+const outcomes: Readonly<Record<string, string>> = {
+  receipt: 'ok',
+  balance: 'ok',
+  refused: 'fail',
+  invalid: 'fail',
+  expired: 'info',
 };
 
-export const timed: readonly TimedProperty[] = [
-  within<Database>('a lease ends, however often its client retries', lease),
-  notBefore<Database>('a lease lasts its time, unless the work is done', {
-    ...lease,
-    cancels: ({ after }) =>
-      [...(after?.rows ?? [])].flatMap(([id, { receipt }]) => (receipt ? [id] : [])),
-  }),
-];
+function invariantsOf({ daysMax, keysMax }: Cluster) {
+  return [
+    nodeInvariant<Database>('only valid keys are stored, within the quota', isDatabase, (state) =>
+      [...state.rows.values()].every(
+        ({ until, account }) =>
+          until >= state.today &&
+          until <= state.today + daysMax &&
+          keysOf(state, account) <= keysMax,
+      ),
+    ),
+    nodeInvariant<Database>('a key with a receipt has no lease', isDatabase, ({ rows, leased }) =>
+      [...leased].every((id) => rows.get(id)?.receipt === undefined),
+    ),
+  ];
+}
+
+function stepPropertiesOf(cluster: Cluster) {
+  return [
+    stepProperty<Database>(
+      'a request with any key gets the documented response, after its changes are durable',
+      (step) => requestIn(step) !== undefined,
+      (step) => {
+        const request = requestIn(step);
+        const wanted = request && responseTo(request, step.before, cluster);
+        const given = sent(step, 'Work', 'Answer').map((one) =>
+          'answer' in one ? one.answer.type : 'Work',
+        );
+        const mayWrite = wanted === 'Work' || wanted === 'receipt';
+        const isDurable = step.before.rows === step.after.rows || (mayWrite && persistsFirst(step));
+        return (sameData(given, [wanted]) && isDurable) || `expected ${wanted}, but got ${given}`;
+      },
+    ),
+    stepProperty<Database>(
+      'a valid key keeps its fingerprint and its receipt, and days pass one by one',
+      ({ node }) => node === 'database',
+      ({ before, after, event }) =>
+        after.today === before.today + (event.type === 'input' ? 1 : 0) &&
+        [...before.rows].every(([id, { until, fingerprint, receipt }]) => {
+          const row = after.rows.get(id);
+          if (until < after.today) return true;
+          return row?.fingerprint === fingerprint && (!receipt || sameData(row.receipt, receipt));
+        }),
+    ),
+    stepProperty(
+      'a server rejects exactly the invalid bodies, without using the key',
+      (step) => received(step, 'Call')?.operation.type === 'charge',
+      (step) => {
+        const operation = received(step, 'Call')?.operation;
+        const isValid = operation?.type === 'charge' && prices.has(operation.body);
+        const types = sent(step, 'Begin', 'Answer').map((one) =>
+          'answer' in one ? one.answer.type : 'Begin',
+        );
+        return sameData(types, [isValid ? 'Begin' : 'invalid']);
+      },
+    ),
+    stepProperty<Client>(
+      'only a final response to the open call completes it, and only a rejection as a failure',
+      (step) => clients.includes(step.node) && received(step, 'Answer') !== undefined,
+      (step) => {
+        const { number, answer } = received(step, 'Answer') ?? {};
+        const isAwaited = step.before.open !== undefined && number === step.before.number;
+        return outcomeIn(step)?.type === (isAwaited ? outcomes[answer?.type ?? ''] : undefined);
+      },
+    ),
+  ];
+}
+
+function timedOf({ leaseTicks, retryTicks, waitTicksMax }: Cluster): readonly TimedProperty[] {
+  const lease = {
+    appliesTo: isDatabase,
+    pending: ({ leased }: Database) => leased,
+    ticks: leaseTicks,
+  };
+  return [
+    within<Database>('a lease ends, however often its client retries', lease),
+    notBefore<Database>('a lease lasts its time, unless the work is done', {
+      ...lease,
+      cancels: ({ after }) =>
+        [...(after?.rows ?? [])].flatMap(([id, { receipt }]) => (receipt ? [id] : [])),
+    }),
+    within<Client>('an open call is retried within the cap of the backoff', {
+      appliesTo: (_, node) => clients.includes(node),
+      pending: ({ open, number }) => open !== undefined && number,
+      closes: (step) => sent(step, 'Call').map(({ number }) => number),
+      ticks: waitTicksMax,
+    }),
+    observing('the wait doubles with each retry, up to its cap', () => {
+      const waits = new Map<string, number>();
+      return ({ node, event, effects }) => {
+        const timer = effects.find((effect) => effect.kind === 'setTimer');
+        if (!clients.includes(node) || timer === undefined) return undefined;
+        const doubled = Math.min(2 * (waits.get(node) ?? 0), waitTicksMax);
+        const wait = event.type === 'call' ? retryTicks : doubled;
+        waits.set(node, wait);
+        return timer.ticks === wait || `${node} waits ${timer.ticks} ticks instead of ${wait}`;
+      };
+    }),
+  ];
+}
+
+export function propertiesOf(cluster: Cluster) {
+  return {
+    invariants: invariantsOf(cluster),
+    stepProperties: stepPropertiesOf(cluster),
+    timed: timedOf(cluster),
+  };
+}

@@ -1,11 +1,12 @@
 /** The soak of idempotency keys: clients charge with new keys, repeat old ones and read balances, while the days pass. */
-import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
-import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
+import { defineSoak, type SoakClientView } from 'lockstep/model';
 import type { Database } from '../../impl/idempotency-keys/ledger.ts';
-import { type Operation, ticks } from '../../impl/idempotency-keys/message.ts';
-import { business, nextDay } from './workload.ts';
+import type { Operation } from '../../impl/idempotency-keys/message.ts';
+import { propertiesOf } from './properties.ts';
+import { type Cluster, clients, fixed, protocolFor } from './scopes.ts';
+import { drawTicks } from './settings.ts';
+import { nextDay } from './workload.ts';
 
-const clients = ['alice', 'bob', 'carol'];
 const accounts = ['joint', 'joint1'];
 const dayTicks = 60;
 /** Call, Begin, Work, Apply and two Answers. */
@@ -23,19 +24,24 @@ function load({ random, sequence, last, now }: SoakClientView): Operation {
   return { type: 'charge', key, body: random.pick(['b1', 'b2', 'refund', 'refund']) };
 }
 
-export const soak = defineSoak({
+/** Keys live for up to three days, and all clients may use one account. */
+const keysMax = (3 * dayTicks * clients.length) / thinkTicks[0];
+/** The six of a charge, and for some a retry that is answered as busy. */
+const messagesMax = 7;
+/** Each attempt may first go to the server that cannot answer, and be retried twice while a lease runs. */
+const messagesWithFault = 2 * messagesMax;
+/** An envelope, a key, a body and its fingerprint. */
+const messageBytes = 200;
+
+export const soak = defineSoak<Cluster>({
   draw: (fc) =>
-    fc.record({ servers: fc.constantFrom(2, 3), waitTicksMax: fc.constantFrom(10, 20) }),
-  cluster: ({ servers, waitTicksMax }) =>
-    idempotencyKeys({
-      ...business,
-      waitTicksMax,
-      // Keys live for up to three days, and all clients may use one account.
-      keysMax: (3 * dayTicks * clients.length) / thinkTicks[0],
-      clients,
-      servers: nodeNames('s', servers),
-      database: 'database',
-    }),
+    fc
+      .tuple(fc.constantFrom(2, 3), drawTicks(fc))
+      .map(([servers, ticks]) => ({ ...fixed, ...ticks, servers, keysMax })),
+  cluster: (cluster) => protocolFor(cluster),
+  invariants: (cluster) => propertiesOf(cluster).invariants,
+  stepProperties: (cluster) => propertiesOf(cluster).stepProperties,
+  timed: (cluster) => propertiesOf(cluster).timed,
   load,
   thinkTicks,
   // A database that was down catches up with the calendar.
@@ -56,14 +62,18 @@ export const soak = defineSoak({
   runs: 5,
   bounds: {
     // The lease of a lost attempt ends, and the client waits for its next attempt. Its key may have expired by then.
-    recoveryTicks: ({ waitTicksMax }) =>
-      ticks.lease + waitTicksMax + thinkTicks[1] + 2 * chargeTicks,
+    recoveryTicks: ({ leaseTicks, waitTicksMax }) =>
+      leaseTicks + waitTicksMax + thinkTicks[1] + 2 * chargeTicks,
     // The next attempt after the lease may go to the same server.
-    failoverTicks: ({ waitTicksMax }) => ticks.lease + 2 * waitTicksMax + chargeTicks,
-    starvationTicks: ({ waitTicksMax }) => ticks.lease + waitTicksMax + chargeTicks,
+    failoverTicks: ({ leaseTicks, waitTicksMax }) => leaseTicks + 2 * waitTicksMax + chargeTicks,
+    starvationTicks: ({ leaseTicks, waitTicksMax }) => leaseTicks + waitTicksMax + chargeTicks,
     errorRate: 0,
-    messagesPerOperation: 7,
-    messagesPerTickInOutage: (2 * clients.length) / ticks.retry + 0.1,
+    errorRateWithFault: 0,
+    messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesWithFault,
+    bytesPerOperation: messagesMax * messageBytes,
+    bytesPerOperationWithFault: messagesWithFault * messageBytes,
+    messagesPerTickInOutage: ({ retryTicks }) => (2 * clients.length) / retryTicks + 0.1,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

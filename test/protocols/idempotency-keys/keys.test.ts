@@ -1,4 +1,4 @@
-/** Keys come from strangers: any text is one, and none is remembered for ever, whatever day it names. */
+/** Keys are untrusted input: any text is one, and none is stored for ever, whatever its date. */
 import { createHash } from 'node:crypto';
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
@@ -6,16 +6,14 @@ import { applyAll } from '../../../harness/simulation/apply.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
 import { settle } from '../../../harness/simulation/settle.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
-import { idempotencyKeys } from '../../../impl/idempotency-keys/idempotency-keys.ts';
 import type { Database } from '../../../impl/idempotency-keys/ledger.ts';
 import type { Key, Receipt } from '../../../impl/idempotency-keys/message.ts';
-import { business, charge, nextDay } from '../../../models/idempotency-keys/workload.ts';
+import { fixed, protocolFor } from '../../../models/idempotency-keys/scopes.ts';
+import { charge, nextDay } from '../../../models/idempotency-keys/workload.ts';
 
-const protocol = idempotencyKeys({
-  ...business,
+const protocol = protocolFor(fixed, {
   clients: ['alice'],
   servers: ['s1'],
-  database: 'database',
   amountOf: () => 1,
   creditMax: Number.POSITIVE_INFINITY,
   fingerprint: (body) => createHash('sha256').update(body).digest('hex'),
@@ -49,7 +47,7 @@ test.prop([keys], { seed: 1, numRuns: 50 })('every text is a key of its own', (c
 });
 
 test.each([-1, 0.5, 7, 8, 1e12, 'tomorrow', null, {}])(
-  'a key that is good until %j is forgotten after a week',
+  'a key that is valid until %j is deleted after a week',
   (until) => {
     const week = Array<Event>(8).fill(nextDay);
     const { rows } = outcomeOf(charge('alice', 'b1', { until } as Partial<Key>), ...week);
@@ -61,4 +59,8 @@ test('after their last day nothing is left of keys but the charges', () => {
   const calls = ['k1', 'k2', 'k3'].map((name) => charge('alice', 'b1', { name }));
   const { charges, rows, leased } = outcomeOf(...calls, nextDay);
   expect([charges, rows.size, leased.size]).toEqual([3, 0, 0]);
+});
+
+test('an invalid option is refused', () => {
+  expect(() => protocolFor({ ...fixed, leaseTicks: 0 })).toThrow('leaseTicks');
 });

@@ -1,7 +1,12 @@
 /** The ledger with more accounts and keys than a built-in map holds. */
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
-import { balanceOf, change, first, keyCountOf } from '../../../impl/idempotency-keys/ledger.ts';
+import {
+  balanceOf,
+  change,
+  emptyDatabase,
+  keyCountOf,
+} from '../../../impl/idempotency-keys/ledger.ts';
 import type { Change } from '../../../impl/idempotency-keys/message.ts';
 
 const keyed = (account: string, name: string) => ({
@@ -19,7 +24,7 @@ test.prop([fc.array(account, { maxLength: 100, size: 'max' }), account])(
       (one, index): Change => ({ type: 'started', ...keyed(one, `${index}`) }),
     );
     const expected = accounts.filter((one) => one === wanted).length;
-    expect(keyCountOf(changes.reduce(change, first), wanted)).toBe(expected);
+    expect(keyCountOf(changes.reduce(change, emptyDatabase), wanted)).toBe(expected);
   },
 );
 
@@ -28,6 +33,6 @@ test('a stored account that is not a string does not hide the balances of others
   const charges = accounts
     .flatMap((one, index) => [one, index as unknown as string])
     .map((one): Change => ({ type: 'charged', amount: 1, ...keyed(one, 'key') }));
-  const ledger = charges.reduce(change, first);
+  const ledger = charges.reduce(change, emptyDatabase);
   expect(accounts.filter((one) => balanceOf(ledger, one) !== 1)).toEqual([]);
 });

@@ -1,0 +1,51 @@
+/** The clusters in which idempotency keys are checked. */
+import { nodeNames, type Protocol } from 'lockstep/model';
+import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
+import type { Setting } from '../../impl/idempotency-keys/message.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { fingerprint } from './mapping.ts';
+
+export interface Cluster {
+  readonly servers: number;
+  readonly creditMax: number;
+  readonly keysMax: number;
+  readonly daysMax: number;
+  readonly retryTicks: number;
+  readonly waitTicksMax: number;
+  readonly leaseTicks: number;
+}
+
+const documented = { daysMax: 7, retryTicks: 10, leaseTicks: 40 };
+
+/** The credit limit is low, so that charges are declined. */
+export const fixed: Cluster = {
+  ...documented,
+  servers: 2,
+  creditMax: 6,
+  keysMax: 7,
+  waitTicksMax: 80,
+};
+
+export const clients = ['alice', 'bob', 'carol'];
+
+export const prices: ReadonlyMap<string, number> = new Map([
+  ['b1', 2],
+  ['b2', 3],
+  ['refund', -2],
+]);
+
+export function protocolFor(cluster: Cluster, more: Partial<Setting> = {}): Protocol {
+  const { creditMax, keysMax, waitTicksMax, daysMax, retryTicks, leaseTicks } = cluster;
+  return idempotencyKeys({
+    ...withoutDefaults({ daysMax, retryTicks, leaseTicks }, documented),
+    creditMax,
+    keysMax,
+    waitTicksMax,
+    clients,
+    servers: nodeNames('s', cluster.servers),
+    database: 'database',
+    amountOf: (body) => prices.get(body),
+    fingerprint,
+    ...more,
+  });
+}

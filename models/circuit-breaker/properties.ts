@@ -59,6 +59,11 @@ export const stepProperties = [
     },
   ),
   stepProperty<Breaker>(
+    'every call, even a rejected one, makes its shard the last to be evicted',
+    (step) => received(step, 'Ask') !== undefined,
+    (step) => [...step.after.circuits.byUse.values()].at(-1) === received(step, 'Ask')?.shard,
+  ),
+  stepProperty<Breaker>(
     'a call in flight ends with one answer: the reply of its shard, or a timeout',
     (step) => atBreaker(step) && received(step, 'Ask') === undefined,
     (step) => {

@@ -47,7 +47,10 @@ function requestsIn(step: NodeStep<LoadShedder>): readonly Job[] {
 
 function shedsOrForwards(step: NodeStep<LoadShedder>): boolean | string {
   const { before, after, world } = step;
-  const { beatTicks } = setupOf(world);
+  const { beatTicks, longWait, shortWait } = setupOf(world);
+  const waitMax = after.queue.standing < longWait ? longWait : shortWait;
+  if (after.queue.waiting.some(({ age }) => age >= waitMax))
+    return 'an expired request stays queued';
   const result = { type: 'refused', comeBackTicks: (before.queue.standing + 1) * beatTicks };
   const [replies, forwarded] = [sent(step, 'Reply'), sent(step, 'Work').map(({ job }) => job)];
   if (replies.some((reply) => !sameData(reply.result, result)))

@@ -4,8 +4,9 @@
 import { type NodeStep, type StepProperty, sameData, stepProperty } from 'lockstep/model';
 import { timerParts } from '../../impl/lib/timer-name.ts';
 import { type FrontState, frontProgram, type OpenCall } from '../../impl/retry-budget/front.ts';
-import type { Message } from '../../impl/retry-budget/message.ts';
+import type { Message, Result } from '../../impl/retry-budget/message.ts';
 import type { Failure, Policy } from '../../impl/retry-budget/policy.ts';
+import { cached } from '../lib/cached.ts';
 import { expectedTimers } from '../lib/expected-timers.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
 import { policyAt, setupOf } from './scopes.ts';
@@ -34,6 +35,11 @@ function keyIn({ event, before }: Step): string {
   return calls.find(({ attempts }) => attempts.some((one) => one.number === number))?.key ?? '';
 }
 
+const callStepOf = cached((step: Step): CallStep => {
+  const [key, policy] = [keyIn(step), policyAt(setupOf(step.world), step.node) as Policy];
+  return { step, policy, key, old: step.before.calls.get(key), now: step.after.calls.get(key) };
+});
+
 function callProperty(
   name: string,
   appliesTo: (step: Step) => boolean,
@@ -42,11 +48,7 @@ function callProperty(
   return stepProperty<FrontState>(
     name,
     (step) => atFront(step) && appliesTo(step),
-    (step) => {
-      const [key, policy] = [keyIn(step), policyAt(setupOf(step.world), step.node) as Policy];
-      const [old, now] = [step.before.calls.get(key), step.after.calls.get(key)];
-      return holds({ step, policy, key, old, now });
-    },
+    (step) => holds(callStepOf(step)),
   );
 }
 
@@ -171,6 +173,22 @@ function cancelsAbandoned({ step, old, now }: CallStep): boolean | string {
   );
 }
 
+/** Late responses are rare in histories, so this tries them for every attempt that has been superseded. */
+function handlesLateResponses({ step, policy, key, now }: CallStep): boolean | string {
+  const { node: dest, after, world } = step;
+  const program = frontProgram({ ...setupOf(world), policy, next: undefined });
+  for (const { number, dest: source } of now?.attempts.slice(0, -1) ?? []) {
+    if (now?.awaited.some((one) => one.number === number)) continue;
+    const stepFor = (result: Result) =>
+      program.receive(after, { type: 'Response', source, dest, number, result });
+    if (stepFor({ type: 'refused', after: 0 }) !== undefined)
+      return `a late refusal of attempt ${number} would not be ignored`;
+    if (stepFor({ type: 'done', receipt: 1 })?.state.calls.has(key) !== false)
+      return `a late success of attempt ${number} would not end the call`;
+  }
+  return true;
+}
+
 const always = (): boolean => true;
 
 export const frontProperties: readonly StepProperty[] = [
@@ -200,6 +218,11 @@ export const frontProperties: readonly StepProperty[] = [
     'a call ends with one accurate response, unless it is cancelled',
     always,
     respondsOnce,
+  ),
+  callProperty(
+    'a superseded attempt can still succeed, but its failure is ignored',
+    (step) => (callStepOf(step).now?.attempts.length ?? 0) > 1,
+    handlesLateResponses,
   ),
   callProperty('exactly the abandoned attempts are cancelled', always, cancelsAbandoned),
   expectedTimers<FrontState>(

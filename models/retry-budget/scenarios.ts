@@ -18,7 +18,7 @@ import { ask } from './workload.ts';
 const deliver = work('alice', 'bob', 'carol', 'dave', 'front', 's1', 's2');
 const finishes = (server: NodeId): Moves => [timer(server, 'work'), deliver];
 /** A successful call, which deposits a token. */
-const deposit: Moves = [ask('dave', 'o12'), deliver, ...finishes('s1')];
+const deposit = (body: string): Moves => [ask('dave', body), deliver, ...finishes('s1')];
 /** The timeout or backoff of the client's first call ends. */
 const waitEnds = (client: NodeId) => timer('front', `wait 1 ${client}`);
 
@@ -44,9 +44,14 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('bob', 'o1'), deliver, ask('alice', 'a1'), deliver)
     .play(timer('front', 'hedge 1 alice'), deliver, finishes('s2'), finishes('s1'))
     .expect(summary, 'bob: ok', 'alice: ok', 'attempts: 3'),
+  scenario('a hedged call times out, and a late success ends it during the backoff')
+    .from('under load, most responses are only a little late')
+    .play(['o10', 'o11', 'o12'].flatMap(deposit), ask('alice', 'a1'), deliver)
+    .play(timer('front', 'hedge 1 alice'), deliver, timer('s2', 'work'), waitEnds('alice'), deliver)
+    .expect(summary, 'dave: ok', 'dave: ok', 'dave: ok', 'alice: ok', 'attempts: 5'),
   scenario('a response is lost, and a call that is not idempotent is not retried')
     .from('RFC 9110, section 9.2.2')
-    .play(deposit, ask('alice', 'o1'), deliver, timer('s1', 'work'), lose('Response s1'))
+    .play(deposit('o12'), ask('alice', 'o1'), deliver, timer('s1', 'work'), lose('Response s1'))
     .play(waitEnds('alice'), deliver)
     .settle()
     .expect(summary, 'dave: ok', 'alice: info', 'attempts: 2'),

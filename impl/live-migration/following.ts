@@ -1,13 +1,12 @@
 /**
- * How one store follows the other. Two streams go through the migrator, and neither waits for the other: copies of the rows, and the
- * log of the changes. The follower writes down how far it is in the transaction in which it takes them, so the migrator may die at any
- * moment.
+ * How one store follows the other. Two independent streams pass through the migrator: the backfill of rows, and the log of changes.
+ * The follower stores its progress in the same record as the data, so the migrator may crash at any moment.
  */
 
 import { isNextBatch, readBatch } from '../lib/batch-copier.ts';
 import { persist, send } from '../lib/effects.ts';
-import type { Change, MessageOf, MigrationEffect, StoreRecord } from './message.ts';
-import { isClosed, type Phase, stepOf } from './phase.ts';
+import type { Change, Copy, MessageOf, MigrationEffect, StoreRecord } from './message.ts';
+import { isClosed, type Phase, rulesOf } from './phase.ts';
 import {
   type Store,
   type StoreStep,
@@ -18,7 +17,7 @@ import {
 } from './store.ts';
 
 /**
- * From here on the store serves, or it does not: the fence is this record. The service waits from the fence until the follower
+ * This record is the fence: the phase decides whether the store serves. The service waits from the fence until the follower
  * has the whole log, so a store goes on serving while the follower is far behind. The migrator sends the phase again.
  * @spec OrderedMigration!Hear
  */
@@ -30,31 +29,38 @@ export function hear(state: Store, phase: Phase): StoreStep | undefined {
   return { state: next, effects: [persist(record), ...progress(next)] };
 }
 
-/** What the migrator wants to know, and forgets when it dies. */
+/** The follower's positions in both streams. The migrator does not store them. */
 export function progress(state: Store): readonly MigrationEffect[] {
   if (!follows(state)) return [];
-  return stepOf(state.phase).copiesRows ? [logTaken(state), rowsTaken(state)] : [logTaken(state)];
+  return rulesOf(state.phase).copiesRows ? [logTaken(state), rowsTaken(state)] : [logTaken(state)];
 }
 
 function follows(state: Store): boolean {
-  return stepOf(state.phase).follows === sideOf(state);
+  return rulesOf(state.phase).follows === sideOf(state);
 }
 
-function rowsTaken({ self: source, setting, phase: { number }, copied }: Store): MigrationEffect {
-  return send({ type: 'RowsTaken', source, dest: setting.migrator, number, copied });
+export function rowsTaken(state: Store): MigrationEffect {
+  const { self: source, setting, phase, copied, isRepairing } = state;
+  const report = { source, dest: setting.migrator, number: phase.number, copied };
+  return send({ type: 'RowsTaken', ...report, ...(isRepairing && { differs: true as const }) });
 }
 
-function logTaken({ self: source, setting, phase: { copy }, last }: Store): MigrationEffect {
+export function logTaken({ self: source, setting, phase: { copy }, last }: Store): MigrationEffect {
   return send({ type: 'LogTaken', source, dest: setting.migrator, copy, last });
+}
+
+/** The rows of the next pieces, and the position of the log, read in one transaction. */
+export function batchAt({ rows, setting, last: at }: Store, from: number): Copy {
+  const { to, entries } = readBatch(rows, from, { size: setting.batch });
+  return { from, to, at, rows: entries };
 }
 
 /** @spec OrderedMigration!SendCopy */
 export function sendCopy(state: Store, request: MessageOf<'ReadRows'>): StoreStep | undefined {
-  const { self: source, setting, phase, last: at } = state;
+  const { self: source, setting, phase } = state;
   const { number, from } = request;
   if (number !== phase.number) return undefined;
-  const { to, entries: rows } = readBatch(state.rows, from, { size: setting.batch });
-  const copy = { from, to, at, rows };
+  const copy = batchAt(state, from);
   return {
     state,
     effects: [send({ type: 'Rows', source, dest: setting.migrator, number, copy })],
@@ -70,7 +76,7 @@ export function takeCopy(state: Store, { number, copy }: MessageOf<'Rows'>): Sto
   return { state: next, effects: [persist(record), rowsTaken(next)] };
 }
 
-/** The other store has all changes up to `after`: they leave the log. */
+/** The follower has all changes up to `after`, so they are truncated. Sends the next batch, or reports a closed and empty log. */
 export function sendLog(state: Store, request: MessageOf<'ReadLog'>): StoreStep | undefined {
   const { self: source, setting, phase } = state;
   const { copy, after } = request;

@@ -1,6 +1,6 @@
 /**
- * An instance of the service. It needs no phase: it asks the store that has answered last, and if no answer comes, the other one. So
- * it may sleep through the whole migration.
+ * An instance of the service. It needs no phase flag: it asks the store that answered last, and after a timeout the other one. So
+ * it may miss the whole migration.
  */
 import {
   type ClientState,

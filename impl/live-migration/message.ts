@@ -1,4 +1,4 @@
-/** What instances, stores and the migrator say to each other, and what they write down. */
+/** The messages, durable records and settings of instances, stores and the migrator. */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Operation as AnyOperation, Value } from '../lib/key-value.ts';
@@ -14,14 +14,14 @@ export type Operation = Exclude<AnyOperation, { type: 'cas' }>;
  */
 export type Row = readonly [name: string, value: Value];
 
-/** What one transaction has changed. */
+/** The rows that one transaction changed. */
 export interface Change {
-  /** Its place in the log, counted from the beginning of the copy. 0: there was no log. */
+  /** The position in the log, counted from the start of the copy; 0 if there was no log. */
   readonly at: number;
   readonly rows: readonly Row[];
 }
 
-/** All rows of some pieces of the table (impl/lib/collections/large-map.ts), as they were after so many changes. */
+/** All rows of some pieces of the table (impl/lib/collections/large-map.ts), as they were at the log position `at`. */
 export interface Copy {
   readonly from: number;
   /** The first piece that is not in it. */
@@ -36,14 +36,18 @@ type Of<Type extends string, Content = unknown> = Envelope & {
 
 export type Message =
   | Of<'Request', { number: number; operation: Operation }>
-  /** A store that does not serve says nothing. */
+  /** A store that does not serve sends no reply. */
   | Of<'Answer', { number: number; answer: Value }>
-  /** From the migrator to both stores. The one that follows says how far it is. */
+  /** From the migrator to both stores. The follower replies with its positions. */
   | Of<'Phase', { phase: Phase }>
   /** Rows go from X through the migrator to Y, in the phase with this number. */
   | Of<'ReadRows', { number: number; from: number }>
   | Of<'Rows', { number: number; copy: Copy }>
-  | Of<'RowsTaken', { number: number; copied: number }>
+  /** The comparison takes the same path, with a fingerprint in place of each value. */
+  | Of<'ReadFingerprints', { number: number; from: number }>
+  | Of<'Fingerprints', { number: number; copy: Copy }>
+  /** Y's cursor. With `differs`, the batch at the cursor failed the comparison, and Y needs its rows. */
+  | Of<'RowsTaken', { number: number; copied: number; differs?: true }>
   /** The log goes from the store that serves through the migrator to the other one. */
   | Of<'ReadLog', { copy: number; after: number }>
   /** `closed`: the number of the phase for which the store has closed, and null while it serves. */
@@ -58,8 +62,10 @@ export type StoreRecord =
   | { readonly type: 'written'; readonly change: Change; readonly acknowledged?: number }
   | { readonly type: 'followed'; readonly changes: readonly Change[] }
   | { readonly type: 'copied'; readonly copy: Copy }
+  /** The result of comparing the pieces from the cursor up to `to`: the names of the rows that differ. */
+  | { readonly type: 'compared'; readonly to: number; readonly differing: readonly string[] }
   | { readonly type: 'meddled'; readonly row: Row }
-  /** Everything, in the place of all records before it. */
+  /** The whole state, which replaces all earlier records. */
   | {
       readonly type: 'snapshot';
       readonly phase: Phase;
@@ -68,6 +74,8 @@ export type StoreRecord =
       readonly log: readonly Change[];
       readonly copied: number;
       readonly changed: readonly (readonly [name: string, at: number])[];
+      readonly isRepairing?: boolean;
+      readonly mismatches?: number;
     };
 
 export type MigrationEffect = Effect<Message, StoreRecord | Phase | BlockTaken, Value>;
@@ -78,13 +86,15 @@ export interface Setting {
   /** The new one. */
   readonly y: NodeId;
   readonly migrator: NodeId;
-  /** About so many rows, and at most so many changes, travel in one message. */
+  /** A message has about this many rows, or at most this many changes. */
   readonly batch: number;
-  /** A store closes for a switch only when the other one lacks at most so many changes. */
+  /** A store closes for a switch only when its follower lacks at most this many changes. */
   readonly lagMax: number;
-  /** After so many ticks with both stores closed the migrator goes back. */
+  /** The ticks after which the migrator aborts a switch that makes no progress. */
   readonly giveUpAfter: number;
-  /** With `ready` nothing is copied: both stores are empty, or a backup of X was loaded into Y while nobody wrote. */
+  /** Whether the phase `verify` compares fingerprints, unless the operator's command says otherwise. */
+  readonly compare: boolean;
+  /** With `ready` nothing is copied: both stores are empty, or a backup of X was loaded into Y while there were no writes. */
   readonly first: Phase;
 }
 

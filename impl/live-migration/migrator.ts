@@ -1,13 +1,13 @@
 /**
- * The migrator decides which phase it is, and carries rows and changes from one store to the other. A decision is one durable record.
- * It remembers nothing else.
+ * The migrator decides on the phase, and relays rows, fingerprints and changes between the stores. Each decision is one durable
+ * record, and the migrator has no other state.
  */
 
 import { isCopyComplete } from '../lib/batch-copier.ts';
 import { persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import { type Message, type MigrationEffect, type Setting, ticks } from './message.ts';
-import { isClosed, type Phase, type PhaseName, phaseAfter, stepOf } from './phase.ts';
+import { isClosed, type Phase, type PhaseName, phaseAfter, rulesOf } from './phase.ts';
 
 export interface Migrator {
   readonly setting: Setting;
@@ -15,71 +15,81 @@ export interface Migrator {
   readonly phase: Phase;
 }
 
-/** An operator names the phase that is to come: a command that is given twice does nothing more. */
+/** A command names the next phase, so repeating it has no effect. */
 export interface Command {
   readonly to: PhaseName;
+  /** With `to: 'copy'`: overrides the option `compare` for this attempt. */
+  readonly compare?: boolean;
 }
 
 type MigratorStep = Step<Migrator, MigrationEffect> | undefined;
 
 /** @spec OrderedMigration!Forward */
-export function forward(state: Migrator): MigratorStep {
-  return decide(state, stepOf(state.phase).onward);
+export function forward(state: Migrator, compares = state.phase.compares === true): MigratorStep {
+  return decide(state, rulesOf(state.phase).onward, compares);
 }
 
 /** @spec OrderedMigration!Back */
 export function back(state: Migrator): MigratorStep {
-  return decide(state, stepOf(state.phase).backward);
+  return decide(state, rulesOf(state.phase).backward);
 }
 
-/** On disk before a store is told. */
-function decide(state: Migrator, name: PhaseName | undefined): MigratorStep {
+/** The phase is durable before it is sent. */
+function decide(state: Migrator, name: PhaseName | undefined, compares = false): MigratorStep {
   if (name === undefined) return undefined;
-  const next = { ...state, phase: phaseAfter(state.phase, name) };
+  const next = { ...state, phase: phaseAfter(state.phase, name, compares) };
   return {
     state: next,
-    effects: [persist(next.phase), ...watch(next), ...tell(next)],
+    effects: [persist(next.phase), ...startDeadline(next), ...announce(next)],
   };
 }
 
-/** If the other store is away, the one that has closed must open again. */
-function watch({ phase, setting }: Migrator): readonly MigrationEffect[] {
+/** If the follower is unreachable, the store that has closed must reopen. */
+function startDeadline({ phase, setting }: Migrator): readonly MigrationEffect[] {
   if (!isClosed(phase)) return [];
   return [setTimer('give up', setting.giveUpAfter)];
 }
 
-/** Both stores, from time to time: the one that follows answers, and both streams go on. */
-function tell({ self: source, setting, phase }: Migrator): readonly MigrationEffect[] {
+/** Sends the phase to both stores periodically. The follower's reply resumes both streams after a loss. */
+function announce({ self: source, setting, phase }: Migrator): readonly MigrationEffect[] {
   return [
     ...[setting.x, setting.y].map((dest) => send({ type: 'Phase', source, dest, phase })),
     setTimer('tell', ticks.tell),
   ];
 }
 
-/** Copying and switching end by themselves. */
-function command(state: Migrator, { to }: Command): MigratorStep {
-  const { onward, backward, copiesRows } = stepOf(state.phase);
+/** An operator can abort copying, verifying and switching, but cannot declare them complete. */
+function command(state: Migrator, { to, compare }: Command): MigratorStep {
+  const { onward, backward, copiesRows } = rulesOf(state.phase);
   if (to === backward) return back(state);
   if (to !== onward || copiesRows || isClosed(state.phase)) return undefined;
-  return forward(state);
+  return forward(state, compare ?? state.setting.compare);
 }
 
 function receive(state: Migrator, message: Message): MigratorStep {
   const { self: source, setting, phase } = state;
-  const { follows } = stepOf(phase);
-  const pass = (next: Message): MigratorStep => ({ state, effects: [send(next)] });
+  const { follows } = rulesOf(phase);
+  const relay = (next: Message): MigratorStep => ({ state, effects: [send(next)] });
   const [follower, other] = follows === 'x' ? [setting.x, setting.y] : [setting.y, setting.x];
   switch (message.type) {
     case 'RowsTaken': {
       const { number, copied: from } = message;
       if (number !== phase.number) return undefined;
       if (isCopyComplete(from)) return forward(state);
-      return pass({ type: 'ReadRows', source, dest: setting.x, number, from });
+      const isComparing = phase.name === 'verify' && phase.compares && !message.differs;
+      return relay({
+        type: isComparing ? 'ReadFingerprints' : 'ReadRows',
+        source,
+        dest: setting.x,
+        number,
+        from,
+      });
     }
     case 'Rows':
-      return pass({ ...message, source, dest: setting.y });
+    case 'Fingerprints':
+      return relay({ ...message, source, dest: setting.y });
     case 'LogTaken':
-      return pass({
+      return relay({
         type: 'ReadLog',
         source,
         dest: other,
@@ -89,7 +99,7 @@ function receive(state: Migrator, message: Message): MigratorStep {
     case 'Log':
       if (message.changes.length > 0) {
         // While the other store still serves, a switch costs nothing, and may wait for a follower that is catching up.
-        const wait = message.closed === null ? watch(state) : [];
+        const wait = message.closed === null ? startDeadline(state) : [];
         return { state, effects: [send({ ...message, source, dest: follower }), ...wait] };
       }
       // The other store has closed for this phase, and nothing is left in its log.
@@ -105,12 +115,12 @@ export function migratorProgram(setting: Setting): MigratorProgram {
   return {
     start(self, records) {
       const state = { setting, self, phase: records.at(-1) ?? setting.first };
-      return { state, effects: [...watch(state), ...tell(state)] };
+      return { state, effects: [...startDeadline(state), ...announce(state)] };
     },
     compacted: (_self, records) => records.slice(-1),
     receive,
     timeout(state, timer) {
-      if (timer === 'tell') return { state, effects: tell(state) };
+      if (timer === 'tell') return { state, effects: announce(state) };
       return isClosed(state.phase) ? back(state) : undefined;
     },
     input: command,

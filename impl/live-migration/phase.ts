@@ -1,6 +1,6 @@
 /**
- * The steps of a migration, in their order. Each is safe because of the one before it: the log is on before the first row is copied,
- * the rows are verified before the switch, and the switch waits until the old store has closed and the new one has its whole log.
+ * The phases of a migration. Each is safe because of the one before it: the log starts before the first row is copied, the rows are
+ * verified before the cutover, and the cutover waits until the old store has closed and the new one has its whole log.
  */
 
 /** The old store, and the new one. */
@@ -20,21 +20,23 @@ export interface Phase {
   /** Each phase has a larger number than the one before, also when the operator goes back. */
   readonly number: number;
   readonly name: PhaseName;
-  /** The number of the phase in which the copy began that this phase is about. */
+  /** The attempt: the number of the latest phase `copy`. */
   readonly copy: number;
+  /** Set in `copy` and `verify` if this attempt verifies by comparing fingerprints. */
+  readonly compares?: true;
 }
 
-interface Step {
+interface PhaseRules {
   /** Absent: both are closed. */
   readonly serves?: Side;
-  /** Takes the log of the other one. Absent: there is no log. */
+  /** The store that applies the other's log. Absent: there is no log. */
   readonly follows?: Side;
   readonly copiesRows?: true;
   readonly onward?: PhaseName;
   readonly backward?: PhaseName;
 }
 
-const steps: { readonly [Name in PhaseName]: Step } = {
+const rules: { readonly [Name in PhaseName]: PhaseRules } = {
   off: { serves: 'x', onward: 'copy' },
   copy: { serves: 'x', follows: 'y', copiesRows: true, onward: 'verify', backward: 'off' },
   verify: { serves: 'x', follows: 'y', copiesRows: true, onward: 'ready', backward: 'off' },
@@ -49,16 +51,17 @@ export function firstPhase(name: 'off' | 'ready'): Phase {
   return { number: 1, name, copy: 1 };
 }
 
-export function stepOf({ name }: Phase): Step {
-  return steps[name];
+export function rulesOf({ name }: Phase): PhaseRules {
+  return rules[name];
 }
 
-export function phaseAfter({ number, copy }: Phase, name: PhaseName): Phase {
+export function phaseAfter({ number, copy }: Phase, name: PhaseName, compares: boolean): Phase {
   const next = number + 1;
-  return { number: next, name, copy: name === 'copy' ? next : copy };
+  const phase = { number: next, name, copy: name === 'copy' ? next : copy };
+  return compares && rules[name].copiesRows ? { ...phase, compares } : phase;
 }
 
-/** The service waits for the end of such a phase. */
+/** Whether neither store serves in the phase. */
 export function isClosed(phase: Phase): boolean {
-  return stepOf(phase).serves === undefined;
+  return rulesOf(phase).serves === undefined;
 }

@@ -1,7 +1,4 @@
-/**
- * The state of a store, and the requests that it answers. It serves if it should by the newest phase that it has heard of. It does not
- * matter which phase the instance knows.
- */
+/** The state of a store, and the requests that it answers. Its own newest phase decides whether it serves; instances have no say. */
 
 import { type LargeMap, valueAt, withoutKey, withValue } from '../lib/collections/large-map.ts';
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -18,24 +15,30 @@ import type {
   Setting,
   StoreRecord,
 } from './message.ts';
-import { type Phase, type Side, stepOf } from './phase.ts';
+import { type Phase, rulesOf, type Side } from './phase.ts';
 
 export interface Store {
   readonly setting: Setting;
   readonly self: NodeId;
   readonly phase: Phase;
   readonly rows: LargeMap<Value>;
-  /** So many changes it has, its own and those of the other store. */
+  /** The position in the log: the number of changes that the store has written or applied. */
   readonly last: number;
-  /** Changes that the other store may lack, by their place in the log. The last one is `last`. */
+  /** Changes that the other store may lack, by their position in the log. The last one is `last`. */
   readonly log: ReadonlyMap<number, Change>;
-  /** So many pieces of the table were copied in this phase. */
+  /** The cursor: the number of pieces of the table that were copied or compared in this phase. */
   readonly copied: number;
   /**
    * By the name of a row: the last change that came with the log in this phase. An older copy does not replace it. For a row that was
    * deleted this is the tombstone.
    */
   readonly changed: LargeMap<number>;
+  /** The fingerprints at the cursor, while they wait for the log. They are not durable, and are requested again after a crash. */
+  readonly held: Copy | undefined;
+  /** The batch at the cursor differs from X, and is being copied again. */
+  readonly isRepairing: boolean;
+  /** The number of rows that the last comparison found different. */
+  readonly mismatches: number;
 }
 
 export type StoreStep = Step<Store, MigrationEffect>;
@@ -44,7 +47,7 @@ export function sideOf({ self, setting }: Store): Side {
   return self === setting.x ? 'x' : 'y';
 }
 
-/** What a record changes, when it is written and when it is read again after a crash. */
+/** Applies a record, when it is written and again during recovery. */
 export function withRecord(state: Store, record: StoreRecord): Store {
   switch (record.type) {
     case 'heard':
@@ -55,13 +58,19 @@ export function withRecord(state: Store, record: StoreRecord): Store {
       return record.changes.reduce(withChange, state);
     case 'copied':
       return withCopy(state, record.copy);
+    case 'compared': {
+      const { to, differing } = record;
+      if (differing.length === 0) return { ...state, held: undefined, copied: to };
+      const mismatches = state.mismatches + differing.length;
+      return { ...state, held: undefined, isRepairing: true, mismatches };
+    }
     case 'meddled':
       return { ...state, rows: withRow(state.rows, record.row) };
     case 'snapshot': {
-      const { phase, last, copied } = record;
+      const { phase, last, copied, isRepairing = false, mismatches = 0 } = record;
       const log = sortedMap(record.log.map((change) => [change.at, change] as const));
       const [rows, changed] = [largeMap(record.rows), largeMap(record.changed)];
-      return { ...state, phase, rows, last, log, copied, changed };
+      return { ...state, phase, rows, last, log, copied, changed, isRepairing, mismatches };
     }
   }
 }
@@ -75,9 +84,9 @@ function withRow(rows: LargeMap<Value>, [name, value]: Row): LargeMap<Value> {
   return value === null ? withoutKey(rows, name) : withValue(rows, name, value);
 }
 
-/** Each copy has a log of its own, which begins here. */
+/** Each attempt has its own log, which starts with the phase `copy`. */
 function withPhase(state: Store, phase: Phase): Store {
-  const { follows, copiesRows } = stepOf(phase);
+  const { follows, copiesRows } = rulesOf(phase);
   const isNew = phase.name === 'copy';
   const keepsLog = !isNew && follows !== undefined && follows !== sideOf(state);
   return {
@@ -87,6 +96,9 @@ function withPhase(state: Store, phase: Phase): Store {
     log: keepsLog ? state.log : new Map(),
     copied: copiesRows ? 0 : state.copied,
     changed: new Map(),
+    held: undefined,
+    isRepairing: false,
+    mismatches: copiesRows ? 0 : state.mismatches,
   };
 }
 
@@ -107,28 +119,33 @@ export function withoutChangesUpTo(state: Store, acknowledged: number): Store {
 }
 
 function withChange(state: Store, { at, rows }: Change): Store {
-  const changed = stepOf(state.phase).copiesRows
+  const changed = rulesOf(state.phase).copiesRows
     ? rows.reduce((map, [name]) => withValue(map, name, at), state.changed)
     : state.changed;
   return { ...state, rows: rows.reduce(withRow, state.rows), last: at, changed };
 }
 
-/** Rows that X does not have go, unless the log has brought them since. */
+/** Whether the log has written or deleted the row after this position. */
+export function isChangedSince({ changed }: Store, name: string, at: number): boolean {
+  return (valueAt(changed, name) ?? 0) > at;
+}
+
+/** Replaces the rows of the copied pieces, except those that the log has changed since. Rows that X does not have are deleted. */
 function withCopy(state: Store, { from, to, at, rows }: Copy): Store {
-  const isNewer = ([name]: Row) => (valueAt(state.changed, name) ?? 0) > at;
+  const isNewer = ([name]: Row) => isChangedSince(state, name, at);
   const kept = [...state.rows].map(([piece, entries]) => {
     const isCopied = from <= piece && piece < to;
     return [piece, isCopied ? new Map([...entries].filter(isNewer)) : entries] as const;
   });
   const copied = rows.filter((row) => !isNewer(row));
-  return { ...state, rows: copied.reduce(withRow, new Map(kept)), copied: to };
+  return { ...state, rows: copied.reduce(withRow, new Map(kept)), copied: to, isRepairing: false };
 }
 
 export function serves(state: Store): boolean {
-  return stepOf(state.phase).serves === sideOf(state);
+  return rulesOf(state.phase).serves === sideOf(state);
 }
 
-/** Requests that change nothing: a get, and a write that was done already. */
+/** Requests that change nothing: a get, and the retry of a write. */
 export function read(state: Store, request: MessageOf<'Request'>): StoreStep | undefined {
   const { source, number, operation } = request;
   if (!serves(state)) return undefined;
@@ -147,7 +164,7 @@ export function write(state: Store, request: MessageOf<'Request'>): StoreStep | 
     [keyName(operation.key), operation.value],
     [clientName(source), number],
   ];
-  const at = stepOf(state.phase).follows === undefined ? 0 : state.last + 1;
+  const at = rulesOf(state.phase).follows === undefined ? 0 : state.last + 1;
   const acknowledged = state.last - state.log.size;
   const record: StoreRecord = { type: 'written', change: { at, rows }, acknowledged };
   return {

@@ -1,4 +1,4 @@
-/** Where the world of impl/live-migration and specs/live-migration/OrderedMigration.tla meet. */
+/** The mapping to specs/live-migration/OrderedMigration.tla. */
 import {
   type ActionOf,
   defineSignature,
@@ -8,11 +8,15 @@ import {
   type World,
 } from 'lockstep/model';
 import { pieceOf, valueAt } from '../../impl/lib/collections/large-map.ts';
+import { sha256 } from '../../impl/lib/hash/sha256.ts';
 import type { Value } from '../../impl/lib/key-value.ts';
-import type { Copy, Message, Row, StoreRecord } from '../../impl/live-migration/message.ts';
-import { type Phase, stepOf } from '../../impl/live-migration/phase.ts';
+import type { Message, MessageOf, Row, StoreRecord } from '../../impl/live-migration/message.ts';
+import { type Phase, rulesOf } from '../../impl/live-migration/phase.ts';
 import { keyName, keyOf } from '../../impl/range-partitioning/message.ts';
-import { firstOf, keysOf, planOf, recordsOf, sent, storeOf } from './scopes.ts';
+import { cached } from '../lib/cached.ts';
+import { reusing } from '../lib/reusing.ts';
+import { firstOf, planOf, recordsOf, sent, storeOf } from './projection.ts';
+import { fixedKeys, keysOf } from './settings.ts';
 
 const spec = defineSignature({
   module: 'OrderedMigration',
@@ -25,116 +29,148 @@ const spec = defineSignature({
     Follow: ['s'],
     SendCopy: ['key'],
     TakeCopy: ['copy'],
+    Compare: ['copy'],
     Meddle: ['key', 'value'],
   },
 });
 type Action = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
+type Batch = MessageOf<'Rows' | 'Fingerprints'>;
+
 const stores = ['x', 'y'];
 
 export const mapping = spec.mapping({
-  abstraction: (world) => {
+  abstraction: reusing((world) => {
     const plan = planOf(world);
     const [x, y] = [storeOf(world, 'x'), storeOf(world, 'y')];
     const { name } = plan.at(-1) as Phase;
     const changes = stores.flatMap((store) => changesOf(world, store));
     changes.sort((one, other) => one.at - other.at);
     const of = (copy: number) => changes.filter((change) => change.copy === copy);
+    const keys = keysOf(world);
     return {
       plan: plan.map(({ name, copy }) => ({ name, copy })),
       known: new Map([x, y].map(({ self, phase }) => [self, phase.number])),
       data: new Map(
         [x, y].map(({ self, rows }) => [
           self,
-          new Map(keysOf(world).map((key) => [key, named(valueAt(rows, keyName(key)))])),
+          new Map(keys.map((key) => [specKey(world, key), specValue(valueAt(rows, keyName(key)))])),
         ]),
       ),
       log: plan.map(({ number }) => of(number).map(({ key, value }) => ({ key, value }))),
       taken: ['reverse', 'rollback', 'done'].includes(name) ? x.last : y.last,
       copies: new Set(
-        sent(world, 'Rows').flatMap(({ source, number, copy }) =>
-          source === 'x' && number === y.phase.number ? missing(world, copy) : [],
+        sent(world, 'Rows', 'Fingerprints').flatMap((batch) =>
+          batch.source === 'x' ? copiesIn(world, batch) : [],
         ),
       ),
-      copied: new Set(keysOf(world).filter((key) => pieceOf(keyName(key)) < y.copied)),
+      copied: new Set(
+        keys.filter((key) => pieceOf(keyName(key)) < y.copied).map((key) => specKey(world, key)),
+      ),
     };
-  },
+  }),
 
   actions: {
-    deliver: shown,
-    timer: shown,
+    deliver: actionsOf,
+    timer: actionsOf,
     call: stutter,
-    input: shown,
+    input: actionsOf,
     crash: stutter,
     restart: stutter,
-    // Messages stay where they are: a lost one is one that is not received, and so is one that cannot pass.
   },
 });
 
-/** A step is named by what it writes down, and a copy by its sending. */
-function shown({ before, after, node, effects }: MappingContext): Mapped {
+/** A step is named by the records that it writes, and by the batches that X sends. */
+function actionsOf(context: MappingContext): Mapped {
+  const { before, after, node, effects } = context;
   return effects.flatMap((effect): readonly Action[] => {
     if (effect.kind === 'persist') {
       if (node === 'migrator') return [decided(before, effect.record as Phase)];
-      return stores.includes(node) ? written(before, node, effect.record as StoreRecord) : [];
+      return stores.includes(node) ? written(context, effect.record as StoreRecord) : [];
     }
     if (effect.kind !== 'send' || node !== 'x') return [];
     const message = effect.message as Message;
-    const isWanted = message.type === 'Rows' && message.number === storeOf(after, 'y').phase.number;
-    return isWanted ? missing(after, message.copy).map(({ key }) => ['SendCopy', key]) : [];
+    if (message.type !== 'Rows' && message.type !== 'Fingerprints') return [];
+    return copiesIn(after, message).map(({ key }) => ['SendCopy', key]);
   });
 }
 
 function decided(before: World, phase: Phase): Action {
   const last = planOf(before).at(-1) as Phase;
-  return stepOf(last).onward === phase.name ? ['Forward'] : ['Back'];
+  return rulesOf(last).onward === phase.name ? ['Forward'] : ['Back'];
 }
 
-function written(before: World, node: string, record: StoreRecord): readonly Action[] {
+function written({ before, node, event }: MappingContext, record: StoreRecord): readonly Action[] {
+  const delivered = (event.type === 'deliver' ? event.message : undefined) as Batch;
   switch (record.type) {
     case 'heard':
       return [['Hear', node, record.phase.number]];
     case 'written':
       return record.change.rows
-        .flatMap(changeOf)
+        .flatMap((row) => changeOf(before, row))
         .map(({ key, value }) => ['Write', node, key, value]);
     case 'followed':
       return record.changes.map(() => ['Follow', node]);
     case 'copied':
-      return missing(before, record.copy).map((copy) => ['TakeCopy', copy]);
+      return copiesIn(before, delivered).map((copy) => ['TakeCopy', copy]);
+    case 'compared': {
+      if (record.differing.length > 0) return [];
+      const { held = delivered.copy, phase } = storeOf(before, node);
+      const batch = { type: 'Fingerprints', number: phase.number, copy: held } as const;
+      return copiesIn(before, batch).map((copy) => ['Compare', copy]);
+    }
     case 'meddled':
-      return changeOf(record.row).map(({ key, value }) => ['Meddle', key, value]);
+      return changeOf(before, record.row).map(({ key, value }) => ['Meddle', key, value]);
     case 'snapshot':
       return [];
   }
 }
 
-/** What a copy says of keys that Y does not have yet. */
-function missing(world: World, { from, to, at, rows }: Copy) {
-  const { copied } = storeOf(world, 'y');
-  const isMissing = (piece: number) => copied <= piece && from <= piece && piece < to;
+/** The values of the specification, by fingerprint. The function is stated here again, so that a weaker one is noticed. */
+const valuesByFingerprint = cached((values: readonly Value[]) => {
+  return new Map<Value | undefined, Value>(
+    values.map((value) => [sha256(JSON.stringify(value)).slice(0, 32), value]),
+  );
+});
+const allValues = ['v1', ...Array.from({ length: 200 }, (_, index) => index + 1)];
+
+/** The batch's copies of the keys that Y still needs in its phase. */
+function copiesIn(world: World, { type, number, copy }: Pick<Batch, 'type' | 'number' | 'copy'>) {
+  const { copied, phase } = storeOf(world, 'y');
+  if (number !== phase.number) return [];
+  const { from, to, at, rows } = copy;
+  const isNeeded = (piece: number): boolean => copied <= piece && from <= piece && piece < to;
   return keysOf(world)
-    .filter((key) => isMissing(pieceOf(keyName(key))))
-    .map((key) => ({ key, value: named(new Map(rows).get(keyName(key))), at }));
+    .filter((key) => isNeeded(pieceOf(keyName(key))))
+    .map((key) => {
+      const [, content] = rows.find(([name]) => name === keyName(key)) ?? [];
+      const value = type === 'Rows' ? content : valuesByFingerprint(allValues).get(content);
+      return { key: specKey(world, key), value: specValue(value), at };
+    });
 }
 
 function changesOf(world: World, store: string) {
-  let { copy } = firstOf(world);
+  let { copy } = firstOf(world.protocol);
   return recordsOf<StoreRecord>(world, store).flatMap((record) => {
     if (record.type === 'heard') copy = record.phase.copy;
     if (record.type !== 'written' || record.change.at === 0) return [];
     const { at, rows } = record.change;
-    return rows.flatMap(changeOf).map((change) => ({ ...change, at, copy }));
+    return rows.flatMap((row) => changeOf(world, row)).map((change) => ({ ...change, at, copy }));
   });
 }
 
-/** The specification does not know the rows of instances. */
-function changeOf([name, value]: Row) {
+/** The specification leaves out the rows that hold request numbers. */
+function changeOf(world: World, [name, value]: Row) {
   const key = keyOf(name);
-  return key === undefined ? [] : [{ key, value: named(value) }];
+  return key === undefined ? [] : [{ key: specKey(world, key), value: specValue(value) }];
 }
 
-function named(value: Value | undefined) {
+/** Drawn keys get the names of the fixed ones, so that the specification is compiled once. */
+function specKey(world: World, key: string): string {
+  return fixedKeys[keysOf(world).indexOf(key)] ?? key;
+}
+
+function specValue(value: Value | undefined): string | number {
   return value ?? 'None';
 }

@@ -1,20 +1,26 @@
-/** A table that moves to another store: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Live migration: the configurations, mapping, scopes and minimum evidence of its verification. */
 import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
+import { liveMigration } from '../../impl/live-migration/live-migration.ts';
+import type { Store } from '../../impl/live-migration/store.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
+import { ignoresEarlierPhases, migratorProperties } from './migrator-properties.ts';
 import { mutants } from './mutants.ts';
-import { stepProperties, timed } from './properties.ts';
+import { servers } from './projection.ts';
+import { invariants, storeProperties } from './properties.ts';
+import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
-import { bounded, replayed } from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, calls, restless, settled, small } from './workload.ts';
+import { timed } from './timed.ts';
+import { anything, backAndForth, calls, settled } from './workload.ts';
 
-const refine = {
-  options: { network: 'set' },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 60_000,
-} as const;
+const nodes = { ...servers, instances: ['i1', 'i2', 'i3'] };
+
+function status({ phase, mismatches }: Partial<Store>): string {
+  return `${phase?.name ?? ''}${mismatches ? `, ${mismatches} rows differed` : ''}`;
+}
 
 export const model = defineModel({
   name: 'live-migration',
@@ -25,11 +31,16 @@ export const model = defineModel({
     'Shopify, Ghostferry: Technical Overview',
   ],
   configs: [
-    { file: 'MCOrderedMigration.cfg', expect: ok(1_528, 5_791, 23) },
-    { file: 'MCOrderedMigrationBack.cfg', expect: ok(5_684, 27_517, 30) },
-    { file: 'MCOrderedMigrationBackLarge.cfg', expect: ok(40_784, 210_237, 32) },
-    { file: 'MCOrderedMigrationKeysLarge.cfg', expect: ok(78_328, 605_721, 29) },
-    { file: 'MCOrderedMigrationLiveness.cfg', expect: ok(1_528, 5_791, 23) },
+    { file: 'MCOrderedMigration.cfg', expect: ok(1528, 5983, 23) },
+    { file: 'MCOrderedMigrationBack.cfg', expect: ok(5684, 28_077, 30) },
+    { file: 'MCOrderedMigrationBackLarge.cfg', expect: ok(40_784, 218_493, 32) },
+    { file: 'MCOrderedMigrationKeysLarge.cfg', expect: ok(78_328, 638_257, 29) },
+    { file: 'MCOrderedMigrationLiveness.cfg', expect: ok(1528, 5983, 23) },
+    { file: 'MCOrderedMigrationCompare.cfg', expect: ok(616, 2083, 18) },
+    {
+      file: 'MCOrderedMigrationDebugMismatch.cfg',
+      expect: { violation: 'NoFalseAlarmInv', states: 11 },
+    },
     { file: 'MCDualWrite.cfg', expect: ok(3, 3, 3) },
     {
       file: 'MCOrderedMigrationDebugClosed.cfg',
@@ -41,12 +52,19 @@ export const model = defineModel({
     },
   ],
   mapping,
-  stepProperties,
+  invariants,
+  stepProperties: [...storeProperties, ...migratorProperties, ignoresEarlierPhases],
+  fairness: {
+    retransmits: true,
+    waived: { Forward: 'the phases off, ready and reverse last until the operator ends them' },
+  },
   timed,
   soak,
   replay: {
     config: 'MCOrderedMigrationReplay.cfg',
-    protocol: replayed,
+    // Stored event lists have no fingerprints, so here a comparison needs the operator's command.
+    protocol: liveMigration({ ...nodes, batch: 1, compare: false }),
+    settings,
     options: { network: 'copies' },
     workload: anything,
     faults: usualFaults,
@@ -56,33 +74,9 @@ export const model = defineModel({
     eventsMax: 200,
     settled,
   },
-  run: { workload: calls, operator: restless },
-  refine: {
-    ...refine,
-    config: 'MCOrderedMigrationRefine.cfg',
-    protocol: bounded('off', 2, ['i1']),
-    workload: small(['copy'], 'x'),
-  },
-  refineAlso: [
-    {
-      ...refine,
-      config: 'MCOrderedMigrationRefineVerify.cfg',
-      protocol: bounded('off', 4, []),
-      workload: small(['copy']),
-    },
-    {
-      ...refine,
-      config: 'MCOrderedMigrationRefineSwitch.cfg',
-      protocol: bounded('ready', 4, []),
-      workload: small(['cutover', 'rollback', 'done']),
-    },
-    {
-      ...refine,
-      config: 'MCOrderedMigrationRefineReverse.cfg',
-      protocol: bounded('ready', 3, ['i1']),
-      workload: small(['cutover'], 'y'),
-    },
-  ],
+  run: { protocol: () => liveMigration(nodes), workload: calls, operator: backAndForth, status },
+  refine,
+  refineAlso,
   object: kv,
   evidence: {
     operations: 150,
@@ -99,4 +93,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

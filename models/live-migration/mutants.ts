@@ -1,10 +1,11 @@
-/** Bugs with a history: the ways in which a migration loses data, in the code and in the specification. */
+/** Known ways in which a migration loses data, in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const instance = 'impl/live-migration/instance.ts';
 const store = 'impl/live-migration/store.ts';
 const following = 'impl/live-migration/following.ts';
 const migrator = 'impl/live-migration/migrator.ts';
+const comparison = 'impl/live-migration/comparison.ts';
 const dblog = 'Andreakis and Papapanagiotou, DBLog, 2020';
 const cutover = 'Shopify, Ghostferry: cutover';
 
@@ -12,6 +13,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'instances write to both stores',
     source: `${dblog}, on dual writes: two instances, or one that dies`,
+    harm: 'Two writes reach the stores in different orders, and the cutover silently changes the row.',
     code: [
       patch(
         instance,
@@ -20,7 +22,7 @@ export const mutants: readonly Mutant[] = [
         'operation) => [x, y].map((dest) => ({',
       ),
       patch(instance, 'instanceProgram', '    }),', '    })),'),
-      patch(store, 'serves', 'stepOf(state.phase).serves === sideOf(state)', 'true'),
+      patch(store, 'serves', 'rulesOf(state.phase).serves === sideOf(state)', 'true'),
     ],
     shownBy: 0,
     spec: brokenSpec('MCDualWriteBrokenOrder.cfg', 'StoresAgreeInv'),
@@ -28,24 +30,28 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an instance dies between its writes to both stores',
     source: `${dblog}, on dual writes`,
+    harm: 'One store has a write that the other never gets.',
     spec: brokenSpec('MCDualWriteBrokenCrash.cfg', 'StoresAgreeInv'),
   },
   {
-    name: 'the copier overwrites whatever is there',
+    name: 'the backfill overwrites a newer row',
     source: dblog,
-    code: [patch(store, 'withCopy', '> at', '> Number.POSITIVE_INFINITY')],
-    shownBy: 'A row changes while its copy is under way, and the late copy does not replace it',
+    harm: 'A write during the backfill is replaced by the older value, and is lost at the cutover.',
+    code: [patch(store, 'withCopy', 'isChangedSince(state, name, at)', 'false')],
+    shownBy: 'A row changes while its copy is in flight, and the late copy does not replace it',
     spec: brokenSpec('MCOrderedMigrationBrokenAnyCopy.cfg', 'RowVersionGuardInv'),
   },
   {
-    name: 'the verifier mends good rows: it takes a write under way for a difference',
+    name: 'the second pass overwrites rows that the log has changed',
     source: 'Shopify, Ghostferry: verifiers',
-    code: [patch(store, 'withCopy', '> at', "> at && state.phase.name === 'copy'")],
-    shownBy: 'A row changes while its copy is under way, and the late copy does not replace it',
+    harm: 'The verifier replaces a correct row by a stale one, and the write is lost at the cutover.',
+    code: [patch(store, 'withCopy', 'name, at)', "name, at) && state.phase.name === 'copy'")],
+    shownBy: 'A row changes while its copy is in flight, and the late copy does not replace it',
   },
   {
     name: 'a deletion leaves no tombstone',
     source: dblog,
+    harm: 'A deleted row comes back after the cutover.',
     code: [
       patch(
         store,
@@ -54,12 +60,13 @@ export const mutants: readonly Mutant[] = [
         'rows.filter(([, value]) => value !== null).reduce((map, [name]) =>',
       ),
     ],
-    shownBy: 'A row is deleted while its copy is under way, and does not rise from the dead',
+    shownBy: 'A row is deleted while its copy is in flight, and stays deleted',
     spec: brokenSpec('MCOrderedMigrationBrokenNoTombstone.cfg', 'RowVersionGuardInv'),
   },
   {
-    name: 'nobody waits for the rest of the log',
+    name: 'the cutover does not wait for the rest of the log',
     source: cutover,
+    harm: 'The last acknowledged writes before the cutover are missing in the new store.',
     code: [
       patch(
         migrator,
@@ -74,13 +81,15 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the fence is kept in memory',
     source: `${cutover}, and X restarts`,
+    harm: 'After a restart the old store serves again, and instances read stale rows from it.',
     code: [patch(following, 'hear', 'persist(record), ', '')],
     shownBy: 'X restarts after it has closed, and stays closed',
     spec: brokenSpec('MCOrderedMigrationBrokenNoFence.cfg', 'NoStaleReadAfterSwitchInv'),
   },
   {
     name: 'reads go to the new store before writes do',
-    source: 'two flags, of which one is changed first',
+    source: 'separate flags for reads and writes, changed in the wrong order',
+    harm: 'An instance does not see a write that was acknowledged before its read.',
     code: [
       patch(
         store,
@@ -89,40 +98,43 @@ export const mutants: readonly Mutant[] = [
         "!serves(state) && !(state.phase.name === 'cutover' && sideOf(state) === 'y')",
       ),
     ],
-    shownBy: 'During the switch an instance waits, and Y does not tell it an old value',
+    shownBy: 'During the switch an instance waits, and Y does not give it a stale value',
     spec: brokenSpec('MCOrderedMigrationBrokenReadsFirst.cfg', 'RefinesOneTable'),
   },
   {
-    name: 'nobody verifies the rows',
-    source: 'somebody has changed a row of the new store by hand',
+    name: 'the phase verify is skipped',
+    source: 'an assumption that only the migrator writes to the new store',
+    harm: 'A row that was changed by hand in the new store is served after the cutover.',
     code: [
       patch(
         migrator,
         'forward',
-        'stepOf(state.phase).onward',
-        "state.phase.name === 'copy' ? 'ready' : stepOf(state.phase).onward",
+        'rulesOf(state.phase).onward',
+        "state.phase.name === 'copy' ? 'ready' : rulesOf(state.phase).onward",
       ),
     ],
-    shownBy: 'Somebody changes Y by hand during the copy, and verifying the rows puts it right',
+    shownBy: 'Y is changed by hand during the copy, and a second pass repairs it',
     spec: brokenSpec('MCOrderedMigrationBrokenUnverified.cfg', 'StoresAgreeInv'),
   },
   {
-    name: 'the new store keeps no log, and there is no way back',
-    source: 'a switch that cannot be taken back on Monday morning',
+    name: 'the new store keeps no log for a rollback',
+    source: 'a migration without reverse replication',
+    harm: 'A rollback loses every write since the cutover.',
     code: [
       patch(
         store,
         'write',
-        'stepOf(state.phase).follows === undefined',
-        "stepOf(state.phase).follows !== 'y'",
+        'rulesOf(state.phase).follows === undefined',
+        "rulesOf(state.phase).follows !== 'y'",
       ),
     ],
     shownBy: 'The operator goes back, and X has what was written to Y',
     spec: brokenSpec('MCOrderedMigrationBrokenOneWay.cfg', 'ReversibleUntilDoneInv'),
   },
   {
-    name: 'a store believes every phase that it hears of, however late',
-    source: 'messages overtake each other',
+    name: 'a store accepts an older phase',
+    source: 'a missing version check on reordered messages',
+    harm: 'The old store reopens after the cutover, and serves stale rows.',
     code: [
       patch(
         following,
@@ -131,12 +143,13 @@ export const mutants: readonly Mutant[] = [
         'phase.number === state.phase.number',
       ),
     ],
-    shownBy: 'X hears late of the phase in which it served, and does not open again',
+    shownBy: 'X receives an old phase in which it served, and does not reopen',
     spec: brokenSpec('MCOrderedMigrationBrokenLatePhase.cfg', 'PhasesMonotoneProp'),
   },
   {
-    name: 'the log is cut where it was sent, and not where it was taken',
+    name: 'the log is truncated when it is sent, before it is acknowledged',
     source: 'a replication slot that is advanced too early',
+    harm: 'A change whose message is lost never reaches the new store.',
     code: [
       patch(
         following,
@@ -148,33 +161,37 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'soak',
   },
   {
-    name: 'the new store does not know what instances have done',
+    name: 'request numbers are not copied',
     source: 'the table moves, and the idempotency keys stay behind',
+    harm: "A write that is retried after the cutover is executed twice, and overwrites another instance's write.",
     code: [
       patch(
         following,
-        'sendCopy',
-        'const copy = { from, to, at, rows };',
-        "const copy = { from, to, at, rows: rows.filter(([name]) => name.startsWith('key ')) };",
+        'batchAt',
+        'rows: entries',
+        "rows: entries.filter(([name]) => name.startsWith('key '))",
       ),
     ],
     shownBy: 'An answer is lost, the table moves, and the second request changes nothing',
   },
   {
-    name: 'a switch that does not end is never given up',
+    name: 'a cutover has no timeout',
     source: `${cutover}, and the new store is dead`,
-    code: [patch(migrator, 'watch', '!isClosed(phase)', 'phase.number > 0')],
+    harm: 'The service is unavailable for as long as the new store is down.',
+    code: [patch(migrator, 'startDeadline', '!isClosed(phase)', 'phase.number > 0')],
     shownBy: 'Y dies during the switch, and X opens again',
   },
   {
     name: 'a migrator that dies begins again with the first row',
     source: 'the progress of the copy is kept in the memory of the migrator',
+    harm: 'A migration whose migrator restarts now and then never ends.',
     spec: brokenSpec('MCOrderedMigrationBrokenForgetful.cfg', 'MigrationCompletesProp'),
   },
   {
     name: 'a store closes for the switch however far the follower lags',
     source:
       'a cutover without a check of the replication lag: the service waits for the whole catch-up',
+    harm: 'All instances wait while the follower applies a long log.',
     code: [
       patch(
         'impl/live-migration/following.ts',
@@ -186,9 +203,35 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'soak',
   },
   {
-    name: 'the log is cut only in memory',
+    name: 'the log is truncated only in memory',
     source: 'a restart brings back every change since the copy, and compaction keeps them all',
+    harm: 'The disk of the serving store fills up.',
     code: [patch('impl/live-migration/store.ts', 'write', 'state.last - state.log.size', '0')],
     shownBy: 'soak',
+  },
+  {
+    name: 'the verifier compares while writes are in flight',
+    source: 'Shopify, Ghostferry: verifiers',
+    harm: 'A busy table always seems corrupt, so real differences drown in false alarms.',
+    code: [patch(comparison, 'compare', 'state.last < held.at', 'false')],
+    shownBy: 'A write is still in the log when its row is compared, and Y waits for it',
+    spec: brokenSpec('MCOrderedMigrationBrokenEarlyCompare.cfg', 'NoFalseAlarmInv'),
+  },
+  {
+    name: 'the verifier overlooks rows that only the new store has',
+    source: 'a comparison that iterates over the source alone',
+    harm: 'A row that no instance wrote appears after the cutover.',
+    code: [patch(comparison, 'differingRows', ', ...own.keys()', '')],
+    shownBy: 'The comparison finds rows that were changed by hand, and has them copied again',
+    spec: brokenSpec('MCOrderedMigrationBrokenOneSided.cfg', 'RowVersionGuardInv'),
+  },
+  {
+    name: 'the migrator takes the end of an earlier switch for the end of this phase',
+    source: 'a stale reply that is accepted',
+    harm: 'A duplicate message ends the reverse replication, so a rollback is no longer possible.',
+    code: [
+      patch(migrator, 'receive', 'message.closed === phase.number', 'message.closed !== null'),
+    ],
+    shownBy: 'A row is copied and compared, and Y takes over',
   },
 ];

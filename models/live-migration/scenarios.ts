@@ -1,4 +1,4 @@
-/** Scenarios: the whole way, the races that lose data, and what happens when somebody dies. */
+/** Scenarios: a whole migration, the races that could lose data, and crashes. */
 import {
   apply,
   arrive,
@@ -9,7 +9,6 @@ import {
   type Move,
   type Moves,
   overtake,
-  overtakeIfSent,
   type RunCheck,
   reboot,
   restart,
@@ -21,18 +20,19 @@ import {
   type World,
   work,
 } from 'lockstep/model';
+import { pieces } from '../../impl/lib/collections/large-map.ts';
 import type { Value } from '../../impl/lib/key-value.ts';
 import type { Message } from '../../impl/live-migration/message.ts';
 import type { PhaseName } from '../../impl/live-migration/phase.ts';
 import { summary } from '../lib/kv-summary.ts';
-import { migratorOf } from './scopes.ts';
+import { migratorOf, storeOf } from './projection.ts';
 import { get, goTo, meddle, put } from './workload.ts';
 
 const dblog = 'Andreakis and Papapanagiotou, DBLog, 2020';
 const ghostferry = 'Shopify, Ghostferry: Technical Overview';
 const usual = 'what an operator does';
 
-/** Stores and migrator talk until they wait for somebody. */
+/** The stores and the migrator exchange messages until none is left. */
 const talk = work('migrator', 'x', 'y');
 const write = (instance: string, value: Value, key?: string): Moves => [
   put(instance, value, key),
@@ -42,7 +42,7 @@ const read = (instance: string, key?: string): Moves => [
   get(instance, key),
   ...arrive(`Request ${instance}`, `Answer ${instance}`),
 ];
-/** The store that it asks does not serve. After a while it turns to the other one. */
+/** The instance asks a store that does not serve, and after a timeout the other one. */
 const turn = (instance: string): Moves => [
   ...arrive(`Request ${instance}`),
   timer(instance, 'retry'),
@@ -52,24 +52,32 @@ const turn = (instance: string): Moves => [
 const prepared: Moves = [talk, goTo('copy'), talk];
 const switched: Moves = [...prepared, goTo('cutover'), talk];
 
-/** They talk until, in this phase, the migrator has read the row of k1, and has not yet written it to Y. */
-const carrying =
-  (phase: PhaseName): Move =>
+/** They exchange messages until the world is as wanted. */
+const until =
+  (isReached: (world: World) => boolean): Move =>
   (first) => {
-    const isCarried = ({ network }: World) =>
-      (network.inFlight as readonly Message[]).some(
-        ({ type, source, ...rest }) =>
-          type === 'Rows' && source === 'migrator' && JSON.stringify(rest).includes('"key k1"'),
-      );
     const events: Event[] = [];
     let world = first;
     for (const event of talk(first)) {
-      if (migratorOf(world)?.phase.name === phase && isCarried(world)) break;
+      if (isReached(world)) break;
       events.push(event);
       world = apply(world, event) ?? world;
     }
     return events;
   };
+
+/** Until, in this phase, the row of k1 is in flight from the migrator to Y. */
+const carrying = (phase: PhaseName): Move =>
+  until(
+    (world) =>
+      migratorOf(world)?.phase.name === phase &&
+      (world.network.inFlight as readonly Message[]).some(
+        (one) =>
+          one.type === 'Rows' &&
+          one.dest === 'y' &&
+          one.copy.rows.some(([name]) => name === 'key k1'),
+      ),
+  );
 /** Y takes what is in the log by now, before anything else. */
 const follow: Moves = [
   timer('migrator', 'tell'),
@@ -87,8 +95,54 @@ const ending = (phase: PhaseName, wanted: string): RunCheck => {
 /** The migrator may refuse it. */
 const tryTo = (to: PhaseName) => tryInput('migrator', { to });
 
+/** They exchange messages until Y has the phase `verify`, and has not compared anything. */
+const beforeComparison: Moves = [
+  talk,
+  goTo('copy', true),
+  until((world) => storeOf(world, 'y').phase.name === 'verify'),
+];
+
+const loseLogTraffic: Move = ({ network }) =>
+  network.inFlight
+    .filter(({ type }) => type.includes('Log'))
+    .map((message) => ({ type: 'drop', message }));
+
+const comparisons: readonly Scenario[] = [
+  scenario('A row is copied and compared, and Y takes over')
+    .from(ghostferry)
+    .play(
+      write('i1', 1),
+      talk,
+      goTo('copy', true),
+      talk,
+      goTo('cutover'),
+      talk,
+      get('i2'),
+      turn('i2'),
+    )
+    .check(ending('reverse', 'i1 put null, i2 get 1')),
+  scenario('The comparison finds rows that were changed by hand, and has them copied again')
+    .from(`${ghostferry}: verifiers`)
+    .play(write('i1', 1), talk, goTo('copy', true))
+    .play(
+      until((world) => storeOf(world, 'y').copied === pieces),
+      meddle(7),
+      meddle(8, 'k2'),
+      talk,
+    )
+    .play(goTo('cutover'), talk, get('i2'), turn('i2'), read('i2', 'k2'))
+    .check(
+      ending('reverse', 'i1 put null, i2 get 1, i2 get null'),
+      textIs(({ world }) => `${storeOf(world, 'y').mismatches} mismatches`, '2 mismatches'),
+    ),
+  scenario('A write is still in the log when its row is compared, and Y waits for it')
+    .from(`${ghostferry}: verifiers`)
+    .play(beforeComparison, loseLogTraffic, write('i1', 1), talk)
+    .check(ending('ready', 'i1 put null')),
+];
+
 const whole: readonly Scenario[] = [
-  scenario('The table moves to Y, and an instance that has slept finds it there')
+  scenario('The table moves to Y, and an instance that missed it finds it there')
     .from(usual)
     .play(write('i1', 1), write('i2', 2, 'client t'), switched, get('i1'), turn('i1'))
     // The timer of the switch comes too late, and does nothing.
@@ -100,7 +154,7 @@ const whole: readonly Scenario[] = [
     .play(write('i1', 1), switched, put('i1', 2), turn('i1'), timer('migrator', 'tell'))
     .play(talk, write('i1', 3), goTo('rollback'), talk, read('i2'))
     .check(ending('ready', 'i1 put null, i1 put null, i1 put null, i2 get 3')),
-  scenario('Somebody changes Y by hand during the copy, and verifying the rows puts it right')
+  scenario('Y is changed by hand during the copy, and a second pass repairs it')
     .from(`${ghostferry}: verifiers`)
     .play(write('i1', 1), talk, goTo('copy'), carrying('copy'), arrive('Rows migrator'))
     .play(meddle(7), meddle(8, 'k2'), talk, goTo('cutover'), talk)
@@ -111,7 +165,7 @@ const whole: readonly Scenario[] = [
     .play(tryTo('done'), tryTo('cutover'), goTo('copy'), tryTo('copy'), tryTo('verify'))
     .play(talk, tryTo('done'), goTo('cutover'), tryTo('reverse'), tryTo('done'))
     .check(ending('cutover', '')),
-  scenario('The first attempt is given up, and a row that was deleted since does not come back')
+  scenario('The first attempt is aborted, and a row that was deleted since does not come back')
     .from(usual)
     .play(write('i1', 1), prepared, goTo('off'), talk, write('i1', null), switched)
     .play(get('i2'), turn('i2'))
@@ -119,12 +173,12 @@ const whole: readonly Scenario[] = [
 ];
 
 const races: readonly Scenario[] = [
-  scenario('A row changes while its copy is under way, and the late copy does not replace it')
+  scenario('A row changes while its copy is in flight, and the late copy does not replace it')
     .from(dblog)
     .play(write('i1', 1), talk, goTo('copy'), carrying('verify'), write('i1', 2))
     .play(follow, arrive('Rows migrator'), talk, goTo('cutover'), talk, get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i1 put null, i2 get 2')),
-  scenario('A row is deleted while its copy is under way, and does not rise from the dead')
+  scenario('A row is deleted while its copy is in flight, and stays deleted')
     .from(dblog)
     .play(write('i1', 1), talk, goTo('copy'), carrying('verify'), write('i1', null))
     .play(follow, arrive('Rows migrator'), talk, goTo('cutover'), talk, get('i2'), turn('i2'))
@@ -141,13 +195,7 @@ const races: readonly Scenario[] = [
     .play(overtake('Log migrator'), arrive('Log migrator'), talk, goTo('cutover'), talk)
     .play(get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i1 put null, i2 get 2')),
-  scenario('Y says twice that it has all rows, and they are verified all the same')
-    .from('messages are duplicated')
-    .play(talk, goTo('copy'), arrive('Phase migrator x', 'Phase migrator y', 'RowsTaken'))
-    .play(arrive('ReadRows', 'Rows x', 'Rows migrator'), copy('RowsTaken'))
-    .play(arrive('RowsTaken', 'RowsTaken'))
-    .check(ending('verify', '')),
-  scenario('During the switch an instance waits, and Y does not tell it an old value')
+  scenario('During the switch an instance waits, and Y does not give it a stale value')
     .from(`${ghostferry}: cutover`)
     .play(prepared, write('i1', 1), goTo('cutover'))
     .play(arrive('Phase migrator x', 'Phase migrator y'), get('i2'), arrive('Request'))
@@ -159,7 +207,7 @@ const races: readonly Scenario[] = [
     .play(put('i2', 2), turn('i2'), timer('i1', 'retry'), arrive('Request i1', 'Answer i1'))
     .play(read('i2'))
     .check(ending('reverse', 'i1 put null, i2 put null, i2 get 2')),
-  scenario('X hears late of the phase in which it served, and does not open again')
+  scenario('X receives an old phase in which it served, and does not reopen')
     .from('messages overtake each other')
     .play(write('i1', 1), prepared, timer('migrator', 'tell'), goTo('cutover'))
     .play(overtake('Phase migrator x'), overtake('Phase migrator y'))
@@ -189,26 +237,15 @@ const late: readonly Scenario[] = [
 ];
 
 const deaths: readonly Scenario[] = [
-  scenario('Y dies while it takes rows, and again while it takes the log, and gets them once more')
-    .from('progress is written in the transaction of the rows')
-    .play(talk, goTo('copy'), arrive('Phase migrator x', 'Phase migrator y', 'RowsTaken'))
-    .play(arrive('ReadRows', 'Rows x'), arriveAndDie('Rows migrator'), restart('y'))
-    .play(timer('migrator', 'tell'), talk, write('i1', 1), timer('migrator', 'tell'))
-    .play(arrive('Phase migrator y', 'LogTaken', 'ReadLog', 'Log x'))
-    .play(arriveAndDie('Log migrator'), restart('y'), timer('migrator', 'tell'), talk)
-    .play(goTo('cutover'), talk, get('i2'), turn('i2'))
-    .check(ending('reverse', 'i1 put null, i2 get 1')),
-  scenario('X dies before it answers, and what it has written is there')
-    .from('an answer is a promise')
-    .play(put('i1', 1), arriveAndDie('Request'), overtakeIfSent('Answer'), restart('x'), read('i2'))
-    .expect(summary, 'i1 put open, i2 get 1'),
-  scenario('An instance dies behind its request, and its next write is not taken for a retry')
-    .from('impl/lib/client/request-numbers.ts: it would be told ok for work that was never done')
+  scenario('An instance dies after its request, and its next write is not taken for a retry')
+    .from(
+      'impl/lib/client/request-numbers.ts: a reused number would be acknowledged without effect',
+    )
     .play({ ...put('i1', 1), crashAfter: 2 } as Event, restart('i1'), arrive('Request'))
     .play(lose('Answer'), write('i1', 2), read('i2'))
     .expect(summary, 'i1 put unknown, i1 put null, i2 get 2'),
   scenario('X restarts after it has closed, and stays closed')
-    .from('a fence that is kept in memory is none')
+    .from('a fence that is kept in memory')
     .play(write('i1', 1), switched, put('i1', 2), turn('i1'), reboot('x'), get('i3'), turn('i3'))
     .check(ending('reverse', 'i1 put null, i1 put null, i3 get 2')),
   scenario('The migrator dies in the middle of the copy, and the next one goes on where Y is')
@@ -229,4 +266,10 @@ const deaths: readonly Scenario[] = [
     .check(ending('ready', 'i1 put null, i1 put null, i2 get 2')),
 ];
 
-export const scenarios: readonly Scenario[] = [...whole, ...races, ...late, ...deaths];
+export const scenarios: readonly Scenario[] = [
+  ...comparisons,
+  ...whole,
+  ...races,
+  ...late,
+  ...deaths,
+];

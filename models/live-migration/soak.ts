@@ -2,17 +2,19 @@
 import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Migrator } from '../../impl/live-migration/migrator.ts';
-import { isClosed, type PhaseName, stepOf } from '../../impl/live-migration/phase.ts';
+import { isClosed, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
-import { retryTicks, tellTicks, timedInSoak } from './properties.ts';
-import { goTo, settled } from './workload.ts';
+import { migratorProperties } from './migrator-properties.ts';
+import { storeProperties } from './properties.ts';
+import { retryTicks, tellTicks, timedInSoak } from './timed.ts';
+import { goTo, unrest } from './workload.ts';
 
 const instances = nodeNames('i', 3);
 const keys = nodeNames('k', 12);
 
 /** A batch takes four messages: the follower's position and the batch both pass through the migrator. */
 const batchTicks = 4;
-/** A store closes with at most 4 batches in its log. An empty one ends the switch, and the other store hears of it. */
+/** A store closes with at most 4 batches in its log. An empty one ends the switch, and the other store learns of it. */
 const closedTicks = tellTicks + (4 + 2) * batchTicks + 1;
 /** An instance pauses, waits for a switch, and may try the wrong store first. */
 const waitTicks = 2 + closedTicks + 2 * retryTicks + 2;
@@ -51,19 +53,27 @@ export const soak = defineSoak({
     {
       name: 'follower isolated',
       kind: 'node isolated',
-      among: ({ state }) => [stepOf((state('migrator') as Migrator).phase).follows ?? 'y'],
+      among: ({ state }) => [rulesOf((state('migrator') as Migrator).phase).follows ?? 'y'],
     },
     'node down',
     'network outage',
     'packet loss',
   ],
   runs: 9,
-  timed: [
+  stepProperties: [...storeProperties, ...migratorProperties],
+  timed: ({ batch }) => [
     ...timedInSoak,
-    within<Store>('a store that closes for a switch hears of its end in time', {
+    within<Migrator>('the backfill ends in time, however busy the table is', {
+      appliesTo: (_, node) => node === 'migrator',
+      pending: ({ phase }) => phase.name === 'copy' && phase.number,
+      // The phase is sent again, and the last batch may be empty.
+      ticks: tellTicks + (Math.ceil((keys.length + instances.length) / batch) + 2) * batchTicks,
+      needsNetwork: true,
+    }),
+    within<Store>('a store that closes for a switch learns of its end in time', {
       appliesTo: (_, node) => node === 'x' || node === 'y',
       opens: ({ node, before, after }) =>
-        before && stepOf(before.phase).serves === node && after && isClosed(after.phase),
+        before && rulesOf(before.phase).serves === node && after && isClosed(after.phase),
       closes: ({ after }) => after && !isClosed(after.phase),
       ticks: closedTicks,
       needsNetwork: true,
@@ -93,7 +103,7 @@ export const soak = defineSoak({
     {
       name: 'no phase hangs, and the stores agree',
       at: 'end',
-      holds: ({ world }) => settled(world) ?? true,
+      holds: ({ world }) => unrest(world) ?? true,
     },
   ],
 });

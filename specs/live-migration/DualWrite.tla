@@ -1,10 +1,10 @@
 ----------------------------- MODULE DualWrite -----------------------------
 (***************************************************************************)
-(* What does not work: each instance writes to store X, and then to store  *)
-(* Y.  No order of the two writes helps, nor does sending both at once.    *)
-(* Two instances can write in one order to X and in the other to Y, and an *)
-(* instance can die between its two writes.  Nobody notices: both stores   *)
-(* have answered `ok` to everything that they were asked.                  *)
+(* The dual write, which does not work: each instance writes to store X,   *)
+(* and then to store Y. Two instances can write in one order to X and in   *)
+(* the other to Y, and an instance can crash between its two writes.       *)
+(* Neither store reports an error. Writing to Y first, or to both at once, *)
+(* does not help.                                                          *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -52,7 +52,7 @@ Next == \E i \in Instance : WriteX(i) \/ WriteY(i) \/ Crash(i)
 Spec == Init /\ [][Next]_vars
 
 ----------------------------------------------------------------------------
-\* When nobody writes any more, both stores have the same row.
+\* When all writes have ended, both stores have the same row.
 StoresAgreeInv ==
     (\A i \in Instance : pc[i] \in {"at rest", "dead"}) => x = y
 

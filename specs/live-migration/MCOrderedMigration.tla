@@ -1,13 +1,14 @@
 ------------------------- MODULE MCOrderedMigration -------------------------
 (***************************************************************************)
-(* For the models in MCOrderedMigration*.cfg: the bugs that the            *)
-(* MCOrderedMigrationBroken*.cfg put in the place of a definition.         *)
+(* The overrides of the configurations MCOrderedMigration*.cfg: smaller    *)
+(* scopes, and bugs.                                                       *)
 (***************************************************************************)
 EXTENDS OrderedMigrationProperties
 
 \* For models in which something does not happen.
 Never == FALSE
 NeverMeddle(key, value) == FALSE
+NeverCompare(copy) == FALSE
 
 \* What random histories write.
 Numbers == 1..200
@@ -23,7 +24,22 @@ WriteLogged(s, key, value) ==
                     Append(@, [key |-> key, value |-> value])]
     /\ UNCHANGED <<plan, known, taken, copies, copied>>
 
+WriteToX(s, key, value) == s = X /\ WriteLogged(s, key, value)
 WriteToY(s, key, value) == s = Y /\ WriteLogged(s, key, value)
+
+\* A row appears in Y after the backfill has passed it.
+MeddleLate(key, value) ==
+    /\ Phase = "copy" /\ key \in copied /\ value # None
+    /\ data' = [data EXCEPT ![Y][key] = value]
+    /\ UNCHANGED <<plan, known, log, taken, copies, copied>>
+
+\* The phase "verify" copies only rows that differ.
+TakeIfDiffers(copy) ==
+    /\ PhaseAt(Y) = "verify" => IsComparable(copy) /\ Differs(copy)
+    /\ data' = [data EXCEPT ![Y][copy.key] = copy.value]
+    /\ copied' = copied \cup {copy.key}
+    /\ copies' = {other \in copies : other.key # copy.key}
+    /\ UNCHANGED <<plan, known, log, taken>>
 
 \* The operator goes back when Y serves.
 Return ==
@@ -34,14 +50,17 @@ Return ==
     /\ UNCHANGED <<known, data, taken, copies, copied>>
 
 \* The stores are equal from the beginning.
-InitReady ==
-    /\ plan = <<[name |-> "ready", copy |-> 1]>>
+InitIn(name) ==
+    /\ plan = <<[name |-> name, copy |-> 1]>>
     /\ known = [s \in {X, Y} |-> 1]
     /\ data = [s \in {X, Y} |-> [k \in Key |-> None]]
     /\ log = << <<>> >>
     /\ taken = 0
     /\ copies = {}
     /\ copied = {}
+
+InitReady == InitIn("ready")
+InitVerify == InitIn("verify")
 
 \* The operator goes back once at the most.
 BackOnce ==
@@ -61,10 +80,17 @@ IsOldRow(copy) ==
     \E n \in (copy.at + 1)..taken :
         LogAt(Y)[n].key = copy.key /\ LogAt(Y)[n].value # None
 
-\* Nobody waits for the rest of the log.
+\* Y compares at once, while writes are still in the log.
+AlwaysCaughtUp(copy) == TRUE
+
+\* The comparison looks only for rows that Y lacks.
+DiffersInPresence(copy) ==
+    ~IsOld(copy) /\ data[Y][copy.key] = None /\ copy.value # None
+
+\* The cutover does not wait for the rest of the log.
 HasSomeLog(closing) == known[closing] = Last
 
-\* Nobody waits until the store that served has closed.
+\* The cutover does not wait until X has closed.
 HasOpenLog(closing) == taken = Len(LogAt(closing))
 
 \* Reads go to Y as soon as the switch begins, and writes when it ends.
@@ -72,7 +98,7 @@ ReadableEarly ==
     {data[s] : s \in {t \in {X, Y} :
         Serves(t) \/ (t = Y /\ PhaseAt(t) = "cutover")}}
 
-\* Nobody verifies the rows.
+\* The rows are not verified.
 OnwardUnverified ==
     [off |-> "copy", copy |-> "ready", ready |-> "cutover",
      cutover |-> "reverse"]
@@ -80,7 +106,7 @@ OnwardUnverified ==
 \* Y keeps no log when it serves.
 IsLoggedByX(s) == PhaseAt(s) \in FollowedBy(Y)
 
-\* A store believes every phase that it hears of, however late.
+\* A store accepts an older phase.
 HearAny(s, n) ==
     /\ n # known[s]
     /\ known' = [known EXCEPT ![s] = n]

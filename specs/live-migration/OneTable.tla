@@ -1,8 +1,8 @@
 ------------------------------ MODULE OneTable ------------------------------
 (***************************************************************************)
-(* What instances are promised while their table moves: there is one       *)
-(* table.  A read returns the newest value of its key.  During the switch  *)
-(* reads and writes wait.                                                  *)
+(* The guarantee for instances while their table moves: there is one       *)
+(* table. A read returns the newest value of its key. During a cutover or  *)
+(* a rollback, reads and writes wait.                                      *)
 (***************************************************************************)
 CONSTANTS Key, Value, None
 

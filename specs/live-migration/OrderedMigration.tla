@@ -1,25 +1,25 @@
 -------------------------- MODULE OrderedMigration --------------------------
 (***************************************************************************)
 (* A service moves its table from store X to store Y while its instances   *)
-(* read and write.  At any time one store serves, and the other one        *)
-(* follows it: it takes copies of the rows, and the log of the changes.    *)
-(* Copies and log may overtake each other, as in DBLog (Andreakis and      *)
-(* Papapanagiotou, 2020).  The switch is fenced: the old store closes,     *)
-(* the new one takes the rest of the log, and opens.  Then the log runs    *)
-(* the other way, so that the operator can go back.                        *)
+(* read and write. One store serves, and the other one follows it: it      *)
+(* takes a backfill of the rows, and the log of changes. The two streams   *)
+(* may overtake each other, as in DBLog (Andreakis and Papapanagiotou,     *)
+(* 2020). Then the rows are compared. The cutover is fenced: X closes, Y   *)
+(* applies the rest of the log, and opens. From then on the log runs the   *)
+(* other way, for a rollback.                                              *)
 (*                                                                         *)
-(* An instance may go by any old phase, so any request can come to either  *)
-(* store at any time.  Only what the store itself knows protects it, and   *)
-(* instances need no variable.  Messages may be lost, duplicated and late: *)
-(* a store can hear of a phase at any time after it began, and a copy can  *)
-(* arrive at any time after it was read.  All that is here is durable.     *)
+(* Any request can reach either store at any time, so instances need no    *)
+(* variable. Messages may be lost, duplicated and delayed: a store can     *)
+(* receive a phase at any time after it began, and a copy at any time      *)
+(* after it was read. Fingerprints are assumed not to collide, so a        *)
+(* fingerprint is modelled as a copy. All variables are durable.           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
     X, Y,        \* the old store and the new one
     Key, Value,
-    None,        \* in the place of a value: there is no such row
+    None,        \* the value of a row that does not exist
     MaxPhases,   \* a bound on the phases
     MaxChanges   \* a bound on the changes in a log
 
@@ -28,9 +28,9 @@ VARIABLES
     known,   \* known[s]: the newest phase that store s has heard of
     data,    \* data[s][k]: the value of key k in store s
     log,     \* log[n]: what has changed since the copy of phase n began
-    taken,   \* so many changes of its log the follower has
-    copies,  \* copies of rows on their way to Y
-    copied   \* the keys that Y has in this pass over the table
+    taken,   \* the number of changes that the follower has applied
+    copies,  \* copies or fingerprints of rows, in flight to Y
+    copied   \* the keys that Y has copied or compared in this phase
 
 vars == <<plan, known, data, log, taken, copies, copied>>
 
@@ -108,7 +108,7 @@ Forward ==
     /\ log' = Append(log, <<>>)
     /\ UNCHANGED <<known, data, taken, copies, copied>>
 
-\* An operator wants to, or a store has been closed for too long.
+\* An operator's command, or the timeout of a switch.
 Back ==
     /\ Phase \in DOMAIN Backward
     /\ Last < MaxPhases
@@ -121,7 +121,7 @@ Back ==
 (* The stores.                                                             *)
 (***************************************************************************)
 
-\* From the phase that it hears of a store knows whether it serves.
+\* A store's own newest phase decides whether it serves.
 Hear(s, n) ==
     /\ n > known[s]
     /\ known' = [known EXCEPT ![s] = n]
@@ -130,7 +130,7 @@ Hear(s, n) ==
     /\ copied' = IF s = Y /\ plan[n].name \in Copying THEN {} ELSE copied
     /\ UNCHANGED <<plan, data, log>>
 
-\* For an instance.  None deletes the row.
+\* An instance's write.  None deletes the row.
 Write(s, key, value) ==
     /\ Serves(s)
     /\ IsLogged(s) => Len(LogAt(s)) < MaxChanges
@@ -170,8 +170,22 @@ TakeCopy(copy) ==
     /\ copies' = {other \in copies : other.key # copy.key}
     /\ UNCHANGED <<plan, known, log, taken>>
 
+\* Y compares a fingerprint only when it has the log up to its position.  A row
+\* that the log has changed since needs no comparison.
+HasCaughtUp(copy) == taken >= copy.at
+IsComparable(copy) == PhaseAt(Y) = "verify" /\ HasCaughtUp(copy)
+Differs(copy) == ~IsOld(copy) /\ data[Y][copy.key] # copy.value
+
+\* An equal row is not written.  A row that differs is repaired by TakeCopy.
+Compare(copy) ==
+    /\ IsComparable(copy)
+    /\ ~Differs(copy)
+    /\ copied' = copied \cup {copy.key}
+    /\ copies' = {other \in copies : other.key # copy.key}
+    /\ UNCHANGED <<plan, known, data, log, taken>>
+
 \* Until the rows are verified, Y may contain anything: rows of an attempt that
-\* was given up, or what somebody changes there by hand.
+\* was aborted, or manual changes.
 Meddle(key, value) ==
     /\ Phase \in {"off", "copy"}
     /\ data' = [data EXCEPT ![Y][key] = value]
@@ -185,7 +199,7 @@ Next ==
         \/ \E n \in 1..Last : Hear(s, n)
         \/ \E key \in Key, value \in Value \cup {None} : Write(s, key, value)
     \/ \E key \in Key : SendCopy(key)
-    \/ \E copy \in copies : TakeCopy(copy)
+    \/ \E copy \in copies : TakeCopy(copy) \/ Compare(copy)
     \/ \E key \in Key, value \in Value \cup {None} : Meddle(key, value)
 
 Spec == Init /\ [][Next]_vars

@@ -1,6 +1,7 @@
 --------------------- MODULE OrderedMigrationProperties ---------------------
 (***************************************************************************)
-(* What OrderedMigration promises, and the fairness that it needs.         *)
+(* The properties of OrderedMigration.tla, and the fairness that they      *)
+(* need.                                                                   *)
 (***************************************************************************)
 EXTENDS OrderedMigration
 
@@ -29,6 +30,10 @@ CaughtUp(key) ==
 RowVersionGuardInv ==
     Phase = "verify" /\ known[Y] = Last =>
         \A key \in copied : CaughtUp(key) = data[X][key]
+
+\* The comparison finds no difference.  This holds without Meddle, whatever
+\* instances write meanwhile.
+NoFalseAlarmInv == \A copy \in copies : IsComparable(copy) => ~Differs(copy)
 
 \* When the log is empty the stores are equal.
 StoresAgreeInv ==

@@ -1,11 +1,11 @@
-/** Whoever configures a migration, names keys and gives commands is a stranger. */
+/** Invalid options and commands are refused, and any text may be a key. */
 import { describe, expect, test } from 'vitest';
 import { work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { liveMigration } from '../../../impl/live-migration/live-migration.ts';
 import type { PhaseName } from '../../../impl/live-migration/phase.ts';
 import { mapping } from '../../../models/live-migration/mapping.ts';
-import { migratorOf } from '../../../models/live-migration/scopes.ts';
+import { migratorOf } from '../../../models/live-migration/projection.ts';
 import { get, goTo, put } from '../../../models/live-migration/workload.ts';
 import { PlainStage } from '../../stage.ts';
 
@@ -13,8 +13,10 @@ const nodes = { x: 'x', y: 'y', migrator: 'migrator', instances: ['i1'] };
 
 test.each([
   ['two nodes with one name', { y: 'x' }],
-  ['a batch of nothing', { batch: 0 }],
-  ['half a row', { batch: 1.5 }],
+  ['an empty batch', { batch: 0 }],
+  ['a fractional batch', { batch: 1.5 }],
+  ['a timeout of zero', { giveUpAfter: 0 }],
+  ['a negative lag', { lagMax: -1 }],
 ])('the options do not allow %s', (_, wrong) => {
   expect(() => liveMigration({ ...nodes, ...wrong })).toThrow(RangeError);
 });
@@ -52,7 +54,7 @@ describe('the migrator refuses', () => {
     ['to switch before there is a copy', ['cutover'], 'off'],
     ['to verify before all rows are copied', ['copy', 'verify'], 'copy'],
     ['to open Y before it has the log', ['copy', 'cutover', 'reverse'], 'copy'],
-    ['a phase that there is not', ['constructor' as PhaseName], 'off'],
+    ['an unknown phase', ['constructor' as PhaseName], 'off'],
     ['to copy a table twice', ['copy', 'copy'], 'copy'],
   ])('%s', (_, commands, wanted) => {
     const stage = begin();

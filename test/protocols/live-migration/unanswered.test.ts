@@ -1,4 +1,4 @@
-/** The next stronger condition fails: a write that nobody was told of may happen later, in either store. */
+/** The next stronger condition fails: a write without an answer may take effect later, in either store. */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { toHistory } from '../../../harness/conformance/replay/operations.ts';
@@ -12,7 +12,7 @@ const condition: Condition = {
   judge: ({ world }) => {
     const answered = toHistory(world.history).filter(({ outcome }) => outcome === 'ok');
     return checkLinearizable(answered, kv).verdict === 'violation'
-      ? { verdict: 'violation', broken: 'free of them', words: 'somebody has read such a write' }
+      ? { verdict: 'violation', broken: 'free of them', words: 'such a write was read' }
       : { verdict: 'ok' };
   },
 };

@@ -1,0 +1,134 @@
+/** The scopes in which code and specification are compared exhaustively. */
+import {
+  type Event,
+  type Protocol,
+  type RefineScopeDefinition,
+  tryInput,
+  type World,
+} from 'lockstep/model';
+import {
+  type LiveMigrationOptions,
+  liveMigration,
+} from '../../impl/live-migration/live-migration.ts';
+import type { MigratorProgram } from '../../impl/live-migration/migrator.ts';
+import { type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
+import { withInitialRecords } from '../lib/initial-records.ts';
+import { withRewrittenEffects } from '../lib/rewritten-effects.ts';
+import { planOf, rowsOf, servers, storeOf } from './projection.ts';
+import { meddle, put } from './workload.ts';
+
+const reliable = {
+  options: { network: 'set' },
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 60_000,
+} as const;
+const crashing = {
+  ...reliable,
+  faults: ['crash', 'crash in the middle of a step'],
+  crashesMax: 1,
+} as const;
+
+/** A service with at most this many phases. Its migrator has no timers: the network keeps every message, and no switch times out. */
+function bounded(phasesMax: number, options: Partial<LiveMigrationOptions>): Protocol {
+  const protocol = withRewrittenEffects(
+    liveMigration({ ...servers, instances: [], ...options }),
+    (effect, node) => (node === 'migrator' && effect.kind === 'setTimer' ? [] : [effect]),
+  );
+  const migrator = protocol.program('migrator') as MigratorProgram;
+  const inBounds = (step: ReturnType<MigratorProgram['receive']>): typeof step =>
+    step === undefined || step.state.phase.number > phasesMax ? undefined : step;
+  const limited: MigratorProgram = {
+    ...migrator,
+    receive: (state, message) => inBounds(migrator.receive(state, message)),
+    input: (state, command) => inBounds(migrator.input?.(state, command)),
+  };
+  return {
+    ...protocol,
+    program: (node) => (node === 'migrator' ? limited : protocol.program(node)),
+  };
+}
+
+function startingInVerify(protocol: Protocol): Protocol {
+  const phase: Phase = { number: 1, name: 'verify', copy: 1, compares: true };
+  const records = new Map<string, readonly unknown[]>([
+    ['migrator', [phase]],
+    ['x', [{ type: 'heard', phase }]],
+    ['y', [{ type: 'heard', phase }]],
+  ]);
+  return withInitialRecords(protocol, records);
+}
+
+/** The instance never turns to Y, so nothing is written after the cutover. */
+function withoutRetries(protocol: Protocol): Protocol {
+  return withRewrittenEffects(protocol, (effect) => (effect.kind === 'setTimer' ? [] : [effect]));
+}
+
+/** The operator may ask for these phases, and the instance writes once while the store `logging` keeps a log. */
+function workload(wanted: readonly PhaseName[], logging?: string) {
+  return (world: World): readonly Event[] => {
+    const commands = world.nodes.get('migrator')?.up
+      ? wanted.flatMap((to) => tryInput('migrator', { to })(world))
+      : [];
+    if (logging === undefined || world.history.length > 0) return commands;
+    const { serves, follows } = rulesOf(storeOf(world, logging).phase);
+    return serves === logging && follows !== undefined ? [put('i1', 'v1'), ...commands] : commands;
+  };
+}
+
+/** A row appears in Y after the backfill has ended there. */
+function copyAndMeddle(world: World): readonly Event[] {
+  const y = storeOf(world, 'y');
+  const mayMeddle = planOf(world).at(-1)?.name === 'copy' && y.copied > 0 && rowsOf(y).length === 0;
+  return [...workload(['copy'])(world), ...(mayMeddle ? [meddle('v1')] : [])];
+}
+
+const instances = ['i1'];
+
+export const refine: RefineScopeDefinition = {
+  ...crashing,
+  crashable: ['migrator', 'x'],
+  config: 'MCOrderedMigrationRefineSwitch.cfg',
+  protocol: bounded(4, { first: 'ready' }),
+  workload: workload(['cutover', 'rollback', 'done']),
+};
+
+export const refineAlso: readonly RefineScopeDefinition[] = [
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefine.cfg',
+    protocol: bounded(2, { instances }),
+    workload: workload(['copy'], 'x'),
+  },
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefineCompare.cfg',
+    protocol: startingInVerify(bounded(1, { instances })),
+    workload: workload([], 'x'),
+  },
+  {
+    ...crashing,
+    crashable: ['y'],
+    config: 'MCOrderedMigrationRefineRepair.cfg',
+    protocol: bounded(4, {}),
+    workload: copyAndMeddle,
+  },
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefineVerify.cfg',
+    protocol: bounded(4, { compare: false }),
+    workload: workload(['copy']),
+  },
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefineCutover.cfg',
+    protocol: withoutRetries(bounded(3, { first: 'ready', instances })),
+    workload: workload(['cutover'], 'x'),
+  },
+  {
+    ...reliable,
+    config: 'MCOrderedMigrationRefineReverse.cfg',
+    protocol: bounded(3, { first: 'ready', instances }),
+    workload: workload(['cutover'], 'y'),
+  },
+];

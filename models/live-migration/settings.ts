@@ -1,0 +1,61 @@
+/** The services of random histories: instances, batch size, lag limit, timeout, the kind of verification and the keys vary. */
+import {
+  defineSettings,
+  nodeInvariant,
+  nodeNames,
+  sameData,
+  similarNames,
+  type World,
+} from 'lockstep/model';
+import { liveMigration } from '../../impl/live-migration/live-migration.ts';
+import type { Store } from '../../impl/live-migration/store.ts';
+import { withoutDefaults } from '../lib/documented-defaults.ts';
+import { servers } from './projection.ts';
+import { invariants } from './properties.ts';
+
+/** The keys of the fixed scope and of the specification. The last one is in the first piece of the table. */
+export const fixedKeys = ['k1', 'k2', 'client t'];
+
+/** The first two share a piece of the table, and the third is in its last piece. */
+const keysAtEdges = ['Aa', 'BB', 'aih'];
+
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      instances: fc.constantFrom(2, 4),
+      batch: fc.constantFrom(1, 2, 100),
+      lagMax: fc.constantFrom(0, 1, 'default' as const),
+      giveUpAfter: fc.constantFrom(13, 35, 100),
+      compare: fc.constantFrom(true, true, true, false),
+      keys: fc.oneof(fc.constant(keysAtEdges), similarNames(fc, 3)),
+    }),
+  scope({ instances, batch, lagMax, giveUpAfter, compare }) {
+    const defaults = { batch: 100, lagMax: 4 * batch, giveUpAfter: 100, compare: true };
+    const options = {
+      batch,
+      lagMax: lagMax === 'default' ? defaults.lagMax : lagMax,
+      giveUpAfter,
+      compare,
+    };
+    return {
+      protocol: liveMigration({
+        ...servers,
+        instances: nodeNames('i', instances),
+        ...withoutDefaults(options, defaults),
+      }),
+      invariants: [
+        ...invariants,
+        nodeInvariant<Store>(
+          'each option has the given value, or its documented default',
+          (_, node) => node === 'x',
+          ({ setting }) => sameData({ ...setting, ...options }, setting),
+        ),
+      ],
+    };
+  },
+});
+
+/** The exhaustive scopes, whose network keeps every message, have one key. */
+export function keysOf(world: World): readonly string[] {
+  return settings.of(world)?.keys ?? (world.options.network === 'set' ? ['k1'] : fixedKeys);
+}

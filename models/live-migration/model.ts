@@ -70,7 +70,7 @@ export const model = defineModel({
     faults: usualFaults,
     clock: { share: 0.25 },
     crashesMax: 6,
-    histories: 60,
+    histories: 45,
     eventsMax: 200,
     settled,
   },

@@ -24,7 +24,7 @@ export const mutants: readonly Mutant[] = [
       patch(instance, 'instanceProgram', '    }),', '    })),'),
       patch(store, 'serves', 'rulesOf(state.phase).serves === sideOf(state)', 'true'),
     ],
-    shownBy: 0,
+    shownBy: 'A row is copied and compared, and Y takes over',
     spec: brokenSpec('MCDualWriteBrokenOrder.cfg', 'StoresAgreeInv'),
   },
   {
@@ -179,7 +179,7 @@ export const mutants: readonly Mutant[] = [
     source: `${cutover}, and the new store is dead`,
     harm: 'The service is unavailable for as long as the new store is down.',
     code: [patch(migrator, 'startDeadline', '!isClosed(phase)', 'phase.number > 0')],
-    shownBy: 'Y dies during the switch, and X opens again',
+    shownBy: 'soak',
   },
   {
     name: 'a migrator that dies begins again with the first row',

@@ -20,6 +20,7 @@ export const fixedKeys = ['k1', 'k2', 'client t'];
 const keysAtEdges = ['Aa', 'BB', 'aih'];
 
 export const settings = defineSettings({
+  histories: 55,
   draw: (fc) =>
     fc.record({
       instances: fc.constantFrom(2, 4),

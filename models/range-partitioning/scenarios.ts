@@ -82,7 +82,7 @@ const scans: readonly Scenario[] = [
     .from(`${epochs}: the cursor of a scan is a key`)
     .play(write('alice', 'a', 'c'), write('alice', 'b', middle), write('alice', 'c'), scan('bob'))
     .play(arrive('Scan'), split('x'), work(service, 's1'), handOver('s1', 's2', 3))
-    .play(arrive('Page', 'Scan', 'Refused', 'Look bob', 'Map bob', 'Scan', 'Page'))
+    .play(work(service, 's1', 's2', 'bob'))
     .expect(summary, 'alice put null, alice put null, alice put null, bob scan c,a,m,b,x,c'),
   scenario('A page arrives twice, and the scan takes it once')
     .from('a retry that was not needed')

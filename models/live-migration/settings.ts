@@ -42,7 +42,7 @@ export const settings = defineSettings({
       protocol: liveMigration({
         ...servers,
         instances: nodeNames('i', instances),
-        ...withoutDefaults(options, defaults),
+        ...withoutDefaults<typeof defaults>(options, defaults),
       }),
       invariants: [
         ...invariants,

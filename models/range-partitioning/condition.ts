@@ -8,7 +8,7 @@ import { type KvHistory, kvViolation } from '../lib/read-back.ts';
 
 type ShardHistory = History<Operation, unknown>;
 
-export const isInside = ({ from, to }: Scan, key: string): boolean =>
+const isInside = ({ from, to }: Scan, key: string): boolean =>
   from <= key && (to === null || key < to);
 
 function isWellFormed(scan: Scan, rows: readonly Row[]): boolean {

@@ -193,4 +193,11 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'a restarted proxy does not match an old response to a new request',
   },
+  {
+    name: 'compaction drops the deletion of an initial page',
+    source: 'a tombstone that is collected too early',
+    harm: 'A deleted page returns after the origin restarts.',
+    code: [patch('impl/http-cache/origin.ts', 'compact', 'initial.has(uri) || ', '')],
+    shownBy: 'soak',
+  },
 ];

@@ -91,4 +91,15 @@ export const originProperties: readonly StepProperty[] = [
       );
     },
   ),
+  // The harness compares compacted records only at crashes. By then a later write has usually hidden the loss of a deletion.
+  stepProperty<Origin>(
+    'after every write, the compacted records restore the same pages and date',
+    (step) => requestIn(step) !== undefined && step.after !== step.before,
+    ({ node, world, after }) => {
+      const program = world.protocol.program(node);
+      const records = program.compacted?.(node, world.nodes.get(node)?.records ?? []) ?? [];
+      const { pages, date } = program.start(node, records, new Map()).state as Origin;
+      return sameData(pages, after.pages) && date === after.date;
+    },
+  ),
 ];

@@ -57,13 +57,14 @@ function generatedCalls(world: World, user: string): readonly Event[] {
     : [call(user, generatedRequest(pick, { uri, text, origin }))];
 }
 
-/** The users take turns, and each ends by reading the watched page. The proxy may evict a page. */
+/** The users take turns, and with a setting each ends by reading the watched page. The proxy may evict a page. */
 export function anything(world: World): readonly Event[] {
   const free = freeClients(world, 10);
   const user = free[world.history.length % Math.max(1, free.length)];
   const evictions = isStored(world) ? [eviction] : [];
   if (user === undefined) return evictions;
-  if (callsOf(world, user) === 9) return [get(user), ...evictions];
+  if (callsOf(world, user) === 9 && settings.of(world) !== undefined)
+    return [get(user), ...evictions];
   const generated = generatedCalls(world, user);
   return generated.length > 0 ? generated : [...callsFor(world, user), ...evictions];
 }

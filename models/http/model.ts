@@ -64,7 +64,7 @@ export const model = defineModel({
     config: 'MCHttpConnectionReplay.cfg',
     protocol: http({ clients, server, workMax: 3 }),
     options,
-    workload: anything(6),
+    workload: anything,
     isRare: (timer) => timer === 'patience' || timer.startsWith('limit '),
     faults: ['partition', 'crash', 'crash in the middle of a step', 'clock jump'],
     clock: { share: 0.35, jump: 20 },
@@ -72,7 +72,7 @@ export const model = defineModel({
     survives: [['bob'], [server]],
     crashesMax: 5,
     histories: 30,
-    eventsMax: 150,
+    eventsMax: 130,
     settled,
   },
   refine: {
@@ -133,7 +133,7 @@ export const model = defineModel({
       },
     },
   ],
-  run: { protocol: () => http(cluster), workload: anything(Number.POSITIVE_INFINITY), listen },
+  run: { protocol: () => http(cluster), listen },
   object: resourcesOfEitherKind(),
   soak,
   evidence: {

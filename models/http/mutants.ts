@@ -101,7 +101,7 @@ export const mutants: readonly Mutant[] = [
         'ifMatch === current.etag',
       ),
     ],
-    shownBy: 0,
+    shownBy: 'soak',
   },
   {
     name: 'HEAD is not implemented',
@@ -110,7 +110,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(origin, 'serveRequest', '!resource.methods', "method === 'HEAD' || !resource.methods"),
     ],
-    shownBy: 0,
+    shownBy: 3,
   },
   {
     name: 'a PUT that lists several ETags is retried',

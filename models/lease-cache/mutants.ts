@@ -164,7 +164,7 @@ export const mutants: readonly Mutant[] = [
     source: 'compaction that drops the unsent part of a log',
     harm: 'After a restart of the database, the key of a crashed writer stays stale.',
     code: [patch(database, 'compacted', 'due: [...due]', 'due: []')],
-    shownBy: 1,
+    shownBy: 'the database crashes between a write and its reply, and loses nothing',
   },
   {
     name: 'a lease token is compared by prefix',

@@ -15,6 +15,7 @@ import {
   congestionControl,
   type Setting,
 } from '../../impl/congestion-control/congestion-control.ts';
+import { afterIdle, initialWindow } from '../../impl/congestion-control/controller.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
 import { keeping, results, sending, timeouts, windows } from './checks.ts';
 import { setting } from './scopes.ts';
@@ -258,6 +259,15 @@ export const scenarios: readonly Scenario[] = [
         'open 4.053',
         'open 4.553',
       ),
+    ),
+  scenario(
+    'the initial window depends on the packet size, and an idle restart never enlarges a window',
+  )
+    .from('RFC 6928, section 2; RFC 5681, section 4.1')
+    .expect(() => [536, 1_460, 1_461, 2_000, 9_000].map(initialWindow).join(), '10,10,9,7,2')
+    .expect(
+      () => [1, 4, 5].map((cwnd) => afterIdle({ cwnd, ssthresh: 9, credit: 0 }, 4).cwnd).join(),
+      '1,4,4',
     ),
   refusedOptions<Partial<Setting>>(
     (options) => congestionControl({ ...setting, ...options }),

@@ -1,15 +1,11 @@
 /** The RFCs in numbers: formulas worked out by hand, and the tables of RFC 9438, section 5.1. */
 import { expect, test } from 'vitest';
-import { type Controller, initialWindow } from '../../../impl/congestion-control/controller.ts';
+import type { Controller } from '../../../impl/congestion-control/controller.ts';
 import { cubic, timeToPeak, windowAt } from '../../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../../impl/congestion-control/new-reno.ts';
 
 const first = { cwnd: 10, ssthresh: 1_000_000, credit: 0 };
 const acked = { count: 1, now: 0, trip: 100 };
-
-test('the initial window is ten packets, or 14,600 bytes, or two packets (RFC 6928, section 2)', () => {
-  expect([536, 1_460, 2_000, 9_000].map(initialWindow)).toEqual([10, 10, 7, 2]);
-});
 
 test('a loss halves the flight size, to two packets at least (RFC 5681, equation 4)', () => {
   const after = (flight: number) => newReno.reduce({ ...first, cwnd: 20 }, flight);

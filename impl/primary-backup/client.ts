@@ -1,6 +1,6 @@
 /**
- * A client makes one request after another. It sends each one again, to another replica, until the primary answers, or until
- * its caller gives up. Then nobody knows whether the request was done, and the outcome is `info`.
+ * A client has one open request. It retries at the next server until the primary answers. If its caller gives up, the request may
+ * still be executed, so the outcome is `info`.
  */
 
 import {
@@ -18,7 +18,7 @@ interface Client extends ClientState<Operation> {
 }
 
 export interface ClientOptions {
-  /** They are asked one group after another. Only the primary answers. */
+  /** The groups of servers to try in turn. Only the primary answers. */
   readonly asks: readonly (readonly NodeId[])[];
   readonly numbersAtOnce?: number | undefined;
 }

@@ -1,126 +1,189 @@
 /**
- * The coordinator replaces a primary of which it has not heard for a while. It may be wrong: the old one may be alive, and
- * does no harm, because a new one is promoted only when enough replicas have promised not to follow the old one.
- * It also replaces a primary that cannot reach its backups, if enough of them answer the coordinator.
+ * The coordinator owns the epoch and the membership. It replaces a primary whose heartbeats have stopped, or which cannot reach its
+ * backups. A false suspicion is safe: it promotes a replica only after enough of the in-sync set have fenced the old primary.
  */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import { withElement } from '../lib/collections/sorted-set.ts';
-import { send } from '../lib/effects.ts';
+import { persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program } from '../protocol.ts';
+import { isSameSet } from './in-sync.ts';
 import { isBehind } from './log.ts';
 import type {
+  Assign,
   CoordinatorRecord,
   LogEnd,
+  Membership,
   Message,
   MessageOf,
   PrimaryBackupEffect,
   StepOf,
 } from './message.ts';
-import { asked, type Setting } from './setting.ts';
+import { failoverQuorum, firstMembership, type Setting } from './setting.ts';
 
 export interface Coordinator {
   readonly self: NodeId;
-  /** The last one that has begun. */
+  readonly setting: Setting;
+  readonly epochMax: number;
+  /** The latest epoch. */
   readonly epoch: number;
-  /** `null`: replicas are being asked. */
+  /** `null` during a failover. */
   readonly primary: NodeId | null;
-  /** The ends of the logs of those who have answered, until one of them is promoted. */
+  readonly membership: Membership;
+  /** During a failover: the log ends of the fenced members of the in-sync set. */
   readonly fenced: ReadonlyMap<NodeId, LogEnd>;
-  /** The backups that have answered since the primary last said that it is stalled. */
+  /** The in-sync backups that have answered since the primary last reported that it is stalled. */
   readonly reachable: ReadonlySet<NodeId>;
 }
 
-type CoordinatorStep = StepOf<Coordinator>;
+type CoordinatorStep = StepOf<Coordinator> | undefined;
 
-/** In ticks; several beats of a primary. */
-const patienceTicks = 35;
-const watch: PrimaryBackupEffect = { kind: 'setTimer', timer: 'watch', ticks: patienceTicks };
+/** The failure detector's timeout, which spans three heartbeats. */
+const timeoutTicks = 35;
+const watch = setTimer('watch', timeoutTicks);
 
-export function coordinatorProgram(
-  setting: Setting,
-  epochMax: number,
-): Program<Coordinator, Message, CoordinatorRecord, never, never, PrimaryBackupEffect> {
-  const ask = (coordinator: Coordinator): readonly PrimaryBackupEffect[] => {
-    const { self: source, epoch, primary } = coordinator;
-    if (primary !== null) return [send({ type: 'Promote', source, dest: primary, epoch })];
-    return setting.replicas.map((dest) => send({ type: 'Fence', source, dest, epoch }));
-  };
-
+/** @spec PrimaryBackup!Suspect */
+export function suspect(coordinator: Coordinator): CoordinatorStep {
+  if (coordinator.primary === null) return undefined;
+  if (coordinator.epoch >= coordinator.epochMax) return undefined;
+  const epoch = coordinator.epoch + 1;
   return {
-    start(self, records) {
-      const last = records.at(-1);
-      const epoch = last?.epoch ?? 1;
-      const promoted = last?.type === 'promoted' ? last.primary : null;
-      const primary = last === undefined ? setting.founder : promoted;
-      return {
-        state: { self, epoch, primary, fenced: new Map(), reachable: new Set() },
-        effects: [watch],
-      };
-    },
-    compacted: (_self, records) => records.slice(-1),
-    receive(coordinator, message) {
-      if (message.type === 'Alive')
-        return message.epoch === coordinator.epoch
-          ? { state: coordinator, effects: [watch] }
-          : undefined;
-      if (message.type === 'Stalled') return receiveStalled(coordinator, message, setting);
-      if (message.type === 'Pong') return receivePong(coordinator, message, { setting, epochMax });
-      if (message.type === 'Recover') return receiveRecover(coordinator, message);
-      if (message.type !== 'Fenced') return undefined;
-      const step = promote(coordinator, { message, enough: asked(setting) });
-      return step && { state: step.state, effects: [...step.effects, ...ask(step.state), watch] };
-    },
-    timeout(coordinator) {
-      const step = suspect(coordinator, { epochMax }) ?? { state: coordinator, effects: [] };
-      return { state: step.state, effects: [...step.effects, ...ask(step.state), watch] };
-    },
+    state: { ...coordinator, epoch, primary: null, reachable: new Set() },
+    effects: [persist({ type: 'suspected', epoch })],
   };
 }
+
+/**
+ * Promotes the most advanced log once a failover quorum is fenced. Of equal logs, the last one to answer wins.
+ * @spec PrimaryBackup!Promote
+ */
+export function promote(coordinator: Coordinator, message: MessageOf<'Fenced'>): CoordinatorStep {
+  const { epoch, setting, membership } = coordinator;
+  const { source, last, length } = message;
+  if (coordinator.primary !== null) return undefined;
+  if (message.epoch !== epoch) return undefined;
+  if (!membership.inSync.includes(source)) return undefined;
+  const fenced = withEntry(coordinator.fenced, source, { last, length });
+  if (fenced.size < failoverQuorum(setting, membership.inSync)) {
+    const again = [...sendAll(coordinator, 'Fence', membership.inSync), watch];
+    return { state: { ...coordinator, fenced }, effects: setting.repeatsFences ? again : [] };
+  }
+  let best: readonly [NodeId, LogEnd] = [source, { last, length }];
+  for (const one of fenced) if (isBehind(best[1], one[1])) best = one;
+  const [primary] = best;
+  const state = { ...coordinator, primary, fenced: new Map() };
+  return {
+    state,
+    effects: [persist({ type: 'promoted', epoch, primary }), ...sendPromote(state, primary), watch],
+  };
+}
+
+/**
+ * Commits the primary's proposal, by compare-and-set on the epoch and the version.
+ * @spec PrimaryBackup!Commit
+ */
+export function commit(coordinator: Coordinator, message: MessageOf<'Propose'>): CoordinatorStep {
+  if (message.epoch !== coordinator.epoch) return undefined;
+  if (message.version !== coordinator.membership.version) return undefined;
+  return changeMembership(coordinator, { inSync: message.inSync });
+}
+
+/** Changes the assignment. The new version rejects an open proposal, which was made for the old assignment. */
+function assign(coordinator: Coordinator, { replicas }: Assign): CoordinatorStep {
+  const assigned = coordinator.setting.servers.filter((server) => replicas.includes(server));
+  if (isSameSet(assigned, coordinator.membership.assigned)) return undefined;
+  return changeMembership(coordinator, { assigned });
+}
+
+function changeMembership(coordinator: Coordinator, change: Partial<Membership>): CoordinatorStep {
+  const { epoch, membership: old } = coordinator;
+  const membership = { ...old, ...change, version: old.version + 1 };
+  const state = { ...coordinator, membership, reachable: new Set<NodeId>() };
+  return {
+    state,
+    effects: [persist({ type: 'membership', epoch, membership }), ...sendMembership(state)],
+  };
+}
+
+function sendMembership(coordinator: Coordinator): readonly PrimaryBackupEffect[] {
+  const { self: source, primary: dest, epoch, membership } = coordinator;
+  return dest === null ? [] : [send({ type: 'Membership', source, dest, epoch, membership })];
+}
+
+/** Every replica knows version 0 of the membership, so messages omit it. */
+function sendPromote(coordinator: Coordinator, dest: NodeId): readonly PrimaryBackupEffect[] {
+  const { self: source, epoch, membership } = coordinator;
+  const changed = membership.version > 0 ? { membership } : {};
+  return [send({ type: 'Promote', source, dest, epoch, ...changed })];
+}
+
+function sendAll(
+  { self: source, epoch }: Coordinator,
+  type: 'Ping' | 'Fence',
+  servers: readonly NodeId[],
+): readonly PrimaryBackupEffect[] {
+  return servers.map((dest) => send({ type, source, dest, epoch }));
+}
+
+/** Starts a failover, or retransmits the messages of the current one. */
+function timeOut(coordinator: Coordinator): CoordinatorStep {
+  const { state, effects } = suspect(coordinator) ?? { state: coordinator, effects: [] };
+  const messages =
+    state.primary === null
+      ? sendAll(state, 'Fence', state.membership.inSync)
+      : sendPromote(state, state.primary);
+  return { state, effects: [...effects, ...messages, watch] };
+}
+
+/**
+ * The heartbeats of a primary that has left the in-sync set do not postpone the failover, which completes its removal. Afterwards no
+ * primary ships a log to it, so the coordinator fences it.
+ */
+function receiveAlive(coordinator: Coordinator, message: MessageOf<'Alive'>): CoordinatorStep {
+  const { source, epoch, version = 0 } = message;
+  const isInSync = coordinator.membership.inSync.includes(source);
+  if (epoch !== coordinator.epoch)
+    return isInSync
+      ? undefined
+      : { state: coordinator, effects: sendAll(coordinator, 'Fence', [source]) };
+  const update = version < coordinator.membership.version ? sendMembership(coordinator) : [];
+  return { state: coordinator, effects: isInSync ? [watch, ...update] : update };
+}
+
+const inSyncBackups = ({ membership, primary }: Coordinator): readonly NodeId[] =>
+  membership.inSync.filter((server) => server !== primary);
 
 function receiveStalled(
   coordinator: Coordinator,
-  message: MessageOf<'Stalled'>,
-  setting: Setting,
-): CoordinatorStep | undefined {
-  if (message.epoch !== coordinator.epoch) return undefined;
+  { epoch }: MessageOf<'Stalled'>,
+): CoordinatorStep {
+  if (epoch !== coordinator.epoch) return undefined;
   const state = { ...coordinator, reachable: new Set<NodeId>() };
-  return {
-    state,
-    effects: toBackups(coordinator, setting, { type: 'Ping', epoch: message.epoch }),
-  };
+  return { state, effects: sendAll(state, 'Ping', inSyncBackups(state)) };
 }
 
-/** The stalled primary has the longest log, and would be promoted again. So it is asked only if the failover times out. */
+/** The stalled primary has the longest log, and would be promoted again. So it is fenced only if the failover times out. */
 function receivePong(
   coordinator: Coordinator,
   { source, epoch }: MessageOf<'Pong'>,
-  { setting, epochMax }: { readonly setting: Setting; readonly epochMax: number },
-): CoordinatorStep | undefined {
-  if (epoch !== coordinator.epoch) return undefined;
+): CoordinatorStep {
+  const { setting, membership } = coordinator;
+  const backups = inSyncBackups(coordinator);
+  if (epoch !== coordinator.epoch || !backups.includes(source)) return undefined;
   const reachable = withElement(coordinator.reachable, source);
-  if (reachable.size < asked(setting)) return { state: { ...coordinator, reachable }, effects: [] };
-  const step = suspect(coordinator, { epochMax });
+  if (reachable.size < failoverQuorum(setting, membership.inSync))
+    return { state: { ...coordinator, reachable }, effects: [] };
+  const step = suspect(coordinator);
   if (step === undefined) return undefined;
-  const fences = toBackups(coordinator, setting, { type: 'Fence', epoch: step.state.epoch });
+  const fences = sendAll(step.state, 'Fence', backups);
   return { state: step.state, effects: [...step.effects, ...fences, watch] };
 }
 
-function toBackups(
-  { self: source, primary }: Coordinator,
-  { replicas }: Setting,
-  { type, epoch }: { readonly type: 'Ping' | 'Fence'; readonly epoch: number },
-): readonly PrimaryBackupEffect[] {
-  return replicas
-    .filter((dest) => dest !== primary)
-    .map((dest) => send({ type, source, dest, epoch }));
-}
-
-/** No replica has made a promise for a later epoch than this one, so its primary's log covers all that the lost disk had. */
+/** No replica is in a later epoch than the coordinator, so the current primary's log covers all that the lost disk had confirmed. */
 function receiveRecover(
   coordinator: Coordinator,
   { source: replica, recoveryId }: MessageOf<'Recover'>,
-): CoordinatorStep | undefined {
+): CoordinatorStep {
   const { self: source, primary: dest, epoch } = coordinator;
   if (dest === null) return undefined;
   return {
@@ -129,37 +192,55 @@ function receiveRecover(
   };
 }
 
-/** @spec PrimaryBackup!Suspect */
-export function suspect(
-  coordinator: Coordinator,
-  { epochMax }: { readonly epochMax: number },
-): CoordinatorStep | undefined {
-  if (coordinator.primary === null) return undefined;
-  if (coordinator.epoch >= epochMax) return undefined;
-  const epoch = coordinator.epoch + 1;
+/** The last record of each kind. */
+function lastRecords(records: readonly CoordinatorRecord[]) {
   return {
-    state: { ...coordinator, epoch, primary: null, reachable: new Set() },
-    effects: [{ kind: 'persist', record: { type: 'suspected', epoch } }],
+    failover: records.findLast((record) => record.type !== 'membership'),
+    change: records.findLast((record) => record.type === 'membership'),
   };
 }
 
-/** Another replica has answered. When there are enough, the best log wins. Of equal logs it is that of the last answer.
- *  @spec PrimaryBackup!Promote */
-export function promote(
-  coordinator: Coordinator,
-  { message, enough }: { readonly message: MessageOf<'Fenced'>; readonly enough: number },
-): CoordinatorStep | undefined {
-  const { epoch } = coordinator;
-  const { source, last, length } = message;
-  if (coordinator.primary !== null) return undefined;
-  if (message.epoch !== epoch) return undefined;
-  const fenced = withEntry(coordinator.fenced, source, { last, length });
-  if (fenced.size < enough) return { state: { ...coordinator, fenced }, effects: [] };
-  let best: readonly [NodeId, LogEnd] = [source, { last, length }];
-  for (const one of fenced) if (isBehind(best[1], one[1])) best = one;
-  const [primary] = best;
+export function coordinatorProgram(
+  setting: Setting,
+  epochMax: number,
+): Program<Coordinator, Message, CoordinatorRecord, never, Assign, PrimaryBackupEffect> {
   return {
-    state: { ...coordinator, primary, fenced: new Map() },
-    effects: [{ kind: 'persist', record: { type: 'promoted', epoch, primary } }],
+    start(self, records) {
+      const { failover, change } = lastRecords(records);
+      const promoted = failover?.type === 'promoted' ? failover.primary : null;
+      const state: Coordinator = {
+        self,
+        setting,
+        epochMax,
+        epoch: failover?.epoch ?? 1,
+        primary: failover === undefined ? setting.founder : promoted,
+        membership: change?.membership ?? firstMembership(setting),
+        fenced: new Map(),
+        reachable: new Set(),
+      };
+      return { state, effects: [watch] };
+    },
+    compacted: (_self, records) =>
+      Object.values(lastRecords(records)).filter((record) => record !== undefined),
+    receive(coordinator, message) {
+      switch (message.type) {
+        case 'Alive':
+          return receiveAlive(coordinator, message);
+        case 'Stalled':
+          return receiveStalled(coordinator, message);
+        case 'Pong':
+          return receivePong(coordinator, message);
+        case 'Recover':
+          return receiveRecover(coordinator, message);
+        case 'Fenced':
+          return promote(coordinator, message);
+        case 'Propose':
+          return commit(coordinator, message);
+        default:
+          return undefined;
+      }
+    },
+    timeout: timeOut,
+    input: assign,
   };
 }

@@ -1,12 +1,12 @@
 /**
- * A log: its last entries, and a snapshot of the store that all before them have made. Two logs are compared by the epochs of
- * their entries, never by their lengths or by how much was acknowledged: Kafka did the latter, and lost writes (KIP-101,
- * KIP-279). Where position and epoch are the same, so is all that comes before.
+ * A log is a snapshot and the entries after it. Logs are compared by the epochs of their entries, never by length alone or by the
+ * high watermark, which lost writes in Kafka (KIP-101, KIP-279). If two logs agree on an entry's position and epoch, they agree on
+ * all earlier entries.
  */
 
 import { apply, emptyStore, type Store } from '../chain-replication/store.ts';
 import { asText } from '../lib/validation/shape.ts';
-import type { Ends, Entry, LogEnd, Piece, Request } from './message.ts';
+import type { Ends, Entry, LogEnd, Request, Suffix } from './message.ts';
 
 /** The store after the first `length` entries, the last one of epoch `last`. */
 export type Snapshot = LogEnd & { readonly store: Store };
@@ -16,7 +16,7 @@ export interface Log {
   readonly entries: readonly Entry[];
 }
 
-/** All replicas begin with it: one entry, with which the first primary has begun. */
+/** Every replica's initial log: the no-op of the first primary. */
 export const firstLog: Log = { start: { last: 1, length: 1, store: emptyStore }, entries: [] };
 
 export function endOf(log: Log): LogEnd {
@@ -28,13 +28,13 @@ export function lengthOf({ start, entries }: Log): number {
   return start.length + entries.length;
 }
 
-/** Of the entry at a position, from 1; 0: the log ends before it, or has it only in the snapshot. */
+/** The epoch of the entry at a position, counted from 1. It is 0 beyond the end of the log and inside the snapshot. */
 export function epochAt({ start, entries }: Log, position: number): number {
   if (position === start.length) return start.last;
   return entries[position - start.length - 1]?.epoch ?? 0;
 }
 
-/** The entries behind one position, up to another. */
+/** The entries after one position, up to another. */
 export function entriesOf(log: Log, from: number, to = lengthOf(log)): readonly Entry[] {
   const { start, entries } = log;
   return entries.slice(from - start.length, to - start.length);
@@ -58,8 +58,8 @@ export function withLast({ start, entries }: Log, entry: Entry): Log {
   return { start, entries: [...entries, entry] };
 }
 
-/** The log with this piece at its end, in the place of what it had there. */
-export function joined(log: Log, { position, after, store, entries }: Piece): Log {
+/** The log with its end replaced by this suffix. */
+export function joined(log: Log, { position, after, store, entries }: Suffix): Log {
   if (store !== null) {
     const { versions, sessions } = store;
     const whole = { versions: new Map(versions), sessions: new Map(sessions) };
@@ -69,7 +69,7 @@ export function joined(log: Log, { position, after, store, entries }: Piece): Lo
   return { start, entries: [...entriesOf(log, start.length, position), ...entries] };
 }
 
-/** The oldest entries go into the snapshot, until there are `max` left. Those behind position `until` stay. */
+/** Moves the oldest entries into the snapshot until `max` are left, but none after position `until`. */
 export function shortened(log: Log, max: number, until = lengthOf(log)): Log {
   const { start } = log;
   const length = Math.max(start.length, Math.min(until, lengthOf(log) - max));
@@ -77,8 +77,8 @@ export function shortened(log: Log, max: number, until = lengthOf(log)): Log {
   return { start: snapshot, entries: entriesOf(log, length) };
 }
 
-/** What comes behind a position. If the snapshot hides that, it is all that there is. */
-export function pieceOf(log: Log, position: number): Piece {
+/** The suffix after a position, or the whole log with its snapshot if that position is compacted. */
+export function suffixOf(log: Log, position: number): Suffix {
   const { start, entries } = log;
   if (position >= start.length)
     return {
@@ -103,10 +103,10 @@ export function endsOf({ start, entries }: Log): Ends {
 }
 
 /**
- * The number of entries that both logs have in common; 0: the snapshots hide it. An epoch has one primary, which only appends.
- * So two logs are the same up to the last epoch that is in both, and as far as both have entries of it.
+ * The length of the common prefix of two logs, or 0 if the snapshots hide it. An epoch has one primary, which only appends. So two
+ * logs agree as far as both have entries of their last common epoch.
  */
-export function partingPoint(log: Log, ends: Ends): number {
+export function divergencePoint(log: Log, ends: Ends): number {
   const own = new Map(endsOf(log));
   return Math.max(...ends.map(([epoch, end]) => Math.min(end, own.get(epoch) ?? 0)));
 }

@@ -1,16 +1,16 @@
-/** What a log consists of, what replicas, coordinator and clients say to each other, and what they write down. */
+/** Log entries, the membership, messages and durable records. */
 import type { Request as AnyRequest, Session, Version } from '../chain-replication/store.ts';
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Answer, Operation } from '../lib/key-value.ts';
 import type { Effect, Envelope, NodeId, Step } from '../protocol.ts';
 
-/** Reads go through the log as well: an old primary cannot answer them. */
+/** Reads are log entries too, so a deposed primary cannot answer them. */
 export type Request = AnyRequest & { readonly operation: Operation };
 
-/** Its position and its epoch name an entry: an epoch has one primary, which writes a position once. */
+/** An entry is identified by its position and epoch, because an epoch has one primary, which only appends. */
 export interface Entry {
   readonly epoch: number;
-  /** `null`: the primary of this epoch begins. */
+  /** `null` for the no-op with which a primary begins its epoch. */
   readonly request: Request | null;
 }
 
@@ -20,20 +20,35 @@ export interface SentStore {
   readonly sessions: readonly (readonly [client: NodeId, session: Session])[];
 }
 
-/** The end of a log: behind the first `position` entries, the last one of epoch `after`, come these. */
-export interface Piece {
+/** A suffix of a log. It follows the entry at `position`, whose epoch is `after`. */
+export interface Suffix {
   readonly position: number;
   readonly after: number;
-  /** What the entries before these have made, for a backup that is too far behind; `null`: it has them. */
+  /** The snapshot at `position`, for a backup that is too far behind. Otherwise `null`. */
   readonly store: SentStore | null;
   readonly entries: readonly Entry[];
 }
 
-/** What a client gets. */
+/** The result of an operation. */
 export interface Answered {
   readonly value: Answer;
-  /** If the primary failed now, this and so many entries before it could be lost; 0: none, whatever fails. */
+  /** The replication lag: a failover now could lose this many entries, of which this one is the last. 0 means that it is safe. */
   readonly lag: number;
+}
+
+/** The replicas of the store. The coordinator owns it, and every change increments the version. */
+export interface Membership {
+  readonly version: number;
+  /** The servers that the operator wants as replicas. */
+  readonly assigned: readonly NodeId[];
+  /** The in-sync set: the replicas that count in quorums, and that may be promoted. */
+  readonly inSync: readonly NodeId[];
+}
+
+/** The operator's input to the coordinator, which adds, removes or replaces replicas. */
+export interface Assign {
+  readonly type: 'assign';
+  readonly replicas: readonly NodeId[];
 }
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
@@ -41,18 +56,21 @@ type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Rea
 export type Message =
   | Of<'Request', { request: Request }>
   | Of<'Reply', { number: number; epoch: number; position: number; answer: Answered }>
-  /** From the primary. Without entries it is a sign of life. */
-  | Of<'Append', { epoch: number } & Piece>
-  /** From a backup: the first `length` entries are on its disk. */
+  /** The primary ships its log. It repeats the last entry as a heartbeat. */
+  | Of<'Append', { epoch: number } & Suffix>
+  /** A backup confirms that the first `length` entries are durable. */
   | Of<'Have', { epoch: number; length: number }>
-  /** From a backup whose log is another one there. It cannot cut off what is in its snapshot, the first `start` entries. */
+  /** A backup's log has a gap or has diverged. It cannot truncate its snapshot, which covers the first `start` entries. */
   | Of<'Parted', { epoch: number; start: number; ends: Ends }>
-  /** From the coordinator: a new epoch begins, and older primaries are none. */
+  /** The coordinator starts an epoch, which deposes all earlier primaries. */
   | Of<'Fence', { epoch: number }>
   | Of<'Fenced', { epoch: number } & LogEnd>
-  | Of<'Promote', { epoch: number }>
-  /** From the primary to the coordinator. */
-  | Of<'Alive', { epoch: number }>
+  | Of<'Promote', { epoch: number; membership?: Membership }>
+  /** The primary asks the coordinator to change the in-sync set of this version. */
+  | Of<'Propose', { epoch: number; version: number; inSync: readonly NodeId[] }>
+  | Of<'Membership', { epoch: number; membership: Membership }>
+  /** The primary's heartbeat to the coordinator, with the version of its membership unless that is 0. */
+  | Of<'Alive', { epoch: number; version?: number }>
   /** From a primary with waiting requests to the coordinator: too few backups answer. */
   | Of<'Stalled', { epoch: number }>
   /** The coordinator finds out whether a failover could succeed without the primary. */
@@ -61,31 +79,34 @@ export type Message =
   /** From a replica with a new disk to the coordinator, from there to the primary, and back with the whole log. */
   | Of<'Recover', { recoveryId: string }>
   | Of<'SendState', { epoch: number; replica: NodeId; recoveryId: string }>
-  | Of<'State', { epoch: number; recoveryId: string } & Piece>;
+  | Of<'State', { epoch: number; recoveryId: string } & Suffix>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
-/** Of each epoch: where its entries end. */
+/** The position of each epoch's last entry. */
 export type Ends = readonly (readonly [epoch: number, end: number])[];
 
-/** By these two logs are compared: the later epoch wins, and in the same epoch the longer log. */
+/** Logs are ordered by their last epoch, and then by their length. */
 export interface LogEnd {
   readonly last: number;
   readonly length: number;
 }
 
-/** What a replica writes down. */
+/** A replica's durable records. */
 export type ReplicaRecord =
   | { readonly type: 'heard'; readonly epoch: number }
   /** As the primary. */
   | { readonly type: 'wrote'; readonly entry: Entry }
+  | { readonly type: 'proposed'; readonly inSync: readonly NodeId[] }
+  | { readonly type: 'adopted'; readonly membership: Membership }
   /** As a backup. */
-  | ({ readonly type: 'took' } & Piece)
+  | ({ readonly type: 'took' } & Suffix)
   /** The first record on a disk that replaces a lost one. */
-  | ({ readonly type: 'recovered'; readonly epoch: number } & Piece);
+  | ({ readonly type: 'recovered'; readonly epoch: number } & Suffix);
 
-/** What the coordinator writes down. */
+/** The coordinator's durable records. */
 export type CoordinatorRecord =
+  | { readonly type: 'membership'; readonly epoch: number; readonly membership: Membership }
   | { readonly type: 'suspected'; readonly epoch: number }
   | { readonly type: 'promoted'; readonly epoch: number; readonly primary: NodeId };
 

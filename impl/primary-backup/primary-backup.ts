@@ -1,6 +1,6 @@
 /**
- * Primary and backups, as in Alsberg and Day (ICSE 1976) and Oki and Liskov (PODC 1988): the configured protocol. A store of
- * keys and values, whose primary ships its log, and a coordinator that replaces the primary.
+ * Primary-backup replication of a key-value store (Alsberg and Day, ICSE 1976; Oki and Liskov, PODC 1988). The primary ships its
+ * log to the backups, and a coordinator fails over and owns the in-sync set.
  */
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
@@ -9,28 +9,42 @@ import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { coordinatorProgram } from './coordinator.ts';
 import { replicaProgram } from './replica-program.ts';
-import type { Mode } from './setting.ts';
-import { primaryBackupShapes } from './shapes.ts';
+import type { Mode, Setting } from './setting.ts';
+import { assignmentProblem, primaryBackupShapes } from './shapes.ts';
 
 export interface PrimaryBackupOptions {
-  /** The first one is the first primary. */
+  /**
+   * The initial assignment and in-sync set. The first replica is the first primary. Use the input `assign` to change the replicas
+   * of an existing cluster, never this option.
+   */
   readonly replicas: readonly NodeId[];
+  /** Servers that hold no data until they are assigned. */
+  readonly standbys?: readonly NodeId[];
+  /** The availability zone of each server. With it, an assignment must keep a majority after the loss of any zone. */
+  readonly zones?: ReadonlyMap<NodeId, string>;
+  /** In the synchronous mode, silent backups leave the in-sync set down to this size. Default: they never leave. */
+  readonly minInSync?: number;
   readonly clients: readonly NodeId[];
   /** Default: `coordinator`. */
   readonly coordinator?: NodeId;
-  /** When clients are answered, see setting.ts; default: `semi-synchronous`. */
+  /** When writes are acknowledged; see setting.ts. Default: `semi-synchronous`. */
   readonly mode?: Mode;
-  /** Asynchronous: by how many entries an answer may be early; default: any number. */
+  /** In the asynchronous mode, the largest replication lag at which writes are acknowledged. Default: no limit. */
   readonly lagMax?: number;
-  /** How many entries a replica keeps. A backup that lacks more gets the whole store; default: 1000. */
+  /** The number of log entries that a replica retains. A backup that lacks more gets a snapshot. Default: 1000. */
   readonly logMax?: number;
   /** Default: no limit. */
   readonly epochMax?: number;
-  /** `one`: one replica after another; `everybody`: all of them at once; default: `one`. */
+  /** Whether a client tries one server after another, or sends to all at once. Default: `one`. */
   readonly asks?: 'one' | 'everybody';
   readonly numbersAtOnce?: number;
   /** Whether a primary that cannot reach enough backups asks to be replaced, as with etcd's CheckQuorum; default: true. */
   readonly checksQuorum?: boolean;
+  /**
+   * Whether the coordinator repeats `Fence` after every answer, and not only after a timeout. Stored event lists rely on it. It floods
+   * the network while a majority is down. Default: false.
+   */
+  readonly repeatsFences?: boolean;
   /**
    * For a replica that replaces a lost one: any text that no earlier disk of this replica had. With it, a replica whose disk is empty
    * first copies the primary's log. Without it, an empty disk means that the cluster is new.
@@ -38,39 +52,56 @@ export interface PrimaryBackupOptions {
   readonly recoveryId?: string;
 }
 
-/** Throws TypeError if there is no replica. */
-export function primaryBackup(options: PrimaryBackupOptions): Protocol {
-  const { replicas, clients, coordinator = 'coordinator', mode = 'semi-synchronous' } = options;
-  const { lagMax = Number.POSITIVE_INFINITY, epochMax = Number.POSITIVE_INFINITY } = options;
-  const { asks = 'one', logMax = 1000, numbersAtOnce, checksQuorum = true, recoveryId } = options;
+function settingOf(options: PrimaryBackupOptions): Setting {
+  const { replicas, standbys = [], coordinator = 'coordinator', zones, minInSync } = options;
+  const { mode = 'semi-synchronous', lagMax = Number.POSITIVE_INFINITY, logMax = 1000 } = options;
+  const { checksQuorum = true, repeatsFences = false, recoveryId } = options;
   const [founder] = replicas;
   if (founder === undefined) throw new TypeError('there must be a replica');
+  if (minInSync !== undefined && !(mode === 'synchronous' && minInSync >= 1))
+    throw new RangeError('minInSync must be at least 1, and needs the synchronous mode');
+  const servers = [...replicas, ...standbys];
+  if (zones !== undefined && !servers.every((server) => zones.has(server)))
+    throw new RangeError('zones must have every server');
   const setting = {
     replicas,
+    servers,
     founder,
     coordinator,
     mode,
     lagMax,
     logMax,
+    minInSync,
     checksQuorum,
+    repeatsFences,
     recoveryId,
   };
+  const problem = assignmentProblem(replicas, setting, zones);
+  if (problem !== undefined) throw new RangeError(`replicas ${problem}`);
+  return setting;
+}
+
+/** Throws TypeError if there is no replica, and RangeError if the options contradict each other. */
+export function primaryBackup(options: PrimaryBackupOptions): Protocol {
+  const { clients, epochMax = Number.POSITIVE_INFINITY, asks = 'one', numbersAtOnce } = options;
+  const setting = settingOf(options);
+  const { servers, coordinator } = setting;
   const roles = {
     replica: replicaProgram(setting),
     coordinator: coordinatorProgram(setting, epochMax),
     client: clientProgram({
-      asks: asks === 'everybody' ? [replicas] : replicas.map((replica) => [replica]),
+      asks: asks === 'everybody' ? [servers] : servers.map((server) => [server]),
       numbersAtOnce,
     }),
   };
   const protocol: Protocol = {
     name: 'primary-backup',
-    nodes: [...replicas, coordinator, ...clients],
+    nodes: [...servers, coordinator, ...clients],
     clients,
     program(node) {
-      if (replicas.includes(node)) return roles.replica;
+      if (servers.includes(node)) return roles.replica;
       return node === coordinator ? roles.coordinator : roles.client;
     },
   };
-  return inPieces(validated(protocol, primaryBackupShapes));
+  return inPieces(validated(protocol, primaryBackupShapes(setting, clients, options.zones)));
 }

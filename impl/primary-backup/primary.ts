@@ -1,30 +1,45 @@
 /**
- * A replica as the primary: it writes the log, ships it, and answers clients when enough replicas have their writes. It may
- * have a successor already, and not know it. Then too few backups confirm its entries, and it answers no client.
+ * The primary appends to the log, ships it, and acknowledges entries that a write quorum has. It may have been deposed without
+ * knowing it. Then too few backups confirm its entries, and it acknowledges nothing.
  */
 
 import { isNewRequest, recordRequest } from '../lib/client/request-table.ts';
 import { sortedMap, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
-import { quorumIndex } from '../lib/quorum.ts';
 import { andThen } from '../lib/steps.ts';
 import type { NodeId } from '../protocol.ts';
-import { endOf, entriesOf, lengthOf, partingPoint, pieceOf, shortened, withLast } from './log.ts';
+import { adoptMembership, backupsOf, propose, safeLength, sendProposal } from './in-sync.ts';
+import {
+  divergencePoint,
+  endOf,
+  entriesOf,
+  lengthOf,
+  shortened,
+  suffixOf,
+  withLast,
+} from './log.ts';
 import type { Entry, MessageOf, PrimaryBackupEffect, Request } from './message.ts';
 import type { Replica, ReplicaStep } from './replica.ts';
-import { advance, type Serving, serve, transfersAfterBeat, transferTo } from './serving.ts';
-import { copies, lagOf } from './setting.ts';
+import {
+  advance,
+  isSilent,
+  type Serving,
+  serve,
+  silentBeatsMax,
+  transfersAfterBeat,
+  transferTo,
+} from './serving.ts';
+import { lagOf, writeQuorum } from './setting.ts';
 
-/** In ticks. */
 const beatTicks = 10;
-/** A backup that has not answered so many beats is out of reach. */
-const silentBeatsMax = 3;
 /** More entries than this are sent like a snapshot: one message at a time. */
 const cheapEntriesMax = 32;
 const beatAgain: PrimaryBackupEffect = { kind: 'setTimer', timer: 'beat', ticks: beatTicks };
 
-/** The first entry is its own. So the last epoch in a log says which primary the replica has followed last.
- *  @spec PrimaryBackup!Begin */
+/**
+ * A new primary first appends a no-op, so that a log's last epoch shows which primary it followed last.
+ * @spec PrimaryBackup!Begin
+ */
 export function begin(
   replica: Replica,
   { message }: { readonly message: MessageOf<'Promote'> },
@@ -32,8 +47,16 @@ export function begin(
   const { epoch, log } = replica;
   if (message.epoch !== epoch) return undefined;
   if (endOf(log).last === epoch) return undefined;
-  const step = extend({ ...replica, serving: serve(log) }, { epoch, request: null });
-  return { state: step.state, effects: [...step.effects, beatAgain] };
+  const adopted = adoptMembership(replica, message) ?? { state: replica, effects: [] };
+  const step = andThen(adopted, (state) =>
+    extend({ ...state, serving: serve(log) }, { epoch, request: null }),
+  );
+  return andThen({ state: step.state, effects: [...step.effects, beatAgain] }, acknowledgeAlone);
+}
+
+/** The only member of the in-sync set gets no confirmation that would make it acknowledge the entries that it started with. */
+function acknowledgeAlone(replica: Replica): ReplicaStep | undefined {
+  return replica.membership.inSync.length === 1 ? acknowledge(replica) : undefined;
 }
 
 /** @spec PrimaryBackup!AcceptWrite */
@@ -49,7 +72,7 @@ export function acceptWrite(
   return extend({ ...replica, serving: { ...serving, latest } }, { epoch, request });
 }
 
-/** It is on disk before anybody hears of it. */
+/** The entry is durable before it is shipped. */
 function extend(replica: Replica, entry: Entry): ReplicaStep {
   const state = { ...replica, log: withLast(replica.log, entry) };
   const position = lengthOf(replica.log);
@@ -62,16 +85,19 @@ function extend(replica: Replica, entry: Entry): ReplicaStep {
   };
 }
 
-/** Answers the writes that have become safe, or nearly so where the mode allows it.
- *  @spec PrimaryBackup!Acknowledge */
+/**
+ * Acknowledges the entries that are safe, or within the allowed lag.
+ * @spec PrimaryBackup!Acknowledge
+ */
 export function acknowledge(replica: Replica): ReplicaStep | undefined {
   const { log, serving, setting } = replica;
   if (serving === null) return undefined;
-  const ready = Math.min(lengthOf(log), safeLength(replica, serving) + lagOf(setting));
-  const acked = Math.max(serving.acked, ready);
+  const safe = safeLength(replica, serving);
+  const acked = Math.max(serving.acked, Math.min(lengthOf(log), safe + lagOf(setting)));
+  const highWatermark = Math.max(serving.highWatermark, safe);
   const state = {
     ...replica,
-    serving: advance(serving, log, acked),
+    serving: { ...advance(serving, log, acked), highWatermark },
     log: shortened(log, setting.logMax, acked),
   };
   // Clients that asked an earlier primary may still wait.
@@ -80,8 +106,8 @@ export function acknowledge(replica: Replica): ReplicaStep | undefined {
 }
 
 /**
- * The answer to the last request of a client, if it is done. The snapshot of a primary that has just begun can have requests
- * that are not safe yet.
+ * The reply to a client's last request, if it may be acknowledged. A new primary's snapshot can include requests that are not safe
+ * yet.
  */
 function reply(replica: Replica, request: Request | null): readonly PrimaryBackupEffect[] {
   const { self: source, epoch, serving, setting } = replica;
@@ -94,12 +120,7 @@ function reply(replica: Replica, request: Request | null): readonly PrimaryBacku
   return [send({ type: 'Reply', source, dest: request.client, ...answered })];
 }
 
-/** The number of safe entries. A backup confirms only a log that ends in this epoch: an older entry alone could still be lost. */
-function safeLength({ log, setting }: Replica, { held }: Serving): number {
-  return quorumIndex([lengthOf(log), ...held.values()], copies(setting));
-}
-
-/** A request that comes again is answered again, and not done again. */
+/** A duplicate request is answered again, but not executed again. */
 export function receiveRequest(replica: Replica, request: Request): ReplicaStep | undefined {
   const accepted = acceptWrite(replica, { request });
   if (accepted === undefined) return { state: replica, effects: reply(replica, request) };
@@ -112,24 +133,35 @@ export function receiveHave(
 ): ReplicaStep | undefined {
   const { serving } = replica;
   if (serving === null || epoch !== replica.epoch) return undefined;
-  // A late answer makes this smaller for a while. That is safe: the backup answers each beat.
+  // A late answer lowers this until the backup answers the next heartbeat, which is safe.
   const held = withEntry(serving.held, source, length);
   const transfers = without(serving.transfers, source);
-  return acknowledge({ ...replica, serving: { ...heardFrom(serving, source), held, transfers } });
+  const state = { ...replica, serving: { ...heardFrom(serving, source), held, transfers } };
+  return andThen(acknowledge(state), propose);
+}
+
+/** A smaller in-sync set may make waiting entries safe. */
+export function receiveMembership(
+  replica: Replica,
+  message: MessageOf<'Membership'>,
+): ReplicaStep | undefined {
+  return andThen(andThen(adoptMembership(replica, message), acknowledge), propose);
 }
 
 function heardFrom(serving: Serving, backup: NodeId): Serving {
   return { ...serving, silentBeats: without(serving.silentBeats, backup) };
 }
 
-/** The backup gets all that comes behind the point where the logs part, or everything if it cannot go back so far.
- *  It answers every new entry with `Parted` until that has arrived, so a large message is not repeated for each. */
+/**
+ * Ships the log from the point of divergence, or a snapshot if the backup cannot truncate that far. The backup answers every new
+ * entry with `Parted` until this arrives, so a large message is not repeated for each.
+ */
 export function receiveParted(
   replica: Replica,
   { source, start, ends }: MessageOf<'Parted'>,
 ): ReplicaStep | undefined {
   if (replica.serving === null) return undefined;
-  const common = partingPoint(replica.log, ends);
+  const common = divergencePoint(replica.log, ends);
   const position = common < start ? 0 : common;
   const heard = heardFrom(replica.serving, source);
   const isLarge =
@@ -139,36 +171,45 @@ export function receiveParted(
   return { state: { ...replica, serving: serving ?? heard }, effects };
 }
 
-/** The last entry once more: a backup that has missed something says so. The coordinator hears that the primary is alive. */
+/** Sends heartbeats. Backups get the last entry again, which reveals any gap in their logs. */
 export function beat(replica: Replica): ReplicaStep {
-  const { self: source, epoch, log, setting } = replica;
+  const { self: source, epoch, log, setting, membership } = replica;
+  const [dest, { version }] = [setting.coordinator, membership];
   const position = Math.max(log.start.length, lengthOf(log) - 1);
-  const news = backupsOf(replica).map((backup) => append(replica, backup, position));
-  const alive = send({ type: 'Alive', source, dest: setting.coordinator, epoch });
-  const stalled = isStalled(replica)
-    ? [send({ type: 'Stalled', source, dest: setting.coordinator, epoch })]
-    : [];
-  return { state: afterBeat(replica), effects: [...news, alive, beatAgain, ...stalled] };
+  const effects = [
+    ...backupsOf(replica).map((backup) => append(replica, backup, position)),
+    send({ type: 'Alive', source, dest, epoch, ...(version > 0 ? { version } : {}) }),
+    beatAgain,
+    ...(isStalled(replica) ? [send({ type: 'Stalled', source, dest, epoch })] : []),
+    ...sendProposal(replica),
+  ];
+  return andThen(andThen({ state: afterBeat(replica), effects }, acknowledgeAlone), propose);
 }
 
-/** Where every replica must confirm a write, another primary would be no better off. */
-function checksQuorum({ setting }: Replica): boolean {
-  return setting.checksQuorum && copies(setting) < setting.replicas.length;
+/** How many members of the in-sync set must respond for writes to succeed, if necessary after the set has shrunk. */
+function neededOf({ setting, membership }: Replica): number {
+  return setting.minInSync ?? writeQuorum(setting, membership.inSync);
 }
 
-/** Requests wait, and too few backups answer. A backup that is still catching up does answer. */
+/** If every replica is needed, another primary would be no better off. */
+function checksQuorum(replica: Replica): boolean {
+  return replica.setting.checksQuorum && neededOf(replica) <= backupsOf(replica).length;
+}
+
+/** Whether requests wait while too few backups respond. A backup that is catching up does respond. */
 function isStalled(replica: Replica): boolean {
-  const { serving, log, setting } = replica;
-  if (serving === null || serving.acked === lengthOf(log)) return false;
-  const silent = [...serving.silentBeats.values()].filter((beats) => beats === silentBeatsMax);
-  return setting.replicas.length - silent.length < copies(setting);
+  const { serving, log, membership } = replica;
+  if (serving === null || serving.acked === lengthOf(log) || !checksQuorum(replica)) return false;
+  const responsive = membership.inSync.filter((server) => !isSilent(serving, server));
+  return responsive.length < neededOf(replica);
 }
 
 function afterBeat(replica: Replica): Replica {
   const { serving } = replica;
   if (serving === null) return replica;
+  const countsSilence = checksQuorum(replica) || replica.setting.minInSync !== undefined;
   const silentBeats = sortedMap(
-    (checksQuorum(replica) ? backupsOf(replica) : []).map(
+    (countsSilence ? backupsOf(replica) : []).map(
       (backup) =>
         [backup, Math.min(silentBeatsMax, (serving.silentBeats.get(backup) ?? 0) + 1)] as const,
     ),
@@ -180,9 +221,5 @@ function afterBeat(replica: Replica): Replica {
 }
 
 function append({ self: source, epoch, log }: Replica, dest: NodeId, position: number) {
-  return send({ type: 'Append', source, dest, epoch, ...pieceOf(log, position) });
-}
-
-function backupsOf({ self, setting }: Replica): readonly NodeId[] {
-  return setting.replicas.filter((replica) => replica !== self);
+  return send({ type: 'Append', source, dest, epoch, ...suffixOf(log, position) });
 }

@@ -6,8 +6,8 @@ import { apply, type Store, versionOf } from '../chain-replication/store.ts';
 import type { Value } from '../lib/key-value.ts';
 import type { NodeId } from '../protocol.ts';
 import { entriesOf, epochAt, firstLog, isOperation, joined, type Log } from './log.ts';
-import type { Entry, LogEnd, ReplicaRecord } from './message.ts';
-import type { Setting } from './setting.ts';
+import type { Entry, LogEnd, Membership, ReplicaRecord } from './message.ts';
+import { firstMembership, type Setting } from './setting.ts';
 
 /** A log whose snapshot ends at `last` and `length`. */
 interface LogInColumns extends LogEnd {
@@ -18,8 +18,15 @@ interface LogInColumns extends LogEnd {
   readonly entries: readonly Entry[];
 }
 
+/** What a primary knows of the in-sync set. Older data folders lack it. */
+export interface Configuration {
+  readonly membership: Membership;
+  /** The in-sync set that it has proposed, until it learns the decision. */
+  readonly proposed: readonly NodeId[] | null;
+}
+
 /** The record that replaces all earlier ones. */
-export interface Kept {
+export interface Compacted extends Partial<Configuration> {
   readonly type: 'kept';
   readonly epoch: number;
   readonly isPrimary: boolean;
@@ -27,7 +34,19 @@ export interface Kept {
   readonly log: LogInColumns | Log;
 }
 
-type Records = readonly (ReplicaRecord | Kept)[];
+type Records = readonly (ReplicaRecord | Compacted)[];
+
+export function configurationIn(setting: Setting, records: Records): Configuration {
+  let membership = firstMembership(setting);
+  let proposed: Configuration['proposed'] = null;
+  for (const record of records) {
+    if (record.type === 'kept') ({ membership = membership, proposed = null } = record);
+    if (record.type === 'adopted') membership = record.membership;
+    if (record.type === 'adopted' || record.type === 'heard') proposed = null;
+    if (record.type === 'proposed') proposed = record.inSync;
+  }
+  return { membership, proposed };
+}
 
 export function replayRecords(
   self: NodeId,
@@ -84,9 +103,15 @@ function withSnapshotAt(log: Log, length: number): Log {
   return { start: { last: epochAt(log, length), length, store }, entries: entriesOf(log, length) };
 }
 
-export function compact(self: NodeId, setting: Setting, records: Records): Kept {
+export function compact(self: NodeId, setting: Setting, records: Records): Compacted {
   const { epoch, isPrimary, log } = replayRecords(self, setting, records);
-  return { type: 'kept', epoch, isPrimary, log: inColumns(log) };
+  return {
+    type: 'kept',
+    epoch,
+    isPrimary,
+    log: inColumns(log),
+    ...configurationIn(setting, records),
+  };
 }
 
 function inColumns({ start: { last, length, store }, entries }: Log): LogInColumns {
@@ -97,7 +122,7 @@ function inColumns({ start: { last, length, store }, entries }: Log): LogInColum
   return { last, length, keys, positions, values, sessions: store.sessions, entries };
 }
 
-function logOf({ log }: Kept): Log {
+function logOf({ log }: Compacted): Log {
   if ('start' in log) return log;
   const { last, length, keys, positions, values, sessions, entries } = log;
   const versions = new Map(

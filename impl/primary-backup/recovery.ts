@@ -4,7 +4,7 @@
  * the coordinator, which knows the latest epoch. The `recoveryId` tells the answer from one that was meant for an earlier disk.
  */
 import { persist, send, setTimer } from '../lib/effects.ts';
-import { joined, pieceOf, shortened } from './log.ts';
+import { joined, shortened, suffixOf } from './log.ts';
 import type { MessageOf } from './message.ts';
 import type { Replica, ReplicaStep } from './replica.ts';
 import { transferTo } from './serving.ts';
@@ -25,10 +25,10 @@ export function sendState(
   if (replica.serving === null || epoch !== replica.epoch) return undefined;
   const serving = transferTo(replica.serving, dest);
   if (serving === undefined) return undefined;
-  const [source, piece] = [replica.self, pieceOf(replica.log, 0)];
+  const [source, suffix] = [replica.self, suffixOf(replica.log, 0)];
   return {
     state: { ...replica, serving },
-    effects: [send({ type: 'State', source, dest, epoch, recoveryId, ...piece })],
+    effects: [send({ type: 'State', source, dest, epoch, recoveryId, ...suffix })],
   };
 }
 
@@ -40,11 +40,11 @@ export function receiveState(
   if (message.recoveryId !== recoveryId) return undefined;
   const { self, setting, log } = replica;
   const { epoch, position, after, store, entries } = message;
-  const piece = { position, after, store, entries };
+  const suffix = { position, after, store, entries };
   return {
-    state: { ...replica, epoch, log: shortened(joined(log, piece), setting.logMax) },
+    state: { ...replica, epoch, log: shortened(joined(log, suffix), setting.logMax) },
     effects: [
-      persist({ type: 'recovered', epoch, ...piece } as const),
+      persist({ type: 'recovered', epoch, ...suffix } as const),
       { kind: 'cancelTimer', timer: 'recover' },
       send({
         type: 'Have',

@@ -1,15 +1,22 @@
-/** A replica as its driver sees it: which message is for which function. */
+/** Dispatches a replica's messages and timers to its actions. */
 import type { Program } from '../protocol.ts';
 import type { Message, PrimaryBackupEffect, ReplicaRecord } from './message.ts';
-import { beat, begin, receiveHave, receiveParted, receiveRequest } from './primary.ts';
-import { compact, type Kept } from './records.ts';
+import {
+  beat,
+  begin,
+  receiveHave,
+  receiveMembership,
+  receiveParted,
+  receiveRequest,
+} from './primary.ts';
+import { type Compacted, compact } from './records.ts';
 import { askForState, receiveState, sendState } from './recovery.ts';
 import { type Replica, receiveAppend, receiveFence, receivePing, recover } from './replica.ts';
 import type { Setting } from './setting.ts';
 
 export function replicaProgram(
   setting: Setting,
-): Program<Replica, Message, ReplicaRecord | Kept, never, never, PrimaryBackupEffect> {
+): Program<Replica, Message, ReplicaRecord | Compacted, never, never, PrimaryBackupEffect> {
   return {
     start(self, records) {
       const state = recover(self, setting, records);
@@ -32,6 +39,8 @@ export function replicaProgram(
           return receiveFence(replica, message);
         case 'Promote':
           return begin(replica, { message });
+        case 'Membership':
+          return receiveMembership(replica, message);
         case 'Ping':
           return receivePing(replica, message);
         case 'SendState':

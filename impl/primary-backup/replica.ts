@@ -1,23 +1,23 @@
 /**
- * A replica and its log. As a backup it follows the primary of the latest epoch that it has heard of, and no older one.
- * Each function is the action of specs/primary-backup/PrimaryBackup.tla by its name. What a primary does is in primary.ts.
+ * A replica's state, and its actions as a backup: it follows only the primary of the latest epoch that it knows. The primary's
+ * actions are in primary.ts and in-sync.ts.
  */
 
 import { send } from '../lib/effects.ts';
 import type { NodeId } from '../protocol.ts';
-import { endOf, endsOf, epochAt, joined, type Log, pieceOf, shortened } from './log.ts';
+import { endOf, endsOf, epochAt, joined, type Log, shortened, suffixOf } from './log.ts';
 import type { Message, MessageOf, ReplicaRecord, StepOf } from './message.ts';
-import { type Kept, replayRecords } from './records.ts';
+import { type Compacted, type Configuration, configurationIn, replayRecords } from './records.ts';
 import { type Serving, serve } from './serving.ts';
 import type { Setting } from './setting.ts';
 
-export interface Replica {
+export interface Replica extends Configuration {
   readonly self: NodeId;
   readonly setting: Setting;
-  /** The latest that it has heard of. */
+  /** The latest epoch that it knows. */
   readonly epoch: number;
   readonly log: Log;
-  /** Of a primary, as far as it knows. */
+  /** Set while the replica believes that it is the primary. */
   readonly serving: Serving | null;
   /** Present until a replica with a new disk has the primary's log: see recovery.ts. */
   readonly recoveryId?: string;
@@ -25,28 +25,31 @@ export interface Replica {
 
 export type ReplicaStep = StepOf<Replica>;
 
-/** The state after a restart. A primary goes on as the primary, until it hears of a new epoch. */
+/** The state after a restart. A primary remains one until it learns of a new epoch. */
 export function recover(
   self: NodeId,
   setting: Setting,
-  records: readonly (ReplicaRecord | Kept)[],
+  records: readonly (ReplicaRecord | Compacted)[],
 ): Replica {
   const { epoch, isPrimary, log } = replayRecords(self, setting, records);
   const { recoveryId } = setting;
+  const durable = { self, setting, epoch, log, ...configurationIn(setting, records) };
   if (records.length === 0 && recoveryId !== undefined)
-    return { self, setting, epoch, log, serving: null, recoveryId };
-  return { self, setting, epoch, log, serving: isPrimary ? serve(log) : null };
+    return { ...durable, serving: null, recoveryId };
+  return { ...durable, serving: isPrimary ? serve(log) : null };
 }
 
-/** A primary becomes a backup. The new epoch is on disk before the coordinator gets an answer.
- *  @spec PrimaryBackup!Fence */
+/**
+ * Enters a later epoch, which deposes a primary. The epoch is durable before the coordinator gets an answer.
+ * @spec PrimaryBackup!Fence
+ */
 export function fence(
   replica: Replica,
   { epoch }: { readonly epoch: number },
 ): ReplicaStep | undefined {
   if (epoch <= replica.epoch) return undefined;
   return {
-    state: { ...replica, epoch, serving: null },
+    state: { ...replica, epoch, serving: null, proposed: null },
     effects: [
       { kind: 'persist', record: { type: 'heard', epoch } },
       { kind: 'cancelTimer', timer: 'beat' },
@@ -54,8 +57,10 @@ export function fence(
   };
 }
 
-/** Takes entries of the primary, behind a position up to which both logs are the same. Entries that the primary does not have go.
- *  @spec PrimaryBackup!Replicate */
+/**
+ * Appends the primary's entries after a position at which both logs agree, and truncates any that diverge.
+ * @spec PrimaryBackup!Replicate
+ */
 export function replicate(
   replica: Replica,
   { message }: { readonly message: MessageOf<'Append'> },
@@ -64,24 +69,24 @@ export function replicate(
   const { log, setting } = replica;
   if (store === null && epochAt(log, position) !== after) return undefined;
   if (hasAll(log, message)) return undefined;
-  const piece = { position, after, store, entries };
-  const next = shortened(joined(log, piece), setting.logMax);
+  const suffix = { position, after, store, entries };
+  const next = shortened(joined(log, suffix), setting.logMax);
   // A former primary may hold more than `logMax` entries. Compaction has then moved some into the snapshot on disk, where the
-  // piece could not replace them, so the record holds the whole log.
-  const written = log.entries.length > setting.logMax ? pieceOf(next, 0) : piece;
+  // suffix could not replace them, so the record holds the whole log.
+  const written = log.entries.length > setting.logMax ? suffixOf(next, 0) : suffix;
   return {
     state: { ...replica, log: next },
     effects: [{ kind: 'persist', record: { type: 'took', ...written } }],
   };
 }
 
-/** A late message must not take away what newer ones have brought. */
+/** Whether the log already has the message's entries. A late message must not truncate newer ones. */
 function hasAll(log: Log, { epoch, position, entries }: MessageOf<'Append'>): boolean {
   const { last, length } = endOf(log);
   return last === epoch && length >= position + entries.length;
 }
 
-/** Each message of the primary is answered, since an earlier answer may be lost. */
+/** Every message of the current primary is answered, since an earlier answer may be lost. */
 export function receiveAppend(
   replica: Replica,
   message: MessageOf<'Append'>,
@@ -98,7 +103,7 @@ export function receiveAppend(
   return { state, effects: [...heard.effects, ...taken.effects, send(answer)] };
 }
 
-/** The coordinator compares the logs of the replicas that answer. Once the new primary has begun, that is over. */
+/** Reports the end of the log to the coordinator, unless the new primary has already begun. */
 export function receiveFence(
   replica: Replica,
   { epoch, source: dest }: MessageOf<'Fence'>,

@@ -1,24 +1,26 @@
-/** What a primary keeps in memory. All of it comes from the log, or is told again by the backups. */
+/** A primary's volatile state. After a restart it is rebuilt from the log and from the backups' answers. */
 import type { Store } from '../chain-replication/store.ts';
 import { mapValues, withEntry } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Log, lengthOf, storeAt } from './log.ts';
 
 export interface Serving {
-  /** Of each client: the number of its last request in the log. */
+  /** The number of each client's last request in the log. */
   readonly latest: ReadonlyMap<NodeId, number>;
-  /** So much of this log each backup has said to have. */
+  /** The length of this log that each backup has confirmed. */
   readonly held: ReadonlyMap<NodeId, number>;
-  /** So many entries are done: their clients may have been answered, and `store` is what they have made. */
+  /** The number of acknowledged entries. `store` is their result. */
   readonly acked: number;
   readonly store: Store;
-  /** For each backup, the beats since its last answer, up to a limit. Absent: none. */
+  /** No later entry has been safe. It starts at the end of the log, because earlier confirmations are forgotten. */
+  readonly highWatermark: number;
+  /** For each backup, the heartbeats since its last answer, up to a limit. Absent means 0. */
   readonly silentBeats: ReadonlyMap<NodeId, number>;
   /** The backups that were sent a snapshot or many entries, and have confirmed nothing since. */
   readonly transfers: ReadonlyMap<NodeId, Transfer>;
 }
 
-/** In beats: how long to wait before sending again, and how much of that is left. */
+/** The retransmission timeout and its remainder, in heartbeats. */
 interface Transfer {
   readonly timeout: number;
   readonly left: number;
@@ -26,7 +28,7 @@ interface Transfer {
 
 const [timeoutBeatsMin, timeoutBeatsMax] = [3, 24];
 
-/** Notes a large message to a backup. Undefined while an earlier one may still be under way; the timeout doubles each time. */
+/** Records a large message to a backup. Returns undefined while an earlier one may be in flight. The timeout doubles each time. */
 export function transferTo(serving: Serving, backup: NodeId): Serving | undefined {
   const last = serving.transfers.get(backup);
   if (last !== undefined && last.left > 0) return undefined;
@@ -36,6 +38,13 @@ export function transferTo(serving: Serving, backup: NodeId): Serving | undefine
     ...serving,
     transfers: withEntry(serving.transfers, backup, { timeout, left: timeout }),
   };
+}
+
+/** A backup is silent when it has not answered this many heartbeats. */
+export const silentBeatsMax = 3;
+
+export function isSilent({ silentBeats }: Serving, backup: NodeId): boolean {
+  return silentBeats.get(backup) === silentBeatsMax;
 }
 
 export function transfersAfterBeat({ transfers }: Serving): Serving['transfers'] {
@@ -51,12 +60,13 @@ export function serve(log: Log): Serving {
     held: new Map(),
     acked: start.length,
     store: start.store,
+    highWatermark: lengthOf(log),
     silentBeats: new Map(),
     transfers: new Map(),
   };
 }
 
-/** The store is that of the first `acked` entries. */
+/** Executes the entries up to `acked`. */
 export function advance(serving: Serving, log: Log, acked: number): Serving {
   const { acked: length, store } = serving;
   return { ...serving, acked, store: storeAt(log, acked, { length, store }) };

@@ -1,13 +1,16 @@
-/** What the disks of the world say, read without the code that is looked at here. */
-import type { NodeId, World } from 'lockstep/model';
+/** The durable state of the replicas and the coordinator, read from their records without the implementation's recovery code. */
+import type { NodeId, Protocol, World } from 'lockstep/model';
+import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
 import type {
   CoordinatorRecord,
   Entry,
+  Membership,
   Message,
   MessageOf,
   ReplicaRecord,
   Request,
 } from '../../impl/primary-backup/message.ts';
+import { cached } from '../lib/cached.ts';
 import type { DiskLost } from './replacement.ts';
 
 type Log = readonly Entry[];
@@ -17,21 +20,30 @@ type Records = readonly (ReplicaRecord | DiskLost)[];
 export interface ReplicaDisk {
   readonly epoch: number;
   readonly log: Log;
-  /** By epoch: the log as this replica has written it, as the primary. */
+  /** By epoch: the log that this replica wrote as the primary. */
   readonly written: ReadonlyMap<number, Log>;
-  /** By epoch: so much of the primary's log it has had. */
+  /** By epoch: the length of the primary's log that it has had. */
   readonly held: ReadonlyMap<number, number>;
+  /** By epoch: its last proposal, with the version of the membership that it had then. */
+  readonly proposals: ReadonlyMap<number, Omit<Membership, 'assigned'>>;
 }
 
 export const coordinator = 'coordinator';
 
-export function replicasOf({ protocol: { nodes, clients } }: World): readonly NodeId[] {
-  return nodes.filter((node) => node !== coordinator && !clients.includes(node));
+export const isServer = (node: NodeId): boolean => /^n\d+$/.test(node);
+
+export function replicasOf({ protocol }: World): readonly NodeId[] {
+  return protocol.nodes.filter(isServer);
 }
 
-/** In small worlds there is one failover. */
-export function epochMaxOf({ protocol: { clients } }: World): number {
-  return clients.length < 3 ? 2 : 8;
+const firstCoordinator = cached(
+  (protocol: Protocol) =>
+    protocol.program(coordinator).start(coordinator, [], new Map()).state as Coordinator,
+);
+
+/** As `MaxEpoch` in the scope's configuration. */
+export function epochMaxOf({ protocol }: World): number {
+  return Math.min(8, firstCoordinator(protocol).epochMax);
 }
 
 export function epochsOf(world: World): readonly number[] {
@@ -42,7 +54,7 @@ const disks = new WeakMap<readonly unknown[], ReplicaDisk>();
 
 export function diskOf(world: World, replica: NodeId): ReplicaDisk {
   const records = recordsOf(world, replica);
-  // At first all disks are alike, but for that of the first primary.
+  // Empty disks share one array, but the first primary's differs from the others.
   if (records.length === 0) return read(world, replica, records);
   const disk = disks.get(records) ?? read(world, replica, records);
   disks.set(records, disk);
@@ -58,7 +70,13 @@ function read(world: World, replica: NodeId, records: Records): ReplicaDisk {
   let log: Log = [{ epoch: 1, request: null }];
   const written = new Map<number, Log>(replica === replicasOf(world)[0] ? [[1, log]] : []);
   const held = new Map([[1, 1]]);
+  const proposals = new Map<number, Omit<Membership, 'assigned'>>();
+  let version = 0;
   for (const record of records) {
+    if (record.type === 'disk lost') version = 0;
+    if (record.type === 'adopted') version = record.membership.version;
+    if (record.type === 'proposed') proposals.set(epoch, { version, inSync: record.inSync });
+    if (record.type === 'adopted' || record.type === 'proposed') continue;
     if ('epoch' in record) epoch = record.epoch;
     if (record.type === 'heard' || record.type === 'disk lost') continue;
     if (record.type === 'wrote') {
@@ -71,10 +89,10 @@ function read(world: World, replica: NodeId, records: Records): ReplicaDisk {
     }
     held.set(epoch, log.length);
   }
-  return { epoch, log, written, held };
+  return { epoch, log, written, held, proposals };
 }
 
-/** What came later is not looked at: it may rest on what is asked for here. */
+/** Later records are ignored, because they may depend on this log. */
 function primarysLog(world: World, epoch: number): Log {
   const primary = primariesOf(world)[epoch - 1] ?? '';
   const records = recordsOf(world, primary);
@@ -83,14 +101,32 @@ function primarysLog(world: World, epoch: number): Log {
   return written.get(epoch) ?? [];
 }
 
-/** Who was promoted in each epoch, or `None`. */
+/** The primary of each epoch, or `None`. */
 export function primariesOf(world: World): readonly string[] {
   const [founder = ''] = replicasOf(world);
-  const records = (world.nodes.get(coordinator)?.records ?? []) as readonly CoordinatorRecord[];
   const primaries = [founder];
-  for (const record of records)
-    primaries[record.epoch - 1] = record.type === 'promoted' ? record.primary : 'None';
+  for (const record of coordinatorRecords(world))
+    if (record.type !== 'membership')
+      primaries[record.epoch - 1] = record.type === 'promoted' ? record.primary : 'None';
   return primaries;
+}
+
+function coordinatorRecords({ nodes }: World): readonly CoordinatorRecord[] {
+  return (nodes.get(coordinator)?.records ?? []) as readonly CoordinatorRecord[];
+}
+
+/** The coordinator's last membership in an epoch. By default, the current one. */
+export function membershipOf(world: World, epoch = Number.POSITIVE_INFINITY): Membership {
+  const changes = coordinatorRecords(world).filter((record) => record.type === 'membership');
+  const last = changes.findLast((record) => record.epoch <= epoch);
+  return last?.membership ?? firstCoordinator(world.protocol).membership;
+}
+
+/** The proposal that the coordinator could still commit in this epoch, or an empty list. */
+export function proposedIn(world: World, epoch: number): readonly NodeId[] {
+  const primary = primariesOf(world)[epoch - 1] ?? 'None';
+  const proposal = diskOf(world, primary).proposals.get(epoch);
+  return proposal?.version === membershipOf(world, epoch).version ? proposal.inSync : [];
 }
 
 export function sent<Type extends Message['type']>({ network }: World, type: Type) {
@@ -99,7 +135,7 @@ export function sent<Type extends Message['type']>({ network }: World, type: Typ
   );
 }
 
-/** Up to here the primary of an epoch has answered. */
+/** The highest position that the primary of an epoch has acknowledged. */
 export function ackedIn(world: World, epoch: number): number {
   const replies = sent(world, 'Reply').filter((reply) => reply.epoch === epoch);
   return Math.max(0, ...replies.map(({ position }) => position));
@@ -108,7 +144,7 @@ export function ackedIn(world: World, epoch: number): number {
 const names = new WeakMap<readonly unknown[], ReadonlyMap<string, string>>();
 const keyOf = ({ client, number }: Request) => `${client} ${number}`;
 
-/** `r1`, `r2`: in the order in which they were asked for. */
+/** Requests are named `r1`, `r2` and so on, in the order of their first transmission. */
 export function nameOf(world: World, request: Request): string {
   const { everSent } = world.network;
   let known = names.get(everSent);

@@ -1,11 +1,11 @@
-/** What an answer guarantees in every mode: if the primary fails, no more is lost than the lag that it was answered with. */
+/** The guarantee of every mode: a failover loses no more than the replication lag that a reply reported. */
 import type { Condition, World } from 'lockstep/model';
 import type { Entry } from '../../impl/primary-backup/message.ts';
 import { diskOf, epochsOf, replicasOf, sent } from './disk.ts';
 
 export const lossWithinLag: Condition = {
   name: 'within the reported replication lag',
-  // It looks at what was sent.
+  // The condition reads the messages that were sent.
   needsSteps: true,
   judge({ world }) {
     const logs = epochsOf(world).map((epoch) => writtenIn(world, epoch));

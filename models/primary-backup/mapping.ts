@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/primary-backup and specs/primary-backup/PrimaryBackup.tla meet. Logs are what is on the disks, and
- * what was acknowledged is what clients were sent.
+ * The mapping to specs/primary-backup/PrimaryBackup.tla. Logs and sets are read from the disks, and acknowledgements from the
+ * replies that were sent.
  */
 import {
   type ActionOf,
@@ -16,13 +16,25 @@ import type {
   Message,
   ReplicaRecord,
 } from '../../impl/primary-backup/message.ts';
-import { ackedIn, diskOf, epochsOf, nameOf, primariesOf, replicasOf } from './disk.ts';
+import {
+  ackedIn,
+  diskOf,
+  epochsOf,
+  membershipOf,
+  nameOf,
+  primariesOf,
+  proposedIn,
+  replicasOf,
+} from './disk.ts';
 
 const spec = defineSignature({
   module: 'PrimaryBackup',
-  variables: ['primary', 'epoch', 'log', 'written', 'held', 'acked'],
+  variables: ['primary', 'epoch', 'log', 'written', 'held', 'acked', 'inSync', 'proposed'],
   actions: {
     Suspect: [],
+    Commit: [],
+    Reject: [],
+    Propose: ['n', 'set'],
     Promote: ['n'],
     Fence: ['n', 'e'],
     Begin: ['n'],
@@ -47,19 +59,20 @@ export const mapping = spec.mapping({
       log: new Map(disks.map(([name, { log }]) => [name, named(world, log)])),
       written: epochs.map((epoch) => named(world, writtenIn(epoch))),
       held: epochs.map(heldIn),
+      inSync: epochs.map((epoch) => new Set(membershipOf(world, epoch).inSync)),
+      proposed: epochs.map((epoch) => new Set(proposedIn(world, epoch))),
       acked: epochs.map((epoch) => ackedIn(world, epoch)),
     };
   },
 
   actions: {
-    deliver: shown,
-    timer: shown,
-    // A crash only takes time: logs are on disk.
+    deliver: actionsIn,
+    timer: actionsIn,
+    // All mapped state is durable.
     crash: stutter,
-    restart: stutter,
+    restart: actionsIn,
     call: stutter,
-    input: stutter,
-    // Messages stay where they are: a lost one is one that is not received, and so is one that cannot pass.
+    input: (context) => (context.node === 'coordinator' ? actionsIn(context) : proposals(context)),
   },
 });
 
@@ -70,8 +83,8 @@ function named(world: World, log: readonly Entry[]) {
   }));
 }
 
-/** A step is named by what it writes down, and by whom it answers. */
-function shown(context: MappingContext): Mapped {
+/** A step is named by its records and its replies. */
+function actionsIn(context: MappingContext): Mapped {
   const { node, before, effects } = context;
   const written = effects.flatMap((effect) =>
     effect.kind === 'persist'
@@ -83,16 +96,31 @@ function shown(context: MappingContext): Mapped {
     return message?.type === 'Reply' ? [message] : [];
   });
   const length = Math.max(0, ...replies.map(({ position }) => position));
-  // A request that comes again is answered again.
+  // A repeated reply acknowledges nothing new.
   const isNew = length > ackedIn(before, replies[0]?.epoch ?? 0);
-  return isNew ? [...written, ['Acknowledge', node, length]] : written;
+  const acknowledged = isNew ? [['Acknowledge', node, length] as const] : [];
+  return [...written, ...acknowledged, ...proposals(context)];
 }
 
-/** A replica that recovers does what the lost one could have done: it hears of the epoch, and takes the primary's entries. */
+/** A proposal for an outdated version can never be committed, and is a stuttering step. */
+function proposals({ node, effects, after }: MappingContext): readonly ActionOf<typeof spec>[] {
+  const isProposal = effects.some(
+    (effect) => effect.kind === 'persist' && (effect.record as ReplicaRecord).type === 'proposed',
+  );
+  const set = isProposal ? proposedIn(after, diskOf(after, node).epoch) : [];
+  return set.length === 0 ? [] : [['Propose', node, new Set(set)]];
+}
+
+/** A recovery is what the lost replica could have done: it learns the epoch, and takes the primary's entries. */
 function actionsOf(
-  { node, before, after }: MappingContext,
+  { node, event, before, after }: MappingContext,
   record: ReplicaRecord | CoordinatorRecord,
 ): readonly ActionOf<typeof spec>[] {
+  if (record.type === 'proposed' || record.type === 'adopted') return [];
+  if (record.type === 'membership') {
+    if (event.type === 'deliver') return [['Commit']];
+    return proposedIn(before, record.epoch).length > 0 ? [['Reject']] : [];
+  }
   if (record.type !== 'recovered') return [actionOf(after, node, record)];
   const { epoch, held } = diskOf(before, node);
   const length = record.position + record.entries.length;
@@ -105,7 +133,10 @@ function actionsOf(
 function actionOf(
   world: World,
   node: string,
-  record: Exclude<ReplicaRecord | CoordinatorRecord, { type: 'recovered' }>,
+  record: Exclude<
+    ReplicaRecord | CoordinatorRecord,
+    { type: 'recovered' | 'proposed' | 'adopted' | 'membership' }
+  >,
 ) {
   switch (record.type) {
     case 'suspected':

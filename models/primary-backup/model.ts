@@ -1,18 +1,25 @@
-/** Primary and backups: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
-import { defineModel, ok, usualFaults } from 'lockstep/model';
+/** Primary-backup replication: what is checked, the expected results, and how much must happen to count as evidence. */
+import { defineModel, nodeNames, ok, usualFaults, type World } from 'lockstep/model';
+import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
+import { lengthOf } from '../../impl/primary-backup/log.ts';
 import {
   type PrimaryBackupOptions,
   primaryBackup,
 } from '../../impl/primary-backup/primary-backup.ts';
+import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { lossWithinLag } from './loss.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { safeStore } from './object.ts';
+import { placementMapping, placementScope, withPlacer } from './placement-mapping.ts';
+import { diskProperties, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
-import { anything, ownNames, settled } from './workload.ts';
+import { timed } from './timed.ts';
+import { anything, assign, load, ownNames, settled } from './workload.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob', 'carol'];
@@ -34,6 +41,18 @@ const refined = {
   worldsMax: 20_000,
 } as const;
 
+const assigning =
+  (...assigned: readonly string[]) =>
+  (world: World) => [...ownNames(world), assign(...assigned)];
+
+function status(state: Replica | Coordinator | object): string {
+  if ('log' in state)
+    return `${state.serving === null ? 'backup' : 'primary'} in epoch ${state.epoch}, ${lengthOf(state.log)} entries`;
+  if (!('fenced' in state)) return 'runs';
+  const { assigned, inSync } = state.membership;
+  return `primary ${state.primary ?? 'unknown'}, assigned ${assigned.join(' ')}, in sync ${inSync.join(' ')}`;
+}
+
 export const model = defineModel({
   name: 'primary-backup',
   topic: 'Replication',
@@ -41,20 +60,23 @@ export const model = defineModel({
   sources: [
     'Alsberg and Day, A principle for resilient sharing of distributed resources, ICSE 1976',
     'Oki and Liskov, Viewstamped replication, PODC 1988',
-    'Kafka: KIP-101 and KIP-279',
+    'Kafka: KIP-101, KIP-279 and KIP-497',
   ],
   configs: [
-    { file: 'MCPrimaryBackup.cfg', expect: ok(1531, 5015, 16) },
-    { file: 'MCPrimaryBackupTwice.cfg', expect: ok(6788, 18_229, 23) },
-    { file: 'MCPrimaryBackupLarge.cfg', expect: ok(79_073, 289_096, 26) },
-    { file: 'MCPrimaryBackupSynchronous.cfg', expect: ok(1352, 3894, 16) },
-    { file: 'MCPrimaryBackupAsynchronous.cfg', expect: ok(2179, 8862, 16) },
-    { file: 'MCPrimaryBackupLiveness.cfg', expect: ok(463, 1046, 14) },
+    { file: 'MCPrimaryBackup.cfg', expect: ok(1531, 4262, 16) },
+    { file: 'MCPrimaryBackupTwice.cfg', expect: ok(6788, 16_145, 23) },
+    { file: 'MCPrimaryBackupLarge.cfg', expect: ok(79_073, 225_387, 26) },
+    { file: 'MCPrimaryBackupSynchronous.cfg', expect: ok(1352, 3740, 16) },
+    { file: 'MCPrimaryBackupAsynchronous.cfg', expect: ok(2179, 6722, 16) },
+    { file: 'MCPrimaryBackupLiveness.cfg', expect: ok(463, 971, 14) },
+    { file: 'MCPrimaryBackupInSync.cfg', expect: ok(10_127, 30_384, 20) },
+    { file: 'MCPrimaryBackupReassign.cfg', expect: ok(26_540, 88_047, 20), thoroughOnly: true },
+    { file: 'MCPrimaryBackupInSyncLarge.cfg', expect: ok(69_467, 176_358, 27) },
     { file: 'MCPlacementZones.cfg', expect: ok(138, 876, 5) },
     { file: 'MCPlacementZonesLiveness.cfg', expect: ok(52, 121, 4) },
     {
       file: 'MCPrimaryBackupDebugAsynchronous.cfg',
-      expect: { violation: 'NoAckedLossInv', states: 8 },
+      expect: { violation: 'DebugNoAckedLoss', states: 8 },
     },
     {
       file: 'MCPrimaryBackupDebugOnePrimary.cfg',
@@ -66,30 +88,58 @@ export const model = defineModel({
     },
   ],
   mapping,
+  mappings: [placementMapping],
+  stepProperties: [...stepProperties, ...diskProperties],
+  timed,
+  fairness: { retransmits: true },
+  lesson,
   replay: {
     config: 'MCPrimaryBackupReplay.cfg',
-    protocol: primaryBackup({
-      replicas,
-      clients,
-      epochMax: 8,
-      logMax: 3,
-      numbersAtOnce: 3,
-    }),
+    protocol: withPlacer(
+      primaryBackup({
+        replicas,
+        clients,
+        epochMax: 8,
+        logMax: 3,
+        numbersAtOnce: 3,
+        repeatsFences: true,
+      }),
+    ),
     options: { network: 'copies' },
     workload: anything(),
     faults: usualFaults,
     crashesMax: 6,
     histories: 30,
     eventsMax: 120,
+    clock: { share: 0.3, delay: 1 },
+    survives: [['n1'], ['n3']],
     settled,
     settings,
   },
   refine: {
     ...refined,
     config: 'MCPrimaryBackupRefine.cfg',
-    protocol: small(['n1', 'n2'], { mode: 'asynchronous', lagMax: 1 }),
+    protocol: small(['n1'], { standbys: ['n2'], epochMax: 1 }),
+    workload: assigning('n1', 'n2'),
   },
   refineAlso: [
+    placementScope('MCPlacementZonesRefine.cfg', { shards: 3, replicationFactor: 3, capacity: 1 }),
+    placementScope('MCPlacementZonesRefineMoves.cfg', {
+      shards: 1,
+      replicationFactor: 5,
+      capacity: 2,
+    }),
+    {
+      ...refined,
+      config: 'MCPrimaryBackupRefineAsynchronousLarge.cfg',
+      protocol: small(['n1', 'n2'], { mode: 'asynchronous', lagMax: 1 }),
+    },
+    {
+      ...refined,
+      config: 'MCPrimaryBackupRefineRemoveLarge.cfg',
+      protocol: small(['n1', 'n2'], { mode: 'synchronous' }),
+      workload: assigning('n1'),
+    },
     {
       ...refined,
       config: 'MCPrimaryBackupRefineCrashLarge.cfg',
@@ -108,8 +158,13 @@ export const model = defineModel({
   condition: lossWithinLag,
   scenarios,
   run: {
-    protocol: () => primaryBackup({ replicas, clients }),
-    workload: anything(Number.POSITIVE_INFINITY),
+    // Servers beyond the third are standbys.
+    protocol(count?: number) {
+      const servers = nodeNames('n', count ?? 3);
+      return primaryBackup({ replicas: servers.slice(0, 3), standbys: servers.slice(3), clients });
+    },
+    workload: load,
+    status,
   },
   evidence: {
     operations: 80,

@@ -1,56 +1,55 @@
-/** Bugs with a history: how replicated databases have lost what they had acknowledged, in the code and in the spec. */
+/** Known bugs of replicated databases, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
-const coordinator = 'impl/primary-backup/coordinator.ts';
-const log = 'impl/primary-backup/log.ts';
-const primary = 'impl/primary-backup/primary.ts';
-const replica = 'impl/primary-backup/replica.ts';
-const setting = 'impl/primary-backup/setting.ts';
+const file = (name: string): string => `impl/primary-backup/${name}.ts`;
+const [coordinator, primary, replica] = [file('coordinator'), file('primary'), file('replica')];
+const [inSync, placement] = [file('in-sync'), file('placement')];
+const zoneLoss = 'a zone fails, and its primary moves to the spare capacity';
+const losesWrites = (why: string) =>
+  brokenSpec(`MCPrimaryBackupBroken${why}.cfg`, 'NoAckedLossInv');
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'whichever backup answers is promoted',
-    source: 'a failover that only asks who is alive',
+    name: 'the last backup to answer is promoted',
+    source: 'a failover that checks only liveness',
+    harm: 'An acknowledged write is lost, because the new primary never received it.',
     code: [patch(coordinator, 'promote', 'if (isBehind(best[1], one[1])) best = one;', '{}')],
-    shownBy: 'The primary fails, and the backup that has the write takes over',
-    spec: brokenSpec('MCPrimaryBackupBrokenAnyReplica.cfg', 'NoAckedLossInv'),
+    shownBy: 'the primary fails, and the backup that has the write is promoted',
+    spec: losesWrites('AnyReplica'),
   },
   {
-    name: 'the longest log wins, however old its epoch is',
+    name: 'the longest log is promoted, whatever its epoch',
     source: 'promoting the server with the most transactions',
+    harm: "A deposed primary's unacknowledged writes replace acknowledged ones.",
     code: [
-      patch(
-        log,
-        'isBehind',
-        'one.last < other.last || (one.last === other.last && one.length < other.length)',
-        'one.length < other.length',
-      ),
+      patch(file('log'), 'isBehind', 'one.last < other.last || (one.last === other.last &&', '('),
     ],
-    shownBy: 'The longest log loses, because its epoch is old',
-    spec: brokenSpec('MCPrimaryBackupBrokenLongestLog.cfg', 'NoAckedLossInv'),
+    shownBy: 'the longest log loses, because its epoch is old',
+    spec: losesWrites('LongestLog'),
   },
   {
-    name: 'backups still follow the old primary',
+    name: 'backups still follow a deposed primary',
     source: 'GitHub, October 21 post-incident analysis, 2018',
+    harm: 'Two primaries acknowledge different writes, and those of one are lost.',
     code: [patch(replica, 'receiveAppend', 'if (epoch < replica.epoch) return undefined;', '')],
-    shownBy: 'The old primary goes on, and its write counts for nothing',
-    spec: brokenSpec('MCPrimaryBackupBrokenNoFence.cfg', 'NoAckedLossInv'),
+    shownBy: 'a deposed primary is fenced, and acknowledges nothing',
+    spec: losesWrites('NoFence'),
   },
   {
-    name: 'semi-synchronous turns into asynchronous when backups are slow',
+    name: 'semi-synchronous replication silently falls back to asynchronous',
     source: 'MySQL Reference Manual, rpl_semi_sync_source_timeout',
+    harm: 'A write is acknowledged as safe, and is lost with the primary.',
     code: [
-      patch(setting, 'lagOf', "mode === 'asynchronous' ? lagMax : 0", 'lagMax'),
-      patch(primary, 'safeLength', 'copies(setting))', 'copies(setting)) || 1'),
-      // And nobody is told.
+      patch(file('setting'), 'lagOf', "mode === 'asynchronous' ? lagMax : 0", 'lagMax'),
       patch(primary, 'reply', 'Math.max(0, position - safeLength(replica, serving))', '0'),
     ],
-    shownBy: 'No backup answers, and Alice waits',
-    spec: brokenSpec('MCPrimaryBackupBrokenFallBack.cfg', 'NoAckedLossInv'),
+    shownBy: 'a write that no backup has is neither acknowledged nor read',
+    spec: losesWrites('FallBack'),
   },
   {
-    name: 'readers see a write before a backup has it',
+    name: 'reads see a write before a backup has it',
     source: 'MySQL 5.6: AFTER_COMMIT',
+    harm: 'A client reads a value that disappears in the next failover.',
     code: [
       patch(
         primary,
@@ -58,49 +57,43 @@ export const mutants: readonly Mutant[] = [
         'return andThen(accepted, acknowledge);',
         `const { state } = accepted;
         const { serving, log } = state;
-        if (serving !== null && request.operation.type === 'get') {
-          const session = advance(serving, log, lengthOf(log)).store.sessions.get(request.client);
-          const answer = { value: session?.answer ?? null, lag: 0 };
-          const { number, client: dest } = request;
-          const { self: source, epoch } = replica;
-          const told = { number, epoch, position: lengthOf(log), answer };
-          return {
-            state,
-            effects: [...accepted.effects, send({ type: 'Reply', source, dest, ...told })],
-          };
-        }
-        return andThen(accepted, acknowledge);`,
+        if (serving === null || request.operation.type !== 'get') return andThen(accepted, acknowledge);
+        const session = advance(serving, log, lengthOf(log)).store.sessions.get(request.client);
+        const { number, client: dest } = request;
+        const { self: source, epoch } = replica;
+        const early = { number, epoch, position: lengthOf(log), answer: { value: session.answer, lag: 0 } };
+        return { state, effects: [...accepted.effects, send({ type: 'Reply', source, dest, ...early })] };`,
       ),
     ],
-    shownBy: 'Bob does not see what a failover can still take away',
+    shownBy: 'a write that no backup has is neither acknowledged nor read',
   },
   {
-    name: 'a backup cuts off what it does not know to be acknowledged',
-    source: 'Kafka before KIP-101: truncation to the high watermark',
+    name: 'a fenced backup truncates its log to the high watermark',
+    source: 'Kafka before KIP-101',
+    harm: 'An acknowledged write is lost, because the backup did not yet know that it was acknowledged.',
     code: [
       patch(
         replica,
         'fence',
-        'state: { ...replica, epoch, serving: null }',
-        `state: { ...replica, epoch, serving: null,
-          log: { ...replica.log, entries: replica.log.entries.slice(0, -1) } }`,
+        'proposed: null }',
+        'proposed: null, log: { ...replica.log, entries: replica.log.entries.slice(0, -1) } }',
       ),
       patch(
         replica,
         'fence',
         "{ kind: 'cancelTimer', timer: 'beat' }",
         `{ kind: 'cancelTimer', timer: 'beat' },
-         { kind: 'persist',
-           record: { type: 'took', position: endOf(replica.log).length - 1, after: 1, store: null,
-             entries: [] } }`,
+         ...replica.log.entries.slice(-1).map(() => ({ kind: 'persist',
+           record: { type: 'took', position: endOf(replica.log).length - 1, after: 1, store: null, entries: [] } }))`,
       ),
     ],
-    shownBy: 'The primary fails, and the backup that has the write takes over',
-    spec: brokenSpec('MCPrimaryBackupBrokenAtMark.cfg', 'NoAckedLossInv'),
+    shownBy: 'the primary fails, and the backup that has the write is promoted',
+    spec: losesWrites('AtMark'),
   },
   {
-    name: 'who comes back compares lengths, and not epochs',
-    source: 'Kafka before KIP-279: logs that differ in the middle',
+    name: 'a returning replica compares lengths instead of epochs',
+    source: 'Kafka before KIP-279',
+    harm: 'Replicas disagree about old writes, so a later failover changes values.',
     code: [
       patch(
         replica,
@@ -109,18 +102,20 @@ export const mutants: readonly Mutant[] = [
         'endOf(log).length < position',
       ),
     ],
-    shownBy: 'n1 comes back, and its log is cut where the histories part',
+    shownBy: 'a returning primary truncates its log where it diverges',
     spec: brokenSpec('MCPrimaryBackupBrokenByLength.cfg', 'PrefixAfterRejoinInv'),
   },
   {
-    name: 'a late message cuts off what newer ones have brought',
-    source: 'Raft: a follower deletes entries only where they differ',
+    name: 'a late message truncates newer entries',
+    source: 'Raft, section 5.3',
+    harm: 'A backup drops a write that it has confirmed, and a failover loses it.',
     code: [patch(replica, 'hasAll', 'length >= position', 'length === position')],
-    shownBy: 'An old entry comes late, and takes nothing away',
+    shownBy: 'a late message truncates nothing',
   },
   {
-    name: 'a backup answers before the write is on its disk',
+    name: 'a backup confirms an entry before it is durable',
     source: 'an acknowledgement from memory',
+    harm: 'If the backup and the primary both crash, an acknowledged write is lost.',
     code: [
       patch(
         replica,
@@ -129,46 +124,93 @@ export const mutants: readonly Mutant[] = [
         '[send(answer), ...heard.effects, ...taken.effects]',
       ),
     ],
-    shownBy: 'n2 dies as it takes a write, and has it or has said nothing',
+    shownBy: 'a write is acknowledged when a majority has it',
   },
   {
-    name: 'two of three copies are in one zone',
-    source: 'replicas are placed wherever there is a machine',
+    name: 'a replica outside the in-sync set is promoted',
+    source: 'Kafka: unclean leader election',
+    harm: 'Every write since the replica left the in-sync set is lost.',
+    code: [
+      patch(coordinator, 'promote', '!membership.inSync.includes(source)', 'false'),
+      patch(coordinator, 'timeOut', 'state.membership.inSync', 'state.setting.servers'),
+    ],
+    shownBy: 'a replica outside the in-sync set is not promoted',
+    spec: losesWrites('Unclean'),
+  },
+  {
+    name: 'the primary uses a proposed in-sync set before it is committed',
+    source: 'Kafka: KIP-497',
+    harm: 'The coordinator promotes a backup that lacks acknowledged writes.',
+    code: [patch(inSync, 'safeLength', 'Math.min(safe, ', '(')],
+    shownBy: 'a proposed in-sync set is not used before it is committed',
+    spec: losesWrites('ShrinkEarly'),
+  },
+  {
+    name: 'a replica joins the in-sync set before it has caught up',
+    source: 'Kafka: KIP-320',
+    harm: 'An empty replica may be promoted, and the data is lost.',
+    code: [
+      patch(inSync, 'wantedSet', '>= serving.highWatermark', '>= 0'),
+      patch(inSync, 'propose', '< serving.highWatermark', '< 0'),
+    ],
+    shownBy: 'a replica catches up before it joins the in-sync set',
+    spec: losesWrites('JoinEarly'),
+  },
+  {
+    name: 'a silent backup never leaves the in-sync set',
+    source: 'synchronous replication to a fixed set',
+    harm: 'One failed backup blocks all writes.',
+    code: [patch(inSync, 'wantedSet', 'responsive.length >= minInSync', 'false')],
+    shownBy: 98,
+  },
+  {
+    name: 'one zone has a majority of the copies',
+    source: 'Ford et al., Availability in Globally Distributed Storage Systems, 2010',
+    harm: 'The loss of one zone makes the shard unavailable.',
+    code: [patch(placement, 'isSpread', '2 * count < sumOf(counts)', 'count < sumOf(counts)')],
+    shownBy: zoneLoss,
     spec: brokenSpec('MCPlacementZonesBrokenPair.cfg', 'ZoneSpreadInv'),
   },
   {
-    name: 'all zones are full, and none can take over',
-    source: 'Weiss and Furr: on the day of the failure there are no new machines',
+    name: 'no capacity is reserved for the loss of a zone',
+    source: 'Weiss and Furr, Static stability using Availability Zones',
+    harm: 'The shards of a failed zone stay down until new machines arrive.',
+    code: [patch(placement, 'place', '(zones.length - 1)', 'zones.length')],
+    shownBy: zoneLoss,
     spec: brokenSpec('MCPlacementZonesBrokenFull.cfg', 'SurvivorCapacityInv'),
   },
   {
-    name: 'semi-synchronous waits for one backup, however many there are',
-    source:
-      'MySQL: rpl_semi_sync_source_wait_for_replica_count is 1 by default. With five replicas a failover loses the write',
+    name: 'semi-synchronous replication waits for one backup, however many there are',
+    source: 'MySQL: the default of rpl_semi_sync_source_wait_for_replica_count',
+    harm: 'With five replicas, a failover can miss both copies of an acknowledged write.',
     code: [
       patch(
-        primary,
-        'safeLength',
-        'copies(setting))',
-        "setting.mode === 'synchronous' ? copies(setting) : 2)",
+        inSync,
+        'safeIn',
+        'writeQuorum(replica.setting, set)',
+        "replica.setting.mode === 'synchronous' ? set.length : Math.min(2, set.length)",
       ),
     ],
+    shownBy: 31,
   },
   {
     name: 'a primary that reaches only the coordinator is never replaced',
-    source: 'Alfatafta et al., partial network partitioning, OSDI 2020: clients get no answer',
+    source: 'Alfatafta et al., partial network partitioning, OSDI 2020',
+    harm: 'Clients get no replies although the backups are healthy.',
     code: [patch(primary, 'beat', 'isStalled(replica)', 'false')],
     shownBy: 'soak',
   },
   {
-    name: 'a backup that is behind is sent a snapshot for each new entry',
-    source: 'etcd pauses replication to a follower while its snapshot is under way',
+    name: 'a lagging backup is sent a snapshot for each new entry',
+    source: 'etcd pauses replication to a follower while its snapshot is in flight',
+    harm: 'Copies of the whole store saturate the network.',
     code: [patch(primary, 'receiveParted', 'isLarge ? transferTo(heard, source) : heard', 'heard')],
     shownBy: 'soak',
   },
   {
     name: 'a replica with a new disk takes part at once',
-    source: 'Liskov and Cowling 2012, section 4.3: a failover then loses acknowledged writes',
+    source: 'Liskov and Cowling, Viewstamped Replication Revisited, 2012, section 4.3',
+    harm: 'A failover counts the empty replica, and loses acknowledged writes.',
     code: [patch(replica, 'recover', 'records.length === 0 && recoveryId !== undefined', 'false')],
     shownBy: 'soak',
   },

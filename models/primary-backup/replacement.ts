@@ -32,6 +32,7 @@ export const loseDisk = (replica: NodeId): Event => input(replica, diskLost);
 /** The protocol, with replicas that accept `loseDisk`. */
 export function replaceable(options: PrimaryBackupOptions): Protocol {
   const protocol = primaryBackup(options);
+  const servers = [...options.replicas, ...(options.standbys ?? [])];
   const programAfter = (self: NodeId, losses: number): Program =>
     (losses === 0 ? protocol : primaryBackup({ ...options, recoveryId: `disk ${losses}` })).program(
       self,
@@ -61,7 +62,7 @@ export function replaceable(options: PrimaryBackupOptions): Protocol {
   };
   return {
     ...protocol,
-    program: (node) => (options.replicas.includes(node) ? replica : protocol.program(node)),
+    program: (node) => (servers.includes(node) ? replica : protocol.program(node)),
     validateInput: (given, node) =>
       isMarker(given) ? undefined : protocol.validateInput?.(given, node),
   };

@@ -1,11 +1,12 @@
-/** The settings of random histories: three to five replicas, short logs, both safe modes, and disks that are lost. */
-import { defineSettings, type Event, nodeNames, type World } from 'lockstep/model';
+/** The settings of random histories: all modes, three to five servers, short logs, reassignments, and lost disks. */
+import { defineSettings, type Event, nodeNames, similarNames, type World } from 'lockstep/model';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
-import { epochMaxOf, primariesOf, replicasOf } from './disk.ts';
+import { epochMaxOf, membershipOf, primariesOf, replicasOf } from './disk.ts';
+import { laggingStore, safeStore } from './object.ts';
 import { loseDisk, replaceable } from './replacement.ts';
-import { anything } from './workload.ts';
+import { anything, assign } from './workload.ts';
 
-/** Now and then, one disk at a time, and only while a failover is still possible. */
+/** One disk at a time, and only while a failover is still possible. */
 function diskLosses(world: World): readonly Event[] {
   const replicas = replicasOf(world);
   const isRecovered = (node: string): boolean => {
@@ -16,23 +17,73 @@ function diskLosses(world: World): readonly Event[] {
   return replicas.every(isRecovered) ? replicas.map(loseDisk) : [];
 }
 
+/** Adds, removes or replaces replicas, the primary among them. */
+function assignments(world: World): readonly Event[] {
+  if (world.time % 4 !== 0 || membershipOf(world).version > 10) return [];
+  const servers = replicasOf(world);
+  const from = (world.time / 4) % servers.length;
+  const rotated = [...servers.slice(from), ...servers.slice(0, from)];
+  return [assign(...rotated), assign(...rotated.slice(0, 3)), assign(...rotated.slice(0, 2))];
+}
+
+const clusters = [
+  { servers: 3, replicas: 3, mode: 'synchronous', minInSync: 2 },
+  { servers: 3, replicas: 2, mode: 'synchronous', minInSync: 1 },
+  { servers: 4, replicas: 3, mode: 'synchronous', minInSync: 2 },
+  { servers: 3, replicas: 3, mode: 'synchronous' },
+  { servers: 4, replicas: 3, mode: 'semi-synchronous' },
+  { servers: 4, replicas: 4, mode: 'semi-synchronous' },
+  { servers: 5, replicas: 5, mode: 'semi-synchronous' },
+  { servers: 3, replicas: 3, mode: 'asynchronous', lagMax: 1 },
+  { servers: 4, replicas: 3, mode: 'asynchronous', lagMax: 2 },
+] as const;
+
 export const settings = defineSettings({
   draw: (fc) =>
     fc.record({
-      replicas: fc.constantFrom(3, 4, 5),
-      mode: fc.constantFrom('semi-synchronous', 'semi-synchronous', 'synchronous'),
+      cluster: fc.constantFrom(...clusters),
       logMax: fc.constantFrom(1, 2, 1000),
+      asks: fc.constantFrom('one', 'everybody'),
+      checksQuorum: fc.constantFrom(true, true, false),
       losesDisks: fc.boolean(),
+      keys: similarNames(fc, 2),
     }),
-  scope({ replicas: count, mode, logMax, losesDisks }) {
-    const replicas = nodeNames('n', count);
+  scope({ cluster, losesDisks, keys, ...options }) {
+    const servers = nodeNames('n', cluster.servers);
+    const [replicas, standbys] = [
+      servers.slice(0, cluster.replicas),
+      servers.slice(cluster.replicas),
+    ];
+    const { mode, minInSync, lagMax = 1 } = { minInSync: undefined, lagMax: undefined, ...cluster };
     const clients = ['alice', 'bob', 'carol'];
-    const calls = anything();
+    const calls = anything(undefined, keys);
+    // The only member of an in-sync set cannot be recovered.
+    const mayLoseDisks = losesDisks && minInSync !== 1;
+    const needsAll = mode === 'synchronous' && minInSync !== 2;
     return {
-      protocol: replaceable({ replicas, clients, mode, logMax, epochMax: 8, numbersAtOnce: 3 }),
-      workload: (world: World) => [...calls(world), ...(losesDisks ? diskLosses(world) : [])],
-      constants: { Replica: new Set(replicas), Mode: mode },
+      protocol: replaceable({
+        ...cluster,
+        ...options,
+        replicas,
+        standbys,
+        clients,
+        epochMax: 8,
+        numbersAtOnce: 3,
+      }),
+      workload: (world: World) => [
+        ...calls(world),
+        ...(mayLoseDisks ? diskLosses(world) : []),
+        ...(standbys.length > 0 ? assignments(world) : []),
+      ],
+      object: mode === 'asynchronous' ? laggingStore(lagMax) : safeStore,
+      survives: mayLoseDisks || needsAll || standbys.length > 0 ? [] : [['n1'], ['n2']],
+      constants: {
+        Replica: new Set(servers),
+        Standby: new Set(standbys),
+        Mode: mode,
+        MaxLag: lagMax,
+      },
     };
   },
-  histories: 36,
+  histories: 72,
 });

@@ -1,69 +1,82 @@
-/** The soak of primary-backup: failovers under load, backups that catch up through slow snapshots, and replaced replicas. */
-import { defineSoak, type Effect, nodeNames, notBefore, type SoakView } from 'lockstep/model';
+/** The soak: failovers under load, slow snapshots, a changing in-sync set, and replicas that are replaced. */
+import { defineSoak, type Event, nodeNames, type SoakView, sameData } from 'lockstep/model';
 import type { Coordinator } from '../../impl/primary-backup/coordinator.ts';
 import { endOf } from '../../impl/primary-backup/log.ts';
 import type { Message } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
+import type { Mode } from '../../impl/primary-backup/setting.ts';
 import { safeStore } from './object.ts';
+import { stepProperties } from './properties.ts';
 import { loseDisk, nothingIsForgotten, replaceable } from './replacement.ts';
+import { beatTicks, retryTicks, timed, timeoutTicks } from './timed.ts';
+import { assign } from './workload.ts';
 
 interface Setting {
   readonly replicas: number;
   readonly logMax: number;
-  /** Above 0, the mode is asynchronous. */
-  readonly lagMax: number;
+  readonly mode: Mode;
+  /** Whether there is a standby, which keeps replacing one replica after another. */
+  readonly rotates: boolean;
 }
 
 const clients = ['alice', 'bob', 'carol'];
 const keys = ['k', 'k1', 'k10'];
-const replicasOf = ({ replicas }: Setting): readonly string[] => nodeNames('n', replicas);
-const primaryOf = ({ state }: SoakView): readonly string[] => [
-  state<Coordinator>('coordinator')?.primary ?? 'n1',
-];
+const sizeOf = ({ replicas, rotates }: Setting): number => replicas + Number(rotates);
+const serversOf = (setting: Setting): readonly string[] => nodeNames('n', sizeOf(setting));
+const coordinatorOf = ({ state }: SoakView) => state<Coordinator>('coordinator');
+const primaryOf = (view: SoakView): readonly string[] => [coordinatorOf(view)?.primary ?? 'n1'];
 
-/** The timers of the primary, the coordinator and the client, and the time that a snapshot takes to arrive. */
-const [beatTicks, timeoutTicks, retryTicks, snapshotTicks] = [10, 35, 8, 15];
-/** The time to detect the fault, promote a replica, bring a backup up to date, and for a client to try each replica twice. */
-const failoverTicks = ({ replicas }: Setting): number =>
-  timeoutTicks + 2 * beatTicks + 2 * snapshotTicks + 2 * replicas * retryTicks;
+/** The time that a snapshot takes to arrive. */
+const snapshotTicks = 15;
+/** In the synchronous mode, writes wait until a silent backup has left the in-sync set. */
+const shrinkTicks = ({ mode }: Setting): number => (mode === 'synchronous' ? 4 * beatTicks : 0);
+/** The time to detect the fault, promote a replica, bring a backup up to date, and for a client to try each server twice. */
+const failoverTicks = (setting: Setting): number =>
+  timeoutTicks +
+  shrinkTicks(setting) +
+  2 * (beatTicks + snapshotTicks + sizeOf(setting) * retryTicks);
+
+/** Two messages for each server, and as many again for heartbeats and for entries that arrive out of order. */
+const messagesPerOperation = (setting: Setting): number => 4 * sizeOf(setting);
+/** A message has one entry or a few. A snapshot has the keys, the sessions and the retained entries. */
+const [messageBytes, entryBytes] = [200, 100];
+const bytesPerOperation = (setting: Setting): number =>
+  messagesPerOperation(setting) * messageBytes + setting.logMax * entryBytes;
 
 const isSnapshot = (message: Message): boolean => 'store' in message && message.store !== null;
 
-const oneSnapshotAtATime = notBefore<Replica>(
-  'a backup is not sent a snapshot while one is under way',
-  {
-    opens: ({ effects }) => snapshotsIn(effects),
-    forbids: ({ effects }) => snapshotsIn(effects),
-    cancels({ event, before, after }) {
-      if (before?.epoch !== after?.epoch) return before?.setting?.replicas ?? false;
-      return event.type === 'deliver' && event.message.type === 'Have' && event.message.source;
-    },
-    ticks: snapshotTicks,
-  },
-);
+function isInSync(view: SoakView): boolean {
+  const { assigned, inSync } = coordinatorOf(view)?.membership ?? {};
+  return sameData(assigned, inSync);
+}
 
-function snapshotsIn(effects: readonly Effect[]): readonly string[] {
-  return effects.flatMap((effect) =>
-    effect.kind === 'send' && isSnapshot(effect.message as Message) ? [effect.message.dest] : [],
-  );
+function rotate(view: SoakView<Setting>): readonly Event[] {
+  const { setting, now, isLoaded, faulty } = view;
+  if (!setting.rotates || !isLoaded || now % 200 !== 100 || faulty.length > 0 || !isInSync(view))
+    return [];
+  const servers = serversOf(setting);
+  return [assign(...servers.toSpliced(Math.floor(now / 200) % servers.length, 1))];
 }
 
 export const soak = defineSoak<Setting>({
   draw: (fc) =>
     fc.record({
       replicas: fc.constantFrom(3, 3, 5),
-      logMax: fc.constantFrom(2, 20),
-      lagMax: fc.constantFrom(0, 0, 0, 3),
+      logMax: fc.constantFrom(10, 20, 40),
+      mode: fc.constantFrom<Mode>('semi-synchronous', 'synchronous', 'synchronous', 'asynchronous'),
+      rotates: fc.boolean(),
     }),
   cluster: (setting) =>
     replaceable({
-      replicas: replicasOf(setting),
+      replicas: serversOf(setting).slice(0, setting.replicas),
+      standbys: serversOf(setting).slice(setting.replicas),
       clients,
       logMax: setting.logMax,
-      lagMax: setting.lagMax,
-      mode: setting.lagMax > 0 ? 'asynchronous' : 'semi-synchronous',
+      mode: setting.mode,
+      lagMax: 3,
+      ...(setting.mode === 'synchronous' ? { minInSync: 2 } : {}),
     }),
-  servers: replicasOf,
+  servers: serversOf,
   delayTicks: (message) => (isSnapshot(message as Message) ? snapshotTicks : [0.5, 1]),
   load({ random, sequence }) {
     const [key, value] = [random.pick(keys), `v${sequence}`];
@@ -73,7 +86,8 @@ export const soak = defineSoak<Setting>({
       { type: 'cas', key, from: `v${sequence - 1 - random.below(4)}`, to: value },
     ]);
   },
-  thinkTicks: [0, 6],
+  operator: rotate,
+  thinkTicks: [2, 10],
   finalReads: () => keys.map((key) => ({ type: 'get', key })),
   survives: [
     'minority down',
@@ -83,33 +97,54 @@ export const soak = defineSoak<Setting>({
     { name: 'the primary loses its disk', among: primaryOf, begin: (node) => [loseDisk(node)] },
     { name: 'the coordinator is down', kind: 'node down', among: ['coordinator'] },
   ],
-  recoversFrom: ['all down'],
-  runs: 8,
-  ticks: 150,
+  recoversFrom: [
+    'all down',
+    {
+      name: 'all but two servers are down',
+      kind: 'all down',
+      among: ({ setting }) => serversOf(setting).slice(0, -2),
+    },
+  ],
+  runs: 9,
+  ticks: 200,
   bounds: {
-    // A failover may be under way, and a lost snapshot is sent again after three beats.
+    // A failover may be in progress, and a lost snapshot is sent again after three heartbeats.
     recoveryTicks: (setting) => failoverTicks(setting) + timeoutTicks + 3 * beatTicks,
     failoverTicks,
-    // An entry that overtakes another is sent again at the next beat, and meanwhile the client tries all replicas.
-    starvationTicks: ({ replicas }) => 2 * beatTicks + replicas * retryTicks,
+    // Removing the primary causes a failover. Otherwise a reordered entry waits for a heartbeat, while the client tries all servers.
+    starvationTicks: (setting) =>
+      setting.rotates ? failoverTicks(setting) : 2 * beatTicks + setting.replicas * retryTicks,
     errorRate: 0,
-    // Two messages for each replica, and as many again for beats and for entries that arrive out of order.
-    messagesPerOperation: ({ replicas }) => 4 * replicas,
+    errorRateWithFault: 0,
+    messagesPerOperation,
+    bytesPerOperation,
+    // Heartbeats and retries go on during the failover.
+    messagesPerOperationWithFault: (setting) => 2 * messagesPerOperation(setting),
+    bytesPerOperationWithFault: (setting) => 2 * bytesPerOperation(setting),
+    // At most the traffic of the full load, if the remaining servers can serve it.
+    messagesPerTickInOutage: (setting) => (clients.length * messagesPerOperation(setting)) / 10,
     messagesPerTickAtRest: ({ replicas }) => (2 * replicas) / beatTicks,
     openCallsAtRest: 0,
     stateGrowth: 1.5,
     diskGrowth: 1.5,
   },
-  object: ({ lagMax }) =>
-    lagMax > 0 ? { waived: 'an asynchronous failover may lose writes' } : safeStore,
-  timed: [oneSnapshotAtATime, nothingIsForgotten],
+  object: ({ mode }) =>
+    mode === 'asynchronous' ? { waived: 'an asynchronous failover may lose writes' } : safeStore,
+  stepProperties,
+  timed: [...timed, nothingIsForgotten],
   checks: [
     {
-      name: 'all replicas have the same log',
+      name: 'every assigned replica joins the in-sync set under load',
+      withinTicks: (setting) => 2 * failoverTicks(setting),
+      holds: isInSync,
+    },
+    {
+      name: 'the assigned replicas have the same log',
       at: 'rest',
-      holds({ setting, state }) {
-        const ends = replicasOf(setting).map((node) => endOf((state(node) as Replica).log));
-        return new Set(ends.map(({ last, length }) => `${last} ${length}`)).size === 1;
+      holds(view) {
+        const { assigned = [] } = coordinatorOf(view)?.membership ?? {};
+        const ends = assigned.map((node) => endOf((view.state(node) as Replica).log));
+        return ends.every((end) => sameData(end, ends[0]));
       },
     },
   ],

@@ -1,8 +1,7 @@
 ----------------------------- MODULE DurableLog -----------------------------
 (***************************************************************************)
-(* The promise of synchronous and semi-synchronous replication, whatever   *)
-(* fails: the acknowledged writes are one log, which only grows at its     *)
-(* end.                                                                    *)
+(* The guarantee of synchronous and semi-synchronous replication: the      *)
+(* acknowledged writes form one log, which only grows at its end.          *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 

@@ -1,16 +1,16 @@
 -------------------------- MODULE MCPlacementZones --------------------------
 (***************************************************************************)
-(* For the models in MCPlacementZones*.cfg: symmetry, and two ways to save *)
-(* money that the MCPlacementZonesBroken*.cfg try.                         *)
+(* Symmetry, and the faulty definitions that the                           *)
+(* MCPlacementZonesBroken*.cfg substitute.                                 *)
 (***************************************************************************)
 EXTENDS PlacementZones, TLC
 
 Symmetric == Permutations(Zone) \cup Permutations(Shard)
 
-\* Copies are wherever there is a machine.
+\* Copies are placed without regard to zones.
 Anywhere(copies) == TRUE
 
-\* All zones are full: none is idle.
+\* No capacity is reserved.
 AllFull(shards) == shards <= Capacity * Cardinality(Zone)
 
 ============================================================================

@@ -1,12 +1,13 @@
 -------------------------- MODULE MCPrimaryBackup --------------------------
 (***************************************************************************)
-(* For the models in MCPrimaryBackup*.cfg: symmetry, and the bugs that the *)
-(* MCPrimaryBackupBroken*.cfg put in the place of a definition.            *)
+(* Symmetry, bounds, and the faulty definitions that the                   *)
+(* MCPrimaryBackupBroken*.cfg substitute.                                  *)
 (***************************************************************************)
 EXTENDS PrimaryBackup, TLC
 
-\* The founder is named.
-Symmetric == Permutations(Replica \ {Founder}) \cup Permutations(Write)
+\* The first primary is not interchangeable.
+Symmetric ==
+    Permutations(Replica \ (Standby \cup {Founder})) \cup Permutations(Write)
 
 \* Any replica that answers is promoted.
 NeverBehind(n, other) == FALSE
@@ -22,24 +23,23 @@ ReplicateUnfenced(n, length) ==
         /\ held[e][n] < length
         /\ log' = [log EXCEPT ![n] = SubSeq(written[e], 1, length)]
         /\ held' = [held EXCEPT ![e][n] = length]
-        /\ UNCHANGED <<primary, epoch, written, acked>>
+        /\ UNCHANGED <<primary, epoch, written, acked, sets>>
 
-\* No backup has confirmed the write in time, and the client is answered all
-\* the same.
+\* After a timeout, the primary acknowledges a write that no backup has.
 FallBack == 1
 
-\* A replica that hears of a new epoch cuts off the entries that it does not
-\* know to be acknowledged.  The client may have its answer already.
+\* On a new epoch, a replica truncates the entries that it does not know to be
+\* acknowledged. The client may already have its reply.
 FenceAtMark(n, e) ==
     /\ epoch[n] < e
     /\ e <= Last
     /\ epoch' = [epoch EXCEPT ![n] = e]
     /\ log' = [log EXCEPT ![n] =
         IF Len(@) = 1 THEN @ ELSE SubSeq(@, 1, Len(@) - 1)]
-    /\ UNCHANGED <<primary, written, held, acked>>
+    /\ UNCHANGED <<primary, written, held, acked, sets>>
 
-\* A replica that comes back appends to its own log.  It does not check whether
-\* that log has entries which the primary does not have.
+\* A returning replica appends to its own log, without checking whether that has
+\* diverged.
 ReplicateByLength(n, length) ==
     LET e == epoch[n]
         shorter == IF length < Len(log[n]) THEN length ELSE Len(log[n])
@@ -51,7 +51,7 @@ ReplicateByLength(n, length) ==
     /\ log' = [log EXCEPT ![n] =
         kept \o SubSeq(written[e], Len(kept) + 1, length)]
     /\ held' = [held EXCEPT ![e][n] = length]
-    /\ UNCHANGED <<primary, epoch, written, acked>>
+    /\ UNCHANGED <<primary, epoch, written, acked, sets>>
 
 \* A later initial state, so that the longest log can win within the bounds.
 \* The founder has all writes, no backup has any of them, and the backups are
@@ -69,6 +69,25 @@ InitAhead ==
     /\ held = [e \in Epoch |-> [n \in Replica |->
         IF e > 1 THEN 0 ELSE Len(log[n])]]
     /\ acked = [e \in Epoch |-> 0]
+    /\ inSync = [e \in Epoch |-> Replica]
+    /\ proposed = [e \in Epoch |-> {}]
+
+\* Unclean leader election: a replica outside the in-sync set is promoted.
+AnyReplica == Replica
+
+\* The primary stops waiting for a backup before the coordinator has agreed.
+OnlyProposed(e) == IF proposed[e] = {} THEN {inSync[e]} ELSE {proposed[e]}
+
+\* A replica joins the in-sync set before it has caught up.
+Always(e, set) == TRUE
+
+\* For refinement: the operator assigns once, so only the assigned set is
+\* proposed, and no proposal is rejected.
+OnlyFounder == {{Founder}}
+Never == FALSE
+
+\* Expected to fail: an asynchronous failover loses an acknowledged write.
+DebugNoAckedLoss == NoAckedLoss
 
 \* Expected to fail: an old primary goes on after its successor has begun.
 DebugOnePrimary ==

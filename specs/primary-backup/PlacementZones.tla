@@ -1,14 +1,13 @@
 --------------------------- MODULE PlacementZones ---------------------------
 (***************************************************************************)
-(* Machines of one zone share power and network, and fail together.  Three *)
-(* copies do not help if two of them are in the zone that fails.  And the  *)
-(* other zones need spare capacity for its work beforehand: when a zone is *)
-(* down, everybody asks for new machines at once.                          *)
-(* Weiss and Furr, "Static stability using Availability Zones", in the     *)
-(* Amazon Builders' Library.                                               *)
+(* The machines of an availability zone share power and network, and fail  *)
+(* together. Three copies do not help if two are in the zone that fails.   *)
+(* The other zones also need spare capacity for its load beforehand,       *)
+(* because new machines are scarce during an outage. Weiss and Furr,       *)
+(* "Static stability using Availability Zones", Amazon Builders' Library.  *)
 (*                                                                         *)
-(* Each shard is a store as in PrimaryBackup.tla, and the zone of its      *)
-(* primary does its work.  One zone fails at a time.                       *)
+(* Each shard is a replica group as in PrimaryBackup.tla, and its load is  *)
+(* in the zone of its primary. One zone fails at a time.                   *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -16,13 +15,13 @@ CONSTANTS
     Zone,
     Shard,
     Copies,    \* of each shard
-    Capacity,  \* a zone can work for so many shards
+    Capacity,  \* the number of primaries that a zone can serve
     None
 
 VARIABLES
-    place,  \* place[s][z]: so many copies of shard s are in zone z
-    works,  \* works[s]: the zone that works for s; None: s is not there yet
-    up      \* the zones that work
+    place,  \* place[s][z]: the number of copies of shard s in zone z
+    works,  \* works[s]: the zone of the primary; None before placement
+    up      \* the zones that are available
 
 vars == <<place, works, up>>
 
@@ -45,10 +44,10 @@ Init ==
     /\ up = Zone
 
 ----------------------------------------------------------------------------
-\* No zone has a majority of the copies.
+\* Every zone has fewer than half of the copies.
 IsSpread(copies) == \A z \in Zone : 2 * copies[z] < Copies
 
-\* All work fits into one zone less than there are.
+\* All primaries fit into the zones that are left after a failure.
 HasSpare(shards) == shards <= Capacity * (Cardinality(Zone) - 1)
 
 Place(s, copies, z) ==
@@ -116,7 +115,7 @@ FairSpec ==
     /\ Spec
     /\ \A s \in Shard : WF_vars(\E z \in Zone : TakeOver(s, z))
 
-\* Each shard works again, even if the zone stays down.
+\* Each shard gets a new primary, even if the zone stays down.
 TakenOverProp == \A s \in Shard, z \in Zone :
     works[s] = z /\ z \notin up ~> works[s] \in up
 

@@ -1,18 +1,13 @@
-/**
- * What a client of the asynchronous mode may rely on: a failover takes away no more than the lag that it was told. Where that
- * promise ends: its histories are not linearizable, and the smallest one that shows it is kept.
- */
+/** The asynchronous mode loses no more than the reported lag, but is not linearizable. The smallest history that shows it is kept. */
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { work } from '../../../harness/conformance/moves.ts';
+import { timer, work } from '../../../harness/conformance/moves.ts';
 import { toHistory } from '../../../harness/conformance/replay/operations.ts';
-import { replay } from '../../../harness/conformance/replay/replay.ts';
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import type { History } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { type KvInput, type KvOutput, kv } from '../../../harness/consistency/objects/kv.ts';
-import { locateConfig } from '../../../harness/files.ts';
 import { applyDetailed } from '../../../harness/simulation/apply.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
@@ -20,12 +15,7 @@ import type { Answered } from '../../../impl/primary-backup/message.ts';
 import { primaryBackup } from '../../../impl/primary-backup/primary-backup.ts';
 import type { Mode } from '../../../impl/primary-backup/setting.ts';
 import { lossWithinLag } from '../../../models/primary-backup/loss.ts';
-import { model } from '../../../models/primary-backup/model.ts';
-import { suspect } from '../../../models/primary-backup/moves.ts';
 import { get, put } from '../../../models/primary-backup/workload.ts';
-import { loadSpecFile } from '../../../scripts/engine/engine.ts';
-import { rootModule, specFolder } from '../../../scripts/repository.ts';
-import { cases } from '../../effort.ts';
 
 const storeOf = (mode: Mode) =>
   primaryBackup({
@@ -38,14 +28,14 @@ const storeOf = (mode: Mode) =>
     asks: 'everybody',
   });
 
-/** What can happen, in large steps. The others do not hear of what n1 does alone. */
+/** Coarse moves. The other replicas do not learn what n1 does alone. */
 const moves = new Map<string, readonly Move[]>([
   ['alice writes', [() => [put('alice', 'new')]]],
   ['bob reads', [() => [get('bob')]]],
   ['n1 works alone', [work('alice', 'bob', 'n1')]],
   ['n2 and n3 work', [work('bob', 'n2', 'n3')]],
   ['all work', [work('alice', 'bob', 'n1', 'n2', 'n3')]],
-  ['n1 is replaced', [() => [suspect], work('coordinator', 'n2', 'n3')]],
+  ['n1 is replaced', [() => [timer('coordinator', 'watch')], work('coordinator', 'n2', 'n3')]],
 ]);
 const lists = fc.array(fc.constantFrom(...moves.keys()), { maxLength: 10 });
 
@@ -70,25 +60,12 @@ function isLinearizable({ history }: World): boolean {
 const verdictOf = (world: World) => lossWithinLag.judge({ world, steps: [] }).verdict;
 
 describe('an asynchronous primary', () => {
-  test('loses no more than the lag that clients were told', async () => {
-    const config = 'MCPrimaryBackupReplayAsynchronous.cfg';
-    const path = locateConfig(`${specFolder(model.name)}/${config}`);
-    const spec = await loadSpecFile(rootModule(path), path);
-    const { object: _, ...others } = model;
-    const { settings: _settings, ...fixed } = model.replay;
-    const scope = { ...fixed, config, protocol: storeOf('asynchronous') };
-    const asynchronous = { ...others, scenarios: [], replay: scope };
-    const { failure } = replay(asynchronous, spec, {
-      histories: cases(model.replay.histories, 8),
-      buildsReport: false,
-      shrinkTriesMax: 0,
-    });
-    expect(failure?.summary).toBeUndefined();
+  test('loses no more than the reported lag', () => {
     for (const list of fc.sample(lists, { seed: 5, numRuns: 300 }))
       expect(verdictOf(play('asynchronous', list))).toBe('ok');
   });
 
-  test('is not linearizable: a write is done, and gone', () => {
+  test('is not linearizable: an acknowledged write is lost', () => {
     const claim = fc.property(lists, (list) => isLinearizable(play('asynchronous', list)));
     const found = fc.check(claim, { seed: 5, numRuns: 3000 });
     expect(found.counterexample).toMatchInlineSnapshot(`

@@ -2,12 +2,17 @@
 import { expect, test } from 'vitest';
 import { firstLog, shortened, withLast } from '../../../impl/primary-backup/log.ts';
 import type { Entry, ReplicaRecord } from '../../../impl/primary-backup/message.ts';
-import { compact, type Kept, replayRecords } from '../../../impl/primary-backup/records.ts';
+import {
+  type Compacted,
+  compact,
+  configurationIn,
+  replayRecords,
+} from '../../../impl/primary-backup/records.ts';
 import { replicate } from '../../../impl/primary-backup/replica.ts';
 import type { Setting } from '../../../impl/primary-backup/setting.ts';
 import { fromBytes, toBytes } from '../../../impl/runtime/cbor.ts';
 
-const setting = { founder: 'n1', logMax: 3 } as Setting;
+const setting = { founder: 'n1', replicas: ['n1'], logMax: 3 } as unknown as Setting;
 const entries = Array.from({ length: 30 }, (_, index): Entry => {
   const key = `k${index % 7}`;
   const operation =
@@ -22,7 +27,7 @@ const logAfter = (count: number) =>
 
 test('a replica recovers the log that it had, wherever its records were compacted', () => {
   for (let count = 0; count <= records.length; count++) {
-    const kept = fromBytes(toBytes(compact('n1', setting, records.slice(0, count)))) as Kept;
+    const kept = fromBytes(toBytes(compact('n1', setting, records.slice(0, count)))) as Compacted;
     expect(replayRecords('n1', setting, [kept, ...records.slice(count)]).log).toEqual(logAfter(30));
   }
 });
@@ -43,7 +48,10 @@ test('so it does if compaction had moved those entries into its snapshot', () =>
   const log = entries.slice(0, 6).reduce(withLast, firstLog);
   const piece = { position: 1, after: 1, store: null, entries: [{ epoch: 2, request: null }] };
   const message = { type: 'Append', source: 'n2', dest: 'n1', epoch: 2, ...piece } as const;
-  const step = replicate({ self: 'n1', setting, epoch: 2, log, serving: null }, { message });
+  const step = replicate(
+    { self: 'n1', setting, epoch: 2, log, serving: null, ...configurationIn(setting, []) },
+    { message },
+  );
   const written = step?.effects.flatMap((effect) =>
     effect.kind === 'persist' ? [effect.record as ReplicaRecord] : [],
   );

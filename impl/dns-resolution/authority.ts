@@ -1,93 +1,94 @@
 /**
- * The server of one or more zones. It answers for the names in them, and for names in the zones below it says who knows. It
- * asks nobody. What was published is durable, and the number of it is the serial.
+ * The primary server of one or more zones. Every change is durable and increments the serial. The server notifies its secondaries
+ * (RFC 1996), and sends them the names that changed since their serial (RFC 1995).
  */
 
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { complete, persist, send } from '../lib/effects.ts';
 import { asText } from '../lib/validation/shape.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
-  aliasesMax,
-  type Content,
   type DnsEffect,
-  type DnsRecord,
-  isWithin,
+  isDelegation,
   type Message,
   type MessageOf,
   type Operation,
+  type Owner,
   type Published,
-  type Setting,
 } from './message.ts';
+import { primaryOf, type Setting, serversOf } from './options.ts';
+import {
+  type Authoritative,
+  answer,
+  changedRecords,
+  emptyZone,
+  hostRecords,
+  recordOf,
+  type ZoneData,
+  zoneFor,
+} from './zone.ts';
 
-export interface Authority {
-  readonly setting: Setting;
-  readonly self: NodeId;
-  readonly serial: number;
-  readonly records: ReadonlyMap<string, DnsRecord>;
+export interface Primary extends Authoritative {
+  readonly served: ZoneData;
+  /** Each name under the serial of its last change. */
+  readonly changes: ReadonlyMap<number, string>;
 }
 
-type AuthorityStep = Step<Authority, DnsEffect>;
+type PrimaryStep = Step<Primary, DnsEffect>;
 
-/** @spec DnsResolution!Publish */
-export function publish(state: Authority, record: Published): AuthorityStep | undefined {
-  const known = knows(state, record.name);
-  if (known === undefined || known.content.type === 'server') return undefined;
+/**
+ * Delegations and the host names of servers are configuration, and cannot be published.
+ * @spec DnsResolution!Publish
+ * @spec RecordTypes!Publish
+ * @spec ZoneTransfer!Publish
+ */
+export function publish(state: Primary, change: Published): PrimaryStep | undefined {
+  const { setting, self: source } = state;
+  const { isServed, child } = zoneFor(setting, source, change.name);
+  if (!isServed || child !== undefined) return undefined;
+  if (isDelegation(change) || hostRecords(setting, change.name).length > 0)
+    return { state, effects: [complete({ type: 'fail', reason: 'that record is configuration' })] };
+  const next = withChange(state, change);
+  const notifications = serversOf(setting)
+    .filter((server) => server !== source && primaryOf(setting, server) === source)
+    .map((dest) => send({ type: 'Notify', source, dest, serial: next.served.serial }));
   return {
-    state: withRecord(state, record),
-    effects: [persist(record), complete({ type: 'ok', output: [] })],
+    state: next,
+    effects: [persist(change), complete({ type: 'ok', output: [] }), ...notifications],
   };
 }
 
-/**
- * If the name is an alias, what it stands for comes along, as far as it is known here. No record: ask somebody else.
- * @spec DnsResolution!Answer
- */
-export function answer(
-  state: Authority,
-  { id, port, name, source: dest }: MessageOf<'Question'>,
-): AuthorityStep {
-  const records: DnsRecord[] = [];
-  let next: DnsRecord | undefined = knows(state, name);
-  while (next !== undefined && records.length < aliasesMax) {
-    records.push(next);
-    next = next.content.type === 'alias' ? knows(state, next.content.value) : undefined;
+/** @spec ZoneTransfer!Transfer */
+export function transfer(state: Primary, request: MessageOf<'Refresh'>): PrimaryStep {
+  const { setting, self: source, served, changes } = state;
+  const names: Owner[] = [];
+  let { serial } = request;
+  for (const [changed, name] of entriesFrom(changes, request.serial + 1)) {
+    if (names.length >= setting.batchMax) break;
+    names.push([name, served.names.get(name) ?? []]);
+    serial = changed;
   }
-  const { self: source } = state;
-  return { state, effects: [send({ type: 'Answer', source, dest, id, port, name, records })] };
+  const { source: dest, number } = request;
+  const isLast = serial === served.serial;
+  return {
+    state,
+    effects: [send({ type: 'Transfer', source, dest, number, serial, names, isLast })],
+  };
 }
 
-/** The record of the name, or who serves the zone below in which it lies. Undefined: none of this is here. */
-function knows({ setting, self, serial, records }: Authority, name: string): DnsRecord | undefined {
-  const above = [...setting.zones]
-    .filter(([zone]) => isWithin(name, zone))
-    .sort(([one], [other]) => one.length - other.length);
-  const own = above.findLastIndex(([, server]) => server === self);
-  if (own < 0) return undefined;
-  const [zone, server] = above[own + 1] ?? [];
-  if (zone !== undefined && server !== undefined)
-    return recordOf(setting, { name: zone, content: { type: 'server', value: server } }, serial);
-  return records.get(name) ?? recordOf(setting, { name, content: { type: 'none' } }, serial);
-}
-
-function recordOf(setting: Setting, { name, content }: Published, serial: number): DnsRecord {
-  return { name, content, ttl: lifeOf(setting, content), serial };
-}
-
-/** A denial must not be kept as long: the name may be published at any moment (RFC 2308, section 5). */
-function lifeOf({ ttl, negativeTtl }: Setting, { type }: Content): number {
-  return type === 'none' ? negativeTtl : ttl;
-}
-
-function withRecord(state: Authority, published: Published): Authority {
-  const { name, content, serial = state.serial + 1 } = published;
+function withChange(state: Primary, change: Published): Primary {
+  const { content, serial = state.served.serial + 1 } = change;
+  const name = asText(change.name);
   const checked = content.type === 'alias' ? { ...content, value: asText(content.value) } : content;
   const record = recordOf(state.setting, { name, content: checked }, serial);
-  return { ...state, serial, records: withEntry(state.records, asText(name), record) };
+  const before = state.served.names.get(name) ?? [];
+  const names = withEntry(state.served.names, name, changedRecords(before, record));
+  const changes = withEntry(without(state.changes, before.at(-1)?.serial ?? 0), serial, name);
+  return { ...state, served: { serial, names }, changes };
 }
 
 export type AuthorityProgram = Program<
-  Authority,
+  Primary,
   Message,
   Published,
   Extract<Operation, { type: 'publish' }>,
@@ -96,16 +97,20 @@ export type AuthorityProgram = Program<
 >;
 
 export function authorityProgram(setting: Setting): AuthorityProgram {
-  const recover = (self: NodeId, records: readonly Published[]): Authority =>
-    records.reduce(withRecord, { setting, self, serial: 0, records: new Map() });
+  const recover = (self: NodeId, records: readonly Published[]): Primary =>
+    records.reduce(withChange, { setting, self, served: emptyZone, changes: new Map() });
   return {
     start: (self, records) => ({ state: recover(self, records), effects: [] }),
-    // The last record of each name, in the order of publication, so that the zone's serial is restored too.
+    // Deletions are kept: the serial is restored from them, and a secondary may not have them yet.
     compacted: (self, records) =>
-      [...recover(self, records).records.values()]
+      [...recover(self, records).served.names.values()]
+        .flat()
         .sort((one, other) => one.serial - other.serial)
         .map(({ name, content, serial }) => ({ name, content, serial })),
     call: (state, { name, content }) => publish(state, { name, content }),
-    receive: (state, message) => (message.type === 'Question' ? answer(state, message) : undefined),
+    receive(state, message) {
+      if (message.type === 'Refresh') return transfer(state, message);
+      return message.type === 'Question' ? answer(state, message) : undefined;
+    },
   };
 }

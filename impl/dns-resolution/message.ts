@@ -1,84 +1,108 @@
 /**
- * What stubs, the resolver and the servers of zones say to each other. Messages carry questions and records as data; the wire
- * format is not here.
+ * The records and messages of stub resolvers, the recursive resolver and authoritative servers. Messages are plain data; the wire
+ * format is in the listener. The address of a server is its node name.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
-/** What a name stands for. */
+/** The types that a query can ask for. */
+export const recordTypes = ['A', 'AAAA', 'TXT'] as const;
+export type RecordType = (typeof recordTypes)[number];
+
+/** The type and data of a record, or of a negative answer. */
 export type Content =
+  /** An A record. */
   | { readonly type: 'address'; readonly value: string }
-  /** Another name, which has the answer (CNAME). */
+  | { readonly type: 'AAAA'; readonly value: string }
+  | { readonly type: 'TXT'; readonly value: string }
+  /** A CNAME record: the name stands for another name, for every type. */
   | { readonly type: 'alias'; readonly value: string }
-  /** There is no such name: a denial is cached, too. */
+  /** NXDOMAIN: the name has no record of any type. Publishing it deletes the name. */
   | { readonly type: 'none' }
-  /** The name is a zone, and this is its server (NS, and the address that goes with it). */
+  /** NODATA: the name has no record of this type. Publishing it deletes that record. */
+  | { readonly type: 'nodata'; readonly value: RecordType }
+  /** An NS record: the name is a zone, delegated to the server with this host name. */
+  | { readonly type: 'NS'; readonly value: string }
+  /** A delegation to a server without a host name, by its address. */
   | { readonly type: 'server'; readonly value: NodeId };
 
 export interface DnsRecord {
   readonly name: string;
   readonly content: Content;
-  /** For so many seconds it may be kept. 0: for this answer only. */
+  /** The seconds for which it may be cached. With 0 it serves only the request in progress. */
   readonly ttl: number;
-  /** The edition of the zone that it is from. */
+  /** The serial of the zone's version that it comes from. */
   readonly serial: number;
 }
 
-/** Stubs resolve names, and the server of a zone publishes them. */
-export type Operation =
-  | { readonly type: 'resolve'; readonly name: string }
-  | { readonly type: 'publish'; readonly name: string; readonly content: Content };
-
-export interface Setting {
-  readonly resolver: NodeId;
-  readonly stubs: readonly NodeId[];
-  /** Each zone with its server. The root is the zone with the empty name. */
-  readonly zones: ReadonlyMap<string, NodeId>;
-  /** In seconds, as all that follows: for how long a record may be kept, and a denial. */
-  readonly ttl: number;
-  readonly negativeTtl: number;
-  /** For so much longer a record is better than nothing. */
-  readonly staleMax: number;
-  /** A question that has waited for so long is asked again, up to `triesMax` times. */
-  readonly patience: number;
-  readonly triesMax: number;
-  /** So many records the resolver holds at most, and so many questions are open. */
-  readonly capacity: number;
-  /** Nobody else may know it: the identifiers and ports of questions are made of it. */
-  readonly secret: string;
-  readonly secondTicks: number;
-  /** So many numbers a stub takes with one record, see request-numbers.ts. */
-  readonly numbersAtOnce: number;
-  /** A bound for worlds that are looked at exhaustively: questions between two starts of the resolver. */
-  readonly questionsMax: number;
+export interface Question {
+  readonly name: string;
+  /** Default: A. */
+  readonly recordType?: RecordType;
 }
+
+/** Stubs resolve names, and the primary server of a zone publishes records. */
+export type Operation =
+  | ({ readonly type: 'resolve' } & Question)
+  | { readonly type: 'publish'; readonly name: string; readonly content: Content };
 
 type Of<Type extends string, Fields> = Envelope & { readonly type: Type } & Readonly<Fields>;
 
+/** The ID and the source port of a query have 16 bits each. An off-path attacker has to guess both. */
+type Query = Question & { id: string; port: string };
+
 export type Message =
-  | Of<'Resolve', { number: number; name: string }>
-  /** Aliases first, then what the last of them stands for; empty: nobody who knows has answered. */
+  | Of<'Resolve', Question & { number: number }>
+  /** The CNAME chain in order, and then the result for its target. No records means SERVFAIL. */
   | Of<'Resolved', { number: number; records: readonly DnsRecord[] }>
-  /** The answer must name identifier and port, 16 bits each: whoever has not seen the question has to guess them. */
-  | Of<'Question', { id: string; port: string; name: string }>
-  | Of<'Answer', { id: string; port: string; name: string; records: readonly DnsRecord[] }>;
+  | Of<'Question', Query>
+  /** An answer or a referral; a lame server sends no records. `glue` has the addresses of a referral's servers. */
+  | Of<'Answer', Query & { records: readonly DnsRecord[]; glue?: readonly DnsRecord[] }>
+  | Of<'Notify', { serial: number }>
+  /** Asks for the names that changed after `serial`. */
+  | Of<'Refresh', { number: number; serial: number }>
+  /** All records of each name that changed up to `serial`. `isLast` says that this is the primary's serial. */
+  | Of<'Transfer', { number: number; serial: number; names: readonly Owner[]; isLast: boolean }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
+
+/** A name with its records and deletions, oldest first. */
+export type Owner = readonly [name: string, records: readonly DnsRecord[]];
 
 export interface Published {
   readonly name: string;
   readonly content: Content;
-  /** Set by compaction. Otherwise it is one more than that of the record before. */
+  /** Set by compaction. Otherwise it is one more than that of the previous record. */
   readonly serial?: number;
 }
 
 export type DnsEffect = Effect<Message, Published | BlockTaken | 'started', readonly DnsRecord[]>;
 
-/** Chains of aliases have an end, and so have answers. */
-export const aliasesMax = 8;
+/** The most records in an answer. This limits CNAME chains, and the servers of a zone. */
+export const recordsMax = 8;
 
-/** The root has every name; `b.example` lies in `example`, and `bexample` does not. */
+/** The root contains every name; `b.example` is within `example`, and `bexample` is not. */
 export function isWithin(name: string, zone: string): boolean {
   return zone === '' || name === zone || name.endsWith(`.${zone}`);
+}
+
+export function isDelegation({ content }: Pick<DnsRecord, 'content'>): boolean {
+  return content.type === 'NS' || content.type === 'server';
+}
+
+/** The one query type that this content answers. CNAME and NXDOMAIN answer all, and have none. */
+export function typeOf(content: Content): RecordType | undefined {
+  if (content.type === 'address') return 'A';
+  if (content.type === 'nodata') return content.value;
+  return content.type === 'AAAA' || content.type === 'TXT' ? content.type : undefined;
+}
+
+/** The question for another name, or for the same one, without other fields. */
+export function questionFor(name: string, { recordType }: Question): Question {
+  return recordType === undefined ? { name } : { name, recordType };
+}
+
+export function keyOfQuestion({ name, recordType = 'A' }: Question): string {
+  return `${recordType} ${name}`;
 }

@@ -1,7 +1,7 @@
 /**
- * The resolver. For each name it has one question open at most, and all who want the name wait for it. It believes an answer
- * only if it fits the question, and of the answer only what lies in the zone that was asked. A crash takes all but the count of
- * starts, which is a part of every identifier: an answer from before the crash must not fit a later question.
+ * The recursive resolver (RFC 1034, section 5.3.3). It has at most one lookup for each name and type, which all stubs share. A lookup
+ * follows referrals downwards, tries the servers of a zone in turn, and looks up the address of a server that came without glue.
+ * Only the number of starts is durable. It is part of every query ID, so a response from before a crash matches no later query.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -11,248 +11,289 @@ import { forEachItem } from '../lib/steps.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   type Cache,
-  cachedRecord,
-  closestZone,
+  cachedAnswer,
+  closestDelegation,
   type Entry,
-  withRecord,
-  type Zone,
+  emptyCache,
+  ifFresh,
+  purge,
+  store,
 } from './cache.ts';
 import {
-  aliasesMax,
-  type Content,
   type DnsEffect,
-  type DnsRecord,
-  isWithin,
+  keyOfQuestion,
   type Message,
   type MessageOf,
-  type Setting,
+  type Question,
+  questionFor,
+  recordsMax,
 } from './message.ts';
+import {
+  byPreference,
+  type Delegation,
+  type Failures,
+  type NameServer,
+  withFailure,
+} from './name-servers.ts';
+import type { Setting } from './options.ts';
+import { addressIn, entriesOf, referralIn } from './response.ts';
 
-/** A stub that wants a name. */
+/** The open request of a stub. */
 interface Waiter {
   readonly stub: NodeId;
   readonly number: number;
-  /** What it waits for: the last alias that was followed, or the name itself. */
-  readonly name: string;
-  /** The aliases that led there. They keep ageing while the waiter waits. */
+  /** The stub's question, or the question for the target of the last CNAME. */
+  readonly question: Question;
+  /** The CNAME records that led there. They keep ageing while the stub waits. */
   readonly aliases: readonly Entry[];
 }
 
-/** An open question to the server of a zone. */
-interface Question extends Zone {
-  readonly id: string;
-  readonly port: string;
-  readonly askedAt: number;
-  readonly tries: number;
-  /** By stub: each wants one name at a time. */
+/** The part of a lookup that stays when it moves to another server. */
+interface Task {
+  readonly question: Question;
   readonly waiters: ReadonlyMap<NodeId, Waiter>;
+  /** The keys of the lookups that need this answer as the address of their server. */
+  readonly dependents: readonly string[];
+  /** 0 if a stub started it, and otherwise one more than the lookup that did. */
+  readonly depth: number;
+  readonly tries: number;
+}
+
+export interface Lookup extends Task {
+  readonly zone: string;
+  readonly server: NameServer;
+  /** The zone's other servers that this try has not asked yet. */
+  readonly untried: readonly NameServer[];
+  /** Undefined while the server's address is looked up. */
+  readonly query: { id: string; port: string; address: NodeId; askedAt: number } | undefined;
 }
 
 export interface Resolver {
   readonly setting: Setting;
-  /** How often it had started before. */
+  /** The number of earlier starts, and of queries since the last one. */
   readonly starts: number;
-  /** How many questions it has sent since. */
   readonly asked: number;
-  /** In seconds. The clock stands while there is nothing to keep, and nobody waits. */
+  /** In seconds. The clock stops while the cache is empty and no lookup is open. */
   readonly now: number;
   readonly cache: Cache;
-  readonly questions: ReadonlyMap<string, Question>;
+  readonly lookups: ReadonlyMap<string, Lookup>;
+  readonly failures: Failures;
 }
 
 type ResolverStep = Step<Resolver, DnsEffect>;
 
-/** Longer names do not exist (RFC 1035, section 2.3.4). */
+/** RFC 1035, section 2.3.4. */
 const nameLengthMax = 253;
+/** The most address lookups that may be nested. */
+const depthMax = 3;
 
 /** @spec DnsResolution!Serve */
-export function serve(state: Resolver, waiter: Waiter): ResolverStep | undefined {
-  const entry = cachedRecord(state.cache, waiter.name);
-  if (entry === undefined || entry.until <= state.now) return undefined;
-  return tell(state, waiter);
+function serve(state: Resolver, waiter: Waiter): ResolverStep | undefined {
+  const entry = ifFresh(cachedAnswer(state.cache, waiter.question), state.now);
+  return entry && respond(state, waiter, entry);
 }
 
 /** @spec DnsResolution!Ask */
-export function ask(state: Resolver, waiter: Waiter): ResolverStep | undefined {
-  const { name, stub } = waiter;
-  if (name.length > nameLengthMax) return { state, effects: [reply(state, waiter, [])] };
-  const open = state.questions.get(name);
-  if (open === undefined) {
-    if (state.questions.size >= state.setting.capacity) return undefined;
-    return sendQuestion(state, name, { tries: 1, waiters: new Map([[stub, waiter]]) });
-  }
-  const waiters = withEntry(open.waiters, stub, waiter);
-  const questions = withEntry(state.questions, name, { ...open, waiters });
-  return { state: { ...state, questions }, effects: [] };
+function ask(state: Resolver, waiter: Waiter): ResolverStep | undefined {
+  const { question, stub } = waiter;
+  if (question.name.length > nameLengthMax) return respond(state, waiter, undefined);
+  const open = state.lookups.get(keyOfQuestion(question));
+  const waiters = withEntry(open?.waiters ?? new Map<NodeId, Waiter>(), stub, waiter);
+  if (open !== undefined) return { state: withLookup(state, { ...open, waiters }), effects: [] };
+  if (state.lookups.size >= state.setting.capacity || !mayQuery(state)) return undefined;
+  return begin(state, { question, waiters, dependents: [], depth: 0, tries: 1 });
 }
 
-/** Whoever waits gets an answer, or waits for the next one. */
-function attend(state: Resolver, waiter: Waiter): ResolverStep {
+/** A request that finds the table of lookups full is dropped, and the stub retries. */
+function resolve(state: Resolver, waiter: Waiter): ResolverStep {
   return serve(state, waiter) ?? ask(state, waiter) ?? { state, effects: [] };
 }
 
-/** Replies with the entry, fresh or stale. An alias is followed, up to a limit. */
-function tell(
-  state: Resolver,
-  waiter: Waiter,
-  entry: Entry | undefined = cachedRecord(state.cache, waiter.name),
-): ResolverStep {
-  if (entry === undefined) return { state, effects: [reply(state, waiter, [])] };
-  const records = [...waiter.aliases, entry];
+/** Replies with the entry, or with SERVFAIL if there is none. A CNAME is followed, up to a limit. */
+function respond(state: Resolver, waiter: Waiter, entry: Entry | undefined): ResolverStep {
+  if (entry === undefined) return reply(state, waiter, []);
+  const entries = [...waiter.aliases, entry];
   const { content } = entry.record;
-  if (content.type !== 'alias') return { state, effects: [reply(state, waiter, records)] };
-  if (records.length >= aliasesMax) return { state, effects: [reply(state, waiter, [])] };
-  return attend(state, { ...waiter, name: content.value, aliases: records });
+  if (content.type !== 'alias') return reply(state, waiter, entries);
+  if (entries.length >= recordsMax) return reply(state, waiter, []);
+  const question = questionFor(content.value, waiter.question);
+  return resolve(state, { ...waiter, question, aliases: entries });
 }
 
-function tellAll(state: Resolver, { waiters }: Question, entry?: Entry): ResolverStep {
-  return forEachItem({ state, effects: [] }, waiters.values(), (next, waiter) =>
-    tell(next, waiter, entry),
-  );
-}
-
-/** The identifier and the port are new each time, and nobody can guess them (RFC 5452, section 9). */
-function sendQuestion(
-  state: Resolver,
-  name: string,
-  { tries, waiters }: Pick<Question, 'tries' | 'waiters'>,
-  referral?: Zone,
-): ResolverStep | undefined {
-  const { resolver: source, zones, secret, questionsMax } = state.setting;
-  if (state.asked >= questionsMax) return undefined;
-  const root = { zone: '', server: zones.get('') as NodeId };
-  const { zone, server: dest } = referral ?? closestZone(state.cache, name, state.now) ?? root;
-  const asked = state.asked + 1;
-  const chance = sha256(`${secret} ${state.starts} ${asked}`);
-  const [id, port] = [chance.slice(0, 4), chance.slice(4, 8)];
-  const question = { id, port, zone, server: dest, askedAt: state.now, tries, waiters };
-  return {
-    state: { ...state, asked, questions: withEntry(state.questions, name, question) },
-    effects: [send({ type: 'Question', source, dest, id, port, name })],
-  };
-}
-
-/** The question whose name, ID, port and server address all match the answer (RFC 5452, section 9.1). */
-function questionOf(
-  state: Resolver,
-  { id, port, name, source }: MessageOf<'Answer'>,
-): Question | undefined {
-  const question = state.questions.get(name);
-  if (question?.id !== id) return undefined;
-  if (question.port !== port) return undefined;
-  if (question.server !== source) return undefined;
-  return question;
-}
-
-/**
- * A server is believed as far as its zone goes. Who serves the zone itself is for the zone above to say: a server that could
- * renew its own delegation would keep a zone that was taken from it.
- */
-function believed({ records }: MessageOf<'Answer'>, { zone }: Question): readonly DnsRecord[] {
-  const isOwn = (name: string, { type }: Content) => type === 'server' && name === zone;
-  return records
-    .slice(0, aliasesMax)
-    .filter(({ name, content }) => isWithin(name, zone) && !isOwn(name, content));
-}
-
-/**
- * The records of an answer serve the request in progress even if the cache does not keep them, because their TTL is 0 or over, or
- * because they evict each other (RFC 1035, section 3.2.1).
- * @spec DnsResolution!Receive
- */
-export function receive(state: Resolver, message: MessageOf<'Answer'>): ResolverStep | undefined {
-  const question = questionOf(state, message);
-  if (question === undefined) return undefined;
-  const { name } = message;
-  const records = believed(message, question);
-  // The delay of an answer is unknown, so its TTL counts from the question.
-  const entries = records.map((record) => ({ record, until: question.askedAt + record.ttl }));
-  const cache = entries.reduce(
-    (all, entry) => withRecord(all, entry, state.setting.capacity),
-    state.cache,
-  );
-  const answer = entries.findLast(
-    ({ record }) => record.name === name && record.content.type !== 'server',
-  );
-  if (answer === undefined)
-    return refer({ ...state, cache }, name, question, referralIn(records, name));
-  const questions = without(state.questions, name);
-  return tellAll({ ...state, cache, questions }, question, answer);
-}
-
-/** The delegation of a zone that contains the name. */
-function referralIn(records: readonly DnsRecord[], name: string): Zone | undefined {
-  for (const { name: zone, content } of records)
-    if (content.type === 'server' && isWithin(name, zone)) return { zone, server: content.value };
-  return undefined;
-}
-
-/** Only zones below the one that was asked are believed, so referrals come to an end.
- *  @spec DnsResolution!Refer */
-export function refer(
-  state: Resolver,
-  name: string,
-  question: Question,
-  referral: Zone | undefined,
-): ResolverStep | undefined {
-  return referral && sendQuestion(state, name, question, referral);
-}
-
-/** The stale answer is better than none, and the failure is not kept in its place.
- *  @spec DnsResolution!GiveUp */
-export function giveUp(state: Resolver, name: string, question: Question): ResolverStep {
-  return tellAll({ ...state, questions: without(state.questions, name) }, question);
-}
-
-/** @spec DnsResolution!Tick */
-export function tick(state: Resolver): ResolverStep {
-  const { staleMax, patience, triesMax } = state.setting;
-  const now = state.now + 1;
-  const cache = new Map([...state.cache].filter(([, { until }]) => until + staleMax > now));
-  const first: ResolverStep = { state: { ...state, now, cache }, effects: [] };
-  return forEachItem(first, state.questions.keys(), (next, name) => {
-    // The question may have been sent again earlier in this tick, to follow an alias.
-    const question = next.questions.get(name);
-    if (question === undefined || now - question.askedAt < patience) return undefined;
-    const tries = question.tries + 1;
-    const again = tries > triesMax ? undefined : sendQuestion(next, name, { ...question, tries });
-    return again ?? giveUp(next, name, question);
-  });
-}
-
-/** Each record has the TTL that is left of it now. */
-function reply({ setting, now }: Resolver, waiter: Waiter, entries: readonly Entry[]): DnsEffect {
+/** Each record carries its remaining TTL. */
+function reply(state: Resolver, waiter: Waiter, entries: readonly Entry[]): ResolverStep {
   const { stub: dest, number } = waiter;
   const records = entries.map(({ record, until }) => ({
     ...record,
-    ttl: Math.max(0, until - now),
+    ttl: Math.max(0, until - state.now),
   }));
-  return send({ type: 'Resolved', source: setting.resolver, dest, number, records });
+  const source = state.setting.resolver;
+  return { state, effects: [send({ type: 'Resolved', source, dest, number, records })] };
 }
 
-const isBusy = ({ cache, questions }: Resolver) => cache.size + questions.size > 0;
+/** Begins a try at the closest zone whose servers are cached, or else at the root.
+ *  @spec DnsLookup!Begin */
+function begin(state: Resolver, task: Task): ResolverStep {
+  const closest = closestDelegation(state.cache, task.question.name, state.now);
+  const hints = (state.setting.zones.get('') ?? []).map((name) => ({ name, address: name }));
+  return contact(state, task, closest ?? { zone: '', servers: hints });
+}
 
-/** The clock goes on as long as there is something to wait for. */
-function wound(isRunning: boolean, step: ResolverStep | undefined): ResolverStep | undefined {
+/** Turns to the best of these servers. */
+function contact(state: Resolver, task: Task, { zone, servers }: Delegation): ResolverStep {
+  const [server, ...untried] = byPreference(servers, state.failures);
+  if (server === undefined) return giveUp(state, task);
+  const lookup: Lookup = { ...task, zone, server, untried, query: undefined };
+  const cached = ifFresh(cachedAnswer(state.cache, { name: server.name }), state.now);
+  const address = server.address ?? addressIn(cached?.record);
+  if (address !== undefined) return sendQuery(state, lookup, address);
+  return lookUpAddress(withLookup(state, lookup), lookup) ?? failOver(state, lookup);
+}
+
+/** Every query has a new ID and port, which cannot be predicted without the secret (RFC 5452, section 9.2). */
+function sendQuery(state: Resolver, lookup: Lookup, dest: NodeId): ResolverStep {
+  const { resolver: source, secret } = state.setting;
+  const asked = state.asked + 1;
+  const digits = sha256(`${secret} ${state.starts} ${asked}`);
+  const [id, port] = [digits.slice(0, 4), digits.slice(4, 8)];
+  const query = { id, port, address: dest, askedAt: state.now };
+  return {
+    state: withLookup({ ...state, asked }, { ...lookup, query }),
+    effects: [send({ type: 'Question', source, dest, id, port, ...lookup.question })],
+  };
+}
+
+/** Undefined if the delegations without glue are nested too deeply, or form a cycle. */
+function lookUpAddress(state: Resolver, lookup: Lookup): ResolverStep | undefined {
+  const question = { name: lookup.server.name };
+  const key = keyOfQuestion(lookup.question);
+  if (lookup.depth >= depthMax || waitsFor(state, keyOfQuestion(question), key)) return undefined;
+  const open = state.lookups.get(keyOfQuestion(question));
+  const dependents = [...(open?.dependents ?? []), key];
+  if (open !== undefined) return { state: withLookup(state, { ...open, dependents }), effects: [] };
+  const depth = lookup.depth + 1;
+  return begin(state, { question, waiters: new Map(), dependents, depth, tries: 1 });
+}
+
+/** Whether the lookup `from` is the lookup `to`, or waits for it, directly or not. */
+function waitsFor(state: Resolver, from: string, to: string): boolean {
+  if (from === to) return true;
+  const lookup = state.lookups.get(from);
+  if (lookup === undefined || lookup.query !== undefined) return false;
+  return waitsFor(state, keyOfQuestion({ name: lookup.server.name }), to);
+}
+
+/** @spec DnsLookup!FailOver
+ *  @spec DnsResolution!FailOver */
+function failOver(state: Resolver, lookup: Lookup): ResolverStep {
+  const failures = withFailure(state.failures, lookup.server);
+  return contact({ ...state, failures }, lookup, { zone: lookup.zone, servers: lookup.untried });
+}
+
+/** @spec DnsLookup!Retry */
+function retry(state: Resolver, lookup: Lookup): ResolverStep {
+  const next = { ...state, failures: withFailure(state.failures, lookup.server) };
+  if (lookup.tries >= state.setting.triesMax || !mayQuery(state)) return giveUp(next, lookup);
+  return begin(next, { ...lookup, tries: lookup.tries + 1 });
+}
+
+/**
+ * A response must match the question, the ID, the port and the server's address (RFC 5452, section 9.1). Its records serve the lookup
+ * even if the cache does not keep them (RFC 1035, section 3.2.1). If the last server of a try is lame, its query times out.
+ * @spec DnsResolution!Receive
+ */
+function receive(state: Resolver, response: MessageOf<'Answer'>): ResolverStep | undefined {
+  const key = keyOfQuestion(response);
+  const lookup = state.lookups.get(key);
+  if (lookup?.query === undefined) return undefined;
+  const { id, port, address, askedAt } = lookup.query;
+  if (response.id !== id) return undefined;
+  if (response.port !== port) return undefined;
+  if (response.source !== address) return undefined;
+  const entries = entriesOf(response, lookup.zone, askedAt);
+  const { capacity } = state.setting;
+  const cache = [...entries].reduce((all, entry) => store(all, entry, capacity), state.cache);
+  const answer = entries.get(key);
+  if (answer !== undefined) return finish({ ...state, cache }, lookup, answer);
+  const referral = referralIn(entries.values(), response.name);
+  if (referral !== undefined) return refer({ ...state, cache }, lookup, referral);
+  return lookup.untried.length > 0 ? failOver(state, lookup) : undefined;
+}
+
+/** A referral leads to a zone below the current one, so referrals come to an end.
+ *  @spec DnsLookup!Refer
+ *  @spec DnsResolution!Refer */
+function refer(state: Resolver, lookup: Lookup, referral: Delegation): ResolverStep | undefined {
+  return mayQuery(state) ? contact(state, lookup, referral) : undefined;
+}
+
+/** Serves the stale answer if there is one, and leaves it as old as it is (RFC 8767).
+ *  @spec DnsLookup!GiveUp
+ *  @spec DnsResolution!GiveUp */
+function giveUp(state: Resolver, task: Task): ResolverStep {
+  return finish(state, task, cachedAnswer(state.cache, task.question));
+}
+
+/** Ends a lookup, and passes its result to the lookups and stubs that wait for it.
+ *  @spec DnsLookup!Finish */
+function finish(state: Resolver, task: Task, entry: Entry | undefined): ResolverStep {
+  const lookups = without(state.lookups, keyOfQuestion(task.question));
+  const ended: ResolverStep = { state: { ...state, lookups }, effects: [] };
+  const address = addressIn(entry?.record);
+  const resumed = forEachItem(ended, task.dependents, (next, key) => {
+    const dependent = next.lookups.get(key) as Lookup;
+    return address === undefined ? failOver(next, dependent) : sendQuery(next, dependent, address);
+  });
+  return forEachItem(resumed, task.waiters.values(), (next, one) => respond(next, one, entry));
+}
+
+/** @spec DnsResolution!Tick */
+function tick(state: Resolver): ResolverStep {
+  const { staleMax, timeout } = state.setting;
+  const now = state.now + 1;
+  const cache = purge(state.cache, now - staleMax);
+  const first: ResolverStep = { state: { ...state, now, cache }, effects: [] };
+  return forEachItem(first, state.lookups.keys(), (next, key) => {
+    // An earlier timeout in this tick may have changed the lookup.
+    const lookup = next.lookups.get(key);
+    if (lookup?.query === undefined || now - lookup.query.askedAt < timeout) return undefined;
+    return lookup.untried.length > 0 ? failOver(next, lookup) : retry(next, lookup);
+  });
+}
+
+function withLookup(state: Resolver, lookup: Lookup): Resolver {
+  return { ...state, lookups: withEntry(state.lookups, keyOfQuestion(lookup.question), lookup) };
+}
+
+const mayQuery = ({ asked, setting }: Resolver): boolean => asked < setting.questionsMax;
+
+const isBusy = ({ cache, lookups }: Resolver): boolean => cache.entries.size + lookups.size > 0;
+
+/** Starts the clock's timer if it is needed and not running. */
+function withClock(isRunning: boolean, step: ResolverStep | undefined): ResolverStep | undefined {
   if (step === undefined || isRunning || !isBusy(step.state)) return step;
   const ticks = step.state.setting.secondTicks;
   return { ...step, effects: [...step.effects, setTimer('clock', ticks)] };
 }
 
+function dispatch(state: Resolver, message: Message): ResolverStep | undefined {
+  if (message.type === 'Answer') return withClock(isBusy(state), receive(state, message));
+  if (message.type !== 'Resolve') return undefined;
+  const { source: stub, number } = message;
+  const question = questionFor(message.name, message);
+  return withClock(isBusy(state), resolve(state, { stub, number, question, aliases: [] }));
+}
+
 export type ResolverProgram = Program<Resolver, Message, 'started', never, never, DnsEffect>;
 
 export function resolverProgram(setting: Setting): ResolverProgram {
+  const empty = { asked: 0, now: 0, cache: emptyCache, lookups: new Map(), failures: [] };
   return {
     start: (_self, { length: starts }) => ({
-      state: { setting, starts, asked: 0, now: 0, cache: new Map(), questions: new Map() },
+      state: { setting, starts, ...empty },
       effects: [persist('started')],
     }),
-    receive(state, message) {
-      if (message.type === 'Answer') return wound(isBusy(state), receive(state, message));
-      if (message.type !== 'Resolve') return undefined;
-      const { source: stub, number, name } = message;
-      return wound(isBusy(state), attend(state, { stub, number, name, aliases: [] }));
-    },
-    timeout: (state) => wound(false, tick(state)),
+    receive: dispatch,
+    timeout: (state) => withClock(false, tick(state)),
   };
 }

@@ -4,7 +4,8 @@ import {
   type RetryingClient,
   retryingClient,
 } from '../lib/client/retrying-client.ts';
-import type { DnsRecord, Message, Operation, Setting } from './message.ts';
+import { type DnsRecord, type Message, type Operation, questionFor } from './message.ts';
+import type { Setting } from './options.ts';
 
 export type Stub = ClientState<Extract<Operation, { type: 'resolve' }>>;
 
@@ -15,17 +16,17 @@ export function stubProgram({ resolver: dest, secondTicks, numbersAtOnce }: Sett
     initial: {},
     retryTicks: secondTicks,
     numbersAtOnce,
-    request: ({ self: source, number }, { name }) => ({
+    request: ({ self: source, number }, question) => ({
       type: 'Resolve',
       source,
       dest,
       number,
-      name,
+      ...questionFor(question.name, question),
     }),
     outcome({ number }, message) {
       if (message.type !== 'Resolved' || message.number !== number) return undefined;
       if (message.records.length > 0) return { type: 'ok', output: message.records };
-      return { type: 'fail', reason: 'nobody who knows has answered' };
+      return { type: 'fail', reason: 'SERVFAIL: the resolver found no answer' };
     },
     unanswered: () => ({ type: 'fail', reason: 'the caller has given up' }),
   });

@@ -1,76 +1,82 @@
 /**
- * A liar. It has a zone of its own, and a resolver that asks for a name there also hears of names that are none of its business. And it
- * sends answers in the name of others, in the hope that one fits a question that it has not seen.
+ * The attacker, whose node is named `liar`. It serves the zone `evil`, and adds records of other zones and endless delegations to its
+ * responses. It also spoofs responses of other servers, guessing the ID and port of a query.
  */
 
 import type { Program, Protocol } from 'lockstep/model';
 import type { DnsProgram } from '../../impl/dns-resolution/dns-resolution.ts';
-import type { DnsEffect, DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
+import type { Content, DnsEffect, DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
 import { send } from '../../impl/lib/effects.ts';
 
-export const liar = 'liar';
-export const liarsZone = 'evil';
-/** The name that the liar is after, and its zone. */
+export const attacker = 'liar';
+export const attackersZone = 'evil';
+/** The name that the attacker wants to poison, and its zone. */
 export const victim = 'x.example';
 export const victimsZone = 'example';
 
-/** Asked for this, the liar sends the resolver back to itself. */
-export const circle = 'circle.evil';
-
-/** A guess. */
+/** The input that makes the attacker spoof a response. */
 export interface Forgery {
   readonly type: 'forge';
   readonly id: string;
   readonly port: string;
-  /** The source address of the answer. Default: `ns`. */
+  /** The source address of the response. Default: `ns`. */
   readonly source?: string;
 }
 
-const record = (name: string, value: string): DnsRecord => ({
+const record = (name: string, content: Content): DnsRecord => ({
   name,
-  content: { type: 'address', value },
+  content,
   ttl: 3,
   serial: 0,
 });
+const address = (name: string, value: string) => record(name, { type: 'address', value });
+const ns = (zone: string, value: string) => record(zone, { type: 'NS', value });
+const toItself = (zone: string) => record(zone, { type: 'server', value: attacker });
 
-const server = (zone: string): DnsRecord => ({
-  ...record(zone, ''),
-  content: { type: 'server', value: liar },
-});
+/** Appended to every ordinary answer. The last one renews the attacker's own delegation. */
+const poison = [address(victim, 'outside'), toItself(victimsZone), toItself(attackersZone)];
 
-/** Each lie tells how it was told. The last one is about its own zone, which is not for the liar to give away either. */
-const lies: readonly DnsRecord[] = [
-  record(victim, 'outside'),
-  server(victimsZone),
-  server(liarsZone),
-];
+/** The names whose responses are attacks of their own. */
+export const traps = ['glue', 'ping', '1.deep', 'many', 'aside', 'circle'].map((x) => `${x}.evil`);
+
+function responseTo(name: string): { records: readonly DnsRecord[]; glue?: readonly DnsRecord[] } {
+  if (name === 'circle.evil') return { records: [toItself(attackersZone), ...poison] };
+  if (name === 'glue.evil')
+    return { records: [ns(name, 'ns.example')], glue: [address('ns.example', attacker)] };
+  if (name.endsWith('ping.evil')) return { records: [ns('ping.evil', 'ns.pong.evil')] };
+  if (name.endsWith('pong.evil')) return { records: [ns('pong.evil', 'ns.ping.evil')] };
+  if (name.endsWith('.deep.evil'))
+    return { records: [ns(name, `${Number.parseInt(name, 10) + 1}.deep.evil`)] };
+  if (name === 'aside.evil') return { records: [toItself('other.evil'), ns(name, 'host.evil')] };
+  if (name !== 'many.evil')
+    return { records: [address(name, name === 'host.evil' ? attacker : 'evil'), ...poison] };
+  const hosts = Array.from({ length: 10 }, (_, index) => `${index}.many.evil`);
+  return {
+    records: hosts.map((host) => ns(name, host)),
+    glue: hosts.map((host) => address(host, attacker)),
+  };
+}
 
 const program: Program<null, Message, never, never, Forgery, DnsEffect> = {
   start: () => ({ state: null, effects: [] }),
-  receive(state, message) {
-    if (message.type !== 'Question') return undefined;
-    const { id, port, name, source: dest } = message;
-    const own = name === circle ? server(liarsZone) : record(name, 'evil');
-    const records = [own, ...lies];
-    return {
-      state,
-      effects: [send({ type: 'Answer', source: liar, dest, id, port, name, records })],
-    };
+  receive(state, query) {
+    if (query.type !== 'Question') return undefined;
+    const header = { ...query, type: 'Answer', source: attacker, dest: query.source } as const;
+    return { state, effects: [send({ ...header, ...responseTo(query.name) })] };
   },
   input(state, { id, port, source = 'ns' }) {
-    const records = [record(victim, 'forged')];
+    const records = [address(victim, 'forged')];
     const forged = { type: 'Answer', source, dest: 'resolver', name: victim } as const;
     return { state, effects: [send({ ...forged, id, port, records })] };
   },
 };
 
-/** The same protocol, in bad company. */
-export function withLiar(protocol: Protocol<DnsProgram>): Protocol {
+export function withAttacker(protocol: Protocol<DnsProgram>): Protocol {
   return {
     ...protocol,
-    clients: protocol.clients.filter((node) => node !== liar),
-    program: (node) => (node === liar ? program : protocol.program(node)),
+    clients: protocol.clients.filter((node) => node !== attacker),
+    program: (node) => (node === attacker ? program : protocol.program(node)),
     validateInput: (input, node) =>
-      node === liar ? undefined : protocol.validateInput?.(input, node),
+      node === attacker ? undefined : protocol.validateInput?.(input, node),
   };
 }

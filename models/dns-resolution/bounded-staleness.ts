@@ -1,59 +1,38 @@
 /**
- * What a client of the resolver relies on: the answer was published, and was right until a short time ago. That time is told by
- * the answer's own time to live. In a generated run timers fire at any time, so the judge asks whether steady clocks could have
- * let it take that long. Of a cluster that runs for real nobody knows the steps: there an answer must have been published.
+ * What a stub relies on: it gets the CNAME chain and the record of the type that it asked for, each of which was published and is
+ * stale by at most its TTL. Timers fire at any time in a generated run, so the check asks whether steady clocks could have let it
+ * take that long. The steps of a real cluster are unknown: there an answer must only have been published.
  */
 import {
   type Applied,
   type Clocks,
   type Condition,
-  type ConditionVerdict,
   couldBeSteady,
   keyOf,
   type RecordedOperation,
+  sameData,
 } from 'lockstep/model';
-import {
-  type Content,
-  type DnsRecord,
-  isWithin,
-  type Operation,
-  type Setting,
+import type {
+  Content,
+  DnsRecord,
+  Message,
+  Operation,
+  Question,
+  RecordType,
 } from '../../impl/dns-resolution/message.ts';
-import { liarsZone } from './attacker.ts';
+import type { Setting } from '../../impl/dns-resolution/options.ts';
+import { messageReaders } from '../lib/step-io.ts';
 
-export type Limits = Pick<Setting, 'ttl' | 'negativeTtl' | 'staleMax' | 'secondTicks'>;
+export type Limits = Pick<Setting, 'ttl' | 'negativeTtl' | 'staleMax' | 'secondTicks'> &
+  Partial<Pick<Setting, 'hostnames'>>;
 
-/** The resolver's clock may be a tenth slow; nothing else counts on time. */
+const { sent } = messageReaders<Message>();
+
+/** The resolver's clock may be a tenth slow. No other timer measures time. */
 const clocks: Clocks = {
   slowness: 1.1,
   tells: (_node, timer) => (timer === 'clock' ? 'most' : 'nothing'),
 };
-
-export function boundedStaleness(limits: Limits): Condition {
-  return {
-    name: 'published, with bounded staleness',
-    judge({ world: { history }, steps }) {
-      for (const read of history) {
-        const records = read.outcome?.type === 'ok' ? (read.outcome.output as DnsRecord[]) : [];
-        const { name } = read.operation as Operation;
-        if (records[0] !== undefined && records[0].name !== name)
-          return violation(read, records[0], `the question was ${name}`);
-        for (const record of records) {
-          // What the liar says of its own zone is its own business.
-          if (isWithin(record.name, liarsZone)) continue;
-          const words = wrongWith(record, { read, history, steps, limits });
-          if (words !== undefined) return violation(read, record, words);
-        }
-      }
-      return { verdict: 'ok' };
-    },
-  };
-}
-
-function violation(read: RecordedOperation, record: DnsRecord, words: string): ConditionVerdict {
-  const told = `${read.process} was told ${keyOf(record.content)} for ${record.name}`;
-  return { verdict: 'violation', broken: 'bounded staleness', words: `${told}: ${words}` };
-}
 
 interface Context {
   readonly read: RecordedOperation;
@@ -62,56 +41,112 @@ interface Context {
   readonly limits: Limits;
 }
 
-function wrongWith(record: DnsRecord, { read, history, steps, limits }: Context) {
-  const replaced = replacedAt(record, read, history);
+export function boundedStaleness(limits: Limits): Condition {
+  return {
+    name: 'published, with bounded staleness',
+    judge({ world: { history }, steps }) {
+      for (const read of history) {
+        const records = read.outcome?.type === 'ok' ? (read.outcome.output as DnsRecord[]) : [];
+        let { name } = read.operation as Operation;
+        for (const [index, record] of records.entries()) {
+          const { content } = record;
+          const isChain = (content.type === 'alias') === index < records.length - 1;
+          const problem =
+            record.name === name && isChain
+              ? wrongWith(record, { read, history, steps, limits })
+              : `the chain should continue with ${name}, and end without a CNAME`;
+          const words = `${read.process} got ${keyOf(content)} for ${record.name}: ${problem}`;
+          if (problem) return { verdict: 'violation', broken: 'bounded staleness', words };
+          if (content.type === 'alias') name = content.value;
+        }
+      }
+      return { verdict: 'ok' };
+    },
+  };
+}
+
+function wrongWith(record: DnsRecord, context: Context): string | undefined {
+  const { read, steps, limits } = context;
+  const { recordType = 'A' } = read.operation as Question;
+  // The attacker may say what it likes about its own zone. All its records are addresses.
+  if (record.name.endsWith('.evil') && record.content.type === 'address')
+    return recordType === 'A' ? undefined : `the question was for ${recordType}`;
+  const replaced = replacedAt(record, recordType, context);
   if (replaced === undefined) return 'that was not published';
   if (steps.length === 0 || replaced >= read.invoke) return undefined;
+  // The lag of a secondary has a bound of its own, in timed.ts.
+  const copied = steps.slice(0, read.return).findLastIndex((step) => isCopyOf(record, step));
+  if (copied >= read.invoke) return undefined;
+  const since = steps.slice(Math.max(replaced, copied), read.invoke + 1);
   const { ttl, negativeTtl, staleMax, secondTicks } = limits;
-  const life = record.content.type === 'none' ? negativeTtl : ttl;
-  const since = steps.slice(replaced, read.invoke + 1);
+  const fullTtl = ['none', 'nodata'].includes(record.content.type) ? negativeTtl : ttl;
   const couldTake = (seconds: number): boolean => {
-    // A clock that ticks once a second tells time to the second.
+    // The resolver counts whole seconds.
     const ticks = (seconds + 1) * secondTicks * clocks.slowness + 1;
     return couldBeSteady(since, clocks, [{ from: 0, to: since.length - 1, ticks, least: true }]);
   };
-  if (couldTake(life + staleMax)) return 'no limit allows an answer that old';
-  // The time that is left counts as if it were over: the caller may keep the answer for so long.
-  if (!couldTake(life - record.ttl)) return undefined;
-  return wasSilent(read, steps) ? undefined : 'it was stale, though nobody had failed to answer';
+  if (couldTake(fullTtl + staleMax)) return 'no limit allows an answer that old';
+  // The remaining TTL counts as used, since the caller may cache the answer for so long.
+  if (!couldTake(fullTtl - record.ttl)) return undefined;
+  return hasTimedOut(read, steps) ? undefined : 'it was stale, though no query had timed out';
 }
 
-/** Until when it was right, at best; infinite: it still is. Undefined: it never was, as far as the caller can know. */
-function replacedAt(
-  { name, content }: DnsRecord,
-  read: RecordedOperation,
-  history: readonly RecordedOperation[],
-): number | undefined {
-  const published = history.filter(({ operation }) => {
-    const { type, name: other } = operation as Operation;
-    return type === 'publish' && other === name;
-  });
-  const isSame = (other: Content) => keyOf(other) === keyOf(content);
-  // One that was cut off by a crash may have happened.
-  let until = isSame({ type: 'none' }) ? Number.POSITIVE_INFINITY : undefined;
-  for (const { invoke, operation, outcome } of published) {
+/** Whether a secondary sends the record in this step. Their names end in a digit. */
+function isCopyOf({ name, content }: DnsRecord, step: Applied): boolean {
+  return sent(step, 'Answer').some(
+    ({ source, records }) =>
+      /\d$/.test(source) &&
+      records.some((one) => one.name === name && sameData(one.content, content)),
+  );
+}
+
+/** The data of a name by content type: a plain definition, independent of the server's. */
+type Data = Partial<Record<Content['type'], Content>>;
+const slotOf = (type: RecordType) => (type === 'A' ? 'address' : type);
+
+function changed(data: Data, content: Content): Data {
+  if (content.type === 'none') return {};
+  if (content.type === 'alias') return { alias: content };
+  const gone = content.type === 'nodata' ? slotOf(content.value) : 'alias';
+  const rest = Object.fromEntries(Object.entries(data).filter(([type]) => type !== gone));
+  return content.type === 'nodata' ? rest : { ...rest, [content.type]: content };
+}
+
+function answerFrom(data: Data, type: RecordType): Content {
+  const isEmpty = Object.keys(data).length === 0;
+  const negative: Content = isEmpty ? { type: 'none' } : { type: 'nodata', value: type };
+  return data.alias ?? data[slotOf(type)] ?? negative;
+}
+
+/** The latest moment until which it may have been current: infinite if it still is, and undefined if it never was. */
+function replacedAt({ name, content }: DnsRecord, type: RecordType, context: Context) {
+  const { read, history, limits } = context;
+  const [host] = [...(limits.hostnames ?? [])].find(([, hostname]) => hostname === name) ?? [];
+  let possible: readonly Data[] = [host ? { address: { type: 'address', value: host } } : {}];
+  const isPossible = () => possible.some((data) => sameData(answerFrom(data, type), content));
+  let until = isPossible() ? Number.POSITIVE_INFINITY : undefined;
+  for (const { invoke, operation, outcome } of history) {
+    const change = operation as Operation;
     if (invoke > (read.return ?? Number.POSITIVE_INFINITY)) break;
-    if (isSame((operation as Extract<Operation, { type: 'publish' }>).content))
-      until = Number.POSITIVE_INFINITY;
-    else if (until === Number.POSITIVE_INFINITY && outcome?.type === 'ok') until = invoke;
+    if (change.type !== 'publish' || change.name !== name || outcome?.type === 'fail') continue;
+    // A change that a crash interrupted may or may not have happened.
+    const next = possible.map((data) => changed(data, change.content));
+    const all = outcome?.type === 'ok' ? next : [...possible, ...next];
+    possible = [...new Map(all.map((data) => [keyOf(data), data])).values()];
+    if (isPossible()) until = Number.POSITIVE_INFINITY;
+    else if (until === Number.POSITIVE_INFINITY) until = invoke;
   }
   return until;
 }
 
-/** In the time of the call the resolver has waited in vain, and then told the caller what it had. */
-function wasSilent(
-  { process, invoke, return: end = 0 }: RecordedOperation,
-  steps: Context['steps'],
-) {
+/** Whether a query of the resolver timed out during the call. */
+function hasTimedOut({ invoke, return: end }: RecordedOperation, steps: Context['steps']): boolean {
   return steps
     .slice(invoke, end)
     .some(
-      ({ event, effects }) =>
-        event.type === 'timer' &&
-        effects.some((effect) => effect.kind === 'send' && effect.message.dest === process),
+      (step) =>
+        step.event.type === 'timer' &&
+        step.event.timer === 'clock' &&
+        sent(step, 'Resolved', 'Question').length > 0,
     );
 }

@@ -1,7 +1,4 @@
-/**
- * The recursive resolver of `lockstep run dns-resolution --listen`. A name has one record. An address is served as A or
- * AAAA according to its form, and any other value as TXT.
- */
+/** The recursive resolver of `lockstep run dns-resolution --listen`. */
 import type {
   DnsResourceRecord,
   DnsResponse,
@@ -10,38 +7,41 @@ import type {
   Protocol,
 } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
-import { type DnsRecord, isWithin, type Operation } from '../../impl/dns-resolution/message.ts';
+import {
+  type DnsRecord,
+  isWithin,
+  type Operation,
+  recordTypes,
+} from '../../impl/dns-resolution/message.ts';
+import { hostnames, zonesOf } from './setup.ts';
 import { address, alias, publish } from './workload.ts';
-
-export const zones = [
-  ['', 'root'],
-  ['example', 'ns'],
-  ['shop', 'ns'],
-  ['web', 'ns'],
-] as const;
 
 /** The nodes and sizes of a real cluster, with or without the listener. */
 export const cluster = {
   resolver: 'resolver',
   stubs: ['alice', 'bob', 'carol'],
-  zones: new Map<string, string>(zones),
-  patience: 2,
+  zones: zonesOf(['root'], ['ns', 'ns2']),
+  hostnames,
+  timeout: 2,
   triesMax: 2,
   capacity: 1_000,
 };
 
 /** In seconds. */
+const soaTimers = { refresh: 10, retry: 2, expire: 600 };
 const limits = { ttl: 30, negativeTtl: 5, staleMax: 60 };
 
 function protocol({ clients, secret, tickMillis }: ListenContext): Protocol {
   // Timers fire up to 10 % late, and a slow clock would keep records beyond their TTL.
   const secondTicks = Math.max(1, Math.floor(900 / tickMillis));
   const stubs = [...cluster.stubs, ...clients];
-  const plain = dnsResolution({ ...cluster, ...limits, stubs, secret, secondTicks });
+  const plain = dnsResolution({ ...cluster, ...limits, ...soaTimers, stubs, secret, secondTicks });
   return {
     ...plain,
     validateOperation: (operation, node) =>
-      plain.validateOperation?.(operation, node) ?? unreachableName(operation as Operation),
+      plain.validateOperation?.(operation, node) ??
+      unreachableName(operation as Operation) ??
+      malformedAddress(operation as Operation),
   };
 }
 
@@ -58,31 +58,45 @@ function unreachableName(operation: Operation): string | undefined {
   return wrong && `${wrong.slice(0, 80)} is not a domain name in lower case, without a final dot`;
 }
 
+function malformedAddress(operation: Operation): string | undefined {
+  if (operation.type !== 'publish') return undefined;
+  const { content } = operation;
+  if (content.type === 'address' && !isIpv4(content.value))
+    return 'an A record needs an IPv4 address';
+  if (content.type === 'AAAA' && !URL.canParse(`http://[${content.value}]`))
+    return 'an AAAA record needs an IPv6 address';
+  return undefined;
+}
+
+const isIpv4 = (text: string): boolean =>
+  /^\d{1,3}(\.\d{1,3}){3}$/.test(text) && text.split('.').every((part) => Number(part) < 256);
+
 function resourceRecordsOf({ name, ttl, content }: DnsRecord): readonly DnsResourceRecord[] {
-  if (content.type === 'none' || content.type === 'server') return [];
-  const type = content.type === 'alias' ? 'CNAME' : typeOfAddress(content.value);
-  return [{ name, ttl, type, data: content.value }];
+  if (content.type === 'alias') return [{ name, ttl, type: 'CNAME', data: content.value }];
+  if (content.type === 'AAAA' || content.type === 'TXT')
+    return [{ name, ttl, type: content.type, data: content.value }];
+  if (content.type !== 'address') return [];
+  // The address of a name server is a node of the cluster, which runs on this host.
+  const data = hostnames.get(content.value) === name ? '127.0.0.1' : content.value;
+  return isIpv4(data) ? [{ name, ttl, type: 'A', data }] : [];
 }
 
-function typeOfAddress(value: string): 'A' | 'AAAA' | 'TXT' {
-  if (/^\d+(\.\d+){3}$/.test(value)) return 'A';
-  return /^[\da-f]*:[\da-f]*:[\da-f:.]*$/i.test(value) ? 'AAAA' : 'TXT';
-}
-
-/** The SOA and NS records of the zone that contains a name. The SOA's TTL limits the caching of a denial (RFC 2308). */
+/** The SOA and NS records of the zone that contains a name. The SOA's TTL limits the caching of a negative answer (RFC 2308). */
 function zoneRecordsOf({
   name,
   ttl,
   serial,
-}: DnsRecord): readonly [soa: DnsResourceRecord, ns: DnsResourceRecord] {
-  const [zone, server] = zones.findLast(([one]) => isWithin(name, one)) ?? zones[0];
+}: DnsRecord): readonly [soa: DnsResourceRecord, ...ns: DnsResourceRecord[]] {
+  const [zone = '', servers = []] =
+    [...cluster.zones].findLast(([one]) => isWithin(name, one)) ?? [];
+  const hosts = servers.map((server) => hostnames.get(server) ?? server);
   const within = (label: string): string => (zone === '' ? label : `${label}.${zone}`);
   const minimum = limits.negativeTtl;
-  const timers = { refresh: 3600, retry: 600, expire: 86_400, minimum };
-  const data = { mname: within(server), rname: within('hostmaster'), serial, ...timers };
+  const timers = { ...soaTimers, minimum };
+  const data = { mname: hosts[0] ?? '', rname: within('hostmaster'), serial, ...timers };
   return [
     { name: zone, type: 'SOA', ttl: Math.min(ttl, minimum), data },
-    { name: zone, type: 'NS', ttl: limits.ttl, data: within(server) },
+    ...hosts.map((data) => ({ name: zone, type: 'NS' as const, ttl: limits.ttl, data })),
   ];
 }
 
@@ -93,11 +107,12 @@ function responseOf(type: string, records: readonly DnsRecord[]): DnsResponse {
   if (aliases.length > 0 && (type === 'CNAME' || type === 'ANY'))
     return { code: 'NOERROR', answers: aliases.slice(0, 1) };
   const last = records.at(-1) as DnsRecord;
-  const [soa, ns] = zoneRecordsOf(last);
-  const all = [...resourceRecordsOf(last), ...(last.name === soa.name ? [soa, ns] : [])];
+  const [soa, ...ns] = zoneRecordsOf(last);
+  const all = [...resourceRecordsOf(last), ...(last.name === soa.name ? [soa, ...ns] : [])];
   const wanted = all.filter((record) => type === 'ANY' || record.type === type);
   if (wanted.length > 0) return { code: 'NOERROR', answers: [...aliases, ...wanted] };
-  return { code: all.length > 0 ? 'NOERROR' : 'NXDOMAIN', answers: aliases, authorities: [soa] };
+  const exists = last.content.type !== 'none' || last.name === soa.name;
+  return { code: exists ? 'NOERROR' : 'NXDOMAIN', answers: aliases, authorities: [soa] };
 }
 
 export const listen: ListenScope = {
@@ -107,8 +122,13 @@ export const listen: ListenScope = {
     type: 'dns',
     role: 'recursive',
     examples: [['www.example'], ['www.shop'], ['missing.example']],
+    // A query for another type looks up A, which shows whether the name exists.
     handle: ({ name, type }) => ({
-      operation: { type: 'resolve', name } satisfies Operation,
+      operation: {
+        type: 'resolve',
+        name,
+        recordType: recordTypes.find((one) => one === type) ?? 'A',
+      } satisfies Operation,
       ok: (records: readonly DnsRecord[]) => responseOf(type, records),
     }),
   },

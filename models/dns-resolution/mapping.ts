@@ -1,4 +1,4 @@
-/** Where the world of impl/dns-resolution and specs/dns-resolution/DnsResolution.tla meet. The specification looks at one name. */
+/** The mapping to DnsResolution.tla, which follows the A record of one name. */
 import {
   type ActionOf,
   defineSignature,
@@ -7,15 +7,21 @@ import {
   stutter,
   type World,
 } from 'lockstep/model';
-import { cachedRecord, type Entry } from '../../impl/dns-resolution/cache.ts';
-import type {
-  DnsRecord,
-  Message,
-  MessageOf,
-  Published,
+import { type Entry, keyOfZone } from '../../impl/dns-resolution/cache.ts';
+import {
+  type DnsRecord,
+  keyOfQuestion,
+  type Message,
+  type MessageOf,
+  type Published,
+  type Question,
+  typeOf,
 } from '../../impl/dns-resolution/message.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
-import { victimsZone, victim as watched } from './attacker.ts';
+import { foldSent } from '../lib/fold-sent.ts';
+import { messageReaders } from '../lib/step-io.ts';
+import { attacker, victim, victimsZone } from './attacker.ts';
+import { resolverOf } from './setup.ts';
 
 const spec = defineSignature({
   module: 'DnsResolution',
@@ -23,8 +29,11 @@ const spec = defineSignature({
   actions: {
     Publish: ['exists'],
     Answer: ['question'],
+    AnswerFromCopy: ['question', 'version'],
     Ask: [],
     Refer: [],
+    FailOver: [],
+    Learn: ['seconds'],
     Receive: ['answer'],
     Serve: [],
     GiveUp: [],
@@ -37,138 +46,141 @@ const spec = defineSignature({
 type Mapped = MappedOf<typeof spec>;
 type Action = ActionOf<typeof spec>;
 
+const { sent } = messageReaders<Message>();
+const key = keyOfQuestion({ name: victim });
+const isWatched = (question: Question): boolean => keyOfQuestion(question) === key;
+const answerIn = (resolver?: Resolver) => resolver?.cache.entries.get(key);
+const delegationIn = (resolver?: Resolver) => resolver?.cache.entries.get(keyOfZone(victimsZone));
+const lookupIn = (world: World) => resolverOf(world)?.lookups.get(key);
+
 export const mapping = spec.mapping({
   abstraction: (world) => {
     const resolver = resolverOf(world);
-    const entry = entryOf(resolver);
-    const question = resolver?.questions.get(watched);
+    const entry = answerIn(resolver);
+    const query = lookupIn(world)?.query;
+    const { queries, responses } = trafficOf(world);
     return {
-      zone: [false, ...versionsOf(world).map(({ content }) => content.type !== 'none')],
-      server: Math.max(0, secondsLeft(resolver, resolver?.cache.get(`server ${victimsZone}`))),
+      zone: [false, ...versionsOf(world).map(({ content }) => content.type === 'address')],
+      server: Math.max(0, secondsLeft(resolver, delegationIn(resolver))),
       cached: entry === undefined ? 'Nothing' : versionOf(world, entry.record),
       left: secondsLeft(resolver, entry),
-      asked: questionsOf(world).map(({ dest }) => (dest === 'ns' ? 'zone' : dest)),
-      open: question === undefined ? 0 : numberOf(world, question),
-      waited: resolver === undefined || !question ? 0 : resolver.now - question.askedAt,
-      answers: new Set(answersOf(world).map((message) => answerOf(world, message))),
+      asked: queries.map(({ dest }) => dest.replace(/^ns\d*$/, 'zone').replace(/\d+$/, '')),
+      open: query === undefined ? 0 : numberOf(queries, query),
+      waited: resolver === undefined || query === undefined ? 0 : resolver.now - query.askedAt,
+      answers: new Set(responses.map((response) => answerOf(world, response))),
     };
   },
 
   actions: {
     deliver: (context) => received(context, context.event.message as Message),
-    timer: ({ node, ...context }) => (node === 'resolver' ? ticked({ node, ...context }) : stutter),
+    timer: (context) => (context.node === 'resolver' ? ticked(context) : stutter),
     call({ node, event, effects }) {
-      const { name, content } = event.operation as Published;
+      const change = event.operation as Published;
       const isWritten = node === 'ns' && effects.some(({ kind }) => kind === 'persist');
-      return isWritten && name === watched ? ['Publish', content.type !== 'none'] : stutter;
+      return isWritten && isVersion(change)
+        ? ['Publish', change.content.type === 'address']
+        : stutter;
     },
     crash: ({ node }) =>
       node === 'resolver' ? [['Evict'], ['EvictServer'], ['DropQuestion']] : stutter,
     input: stutter,
     restart: stutter,
-    // Answers stay where they are: a lost one is one that is not received, and so is one that cannot pass.
   },
 });
 
 function received(context: MappingContext, message: Message): Mapped {
-  const { node, effects, before, after } = context;
-  if (node === 'ns' && message.type === 'Question' && message.name === watched)
-    return effects.length > 0 ? ['Answer', numberOf(after, message)] : stutter;
+  const { node, before, after } = context;
+  if (node.startsWith('ns')) {
+    const [response] = sent(context, 'Answer').filter(isWatched);
+    if (response === undefined || response.records.length === 0) return stutter;
+    const { question, version } = answerOf(after, response);
+    return node === 'ns' ? ['Answer', question] : ['AnswerFromCopy', question, version];
+  }
   if (node !== 'resolver') return stutter;
   if (message.type === 'Resolve')
-    return hasAsked(context) ? ['Ask'] : message.name === watched ? ['Serve'] : stutter;
+    return hasAsked(context) ? ['Ask'] : isWatched(message) ? ['Serve'] : stutter;
   if (message.type !== 'Answer') return stutter;
-  const isOpen = resolverOf(before)?.questions.has(watched);
-  // An alias may have led to the name.
-  if (hasAsked(context)) return [[isOpen ? 'Refer' : 'Ask'], ...evicted(context)];
-  if (!isOpen || resolverOf(after) === undefined || resolverOf(after)?.questions.has(watched))
-    return evicted(context);
+  const isOpen = lookupIn(before) !== undefined;
+  if (hasAsked(context)) {
+    // A CNAME may have led to the name.
+    const action = !isOpen ? 'Ask' : message.records.length > 0 ? 'Refer' : 'FailOver';
+    return [[action], ...evicted(context)];
+  }
+  if (!isOpen || resolverOf(after) === undefined || lookupIn(after) !== undefined)
+    return [...learned(context), ...evicted(context)];
   return [['Receive', answerOf(after, message)], ...evicted(context)];
 }
 
-/** A second is over, and a question may be, too. If the step was cut short, what counts is what was sent. */
+/** If a crash cut the step short, only a query that was sent counts. */
 function ticked(context: MappingContext): Mapped {
-  const { before, after } = context;
-  if (hasAsked(context)) return [['Tick'], ['Ask']];
-  const resolver = resolverOf(after);
-  if (resolver === undefined) return stutter;
-  const isOver = resolverOf(before)?.questions.has(watched) && !resolver.questions.has(watched);
+  const lookup = lookupIn(context.before);
+  if (hasAsked(context)) return [['Tick'], [lookup?.untried.length ? 'FailOver' : 'Ask']];
+  if (resolverOf(context.after) === undefined) return stutter;
+  const isOver = lookup !== undefined && lookupIn(context.after) === undefined;
   return isOver ? [['Tick'], ['GiveUp']] : ['Tick'];
 }
 
-/** What has made room for others. */
+function learned({ before, after }: MappingContext): readonly Action[] {
+  const entry = delegationIn(resolverOf(after));
+  if (entry === undefined || entry.until === delegationIn(resolverOf(before))?.until) return [];
+  return [['Learn', secondsLeft(resolverOf(after), entry)]];
+}
+
 function evicted({ before, after }: MappingContext): readonly Action[] {
   const [was, is] = [resolverOf(before), resolverOf(after)];
   if (is === undefined) return [];
-  const server = `server ${victimsZone}`;
   return [
-    ...(entryOf(was) !== undefined && entryOf(is) === undefined ? [['Evict'] as const] : []),
-    ...(was?.cache.has(server) && !is.cache.has(server) ? [['EvictServer'] as const] : []),
+    ...(answerIn(was) && !answerIn(is) ? [['Evict'] as const] : []),
+    ...(delegationIn(was) && !delegationIn(is) ? [['EvictServer'] as const] : []),
   ];
 }
 
-function hasAsked({ effects }: MappingContext): boolean {
-  return effects.some((effect) => {
-    if (effect.kind !== 'send') return false;
-    const message = effect.message as Message;
-    return message.type === 'Question' && message.name === watched;
-  });
-}
-
-/** Undefined while it is down. */
-export function resolverOf({ nodes }: World): Resolver | undefined {
-  return nodes.get('resolver')?.state as Resolver | undefined;
-}
-
-function entryOf(resolver: Resolver | undefined): Entry | undefined {
-  return resolver && cachedRecord(resolver.cache, watched);
-}
+const hasAsked = (context: MappingContext): boolean => sent(context, 'Question').some(isWatched);
 
 function secondsLeft(resolver: Resolver | undefined, entry: Entry | undefined): number {
   return resolver === undefined || entry === undefined ? 0 : entry.until - resolver.now;
 }
 
-/** What was published for the name, each with its serial. */
+const isVersion = ({ name, content }: Published): boolean =>
+  name === victim && (typeOf(content) ?? 'A') === 'A';
+
+/** The changes of the record, each with its serial. */
 function versionsOf({ nodes }: World) {
   const records = (nodes.get('ns')?.records ?? []) as readonly Published[];
-  return records
-    .map((record, index) => ({ ...record, serial: index + 1 }))
-    .filter(({ name }) => name === watched);
+  return records.map((record, index) => ({ ...record, serial: index + 1 })).filter(isVersion);
 }
 
-/** A denial can be from any version without a record: the serial tells. */
+/** A negative answer can be from any version without a record, and the serial says which. */
 function versionOf(world: World, { content, serial }: DnsRecord): number | string {
   if (content.type === 'address' && content.value === 'forged') return 'Forged';
   if (content.type === 'address' && content.value === 'outside') return 'Outside';
   return 1 + versionsOf(world).filter((version) => version.serial <= serial).length;
 }
 
-function sent<Type extends Message['type']>({ network }: World, type: Type) {
-  const messages = network.everSent as readonly Message[];
-  return messages.filter((message): message is MessageOf<Type> => message.type === type);
+interface Traffic {
+  readonly queries: readonly MessageOf<'Question'>[];
+  /** Those of the zone's servers, without the attacker's wrong guesses and without lame ones. */
+  readonly responses: readonly MessageOf<'Answer'>[];
 }
 
-function questionsOf(world: World): readonly MessageOf<'Question'>[] {
-  return sent(world, 'Question').filter(({ name }) => name === watched);
+const trafficOf = foldSent<Traffic, Message>({ queries: [], responses: [] }, (all, message) => {
+  if (message.type === 'Question' && isWatched(message))
+    return { ...all, queries: [...all.queries, message] };
+  if (message.type !== 'Answer' || !isWatched(message) || message.records.length === 0) return all;
+  if (message.source === attacker || message.source.startsWith('root')) return all;
+  if (numberOf(all.queries, message) === 0) return all;
+  return { ...all, responses: [...all.responses, message] };
+});
+
+type Identity = Pick<MessageOf<'Question'>, 'id' | 'port'>;
+
+/** The specification numbers queries; the code gives them an ID and a port. */
+function numberOf(queries: Traffic['queries'], { id, port }: Identity): number {
+  return queries.findIndex((one) => one.id === id && one.port === port) + 1;
 }
 
-type Named = Pick<MessageOf<'Question'>, 'id' | 'port'>;
-
-/** The specification counts questions; the code gives them identifiers and ports. */
-function numberOf(world: World, { id, port }: Named): number {
-  return questionsOf(world).findIndex((one) => one.id === id && one.port === port) + 1;
-}
-
-/** Those of the zone's server: the liar has guessed wrong. */
-function answersOf(world: World): readonly MessageOf<'Answer'>[] {
-  return sent(world, 'Answer').filter(
-    (message) =>
-      message.source === 'ns' && message.name === watched && numberOf(world, message) > 0,
-  );
-}
-
-function answerOf(world: World, message: MessageOf<'Answer'>) {
-  const [record] = message.records;
+function answerOf(world: World, response: MessageOf<'Answer'>) {
+  const [record] = response.records;
   const version = record === undefined ? 'Nothing' : versionOf(world, record);
-  return { question: numberOf(world, message), version };
+  return { question: numberOf(trafficOf(world).queries, response), version };
 }

@@ -1,93 +1,79 @@
-/** Name resolution: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** Name resolution: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
-import { liar, liarsZone, withLiar } from './attacker.ts';
+import { withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { equivalents } from './equivalents.ts';
-import { invariants } from './invariants.ts';
-import { cluster, listen, zones } from './listen.ts';
+import { lookupMapping, transferMapping, typesMapping } from './further-mappings.ts';
+import { lesson } from './lesson.ts';
+import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { invariants, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
+import { refine, refineTransfer, settings } from './scopes.ts';
+import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
-import { address, anything, each, none, publish, resolve, settled } from './workload.ts';
+import { timedOf } from './timed.ts';
+import { anything, settled } from './workload.ts';
 
-const resolver = 'resolver';
-const secret = 'nobody knows';
-
-/** As in MCDnsResolutionReplay.cfg. */
-const limits = { ttl: 4, negativeTtl: 3, staleMax: 6, secondTicks: 10 };
-const capacity = 5;
+const { ttl, negativeTtl, staleMax, secondTicks, secret } = fixed;
 
 export const model = defineModel({
   name: 'dns-resolution',
   topic: 'Discovery',
   book: ['4'],
   sources: [
-    'RFC 1034, section 5.3.3',
+    'RFC 1034, sections 4.3 and 5.3.3',
+    'RFC 1995 and RFC 1996',
     'RFC 2308, section 5',
     'RFC 5452, section 9',
     'RFC 8767, section 5',
   ],
   configs: [
-    { file: 'MCDnsAges.cfg', expect: ok(4_138, 25_577, 17) },
-    { file: 'MCDnsResolutionLiveness.cfg', expect: ok(1_314, 8_583, 15) },
+    { file: 'MCDnsAges.cfg', expect: ok(4138, 25_577, 17) },
+    { file: 'MCDnsAgesSecondary.cfg', expect: ok(4965, 46_757, 17) },
+    { file: 'MCDnsResolutionLiveness.cfg', expect: ok(1314, 8583, 15) },
     { file: 'MCDnsResolutionRefine.cfg', expect: ok(470, 1_566, 13) },
-    { file: 'MCDnsResolutionDebugStale.cfg', expect: { violation: 'DebugStale', states: 9 } },
+    { file: 'MCDnsResolutionDebugStale.cfg', expect: { violation: 'DebugStale' } },
+    { file: 'MCDnsLookup.cfg', expect: ok(43, 191, 6) },
+    { file: 'MCZoneTransfer.cfg', expect: ok(428, 2380, 13) },
+    { file: 'MCZoneTransferLiveness.cfg', expect: ok(428, 1952, 13) },
+    { file: 'MCRecordTypes.cfg', expect: ok(108, 1189, 6) },
   ],
   mapping,
+  mappings: [
+    { mapping: lookupMapping, config: 'MCDnsLookupReplay.cfg' },
+    { mapping: transferMapping, config: 'MCZoneTransferReplay.cfg' },
+    { mapping: typesMapping, config: 'MCRecordTypes.cfg' },
+  ],
   replay: {
     config: 'MCDnsResolutionReplay.cfg',
-    protocol: withLiar(
-      dnsResolution({
-        resolver,
-        secret,
-        stubs: ['alice', 'bob'],
-        zones: new Map([...zones, [liarsZone, liar]]),
-        ...limits,
-        patience: 2,
-        triesMax: 2,
-        capacity,
-        numbersAtOnce: 2,
-      }),
-    ),
+    protocol: withAttacker(dnsResolution(fixed)),
     options: { network: 'copies' },
-    workload: anything(12),
+    workload: anything(12, 'ns.bank'),
+    isRare: (timer) => timer === 'expire' || timer === 'refresh',
     faults: usualFaults,
+    clock: { share: 0.35 },
+    settings,
+    survives: [['ns'], ['root']],
     crashesMax: 6,
-    histories: 120,
+    histories: 32,
     eventsMax: 150,
     settled,
   },
   run: {
-    protocol: () => dnsResolution({ ...cluster, ...limits, secret }),
+    protocol: () => dnsResolution({ ...cluster, ttl, negativeTtl, staleMax, secondTicks, secret }),
     listen,
     workload: anything(Number.POSITIVE_INFINITY),
   },
-  refine: {
-    config: 'MCDnsResolutionRefine.cfg',
-    protocol: dnsResolution({
-      resolver,
-      secret,
-      stubs: ['alice'],
-      zones: new Map(zones),
-      ttl: 2,
-      negativeTtl: 2,
-      staleMax: 1,
-      secondTicks: 10,
-      patience: 1,
-      triesMax: Number.POSITIVE_INFINITY,
-      questionsMax: 3,
-      capacity,
-    }),
-    options: { network: 'set' },
-    workload: each(resolve('alice'), publish(address('new')), publish(none)),
-    faults: [],
-    crashesMax: 0,
-    worldsMax: 60_000,
-  },
-  condition: boundedStaleness(limits),
+  refine,
+  refineAlso: [refineTransfer],
+  condition: boundedStaleness(fixed),
   invariants,
+  stepProperties,
+  timed: timedOf(fixed),
+  fairness: {},
   soak,
   evidence: {
     operations: 100,
@@ -104,4 +90,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

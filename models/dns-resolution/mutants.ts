@@ -1,167 +1,238 @@
-/** Bugs with a history: the ways in which resolvers go wrong, in the code and in the spec. */
+/** Known and plausible bugs of resolvers and name servers, in the code and in the specifications. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
-const resolver = 'impl/dns-resolution/resolver.ts';
-const stale = 'the servers are down: readers get the stale answer, until it is too old';
-const rest = '{ ...state, questions: without(state.questions, name) }';
-const withCache = (cache: string) =>
-  `{ ...state, questions: without(state.questions, name), cache: ${cache} }`;
+const file = (name: string): string => `impl/dns-resolution/${name}.ts`;
+const [resolver, response] = [file('resolver'), file('response')];
+const stale = 'no server responds, and the stale answer is served until it is too old';
+const spoofed = 'the attacker guesses two of the ID, the port and the address';
+const nested = 'delegations without glue are followed to a depth of three, and never in a cycle';
+const giveUpWith = (cache: string) =>
+  patch(resolver, 'giveUp', 'finish(state,', `finish({ ...state, cache: ${cache} },`);
+const renewed = (question: string, until: string): string =>
+  `((old) => old ? store(state.cache, [keyOfQuestion(${question}), { ...old, until: ${until} }], state.setting.capacity) : state.cache)(cachedAnswer(state.cache, ${question}))`;
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'records of other zones are taken',
+    name: 'there is no bailiwick check',
     source: 'Kashpureff, 1997; RFC 5452, section 6',
-    code: [patch(resolver, 'believed', 'isWithin(name, zone)', 'true')],
-    shownBy: 'the liar is asked for a name of its own, and speaks of others',
+    harm: "Clients of any name are sent to the attacker's address.",
+    code: [patch(response, 'inBailiwick', 'isWithin(record.name, zone)', 'true')],
+    shownBy: 'the attacker adds a record of another zone to its response',
     spec: brokenSpec('MCDnsResolutionBrokenBailiwick.cfg', 'BailiwickOnlyInv'),
+  },
+  {
+    name: 'the bailiwick check compares suffixes, not labels',
+    source: 'RFC 5452, section 6',
+    harm: 'The server of the zone ample can poison names in the zone example.',
+    code: [
+      patch(response, 'inBailiwick', 'isWithin(record.name, zone)', 'record.name.endsWith(zone)'),
+    ],
+    shownBy: 'soak',
+  },
+  {
+    name: 'glue is accepted from outside the bailiwick',
+    source: 'RFC 2181, section 5.4.1',
+    harm: "The attacker chooses the address at which another zone's name server is queried.",
+    code: [
+      patch(response, 'entriesOf', 'inBailiwick(response.glue ?? [], zone)', 'response.glue ?? []'),
+    ],
+    shownBy: 'the attacker supplies glue for a host of another zone',
   },
   {
     name: 'a server renews its own delegation',
     source: 'Jiang et al., Ghost Domain Names: Revoked Yet Still Resolvable, NDSS 2012',
-    code: [patch(resolver, 'believed', ' && !isOwn(name, content)', '')],
-    shownBy: 'the liar says that it still serves its zone, and the root is asked all the same',
+    harm: 'A domain that was revoked keeps resolving.',
+    code: [patch(response, 'inBailiwick', ' && !isOwnDelegation(record)', '')],
+    shownBy: 'the attacker renews its own delegation, and the root is asked all the same',
   },
   {
-    name: 'an answer need not name the identifier of the question',
+    name: 'the ID of a response is not checked',
     source: 'RFC 5452, section 4.3',
-    code: [patch(resolver, 'questionOf', 'question?.id !== id', 'question === undefined')],
-    shownBy: 'the liar guesses the identifier or the port, but not both',
+    harm: 'An attacker that guesses the port poisons the cache.',
+    code: [patch(resolver, 'receive', 'response.id !== id', 'false')],
+    shownBy: spoofed,
     spec: brokenSpec('MCDnsResolutionBrokenIdentifier.cfg', 'NoSpoofAcceptedInv'),
   },
   {
-    name: 'all questions have one port',
-    source: 'CERT VU#800113, 2008: 16 bits are guessed in seconds',
-    code: [patch(resolver, 'questionOf', 'if (question.port !== port) return undefined;', '')],
-    shownBy: 'the liar guesses the identifier or the port, but not both',
+    name: 'the port of a response is not checked',
+    source: 'Kaminsky, 2008; CERT VU#800113',
+    harm: 'An attacker poisons the cache by guessing only 16 bits.',
+    code: [patch(resolver, 'receive', 'response.port !== port', 'false')],
+    shownBy: spoofed,
   },
   {
-    name: 'the time to live begins anew with each answer from the cache',
-    source: 'RFC 1035, section 6.1.3: a cache must count down, or no change is ever seen',
+    name: 'the source address of a response is not checked',
+    source: 'RFC 5452, section 9.1',
+    harm: 'An attacker poisons the cache without spoofing its address.',
+    code: [patch(resolver, 'receive', 'response.source !== address', 'false')],
+    shownBy: spoofed,
+  },
+  {
+    name: 'every cache hit restarts the TTL',
+    source: 'RFC 1035, section 6.1.3',
+    harm: 'Clients of a popular name never see its new address.',
     code: [
       patch(
         resolver,
         'serve',
-        'tell(state, waiter)',
-        'tell({ ...state, cache: new Map(state.cache).set(`name ${waiter.name}`, { ...entry, until: state.now + entry.record.ttl }) }, waiter)',
+        'respond(state,',
+        `respond({ ...state, cache: ${renewed('waiter.question', 'state.now + old.record.ttl')} },`,
       ),
     ],
-    shownBy: 'the address changes, and the old one is served until its time is over',
+    shownBy: 'a changed record is served until its TTL ends',
     spec: brokenSpec('MCDnsAgesBrokenAnew.cfg', 'StaleBoundInv'),
   },
   {
-    name: 'a denial is kept as long as a record',
+    name: 'a negative answer has the positive TTL',
     source: 'RFC 2308, section 5',
-    code: [
-      patch(
-        'impl/dns-resolution/authority.ts',
-        'lifeOf',
-        "type === 'none' ? negativeTtl : ttl",
-        'ttl',
-      ),
-    ],
-    shownBy: 'a new name is found soon, though somebody asked for it too early',
+    harm: 'A new name stays unreachable for longer than its owner allowed.',
+    code: [patch(file('zone'), 'recordOf', 'setting.negativeTtl', 'setting.ttl')],
+    shownBy: 'a new name is found when the negative answer has expired',
     spec: brokenSpec('MCDnsAgesBrokenNegative.cfg', 'NegativeBoundInv'),
   },
   {
-    name: 'a stale answer that was served is fresh again',
-    source: 'RFC 8767, section 5: stale for ever',
-    code: [
-      patch(
-        resolver,
-        'giveUp',
-        rest,
-        withCache(
-          'new Map([...state.cache].map(([key, entry]) => [key, { ...entry, until: state.now + 1 }]))',
-        ),
-      ),
-    ],
+    name: 'a missing type is reported as NXDOMAIN',
+    source: 'RFC 4074, section 4.2',
+    harm: 'A client that asks for AAAA first concludes that the host does not exist.',
+    code: [patch(file('zone'), 'recordFor', 'records.length > 0', 'false')],
+    shownBy: 2,
+    spec: brokenSpec('MCRecordTypesBrokenNxdomain.cfg', 'NxdomainProp'),
+  },
+  {
+    name: 'serving a stale answer renews it',
+    source: 'RFC 8767, section 5',
+    harm: 'Clients get an outdated address for as long as the outage lasts.',
+    code: [giveUpWith(renewed('task.question', 'state.now + 1'))],
     shownBy: stale,
     spec: brokenSpec('MCDnsAgesBrokenRenewed.cfg', 'StaleBoundInv'),
   },
   {
-    name: 'a failure throws away a good stale answer',
-    source: 'RFC 8767, section 5: the outage of a server becomes one of all its readers',
-    code: [patch(resolver, 'giveUp', rest, withCache('without(state.cache, `name ${name}`)'))],
+    name: 'a failed lookup evicts the stale answer',
+    source: 'RFC 8767, section 5',
+    harm: 'An outage of the name servers becomes an outage of the service.',
+    code: [giveUpWith('purge(state.cache, state.now)')],
     shownBy: stale,
     spec: brokenSpec('MCDnsResolutionBrokenFailure.cfg', 'FailureKeepsAnswerProp'),
   },
   {
-    name: 'a chain of aliases has no end',
-    source: 'RFC 1034, section 3.6.2',
-    code: [
-      patch(
-        resolver,
-        'tell',
-        'if (records.length >= aliasesMax) return { state, effects: [reply(state, waiter, [])] };',
-        '',
-      ),
-    ],
-    shownBy: 'two aliases lead in a circle, and the reader is told that this goes nowhere',
-  },
-  {
-    name: 'stale answers have no limit',
+    name: 'stale answers have no age limit',
     source: 'RFC 8767, section 5: the maximum stale timer',
-    code: [patch(resolver, 'tick', 'until + staleMax > now', 'true')],
+    harm: 'Clients are sent to an address that was given up long ago.',
+    code: [patch(resolver, 'tick', 'purge(state.cache, now - staleMax)', 'state.cache')],
     shownBy: stale,
     spec: brokenSpec('MCDnsResolutionBrokenForever.cfg', 'ConvergesProp'),
   },
   {
-    name: 'nobody gives up',
-    source: 'RFC 1034, section 5.3.3: the work for a request must have a bound',
-    code: [patch(resolver, 'tick', 'tries > triesMax ? undefined : ', '')],
+    name: 'a lookup never gives up',
+    source: 'RFC 1034, section 5.3.3',
+    harm: 'A client waits for ever, though a stale answer is in the cache.',
+    code: [patch(resolver, 'retry', 'lookup.tries >= state.setting.triesMax', 'false')],
     shownBy: stale,
     spec: brokenSpec('MCDnsResolutionBrokenWaiting.cfg', 'ResolvesProp'),
   },
   {
-    name: 'the bailiwick check compares suffixes, not labels',
-    source: 'RFC 5452, section 6: the server of ample can poison names in example',
-    code: [patch(resolver, 'believed', 'isWithin(name, zone)', 'name.endsWith(zone)')],
-    shownBy: 'soak',
+    name: 'the resolver keeps only one server of a referral',
+    source: 'RFC 2182, section 3',
+    harm: 'A zone is unreachable while its primary is down, though a secondary is up.',
+    code: [
+      patch(
+        response,
+        'delegationOf',
+        '{ zone, servers }',
+        '{ zone, servers: servers.slice(0, 1) }',
+      ),
+    ],
+    shownBy: 'the primary is down, and the resolver fails over to the secondary',
+    spec: brokenSpec('MCDnsLookupBrokenOneServer.cfg', 'FailoverInv'),
   },
   {
-    name: 'an answer may come from any address',
-    source: 'RFC 5452, section 9.1: an attacker need not even spoof its address',
-    code: [patch(resolver, 'questionOf', 'if (question.server !== source) return undefined;', '')],
-    shownBy: 0,
-  },
-  {
-    name: 'an alias does not age while its target is looked up',
-    source: 'RFC 1035, section 6.1.3: a client keeps a replaced alias for another whole TTL',
+    name: 'failover returns to servers that have failed',
+    source: 'RFC 4697, section 2.2',
+    harm: 'A client waits for ever while the resolver floods dead servers.',
     code: [
       patch(
         resolver,
-        'tell',
-        'aliases: records',
-        'aliases: records.map((one) => ({ ...one, left: one.left ?? one.until - state.now }))',
+        'failOver',
+        'lookup.untried',
+        'lookup.untried.length > 0 ? [...lookup.untried, lookup.server] : []',
+      ),
+    ],
+    shownBy: 'the primary is down, and the resolver fails over to the secondary',
+    spec: brokenSpec('MCDnsLookupBrokenEndless.cfg', 'TerminatesProp'),
+  },
+  {
+    name: 'a cycle of delegations without glue is not detected',
+    source: 'Moura et al., TsuNAME, IMC 2021',
+    harm: 'Lookups wait for each other for ever, and fill the table of the resolver.',
+    code: [patch(resolver, 'waitsFor', 'from === to) return true', 'true) return false')],
+    shownBy: nested,
+  },
+  {
+    name: 'a secondary serves an incomplete transfer',
+    source: 'RFC 1995, section 4',
+    harm: 'A secondary answers NXDOMAIN for names that it has not received yet.',
+    code: [
+      patch(file('secondary'), 'load', 'refresh(next)', 'refresh({ ...next, served: staged })'),
+    ],
+    shownBy: 34,
+    spec: brokenSpec('MCZoneTransferBrokenPartial.cfg', 'SnapshotInv'),
+  },
+  {
+    name: 'the copy of a secondary never expires',
+    source: 'RFC 1034, section 4.3.5',
+    harm: 'A secondary that is cut off serves old records as authoritative for ever.',
+    code: [patch(file('secondary'), 'expire', 'served: undefined', '')],
+    shownBy: 0,
+  },
+  {
+    name: 'CNAME chains have no limit',
+    source: 'RFC 1034, section 3.6.2',
+    harm: 'Two CNAME records that point at each other crash the resolver.',
+    code: [patch(resolver, 'respond', 'entries.length >= recordsMax', 'false')],
+    shownBy: 'a chain of eight CNAME records is too long',
+  },
+  {
+    name: 'a CNAME does not age while its target is looked up',
+    source: 'RFC 1035, section 6.1.3',
+    harm: 'A client caches a replaced CNAME for another whole TTL.',
+    code: [
+      patch(
+        resolver,
+        'respond',
+        'aliases: entries',
+        'aliases: entries.map((one) => ({ ...one, left: one.left ?? one.until - state.now }))',
       ),
       patch(resolver, 'reply', '{ record, until }', '{ record, until, left }'),
-      patch(resolver, 'reply', 'until - now', 'left ?? until - now'),
+      patch(resolver, 'reply', 'until - state.now', 'left ?? until - state.now'),
     ],
     shownBy: 'soak',
   },
   {
     name: 'a referral is read back from the cache',
-    source: 'RFC 1035, section 3.2.1: with a TTL of 0 no delegated name resolves',
+    source: 'RFC 1035, section 3.2.1',
+    harm: 'With a TTL of 0, no delegated name resolves.',
     code: [
       patch(
         resolver,
         'refer',
-        'return referral',
-        'if (closestZone(state.cache, name, state.now)?.zone !== referral?.zone) return;\n  return referral',
+        'mayQuery(state)',
+        'closestDelegation(state.cache, lookup.question.name, state.now)?.zone === referral.zone',
       ),
     ],
     shownBy: 'soak',
   },
   {
     name: 'an answer is read back from the cache',
-    source: 'RFC 1035, section 3.2.1: a lookup fails if the cache does not keep its answer',
-    code: [patch(resolver, 'tellAll', 'waiter, entry)', 'waiter)')],
+    source: 'RFC 1035, section 3.2.1',
+    harm: 'A lookup fails if the cache does not keep its answer.',
+    code: [patch(resolver, 'receive', 'lookup, answer)', 'lookup, cache.entries.get(key))')],
     shownBy: 'soak',
   },
   {
     name: 'a record with a TTL of 0 is kept as a stale answer',
-    source: 'RFC 8767, section 7: a client gets a record that its owner forbade to cache',
-    code: [patch('impl/dns-resolution/cache.ts', 'withRecord', 'entry.record.ttl === 0', 'false')],
+    source: 'RFC 8767, section 7',
+    harm: 'A client gets an old record whose owner forbade caching.',
+    code: [patch(file('cache'), 'store', 'entry.record.ttl === 0', 'false')],
     shownBy: 'soak',
   },
 ];

@@ -1,26 +1,29 @@
-/** The workload of names, and how their resolver must come to rest. */
+/** The workloads of name resolution, and the state in which a run must end. */
 import {
   callsOf,
   type Event,
-  type FinishedRun,
   freeClients,
   giveUpAfter,
-  idleTimer,
   input,
   isFree,
   openOperations,
   type World,
 } from 'lockstep/model';
-import type { Content } from '../../impl/dns-resolution/message.ts';
-import { type Forgery, liar, victim } from './attacker.ts';
-import { resolverOf } from './mapping.ts';
+import {
+  type Content,
+  keyOfQuestion,
+  type RecordType,
+  recordTypes,
+} from '../../impl/dns-resolution/message.ts';
+import { attacker, type Forgery, traps, victim } from './attacker.ts';
+import { followed, resolverOf, typedName } from './setup.ts';
 
 type Call = Extract<Event, { type: 'call' }>;
 
-export const resolve = (stub: string, name = victim): Call => ({
+export const resolve = (stub: string, name = victim, recordType?: RecordType): Call => ({
   type: 'call',
   node: stub,
-  operation: { type: 'resolve', name },
+  operation: { type: 'resolve', name, ...(recordType && { recordType }) },
 });
 export const publish = (content: Content, name = victim): Call => ({
   type: 'call',
@@ -31,58 +34,89 @@ export const address = (value: string): Content => ({ type: 'address', value });
 export const alias = (value: string): Content => ({ type: 'alias', value });
 export const none: Content = { type: 'none' };
 
-/** After so many events a stub may have had enough. */
-const patience = 40;
+/** The events after which a stub may give up. */
+const giveUpEvents = 40;
 
-/** Stubs resolve, mostly the name that the liar is after; its owner changes it; and the liar guesses. */
-export function anything(callsMax: number) {
+const pick = <Item>(items: readonly Item[], index: number) => items[index % items.length] as Item;
+
+/** Stubs resolve, the primary changes records, and the attacker guesses. `labels` give names in `shop`; `host` is a server's name. */
+export function anything(callsMax: number, host = 'web', labels: readonly string[] = ['a', 'b']) {
+  const names = labels.map((label) => `${label}.shop`);
   return (world: World): readonly Event[] => [
-    ...freeClients(world, callsMax).flatMap((client) => callsBy(client, callsOf(world, client))),
-    ...giveUpAfter(world, patience),
-    ...guesses(world),
+    ...freeClients(world, callsMax).flatMap((client) => {
+      const made = callsOf(world, client);
+      // The name is delegated, so the root must refuse it.
+      if (client === 'root') return [{ ...publish(address('root')), node: 'root' }];
+      if (client === 'bank')
+        return made < 3 ? [{ ...publish(address(`${made}`), 'www.bank'), node: client }] : [];
+      if (client !== 'ns') return lookups(client, world.time, names, host);
+      return [...changes(made, world.time, names), ...(made === 3 ? [publish(none, host)] : [])];
+    }),
+    ...giveUpAfter(world, giveUpEvents),
+    // One guess in three worlds leaves room for the other events.
+    ...(world.time % 3 === 0 ? guesses(world) : []),
   ];
 }
 
-/** Each takes room in the cache, and some lead in circles. */
-const others = ['www.evil', 'a.shop', 'b.shop', 'constructor', ''] as const;
-
-function callsBy(client: string, made: number): readonly Event[] {
-  // That is not for the root to say, and refused.
-  if (client === 'root') return [{ ...publish(address('root')), node: 'root' }];
-  const other = others[made % others.length];
-  if (client !== 'ns') return [resolve(client), resolve(client), resolve(client, other)];
-  // Every address is another one.
-  const next = made % 3 === 2 ? none : address(`${made + 1}`);
-  const elsewhere = [alias('a.shop'), next, address('b')][made % 3] as Content;
-  return [publish(next), publish(alias('b.shop'), 'a.shop'), publish(elsewhere, 'b.shop')];
+function lookups(
+  stub: string,
+  turn: number,
+  names: readonly string[],
+  host: string,
+): readonly Event[] {
+  const others = ['www.evil', 'www.bank', 'constructor', '', host, 'shop', victim];
+  const type = pick(recordTypes, turn);
+  return [
+    resolve(stub),
+    resolve(stub),
+    resolve(stub, followed.name, followed.recordType),
+    resolve(stub, typedName, type),
+    resolve(stub, pick(names, turn >> 2), turn % 4 === 0 ? type : undefined),
+    turn % 2 === 0
+      ? resolve(stub, pick(traps, turn >> 1))
+      : resolve(stub, pick(others, turn >> 3), type),
+  ];
 }
 
-/** The liar is lucky, but not lucky enough: of the ID, the port and the source address, each guess has two right. */
+/** Every value is new. CNAME chains cross zones, and may form a loop. */
+function changes(made: number, turn: number, names: readonly string[]): readonly Event[] {
+  const value = `${made + 1}`;
+  const deletion: Content = { type: 'nodata', value: pick(recordTypes, turn >> 3) };
+  const data: readonly Content[] = [
+    address(value),
+    { type: 'TXT', value },
+    { type: 'AAAA', value },
+  ];
+  const target = alias(pick([...names, typedName], turn >> 1));
+  return [
+    publish(pick([address(value), address(value), none, deletion, ...data], turn)),
+    publish(pick([...data, deletion, target, none, deletion], turn), typedName),
+    publish(pick([target, target, address(value)], turn), pick(names, made)),
+  ];
+}
+
+/** Of the ID, the port and the source address, each guess has two right. */
 export function guesses(world: World): readonly Event[] {
-  const question = resolverOf(world)?.questions.get(victim);
-  if (question === undefined || !world.protocol.nodes.includes(liar)) return [];
-  const right = { id: question.id, port: question.port, source: question.zone ? 'ns' : 'root' };
-  return [{ port: '0000' }, { id: '0000' }, { source: liar }].map((wrong) =>
-    forge({ ...right, ...wrong }),
+  const query = resolverOf(world)?.lookups.get(keyOfQuestion({ name: victim }))?.query;
+  if (query === undefined || !world.protocol.nodes.includes(attacker)) return [];
+  const right: Forgery = { type: 'forge', id: query.id, port: query.port, source: query.address };
+  return [{ port: '0000' }, { id: '0000' }, { source: attacker }].map((wrong) =>
+    input(attacker, { ...right, ...wrong }),
   );
 }
 
-export function forge(guess: Omit<Forgery, 'type'>): Event {
-  return input(liar, { type: 'forge', ...guess });
-}
-
-/** Each of these once, at any time. */
+/** Each client makes one of its calls, at any time. */
 export function each(...calls: readonly Call[]) {
   return (world: World): readonly Event[] =>
     calls.filter(({ node }) => callsOf(world, node) === 0 && isFree(world, node));
 }
 
-/** When the faults have stopped: everybody has an answer, and nothing is kept for ever. */
-export function settled(world: World, run: FinishedRun): string | undefined {
+/** After the faults, every call is answered, the cache empties, and all timers stop. */
+export function settled(world: World): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer: ResolvesProp`;
-  const kept = resolverOf(world)?.cache.size;
-  if (kept !== 0) return `${kept} records are kept for ever: ConvergesProp`;
-  const restless = [...world.nodes].find(([, { timers }]) => timers.size > 0);
-  return restless === undefined ? idleTimer(run) : `${restless[0]} never rests`;
+  const size = resolverOf(world)?.cache.entries.size;
+  if (size !== 0) return `${size} records stay in the cache for ever: ConvergesProp`;
+  const busy = [...world.nodes].find(([, { timers }]) => timers.size > 0);
+  return busy && `${busy[0]} never stops its timers`;
 }

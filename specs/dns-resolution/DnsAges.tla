@@ -1,21 +1,27 @@
 ------------------------------ MODULE DnsAges ------------------------------
 (***************************************************************************)
-(* How old the answers of DnsResolution.tla are.  No node can know that,   *)
-(* so this module watches: it counts the seconds since each version was    *)
-(* replaced, and changes nothing else.                                     *)
+(* The age of the answers of DnsResolution.tla. No node can know it, so    *)
+(* this module adds a history variable: the seconds since each version was *)
+(* replaced.                                                               *)
 (***************************************************************************)
 EXTENDS DnsResolution
 
 VARIABLE gone      \* gone[version]: seconds since it was replaced
 
 StaleAnswers == INSTANCE StaleAnswers WITH
-    fresh      <- IF Fresh THEN {cached} ELSE {},
+    Ttl <- Ttl + Lag,
+    NegativeTtl <- NegativeTtl + Lag,
+    fresh <- IF Fresh THEN {cached} ELSE {},
     lastResort <- {cached} \ {Nothing}
 
 AgesInit == Init /\ gone = <<0>>
 
 AgesNext ==
     \/ Step /\ UNCHANGED gone
+    \/ \E question \in DOMAIN asked, version \in Version :
+         /\ gone[version] <= Lag
+         /\ AnswerFromCopy(question, version)
+         /\ UNCHANGED gone
     \/ Tick /\ StaleAnswers!Tick
     \/ \E exists \in BOOLEAN : Publish(exists) /\ StaleAnswers!Publish(exists)
 
@@ -23,11 +29,12 @@ AgesSpec == AgesInit /\ [][AgesNext]_<<vars, gone>>
 
 RefinesStaleAnswers == StaleAnswers!Spec
 
-\* Whoever is told that so many seconds are left may count on it ...
-StaleBoundInv == cached \in Version => gone[cached] + left <= Ttl
+\* A replaced record expires within its TTL and the lag of a secondary.
+StaleBoundInv == cached \in Version => gone[cached] + left <= Ttl + Lag
 
-\* ... and a name that there was not may exist sooner than that.
+\* The same holds for a negative answer, with its shorter TTL.
 NegativeBoundInv ==
-    cached \in Version /\ ~zone[cached] => gone[cached] + left <= NegativeTtl
+    cached \in Version /\ ~zone[cached] =>
+        gone[cached] + left <= NegativeTtl + Lag
 
 ============================================================================

@@ -1,44 +1,43 @@
 --------------------------- MODULE DnsResolution ---------------------------
 (***************************************************************************)
-(* How a name is resolved.  The root knows the server of a zone, and that  *)
-(* server knows the name.  A resolver asks one after the other, and keeps  *)
-(* what it hears for as long as it may.  RFC 1034 (section 5.3.3), RFC     *)
-(* 2308 (denials), RFC 8767 (stale answers), RFC 5452 (forged answers).    *)
+(* Caching in a recursive resolver. The root refers to the servers of a    *)
+(* zone, and they answer for the name. The resolver caches both for their  *)
+(* TTL. RFC 1034 (section 5.3.3), RFC 2308 (negative caching), RFC 8767    *)
+(* (serve-stale), RFC 5452 (forged responses).                             *)
 (*                                                                         *)
-(* This is one name of many.  A version is the number of an edition of its *)
-(* record.  Time is counted in seconds of the resolver.                    *)
+(* The module follows the A record of one name. Each change of it is a new *)
+(* version. Time is in seconds of the resolver. A response may arrive at   *)
+(* any time, again or never: that covers loss, duplication, reordering and *)
+(* servers that are down.                                                  *)
 (*                                                                         *)
-(* Answers stay where they are once sent, and may arrive at any time,      *)
-(* again or never: that is loss, duplication, reordering, and a server     *)
-(* that is down.                                                           *)
-(*                                                                         *)
-(* Not modelled: aliases, several servers for a zone, and readers, who     *)
-(* ask until they are told.                                                *)
+(* Not modelled: stubs and CNAME chains. DnsLookup.tla chooses among a     *)
+(* zone's servers, and ZoneTransfer.tla updates the secondaries.           *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
 CONSTANTS
-    Ttl,           \* seconds for which a record may be kept ...
-    NegativeTtl,   \* ... and the answer that there is none
-    StaleMax,      \* for so many more seconds it is better than nothing
-    Patience,      \* a question is open for at most so many seconds
-    MaxVersion,    \* a bound: so many versions
-    MaxQuestion,   \* a bound: so many questions
-    Nothing,       \* what the resolver has when it has no answer
-    Forged,        \* a record in an answer that the liar has made up
-    Outside        \* a record in an answer of the liar's own zone
+    Ttl,           \* the TTL of a record
+    NegativeTtl,   \* the TTL of a negative answer
+    StaleMax,      \* how long a stale answer may be served
+    Timeout,       \* the timeout of a query
+    Lag,           \* how far a secondary may be behind; 0: there is none
+    MaxVersion,    \* bounds the versions
+    MaxQuestion,   \* bounds the queries
+    Nothing,       \* the cache has no answer
+    Forged,        \* the record of a spoofed response
+    Outside        \* a record from outside the sender's bailiwick
 
-ASSUME Patience < NegativeTtl /\ NegativeTtl <= Ttl
+ASSUME Timeout < NegativeTtl /\ NegativeTtl <= Ttl
 
 VARIABLES
-    zone,      \* zone[version]: does the name exist?
-    server,    \* for so many seconds the resolver knows the zone's server
-    cached,    \* the version that the resolver has, or Nothing
-    left,      \* for so many seconds it is fresh; 0 or less: it is stale
-    asked,     \* asked[question]: the server that it was sent to
-    open,      \* the question that waits for an answer; 0 is none
-    waited,    \* seconds since it was asked
-    answers    \* what the zone's server has answered
+    zone,      \* zone[version]: does the record exist?
+    server,    \* the remaining TTL of the cached delegation
+    cached,    \* the cached version, or Nothing
+    left,      \* its remaining TTL; 0 or less: it is stale
+    asked,     \* asked[question]: whose server the query was sent to
+    open,      \* the outstanding query, or 0
+    waited,    \* seconds since it was sent
+    answers    \* the responses of the zone's servers
 
 vars == <<zone, server, cached, left, asked, open, waited, answers>>
 
@@ -52,7 +51,7 @@ TypeOK ==
     /\ left \in (1 - StaleMax)..Ttl
     /\ asked \in Seq({"root", "zone"})
     /\ open \in {0, Len(asked)}
-    /\ waited \in 0..Patience
+    /\ waited \in 0..Timeout
     /\ answers \subseteq [question : DOMAIN asked, version : Version]
 
 \* In the first version there is no such name.
@@ -68,7 +67,7 @@ Init ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* The zone's server.                                                      *)
+(* The zone's servers.                                                     *)
 (***************************************************************************)
 Publish(exists) ==
     /\ Len(zone) < MaxVersion
@@ -81,6 +80,13 @@ Answer(question) ==
          {[question |-> question, version |-> Len(zone)]}
     /\ UNCHANGED <<zone, server, cached, left, asked, open, waited>>
 
+\* A secondary may have an older version. DnsAges.tla limits its age.
+AnswerFromCopy(question, version) ==
+    /\ Lag > 0
+    /\ asked[question] = "zone"
+    /\ answers' = answers \cup {[question |-> question, version |-> version]}
+    /\ UNCHANGED <<zone, server, cached, left, asked, open, waited>>
+
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* The resolver.                                                           *)
@@ -91,15 +97,15 @@ Send(dest) ==
     /\ open' = Len(asked')
     /\ waited' = 0
 
-\* A reader wants the name.  All who do so now wait for one question.
+\* A cache miss, or a retry. All stubs share the one outstanding query.
 Ask ==
     /\ ~Fresh
-    /\ open = 0 \/ waited = Patience
+    /\ open = 0 \/ waited = Timeout
     /\ Send(IF server > 0 THEN "zone" ELSE "root")
     /\ UNCHANGED <<zone, server, cached, left, answers>>
 
-\* The root says who knows, and the resolver asks there.  It counts from its
-\* question on: nobody can say how old an answer is when it arrives.
+\* The resolver follows the root's referral. A TTL counts from the query,
+\* since the delay of the response is unknown.
 Refer ==
     /\ open # 0
     /\ asked[open] = "root"
@@ -107,41 +113,54 @@ Refer ==
     /\ Send("zone")
     /\ UNCHANGED <<zone, cached, left, answers>>
 
-\* The liar cannot see questions, and guesses identifier and port.  Or it has
-\* the resolver ask for a name of its own: question 0, which is always open.
-Lies == { [question |-> -1, version |-> Forged],
-          [question |->  0, version |-> Outside] }
+\* The server is silent or lame, and the resolver asks another of that zone.
+FailOver ==
+    /\ Lag > 0
+    /\ open # 0
+    /\ Send(asked[open])
+    /\ UNCHANGED <<zone, server, cached, left, answers>>
+
+\* The lookup of another name or type brings the same delegation.
+Learn(seconds) ==
+    /\ seconds > Ttl - Timeout
+    /\ server' = seconds
+    /\ UNCHANGED <<zone, cached, left, asked, open, waited, answers>>
+
+\* The attacker cannot see queries, and guesses ID and port. Or it makes the
+\* resolver query the attacker's own zone: query 0, which is always open.
+Attacks == { [question |-> -1, version |-> Forged],
+             [question |->  0, version |-> Outside] }
 
 IsOpen(question) == question \in {0, open}
 IsInZone(question) == question # 0
 
-Life(version) ==
+TtlOf(version) ==
     IF version \in Version /\ ~zone[version] THEN NegativeTtl ELSE Ttl
 
 Receive(answer) ==
     /\ IsOpen(answer.question)
     /\ IsInZone(answer.question)
     /\ cached' = answer.version
-    /\ left' = Life(answer.version) - waited
+    /\ left' = TtlOf(answer.version) - waited
     /\ open' = 0
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, asked, answers>>
 
-\* The reader is told how many seconds are left.
+\* A cache hit. The stub gets the remaining TTL.
 Serve == Fresh /\ UNCHANGED vars
 
-\* Nobody has answered.  Readers get the stale answer if there is one, and it
-\* stays as old as it is.
+\* No server has answered. Stubs get the stale answer if there is one, and it
+\* is not renewed.
 GiveUp ==
     /\ open # 0
-    /\ waited = Patience
+    /\ waited = Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
 
-\* A second is over.
+\* One second passes.
 Tick ==
-    /\ waited < Patience
+    /\ waited < Timeout
     /\ waited' = IF open = 0 THEN 0 ELSE waited + 1
     /\ server' = IF server = 0 THEN 0 ELSE server - 1
     /\ IF cached = Nothing \/ left = 1 - StaleMax
@@ -151,7 +170,7 @@ Tick ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Faults: memory is short.  A crash is all of these at once.              *)
+(* Faults: evictions.  A crash is all of these at once.                    *)
 (***************************************************************************)
 Evict ==
     /\ cached' = Nothing
@@ -168,34 +187,39 @@ DropQuestion ==
     /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
 
 ----------------------------------------------------------------------------
-\* Whatever takes no time and changes no zone.
+\* The steps that neither take time nor depend on the age of a version.
 Step ==
     \/ \E question \in DOMAIN asked : Answer(question)
-    \/ \E answer \in answers \cup Lies : Receive(answer)
-    \/ Ask \/ Refer \/ Serve \/ GiveUp
+    \/ \E answer \in answers \cup Attacks : Receive(answer)
+    \/ Ask \/ Refer \/ FailOver \/ Serve \/ GiveUp
+    \/ \E seconds \in 1..Ttl : Learn(seconds)
     \/ Evict \/ EvictServer \/ DropQuestion
 
-Next == Step \/ Tick \/ \E exists \in BOOLEAN : Publish(exists)
+Next ==
+    \/ Step \/ Tick
+    \/ \E exists \in BOOLEAN : Publish(exists)
+    \/ \E question \in DOMAIN asked, version \in Version :
+         AnswerFromCopy(question, version)
 
 Spec == Init /\ [][Next]_vars
 
 ----------------------------------------------------------------------------
-\* Only an answer with the right identifier, port and question counts.
+\* Only a response with the right ID, port and question is accepted.
 NoSpoofAcceptedInv == cached # Forged
 
-\* A record outside of the zone that was asked counts for nothing.
+\* A record outside the zone that was asked is never cached.
 BailiwickOnlyInv == cached # Outside
 
-\* Whatever becomes of a question, it takes no answer away.
+\* A failed query does not remove the cached answer.
 FailureKeepsAnswerProp ==
     [][open' # open /\ cached' = Nothing => cached = Nothing]_vars
 
 FairSpec == Spec /\ WF_vars(Tick) /\ WF_vars(GiveUp)
 
-\* Nobody waits for ever, whoever is down.
+\* Every lookup ends, even if all servers are down.
 ResolvesProp == open # 0 ~> open = 0
 
-\* When a name changes no more, its old versions go away.
+\* When the record stops changing, its old versions leave the cache.
 ConvergesProp == <>[](cached \in {Nothing, Len(zone)})
 
 ============================================================================

@@ -4,19 +4,21 @@
 (***************************************************************************)
 EXTENDS DnsAges
 
-\* The time to live begins anew with each answer from the cache.
+NeverLearn(seconds) == FALSE
+
+\* Every cache hit restarts the TTL.
 ServeAnew ==
     /\ Fresh
-    /\ left' = Life(cached)
+    /\ left' = TtlOf(cached)
     /\ UNCHANGED <<zone, server, cached, asked, open, waited, answers>>
 
-\* A denial is kept as long as a record.
-LifeOfAll(version) == Ttl
+\* A negative answer is cached with the positive TTL.
+TtlOfAll(version) == Ttl
 
 \* A stale answer that was served is fresh again.
 GiveUpAndRenew ==
     /\ open # 0
-    /\ waited = Patience
+    /\ waited = Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ left' = IF cached = Nothing THEN 0 ELSE 1

@@ -7,27 +7,28 @@
 EXTENDS DnsResolution
 
 Never == FALSE
+NeverLearn(seconds) == FALSE
 
-\* The code asks again as long as it may.
+\* The code retries until it reaches the bound on queries.
 GiveUpAtLast ==
     /\ Len(asked) = MaxQuestion
     /\ open # 0
-    /\ waited = Patience
+    /\ waited = Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
 
 ----------------------------------------------------------------------------
-\* Any answer will do, whatever the question was.
+\* A response is accepted whatever its ID and port.
 IsOpenAlways(question) == TRUE
 
-\* A server is believed whatever it says, also of other zones.
+\* There is no bailiwick check.
 IsInZoneAlways(question) == TRUE
 
 \* The failure is cached in the place of the answer.
 GiveUpAndForget ==
     /\ open # 0
-    /\ waited = Patience
+    /\ waited = Timeout
     /\ open' = 0
     /\ waited' = 0
     /\ cached' = Nothing
@@ -36,7 +37,7 @@ GiveUpAndForget ==
 
 \* Stale answers have no limit.
 TickWithoutLimit ==
-    /\ waited < Patience
+    /\ waited < Timeout
     /\ waited' = IF open = 0 THEN 0 ELSE waited + 1
     /\ server' = IF server = 0 THEN 0 ELSE server - 1
     /\ left' = IF left = 1 - StaleMax THEN left ELSE left - 1

@@ -1,9 +1,8 @@
 ---------------------------- MODULE StaleAnswers ----------------------------
 (***************************************************************************)
-(* What readers of a name are promised, whoever resolves it.  An answer    *)
-(* was published, and was right until a short time ago: for a record that  *)
-(* is its time to live, and for a denial a shorter one.  If nobody who     *)
-(* knows can be asked, it may be older by StaleMax.                        *)
+(* What clients of a name can rely on. An answer was published, and was    *)
+(* current at most its TTL ago; a negative answer has a shorter TTL. If no *)
+(* authoritative server responds, it may be older by StaleMax.             *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -12,8 +11,8 @@ CONSTANTS Ttl, NegativeTtl, StaleMax
 VARIABLES
     zone,        \* zone[version]: does the name exist?
     gone,        \* gone[version]: seconds since it was replaced
-    fresh,       \* the versions that a reader can get now
-    lastResort   \* those that it can get if nobody answers
+    fresh,       \* the versions that a client can get now
+    lastResort   \* those that it can get if no server responds
 
 vars == <<zone, gone, fresh, lastResort>>
 
@@ -31,7 +30,7 @@ Publish(exists) ==
     /\ zone' = Append(zone, exists)
     /\ gone' = Append(gone, 0)
 
-\* Beyond all limits nobody counts.
+\* Ages stop growing beyond the largest limit.
 Older(seconds) == IF seconds > Ttl + StaleMax THEN seconds ELSE seconds + 1
 
 Tick ==

@@ -1,10 +1,11 @@
-/** What readers of names may rely on: the judge sees answers that are too old, and nobody is promised the newest one. */
+/** The clients' condition detects answers that are too old, and the newest answer is not guaranteed. */
 import { expect, test } from 'vitest';
 import { played, timer, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
 import { boundedStaleness } from '../../../models/dns-resolution/bounded-staleness.ts';
 import { model } from '../../../models/dns-resolution/model.ts';
+import { fixed } from '../../../models/dns-resolution/setup.ts';
 import { address, publish, resolve } from '../../../models/dns-resolution/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
@@ -19,7 +20,7 @@ function judged(protocol: Partial<typeof limits>, seconds: number) {
     zones: new Map([['', 'ns']]),
     secret: '',
     ...limits,
-    patience: 2,
+    timeout: 2,
     triesMax: 2,
     capacity: 5,
     ...protocol,
@@ -44,7 +45,7 @@ test('an old address is no violation within its time to live', () => {
 test('a stale address is a violation while the server can be asked', () => {
   expect(judged({ ttl: 20 }, 7)).toMatchObject({
     verdict: 'violation',
-    words: expect.stringContaining('it was stale, though nobody had failed to answer'),
+    words: expect.stringContaining('it was stale, though no query had timed out'),
   });
 });
 
@@ -55,7 +56,7 @@ test('an address that is older than any limit is a violation', () => {
   });
 });
 
-test('nobody is promised the newest address: a generated history shows an older one', () => {
-  const condition = boundedStaleness({ ...limits, ttl: 0, negativeTtl: 0, staleMax: 0 });
+test('the newest address is not guaranteed: a generated history shows an older one', () => {
+  const condition = boundedStaleness({ ...fixed, ttl: 0, negativeTtl: 0, staleMax: 0 });
   expect(brokenByChance(model.replay, condition)).toBe('bounded staleness');
 });

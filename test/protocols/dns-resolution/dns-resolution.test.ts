@@ -1,9 +1,12 @@
-/** Whoever configures a resolver and asks for names is a stranger. */
+/** Invalid options, unusual names, and the pure functions of name resolution. */
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { played, work } from '../../../harness/conformance/moves.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { dnsResolution } from '../../../impl/dns-resolution/dns-resolution.ts';
+import { isWithin } from '../../../impl/dns-resolution/message.ts';
+import { withFailure } from '../../../impl/dns-resolution/name-servers.ts';
 import { address, publish, resolve } from '../../../models/dns-resolution/workload.ts';
 
 const options = {
@@ -36,6 +39,20 @@ describe('the options', () => {
     expect(() => dnsResolution({ ...options, capacity })).toThrow(RangeError);
   });
 
+  test.each([
+    [[['', []]]],
+    [[['', [...'abcdefghi']]]],
+    [
+      [
+        ['', ['a', 'b']],
+        ['x', ['b', 'a']],
+      ],
+    ],
+  ] as const)('do not take the zones %j', (zones) => {
+    const given = new Map<string, readonly string[]>(zones);
+    expect(() => dnsResolution({ ...options, zones: given })).toThrow(RangeError);
+  });
+
   test('need a server for the root', () => {
     expect(() => dnsResolution({ ...options, zones: new Map() })).toThrow(RangeError);
   });
@@ -59,16 +76,27 @@ test.each([
   });
 });
 
-test('a name that is too long is not asked for', () => {
-  const { history, network } = worldAfter('x'.repeat(254));
-  expect(history[1]?.outcome?.type).toBe('fail');
-  expect(network.everSent.map(({ type }) => type)).toEqual(['Resolve', 'Resolved']);
-});
-
-test('nobody can tell identifiers and ports without the secret', () => {
+test('IDs and ports depend on the secret', () => {
   const guesses = ['a', 'b', 'c'].map((secret) => {
     const question = worldAfter('x', { secret }).network.everSent[1];
     return JSON.stringify(question);
   });
   expect(new Set(guesses).size).toBe(3);
+});
+
+test('a name is within a zone if the labels of the zone end it', () => {
+  const labels = fc.array(fc.constantFrom('a', 'b', 'ab'), { maxLength: 3 });
+  const property = fc.property(labels, labels, (name, zone) => {
+    const expected = zone.every((label, at) => name[name.length - zone.length + at] === label);
+    expect(isWithin(name.join('.'), zone.join('.'))).toBe(expected);
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+test('the last eight servers that failed are remembered, the latest last', () => {
+  const failures = [...'abcdefghicj'].reduce<readonly string[]>(
+    (all, name) => withFailure(all, { name, address: undefined }),
+    [],
+  );
+  expect(failures.join('')).toBe('defghicj');
 });

@@ -19,8 +19,9 @@ const dig = (...words: readonly string[]) =>
 const codeOf = (query: Promise<unknown>) => query.catch((error) => error.code);
 
 const long = 'x'.repeat(700);
-await publish('six.example', address('2001:db8::1'));
-await publish('long.example', address(long));
+await publish('six.example', { type: 'AAAA', value: '2001:db8::1' });
+await publish('long.example', { type: 'TXT', value: long });
+await publish('six.example', address('192.0.2.6'));
 await publish('loop.example', alias('loop.example'));
 await publish('dangling.example', alias('missing.shop'));
 
@@ -29,9 +30,10 @@ describe('node:dns', () => {
     expect(await resolver.resolve4('WWW.Shop')).toEqual(['192.0.2.1']);
     expect(await resolver.resolveCname('www.shop')).toEqual(['www.example']);
     expect(await resolver.resolve6('six.example')).toEqual(['2001:db8::1']);
+    expect(await resolver.resolve4('six.example')).toEqual(['192.0.2.6']);
     expect((await resolver.resolveTxt('long.example')).flat().join('')).toBe(long);
     expect(await resolver.resolveSoa('example')).toMatchObject({ nsname: 'ns.example', minttl: 5 });
-    expect(await resolver.resolveNs('shop')).toEqual(['ns.shop']);
+    expect(await resolver.resolveNs('shop')).toEqual(['ns.example', 'ns2.example']);
   });
 
   test('distinguishes a missing name, a missing type and a failure', async () => {
@@ -97,15 +99,18 @@ describe.skipIf(isMissing('dig'))('dig', () => {
   });
 });
 
-test('a name that no query could reach is not published', async () => {
+test('an unreachable name or a malformed address is not published', async () => {
+  expect(await publish('bad.example', address('192.0.2.256'))).toMatchObject({ type: 'fail' });
   expect(await publish('Upper.example', address('192.0.2.9'))).toMatchObject({ type: 'fail' });
 });
 
 test.skipIf(isMissing('dig'))(
-  'while a name server is down, cached names resolve and other names get SERVFAIL',
+  'the secondary replaces a primary that is down; without both, only cached names resolve',
   async () => {
     await dig('www.example');
     await served.cluster.members.get('ns')?.end();
+    expect(await dig('absent.example')).toContain('status: NXDOMAIN');
+    await served.cluster.members.get('ns2')?.end();
     const statuses: unknown[] = [];
     const ask = async (name: string) => statuses.push(/status: (\w+)/.exec(await dig(name))?.[1]);
     await Promise.all(['other.example', 'www.example'].map(ask));

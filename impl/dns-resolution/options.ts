@@ -1,0 +1,87 @@
+/** The configuration of name resolution, its defaults and its validation. Durations are in seconds. */
+import { blockOf } from '../lib/client/request-numbers.ts';
+import { checkPositive } from '../lib/validation/options.ts';
+import type { NodeId } from '../protocol.ts';
+import { recordsMax } from './message.ts';
+
+export interface Setting {
+  readonly resolver: NodeId;
+  readonly stubs: readonly NodeId[];
+  /** Each zone with its authoritative servers: the primary, and then any secondaries. The root has the empty name. */
+  readonly zones: ReadonlyMap<string, readonly NodeId[]>;
+  /** The names by which NS records refer to servers. A server without one is referred to by its address. */
+  readonly hostnames: ReadonlyMap<NodeId, string>;
+  readonly ttl: number;
+  /** The TTL of NXDOMAIN and NODATA. */
+  readonly negativeTtl: number;
+  /** How long after its TTL a record may be served if no server answers. */
+  readonly staleMax: number;
+  /** The timeout of one query. */
+  readonly timeout: number;
+  /** How often a lookup goes through all servers of a zone. */
+  readonly triesMax: number;
+  /** The most entries in the cache, and the most open lookups for stubs. */
+  readonly capacity: number;
+  /** The key from which query IDs and ports are derived. */
+  readonly secret: string;
+  /** The SOA timers of a secondary: between transfers, between attempts, and until it stops answering without a transfer. */
+  readonly refresh: number;
+  readonly retry: number;
+  readonly expire: number;
+  /** The most names in one message of a zone transfer. */
+  readonly batchMax: number;
+  readonly secondTicks: number;
+  /** The size of a block of request numbers; see request-numbers.ts. */
+  readonly numbersAtOnce: number;
+  /** Bounds for finite runs: the resolver's queries and a secondary's requests since their start. */
+  readonly questionsMax: number;
+  readonly refreshesMax: number;
+}
+
+const defaults = {
+  hostnames: new Map<NodeId, string>(),
+  refresh: 10,
+  retry: 2,
+  expire: 600,
+  batchMax: 64,
+  questionsMax: Number.POSITIVE_INFINITY,
+  refreshesMax: Number.POSITIVE_INFINITY,
+};
+
+type Optional = keyof typeof defaults | 'numbersAtOnce' | 'timeout';
+
+export interface Options
+  extends Omit<Setting, Optional | 'zones'>,
+    Partial<Pick<Setting, Optional>> {
+  readonly zones: ReadonlyMap<string, NodeId | readonly NodeId[]>;
+  /** The older name of `timeout`, whose default is 2. */
+  readonly patience?: number;
+}
+
+/** Throws RangeError for a number or a zone that makes no sense. */
+export function settingOf({ patience = 2, ...options }: Options): Setting {
+  const zones = new Map([...options.zones].map(([zone, servers]) => [zone, [servers].flat()]));
+  const numbersAtOnce = blockOf(options.numbersAtOnce);
+  const setting: Setting = { ...defaults, timeout: patience, ...options, zones, numbersAtOnce };
+  const { capacity, refresh, retry, expire, batchMax } = setting;
+  if (!Number.isSafeInteger(capacity) || capacity < 1)
+    throw new RangeError('capacity must be a whole number, and at least 1');
+  checkPositive({ refresh, retry, expire, batchMax });
+  if (!zones.has('')) throw new RangeError('the root, a zone with an empty name, needs a server');
+  for (const [zone, servers] of zones) {
+    if (servers.length < 1 || servers.length > recordsMax)
+      throw new RangeError(`the zone "${zone}" must have 1 to ${recordsMax} servers`);
+    if (servers.some((server) => primaryOf(setting, server) !== servers[0]))
+      throw new RangeError(`a server of the zone "${zone}" has another primary in another zone`);
+  }
+  return setting;
+}
+
+/** The primary whose data an authoritative server has: for a primary, itself. */
+export function primaryOf({ zones }: Setting, server: NodeId): NodeId {
+  return [...zones.values()].find((servers) => servers.includes(server))?.[0] ?? server;
+}
+
+export function serversOf({ zones }: Setting): readonly NodeId[] {
+  return [...new Set([...zones.values()].flat())];
+}

@@ -1,0 +1,89 @@
+/**
+ * A secondary server (RFC 1034, section 4.3.5). It polls its primary for changes, and serves a new version only when the transfer is
+ * complete. Its copy is in memory, so it is lame after a restart until the first transfer, and again when the copy expires.
+ */
+import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
+import { withEntry } from '../lib/collections/sorted-map.ts';
+import { send, setTimer } from '../lib/effects.ts';
+import { andThen } from '../lib/steps.ts';
+import type { Program, Step } from '../protocol.ts';
+import type { DnsEffect, Message, MessageOf } from './message.ts';
+import { primaryOf, type Setting } from './options.ts';
+import { type Authoritative, answer, emptyZone, type ZoneData } from './zone.ts';
+
+export interface Secondary extends Authoritative {
+  /** All that has been transferred, including the batches of an incomplete transfer. */
+  readonly staged: ZoneData;
+  /** The number of the last request. It is never reused, so that a delayed response cannot renew the copy. */
+  readonly number: number;
+  readonly isWaiting: boolean;
+  /** The requests since the start. */
+  readonly refreshes: number;
+}
+
+type SecondaryStep = Step<Secondary, DnsEffect>;
+
+/** @spec ZoneTransfer!Refresh */
+export function refresh(state: Secondary): SecondaryStep | undefined {
+  const { setting, self: source, staged, refreshes } = state;
+  if (refreshes >= setting.refreshesMax) return undefined;
+  const number = state.number + 1;
+  const dest = primaryOf(setting, source);
+  return {
+    state: { ...state, number, isWaiting: true, refreshes: refreshes + 1 },
+    effects: [
+      ...takeBlock(number, setting.numbersAtOnce),
+      send({ type: 'Refresh', source, dest, number, serial: staged.serial }),
+      setTimer('refresh', setting.retry * setting.secondTicks),
+    ],
+  };
+}
+
+/** @spec ZoneTransfer!Load */
+export function load(state: Secondary, batch: MessageOf<'Transfer'>): SecondaryStep | undefined {
+  if (!state.isWaiting || batch.number !== state.number) return undefined;
+  const names = batch.names.reduce(
+    (all, [name, records]) => withEntry(all, name, records),
+    state.staged.names,
+  );
+  const staged = { serial: batch.serial, names };
+  const next = { ...state, staged, isWaiting: false };
+  if (!batch.isLast) return refresh(next);
+  const { setting } = state;
+  return {
+    state: { ...next, served: staged },
+    effects: [
+      setTimer('refresh', setting.refresh * setting.secondTicks),
+      setTimer('expire', setting.expire * setting.secondTicks),
+    ],
+  };
+}
+
+/** @spec ZoneTransfer!Expire */
+export function expire(state: Secondary): SecondaryStep {
+  return { state: { ...state, served: undefined }, effects: [] };
+}
+
+/** A transfer in progress is not restarted, or frequent changes would keep it from ever completing. */
+function notified(state: Secondary, { serial }: MessageOf<'Notify'>): SecondaryStep | undefined {
+  return state.isWaiting || serial <= state.staged.serial ? undefined : refresh(state);
+}
+
+export type SecondaryProgram = Program<Secondary, Message, BlockTaken, never, never, DnsEffect>;
+
+export function secondaryProgram(setting: Setting): SecondaryProgram {
+  return {
+    start(self, records) {
+      const number = lastNumber(records, setting.numbersAtOnce);
+      const empty = { served: undefined, staged: emptyZone, isWaiting: false, refreshes: 0 };
+      const state: Secondary = { setting, self, number, ...empty };
+      return andThen({ state, effects: [] }, refresh);
+    },
+    receive(state, message) {
+      if (message.type === 'Transfer') return load(state, message);
+      if (message.type === 'Notify') return notified(state, message);
+      return message.type === 'Question' ? answer(state, message) : undefined;
+    },
+    timeout: (state, timer) => (timer === 'expire' ? expire(state) : refresh(state)),
+  };
+}

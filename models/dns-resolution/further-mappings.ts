@@ -1,0 +1,174 @@
+/** The mappings to DnsLookup.tla (one lookup), ZoneTransfer.tla (the secondary ns2) and RecordTypes.tla (one name at ns). */
+import { defineSignature, stutter, type World } from 'lockstep/model';
+import type { Primary } from '../../impl/dns-resolution/authority.ts';
+import {
+  type Content,
+  keyOfQuestion,
+  type Message,
+  type MessageOf,
+  type Owner,
+  type Published,
+  recordTypes,
+  typeOf,
+} from '../../impl/dns-resolution/message.ts';
+import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
+import { emptyZone, type ZoneData } from '../../impl/dns-resolution/zone.ts';
+import { cached } from '../lib/cached.ts';
+import { foldSent } from '../lib/fold-sent.ts';
+import { messageReaders } from '../lib/step-io.ts';
+import { followed, resolverOf, stateOf, typedName } from './setup.ts';
+
+const { received } = messageReaders<Message>();
+const lookupIn = (world: World) => resolverOf(world)?.lookups.get(keyOfQuestion(followed));
+
+/** `End` is not an action of its own, but the common result of Finish, GiveUp and Crash. */
+export const lookupMapping = defineSignature({
+  module: 'DnsLookup',
+  variables: ['phase', 'level', 'target', 'untried', 'tries'],
+  actions: {
+    Begin: [],
+    AddressFound: [],
+    Refer: [],
+    Finish: [],
+    FailOver: [],
+    Retry: [],
+    GiveUp: [],
+    Crash: [],
+  },
+}).mapping({
+  abstraction(world) {
+    const lookup = lookupIn(world);
+    if (lookup === undefined)
+      return { phase: 'idle', level: 0, target: new Set(), untried: new Set(), tries: 0 };
+    return {
+      phase: lookup.query === undefined ? 'address' : 'query',
+      level: lookup.zone === '' ? 1 : 2,
+      target: new Set([lookup.server.name]),
+      untried: new Set(lookup.untried.map(({ name }) => name)),
+      tries: lookup.tries,
+    };
+  },
+  actions: {
+    deliver(context) {
+      const [was, is] = [lookupIn(context.before), lookupIn(context.after)];
+      if (resolverOf(context.after) === undefined) return stutter;
+      if (was === undefined) return ['Begin'];
+      if (was.query === undefined)
+        return [!is ? 'GiveUp' : is.server === was.server ? 'AddressFound' : 'FailOver'];
+      if (received(context, 'Answer')?.records.length === 0) return ['FailOver'];
+      return [was.zone === '' ? 'Refer' : 'Finish'];
+    },
+    timer({ before, after }) {
+      const [was, is] = [lookupIn(before), lookupIn(after)];
+      if (resolverOf(after) === undefined) return stutter;
+      if (is === undefined) return ['GiveUp'];
+      // The nested lookup has failed, and left a stale address.
+      if (was?.query === undefined && is.server === was?.server) return ['AddressFound'];
+      return [was?.untried.length ? 'FailOver' : 'Retry'];
+    },
+    crash: ({ node }) => (node === 'resolver' ? ['Crash'] : stutter),
+  },
+});
+
+const changesAt = ({ nodes }: World) => (nodes.get('ns')?.records ?? []) as readonly Published[];
+
+const logOf = cached((changes: readonly Published[]) =>
+  changes.map(({ name }) => changes.findIndex((first) => first.name === name) + 1),
+);
+
+const lastChanges = (names: Iterable<Owner>) =>
+  new Set([...names].map(([, records]) => records.at(-1)?.serial ?? 0));
+
+const versionOf = cached(({ serial, names }: ZoneData) => ({
+  serial,
+  changes: lastChanges(names),
+}));
+
+const isTransfer = (message: Message): message is MessageOf<'Transfer'> =>
+  message.type === 'Transfer' && message.dest === 'ns2';
+
+const transfersIn = foldSent<readonly MessageOf<'Transfer'>[], Message>([], (all, message) =>
+  isTransfer(message) ? [...all, message] : all,
+);
+
+/** A version is its `serial`, with the serial of the last change of each name. */
+export const transferMapping = defineSignature({
+  module: 'ZoneTransfer',
+  variables: ['log', 'staged', 'served', 'waiting', 'batches'],
+  actions: { Publish: ['name'], Refresh: [], Transfer: [], Load: [], Expire: [], Crash: [] },
+}).mapping({
+  abstraction(world) {
+    const secondary = stateOf<Secondary>(world, 'ns2');
+    // FIFO links keep only the messages in flight.
+    const queued = (world.network.inFlight as readonly Message[]).filter(isTransfer);
+    const open = [...transfersIn(world), ...queued].filter(
+      ({ number }) => secondary?.isWaiting && number === secondary.number,
+    );
+    return {
+      log: logOf(changesAt(world)),
+      staged: versionOf(secondary?.staged ?? emptyZone),
+      served: new Set(secondary?.served === undefined ? [] : [versionOf(secondary.served)]),
+      // A secondary that is down will begin with a request.
+      waiting: secondary?.isWaiting ?? true,
+      batches: new Set(
+        open.map(({ serial, names, isLast }) => ({ serial, changes: lastChanges(names), isLast })),
+      ),
+    };
+  },
+  actions: {
+    call: ({ after }) => ['Publish', logOf(changesAt(after)).at(-1) ?? 0],
+    deliver(context) {
+      if (context.node === 'ns') return ['Transfer'];
+      if (stateOf(context.after, 'ns2') === undefined) return stutter;
+      // At `refreshesMax` a batch that needs a further request is discarded, as it is by a retry.
+      const isIgnored = stateOf(context.before, 'ns2') === stateOf(context.after, 'ns2');
+      return [received(context, 'Transfer') && !isIgnored ? 'Load' : 'Refresh'];
+    },
+    timer({ event, after }) {
+      if (stateOf(after, 'ns2') === undefined) return stutter;
+      return [event.timer === 'expire' ? 'Expire' : 'Refresh'];
+    },
+    crash: ({ node }) => (node === 'ns2' ? ['Crash'] : stutter),
+  },
+});
+
+function resultOf(content: Content): string {
+  if (content.type === 'nodata') return 'NODATA';
+  return typeOf(content) ?? (content.type === 'alias' ? 'CNAME' : 'NXDOMAIN');
+}
+
+const responseIn = foldSent<readonly string[], Message>(['A', 'NXDOMAIN'], (last, message) => {
+  if (message.type !== 'Answer' || message.source !== 'ns' || message.name !== typedName)
+    return last;
+  const [record] = message.records;
+  return [message.recordType ?? 'A', record === undefined ? 'lame' : resultOf(record.content)];
+});
+
+function primaryIn(world: World): Primary {
+  const program = world.protocol.program('ns');
+  return stateOf(world, 'ns') ?? program.start('ns', changesAt(world), new Map()).state;
+}
+
+export const typesMapping = defineSignature({
+  module: 'RecordTypes',
+  variables: ['present', 'response'],
+  actions: { Publish: ['type'], Delete: ['types'], Answer: ['type'] },
+}).mapping({
+  abstraction(world) {
+    const records = primaryIn(world).served.names.get(typedName) ?? [];
+    const results = records.map(({ content }) => resultOf(content));
+    const present = new Set(results.filter((one) => one !== 'NODATA' && one !== 'NXDOMAIN'));
+    return { present, response: responseIn(world) };
+  },
+  actions: {
+    call({ event }) {
+      const { content } = event.operation as Partial<Published>;
+      if (content === undefined) return stutter;
+      if (content.type === 'none') return ['Delete', new Set([...recordTypes, 'CNAME'])];
+      if (content.type === 'nodata') return ['Delete', new Set([content.value])];
+      return ['Publish', resultOf(content)];
+    },
+    deliver: (context) => ['Answer', received(context, 'Question')?.recordType ?? 'A'],
+    crash: stutter,
+  },
+});

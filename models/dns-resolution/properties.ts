@@ -1,0 +1,239 @@
+/** Properties of the resolver and the secondaries for all names. Each specification follows only one. */
+import { type NodeStep, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
+import type { Primary } from '../../impl/dns-resolution/authority.ts';
+import { keyOfQuestion, type Message } from '../../impl/dns-resolution/message.ts';
+import type { Lookup, Resolver } from '../../impl/dns-resolution/resolver.ts';
+import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
+import { isTimer, messageReaders } from '../lib/step-io.ts';
+import { attacker } from './attacker.ts';
+import { authoritiesOf } from './setup.ts';
+
+const { received, sent } = messageReaders<Message>();
+const isResolver = (_state: Resolver, node: string): boolean => node === 'resolver';
+const atResolver = ({ node }: NodeStep): boolean => node === 'resolver';
+const all = ({ lookups }: Resolver): readonly Lookup[] => [...lookups.values()];
+const keyOf = ({ question }: Lookup): string => keyOfQuestion(question);
+
+/** The lookups that this one waits for, in order. It stops after more than any limit allows. */
+function chainOf(state: Resolver, lookup: Lookup | undefined, left = 40): readonly Lookup[] {
+  if (lookup === undefined || left === 0) return [];
+  if (lookup.query !== undefined) return [lookup];
+  const next = state.lookups.get(`A ${lookup.server.name}`);
+  const isRegistered = next?.dependents.includes(keyOf(lookup));
+  return [lookup, ...chainOf(state, isRegistered ? next : undefined, left - 1)];
+}
+
+export const invariants = [
+  nodeInvariant<Resolver>(
+    'a cached delegation has all servers of its zone',
+    isResolver,
+    ({ cache, setting }) =>
+      [...setting.zones].every(
+        ([zone, { length }]) =>
+          (cache.entries.get(`NS ${zone}`)?.delegation?.servers.length ?? length) === length,
+      ),
+  ),
+  nodeInvariant<Resolver>('the tables of the resolver are bounded', isResolver, (state) => {
+    const { cache, setting, failures } = state;
+    const forStubs = all(state).filter(({ depth }) => depth === 0);
+    const { size } = cache.entries;
+    return (
+      Math.max(size, forStubs.length) <= setting.capacity &&
+      state.lookups.size <= 4 * forStubs.length &&
+      cache.byExpiry.size === size &&
+      cache.byPosition.size === size &&
+      new Set(failures).size === failures.length &&
+      failures.length <= 8 &&
+      all(state).every(({ untried, depth }) => untried.length < 8 && depth <= 3)
+    );
+  }),
+  nodeInvariant<Resolver>('a record with a TTL of 0 is not cached', isResolver, ({ cache }) =>
+    [...cache.entries.values()].every(({ record }) => record.ttl > 0),
+  ),
+  nodeInvariant<Resolver>(
+    'every lookup waits for a query that will time out',
+    isResolver,
+    (state) =>
+      all(state).every((lookup) => {
+        const query = chainOf(state, lookup).at(-1)?.query;
+        const { timeout, triesMax } = state.setting;
+        return (
+          query !== undefined && state.now - query.askedAt < timeout && lookup.tries <= triesMax
+        );
+      }),
+  ),
+  nodeInvariant<Resolver>('a query goes to a server of a zone of its name', isResolver, (state) =>
+    all(state).every(({ question: { name }, zone, server, query }) => {
+      const { zones, hostnames } = state.setting;
+      if (zone !== '' && !`.${name}`.endsWith(`.${zone}`)) return false;
+      if (query === undefined) return true;
+      const isNamed = (hostnames.get(query.address) ?? query.address) === server.name;
+      if (zones.has(zone))
+        return zones.get(zone)?.includes(query.address) && (zone === '' || isNamed);
+      // The attacker delegates its subzones to host names, and must not choose the address of one in another zone.
+      const isOwn = authoritiesOf(server.name, zones).includes(attacker);
+      return isOwn || query.address !== attacker;
+    }),
+  ),
+  nodeInvariant<Primary>(
+    'a primary indexes each name once',
+    (state) => state !== null && 'changes' in state,
+    ({ changes, served }) => changes.size === served.names.size,
+  ),
+];
+
+const stubsIn = (state: Resolver): readonly string[] =>
+  all(state).flatMap(({ waiters }) => [...waiters.values()].map((w) => `${w.stub} ${w.number}`));
+
+export const stepProperties = [
+  stepProperty<Resolver>(
+    'a response does not renew the delegation of its own zone',
+    (step) => received(step, 'Answer') !== undefined,
+    (step) => {
+      const lookup = step.before.lookups.get(
+        keyOfQuestion(received(step, 'Answer') ?? { name: '' }),
+      );
+      const [was, is] = [step.before, step.after].map(({ cache }) =>
+        cache.entries.get(`NS ${lookup?.zone}`),
+      );
+      return is === undefined || is.position === was?.position;
+    },
+  ),
+  stepProperty<Resolver>('a reply has at most eight records', atResolver, (step) =>
+    sent(step, 'Resolved').every(({ records }) => records.length <= 8),
+  ),
+  stepProperty<Secondary>(
+    'a secondary is lame when its copy has expired',
+    (step) => isTimer(step, 'expire'),
+    ({ after }) => after.served === undefined,
+  ),
+  stepProperty<Resolver>(
+    'a stub is answered or keeps waiting, unless the table is full',
+    atResolver,
+    (step) => {
+      const { before, after } = step;
+      const request = received(step, 'Resolve');
+      const { capacity, questionsMax } = after.setting;
+      if (after.lookups.size >= capacity || after.asked >= questionsMax) return true;
+      // A request replaces an earlier one of that stub. Within a tick the table may have been full for a while.
+      if (step.event.type === 'timer' && before.lookups.size > 1) return true;
+      const wanted = request ? [`${request.source} ${request.number}`] : stubsIn(before);
+      const served = [
+        ...stubsIn(after),
+        ...sent(step, 'Resolved').map((r) => `${r.dest} ${r.number}`),
+      ];
+      const stubOf = (text: string) => text.split(' ')[0];
+      return wanted.every((one) =>
+        served.some((other) => (request ? other === one : stubOf(other) === stubOf(one))),
+      );
+    },
+  ),
+  stepProperty<Resolver>(
+    'a request disturbs no other stub',
+    (step) => received(step, 'Resolve') !== undefined,
+    (step) => {
+      const stub = `${received(step, 'Resolve')?.source} `;
+      return stubsIn(step.before).every(
+        (one) => one.startsWith(stub) || stubsIn(step.after).includes(one),
+      );
+    },
+  ),
+  stepProperty<Resolver>(
+    'a fresh answer is served without a query, and a miss is looked up',
+    (step) => received(step, 'Resolve') !== undefined,
+    (step) => {
+      const { before, after } = step;
+      const key = keyOfQuestion(received(step, 'Resolve') ?? { name: '' });
+      const entry = before.cache.entries.get(key);
+      const isFresh = entry !== undefined && entry.until > before.now;
+      if (isFresh)
+        return entry.record.content.type === 'alias' || sent(step, 'Resolved').length === 1;
+      return (
+        sent(step, 'Resolved').every(({ records }) => records.length === 0) ||
+        !after.lookups.has(key)
+      );
+    },
+  ),
+  stepProperty<Resolver>(
+    'an entry leaves when it is too stale, or as the oldest of a full cache',
+    atResolver,
+    ({ before, after }) => {
+      const { staleMax, capacity } = after.setting;
+      const { entries } = after.cache;
+      return [...before.cache.entries].every(([key, { until, position }]) => {
+        if (after.now > before.now) return entries.has(key) === after.now < until + staleMax;
+        const isOldest = [...entries.values()].every((other) => other.position > position);
+        return entries.has(key) || (entries.size === capacity && isOldest);
+      });
+    },
+  ),
+  stepProperty<Resolver>(
+    'a lookup that fails serves the stale answer',
+    ({ node, event }) => node === 'resolver' && event.type === 'timer',
+    (step) =>
+      all(step.before).every((lookup) => {
+        const stale = step.after.cache.entries.get(keyOf(lookup))?.record;
+        if (step.after.lookups.has(keyOf(lookup)) || !stale || stale.content.type === 'alias')
+          return true;
+        return [...lookup.waiters.values()].every(({ stub }) =>
+          sent(step, 'Resolved').some(
+            ({ dest, records }) =>
+              dest === stub && sameData(records.at(-1)?.content ?? 0, stale.content),
+          ),
+        );
+      }),
+  ),
+  stepProperty<Resolver>('a server that fails is tried last from then on', atResolver, (step) =>
+    all(step.after).every((lookup) => {
+      const { failures } = step.after;
+      const was = step.before.lookups.get(keyOf(lookup));
+      if (
+        was?.server === lookup.server ||
+        (step.before.failures !== failures && step.before.lookups.size > 1)
+      )
+        return true;
+      const hasFailed = was?.zone === lookup.zone && was.query?.id !== lookup.query?.id;
+      if (hasFailed && !failures.includes(was.server.name)) return false;
+      if (hasFailed && was.untried.length > 0 && lookup.untried.length >= was.untried.length)
+        return false;
+      const rank = failures.indexOf(lookup.server.name);
+      return lookup.untried.every(({ name }) => failures.indexOf(name) >= rank);
+    }),
+  ),
+  stepProperty<Resolver>(
+    'a lame server is left at once if there is another',
+    (step) => received(step, 'Answer')?.records.length === 0,
+    (step) => {
+      const { id, name } = received(step, 'Answer') ?? {};
+      const isLame = (one: Lookup) => one.query?.id === id && one.question.name === name;
+      return !all(step.after).some((one) => isLame(one) && one.untried.length > 0);
+    },
+  ),
+  stepProperty<Primary>(
+    'a change is announced to the secondaries of its zone',
+    ({ event, effects }) =>
+      event.type === 'call' &&
+      effects[0]?.kind === 'persist' &&
+      (event.operation as { type: string }).type === 'publish',
+    (step) => {
+      const { setting, self, served } = step.after;
+      const secondaries = [...setting.zones.values()].flatMap(([primary, ...rest]) =>
+        primary === self ? rest : [],
+      );
+      const notified = sent(step, 'Notify').map(({ dest, serial }) => `${dest} ${serial}`);
+      return sameData(
+        new Set(notified),
+        new Set(secondaries.map((one) => `${one} ${served.serial}`)),
+      );
+    },
+  ),
+  stepProperty<Secondary>(
+    'an idle secondary refreshes when it hears of a newer serial',
+    (step) => received(step, 'Notify') !== undefined,
+    (step) => {
+      const { isWaiting, staged, refreshes, setting } = step.before;
+      const isDue = !isWaiting && (received(step, 'Notify')?.serial ?? 0) > staged.serial;
+      return (sent(step, 'Refresh').length === 1) === (isDue && refreshes < setting.refreshesMax);
+    },
+  ),
+];

@@ -1,0 +1,111 @@
+/** The settings that random histories draw, and the scopes of refinement. */
+import { callsOf, defineSettings, type RefineScopeDefinition, similarNames } from 'lockstep/model';
+import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
+import type { Setting } from '../../impl/dns-resolution/options.ts';
+import { withAttacker } from './attacker.ts';
+import { boundedStaleness } from './bounded-staleness.ts';
+import { transferMapping } from './further-mappings.ts';
+import { fixed, hostnames, withAttackersZone, zonesOf } from './setup.ts';
+import { timedOf } from './timed.ts';
+import { address, anything, each, none, publish, resolve } from './workload.ts';
+
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      servers: fc.constantFrom(
+        { roots: ['root'], zone: ['ns', 'ns2'], isNamed: true },
+        { roots: ['root'], zone: ['ns', 'ns2'], isNamed: false },
+        { roots: ['root'], zone: ['ns'], isNamed: true },
+        { roots: ['root', 'root2'], zone: ['ns', 'ns2', 'ns10'], isNamed: true },
+      ),
+      seconds: fc.constantFrom(
+        { ttl: 3, negativeTtl: 2, staleMax: 4, timeout: 1, triesMax: 1 },
+        { ttl: 6, negativeTtl: 4, staleMax: 1, timeout: 3, triesMax: 2 },
+        { ttl: 5, negativeTtl: 3, staleMax: 8, timeout: 2, triesMax: 3 },
+      ),
+      soa: fc.constantFrom(
+        { refresh: 4, retry: 1, expire: 7 },
+        { refresh: 3, retry: 2, expire: 5 },
+      ),
+      capacity: fc.constantFrom(40, 1, 2, 4),
+      batchMax: fc.constantFrom(1, 2, 64),
+      secondTicks: fc.constantFrom(10, 7),
+      labels: similarNames(fc, 3),
+    }),
+  scope({ servers: { roots, zone, isNamed }, seconds, soa, labels, ...sizes }) {
+    const setting: Setting = {
+      ...fixed,
+      ...seconds,
+      ...soa,
+      ...sizes,
+      zones: withAttackersZone(zonesOf(roots, zone)),
+      hostnames: new Map(
+        [...hostnames].filter(([server]) => isNamed && zone.some((one) => one === server)),
+      ),
+      refreshesMax: 8,
+    };
+    const names = zone.map((server) => setting.hostnames.get(server) ?? server);
+    return {
+      protocol: withAttacker(dnsResolution(setting)),
+      workload: anything(12, 'ns.example', labels),
+      condition: boundedStaleness(setting),
+      timed: timedOf(setting),
+      constants: {
+        Ttl: seconds.ttl,
+        NegativeTtl: seconds.negativeTtl,
+        StaleMax: seconds.staleMax,
+        Timeout: seconds.timeout,
+        // Any positive value allows secondaries. Their lag is a timed property.
+        Lag: Math.min(zone.length - 1, 1),
+        Servers: [new Set(roots), new Set(names)],
+        Glueless: new Set(setting.hostnames.values()),
+        TriesMax: seconds.triesMax,
+        BatchMax: sizes.batchMax,
+      },
+    };
+  },
+  histories: 64,
+});
+
+/** A record changes while it is looked up, cached, and served stale. */
+export const refine: RefineScopeDefinition = {
+  config: 'MCDnsResolutionRefine.cfg',
+  protocol: dnsResolution({
+    ...fixed,
+    stubs: ['alice'],
+    zones: zonesOf(['root'], ['ns']),
+    ttl: 2,
+    negativeTtl: 2,
+    staleMax: 1,
+    timeout: 1,
+    triesMax: Number.POSITIVE_INFINITY,
+    questionsMax: 3,
+  }),
+  options: { network: 'set' },
+  workload: each(resolve('alice'), publish(address('new')), publish(none)),
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 60_000,
+};
+
+/** Two changes move to a secondary in batches of one, while it retries and its copy expires. */
+export const refineTransfer: RefineScopeDefinition = {
+  config: 'MCZoneTransferRefine.cfg',
+  mapping: transferMapping,
+  protocol: dnsResolution({
+    ...fixed,
+    stubs: [],
+    zones: new Map([['', ['ns', 'ns2']]]),
+    batchMax: 1,
+    refreshesMax: 3,
+  }),
+  options: { network: 'set', link: () => ({ order: 'fifo', lossy: false, duplicating: false }) },
+  workload(world) {
+    const made = callsOf(world, 'ns');
+    return ['a', 'b'].slice(0, made < 2 ? made + 1 : 0).map((name) => publish(address('1'), name));
+  },
+  faults: [],
+  crashesMax: 0,
+  waived: { Refresh: { edges: 3, why: 'it would be the fourth request, and the scope has three' } },
+  worldsMax: 5_000,
+};

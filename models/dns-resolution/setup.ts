@@ -1,0 +1,73 @@
+/** The cluster of the replay scope, and how mappings and properties read a world. */
+import type { NodeId, World } from 'lockstep/model';
+import { type Setting, settingOf } from '../../impl/dns-resolution/options.ts';
+import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
+import type { Authoritative } from '../../impl/dns-resolution/zone.ts';
+import { attacker, attackersZone } from './attacker.ts';
+
+/** The root, and three zones with the same servers. */
+export function zonesOf(
+  roots: readonly NodeId[],
+  servers: readonly NodeId[],
+): Map<string, readonly NodeId[]> {
+  return new Map([['', roots], ...['example', 'shop', 'web'].map((z) => [z, servers] as const)]);
+}
+
+export function withAttackersZone(zones: Setting['zones']): Setting['zones'] {
+  return new Map([...zones, [attackersZone, [attacker]]]);
+}
+
+/** As in the replay configurations. */
+export const fixed: Setting = settingOf({
+  resolver: 'resolver',
+  secret: 'nobody knows',
+  stubs: ['alice', 'bob'],
+  zones: withAttackersZone(zonesOf(['root'], ['ns']).set('bank', ['bank', 'bank2'])),
+  hostnames: new Map([
+    ['bank', 'ns.bank'],
+    ['bank2', 'ns2.bank'],
+  ]),
+  refresh: 4,
+  expire: 9,
+  refreshesMax: 3,
+  ttl: 4,
+  negativeTtl: 3,
+  staleMax: 6,
+  secondTicks: 10,
+  timeout: 2,
+  triesMax: 2,
+  capacity: 5,
+  numbersAtOnce: 2,
+});
+
+/** Host names in `example`: that zone needs glue, and the referrals to the others come without it. */
+export const hostnames: Setting['hostnames'] = new Map([
+  ['ns', 'ns.example'],
+  ['ns2', 'ns2.example'],
+]);
+
+/** The lookup that DnsLookup.tla follows, and the name that RecordTypes.tla follows. */
+export const followed = { name: 'mail.shop', recordType: 'TXT' } as const;
+export const typedName = 'c.web';
+
+export function stateOf<State>({ nodes }: World, node: NodeId): State | undefined {
+  return nodes.get(node)?.state as State | undefined;
+}
+
+export const resolverOf = (world: World) => stateOf<Resolver>(world, 'resolver');
+
+export function settingIn({ protocol }: World): Setting {
+  const program = protocol.program('root');
+  const setting =
+    settings.get(program) ?? (program.start('root', [], new Map()).state as Authoritative).setting;
+  settings.set(program, setting);
+  return setting;
+}
+const settings = new WeakMap<object, Setting>();
+
+/** The servers of the deepest zone that contains the name, compared label by label. */
+export function authoritiesOf(name: string, zones: Setting['zones']): readonly NodeId[] {
+  const labels = name.split('.');
+  const suffixes = [...labels.map((_, from) => labels.slice(from).join('.')), ''];
+  return suffixes.map((zone) => zones.get(zone)).find(Boolean) ?? [];
+}

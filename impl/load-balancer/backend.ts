@@ -1,6 +1,6 @@
 /**
- * A backend: a queue of requests, and a part in its own removal. It is gone when every balancer has said that nothing more
- * comes, and all that came is done. Checks are answered beside the queue: a backend that is busy is not ill.
+ * A backend, with a queue of requests. It drains before its removal: it is gone when every balancer has acknowledged that it leaves,
+ * and its queue is empty. Health checks bypass the queue, so that a busy backend does not seem unhealthy.
  */
 import { cancelTimer, optionalTimer, persist, send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
@@ -13,7 +13,7 @@ import {
   type Message,
   type MessageOf,
   type Setting,
-  ticks,
+  ticksOf,
 } from './message.ts';
 
 interface Job extends Caller {
@@ -25,8 +25,8 @@ export interface Backend {
   readonly self: NodeId;
   /** See `leaves`. */
   readonly change: number;
-  /** The balancers that have not heard of the change. */
-  readonly unheard: readonly NodeId[];
+  /** The balancers that have not acknowledged the change. */
+  readonly unacknowledged: readonly NodeId[];
   readonly gone: boolean;
   /** Balancers that an operator has declared dead. A removal does not wait for them, and their requests are refused. */
   readonly deregistered: readonly NodeId[];
@@ -34,7 +34,7 @@ export interface Backend {
   readonly fails: Health['fails'];
 }
 
-/** What the application says of itself: a check can pass where requests fail, and the other way round. */
+/** A fault of the application. Health checks can pass while requests fail, and the other way round. */
 export interface Health {
   readonly type: 'health';
   readonly fails: 'nothing' | 'requests' | 'checks';
@@ -61,12 +61,14 @@ export function comeBack(state: Backend, setting: Setting): BackendStep {
 function announce(state: Backend, setting: Setting): BackendStep {
   const change = state.change + 1;
   const changed = { state: { ...state, change }, effects: [persist({ type: 'changed', change })] };
-  return andThen<Backend, BalancerEffect>(changed, (next) => tellAll(next, setting));
+  return andThen<Backend, BalancerEffect>(changed, (next) => announceToAll(next, setting));
 }
 
-function tellAll(state: Backend, setting: Setting): Step<Backend, BalancerEffect> {
-  const unheard = setting.balancers.filter((balancer) => !state.deregistered.includes(balancer));
-  return tellChange({ ...state, unheard }, setting);
+function announceToAll(state: Backend, setting: Setting): Step<Backend, BalancerEffect> {
+  const unacknowledged = setting.balancers.filter(
+    (balancer) => !state.deregistered.includes(balancer),
+  );
+  return sendChange({ ...state, unacknowledged }, setting);
 }
 
 /** The last balancer cannot be deregistered, since no request would be served any more.
@@ -81,13 +83,13 @@ export function deregister(state: Backend, balancer: NodeId, { balancers }: Sett
   );
 }
 
-/** Again and again, to those that have not answered. */
-function tellChange(state: Backend, { tellTicks }: Setting): Step<Backend, BalancerEffect> {
-  const { self: source, change, unheard } = state;
+/** The change is repeated until every balancer has acknowledged it. */
+function sendChange(state: Backend, { tellTicks }: Setting): Step<Backend, BalancerEffect> {
+  const { self: source, change, unacknowledged } = state;
   return {
     state,
     effects: [
-      ...unheard.map((dest) => send({ type: 'Change', source, dest, change })),
+      ...unacknowledged.map((dest) => send({ type: 'Change', source, dest, change })),
       ...optionalTimer('tell', tellTicks),
     ],
   };
@@ -98,18 +100,19 @@ export function release(
   state: Backend,
   { source, change }: Pick<MessageOf<'Heard'>, 'source' | 'change'>,
 ): BackendStep {
-  if (change !== state.change || !state.unheard.includes(source)) return undefined;
-  const unheard = state.unheard.filter((balancer) => balancer !== source);
-  const step = remove({ ...state, unheard });
-  if (unheard.length > 0) return step;
+  if (change !== state.change || !state.unacknowledged.includes(source)) return undefined;
+  const unacknowledged = state.unacknowledged.filter((balancer) => balancer !== source);
+  const step = remove({ ...state, unacknowledged });
+  if (unacknowledged.length > 0) return step;
   return { ...step, effects: [cancelTimer('tell'), ...step.effects] };
 }
 
-/** From here on it may be switched off.
+/** After this step the backend may be switched off.
  *  @spec LoadBalancer!Remove */
 export function remove(state: Backend): Step<Backend, BalancerEffect> {
-  const { change, unheard, queue } = state;
-  if (!leaves(change) || unheard.length > 0 || queue.length > 0) return { state, effects: [] };
+  const { change, unacknowledged, queue } = state;
+  if (!leaves(change) || unacknowledged.length > 0 || queue.length > 0)
+    return { state, effects: [] };
   return {
     state: { ...state, gone: true },
     effects: [persist({ type: 'removed' })],
@@ -120,16 +123,16 @@ export function remove(state: Backend): Step<Backend, BalancerEffect> {
 export function accept(
   state: Backend,
   { source: balancer, client, number, body }: MessageOf<'Request'>,
-  { queueMax }: Setting,
+  setting: Setting,
 ): BackendStep {
   const { queue, fails } = state;
   const job = { balancer, client, number, body };
   if (fails === 'requests' || state.deregistered.includes(balancer))
     return { state, effects: [respond(state, job, 'failed')] };
-  if (queue.length >= queueMax) return { state, effects: [respond(state, job, 'full')] };
+  if (queue.length >= setting.queueMax) return { state, effects: [respond(state, job, 'full')] };
   return {
     state: { ...state, queue: [...queue, job] },
-    effects: queue.length > 0 ? [] : [setTimer('work', ticks.work)],
+    effects: queue.length > 0 ? [] : [setTimer('work', ticksOf(setting).work)],
   };
 }
 
@@ -142,13 +145,15 @@ function respond(
 }
 
 /** @spec LoadBalancer!Finish */
-export function finish(before: Backend): BackendStep {
+export function finish(before: Backend, setting: Setting): BackendStep {
   const [job, ...queue] = before.queue;
   if (job === undefined) return undefined;
   const { client, number, body } = job;
   const state = { ...before, queue };
   const next: Step<Backend, BalancerEffect> =
-    queue.length > 0 ? { state, effects: [setTimer('work', ticks.work)] } : remove(state);
+    queue.length > 0
+      ? { state, effects: [setTimer('work', ticksOf(setting).work)] }
+      : remove(state);
   return {
     ...next,
     effects: [
@@ -159,7 +164,7 @@ export function finish(before: Backend): BackendStep {
   };
 }
 
-/** It does not look at the queue: if it did, the busiest backend would be taken out, and then the next one. */
+/** The result ignores the queue. Otherwise the busiest backend would be taken out, and then the next one. */
 function answerCheck(state: Backend, { source: dest }: MessageOf<'Check'>): BackendStep {
   const { self: source, queue, fails } = state;
   if (fails === 'checks') return undefined;
@@ -179,9 +184,15 @@ export function backendProgram(setting: Setting): BackendProgram {
   return {
     start(self, records) {
       const membership = membershipIn(records);
-      const state: Backend = { self, ...membership, unheard: [], queue: [], fails: 'nothing' };
+      const state: Backend = {
+        self,
+        ...membership,
+        unacknowledged: [],
+        queue: [],
+        fails: 'nothing',
+      };
       if (state.change === 0 || state.gone) return { state, effects: [] };
-      return tellAll(state, setting);
+      return announceToAll(state, setting);
     },
     // The records of requests stand for an application's writes. The backend itself needs none of them.
     compacted(_self, records) {
@@ -209,7 +220,8 @@ export function backendProgram(setting: Setting): BackendProgram {
       if (input.type === 'deregister') return deregister(state, input.balancer, setting);
       return input.type === 'leave' ? leave(state, setting) : comeBack(state, setting);
     },
-    timeout: (state, timer) => (timer === 'work' ? finish(state) : tellChange(state, setting)),
+    timeout: (state, timer) =>
+      timer === 'work' ? finish(state, setting) : sendChange(state, setting),
   };
 }
 

@@ -1,6 +1,6 @@
 /**
- * A balancer. What it has open is in memory alone: if it crashes, its clients do not know what became of their requests.
- * Which backends are to leave is on its disk.
+ * A balancer. Open requests and health are in memory, so after a crash its clients do not learn their outcomes. Only the
+ * membership of backends is durable.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -12,23 +12,23 @@ import {
   type BalancerEffect,
   type Caller,
   type ChangeHeard,
-  ejectionsMax,
   leaves,
   type Message,
   type MessageOf,
   type Result,
   type Setting,
-  ticks,
+  ticksOf,
 } from './message.ts';
 import { candidates, choose, isFailing, type View, type Views } from './view.ts';
 
 interface Open extends Caller {
   readonly body: string;
   readonly retry: boolean;
-  /** The last one has the request, if none of them has answered. */
+  readonly sticky: NodeId | undefined;
+  /** The backends that were tried. The last one has the current attempt. */
   readonly tried: readonly NodeId[];
-  /** A backend did not answer in time: it may have done the request, or may still do it. */
-  readonly unsure: boolean;
+  /** An attempt has timed out, so the request may have been executed, or may still be. */
+  readonly hasTimedOut: boolean;
 }
 
 export interface Balancer {
@@ -47,13 +47,16 @@ function withView(state: Balancer, backend: NodeId, change: Partial<View>): Bala
   return { ...state, views: new Map(state.views).set(backend, view) };
 }
 
-/** @spec LoadBalancer!Route */
+/** @spec LoadBalancer!Route
+ *  @spec BackendViews!Route */
 export function route(state: Balancer, open: Open, setting: Setting): BalancerStep {
   const { self: source, views } = state;
-  const { client, number, body, tried } = open;
+  const { client, number, body, sticky, tried } = open;
   const key = keyOf(open);
   const untried = candidates(views, setting).filter((backend) => !tried.includes(backend));
-  const dest = choose(views, untried, setting, `${setting.seed} ${key}`);
+  const dest =
+    untried.find((backend) => backend === sticky) ??
+    choose(views, untried, setting, `${setting.seed} ${key}`);
   if (dest === undefined) return undefined;
   const load = (views.get(dest) as View).load + 1;
   const next = { ...open, tried: [...tried, dest] };
@@ -61,7 +64,7 @@ export function route(state: Balancer, open: Open, setting: Setting): BalancerSt
     state: { ...withView(state, dest, { load }), open: withEntry(state.open, key, next) },
     effects: [
       send({ type: 'Request', source, dest, client, number, body }),
-      setTimer(`try ${key}`, ticks.tryout),
+      setTimer(`try ${key}`, ticksOf(setting).attempt),
     ],
   };
 }
@@ -83,17 +86,22 @@ export function close(
   };
 }
 
-/** Another backend, if the request allows it and there is one; else the client is told. */
-function goOn(state: Balancer, open: Open, setting: Setting): Step<Balancer, BalancerEffect> {
+/** Tries another backend if the request is idempotent and one is left. Otherwise the client gets an error. */
+function retryOrClose(
+  state: Balancer,
+  open: Open,
+  setting: Setting,
+): Step<Balancer, BalancerEffect> {
   const mayRetry = open.retry && open.tried.length < setting.triesMax;
   const again = mayRetry ? route(state, open, setting) : undefined;
-  return again ?? close(state, open, { type: open.unsure ? 'unknown' : 'failed' });
+  return again ?? close(state, open, { type: open.hasTimedOut ? 'unknown' : 'failed' });
 }
 
+/** @spec BackendViews!Learn */
 function learn(state: Balancer, message: MessageOf<'Response'>, setting: Setting): BalancerStep {
   const { source, result, load } = message;
   const open = state.open.get(keyOf(message));
-  // A backend that is late may still have done it. If it has not, the next one is at work already.
+  // A late success counts. A late failure does not, since the next attempt is already in flight.
   if (open === undefined || (result !== 'done' && open.tried.at(-1) !== source)) return undefined;
   const errors = result === 'failed' ? (state.views.get(source) as View).errors + 1 : 0;
   const recovered = result === 'done' ? { ejections: 0 } : {};
@@ -101,36 +109,39 @@ function learn(state: Balancer, message: MessageOf<'Response'>, setting: Setting
   return andThen(seen, (next) =>
     result === 'done'
       ? close(next, open, { type: 'done', backend: source })
-      : goOn(next, open, setting),
+      : retryOrClose(next, open, setting),
   );
 }
 
-/** A timeout counts as an error: a backend that hangs may still pass its health checks. */
+/** A timeout counts as an error: a backend that hangs may still pass its health checks.
+ *  @spec BackendViews!TimeOut */
 function timeOut(state: Balancer, open: Open, setting: Setting): BalancerStep {
   const backend = open.tried.at(-1) as NodeId;
   const errors = (state.views.get(backend) as View).errors + 1;
   const seen = eject(withView(state, backend, { errors }), backend, setting);
-  return andThen(seen, (next) => goOn(next, { ...open, unsure: true }, setting));
+  return andThen(seen, (next) => retryOrClose(next, { ...open, hasTimedOut: true }, setting));
 }
 
-/** It passes its checks and fails requests. Where too many do, it is no fault of theirs, and the rest could not bear it.
+/** Outlier ejection. It has a budget: if many backends fail, the cause is elsewhere, and the rest could not take the load.
  *  @spec LoadBalancer!Eject */
 export function eject(
   state: Balancer,
   backend: NodeId,
-  { errorsMax, ejectedMax }: Setting,
+  setting: Setting,
 ): Step<Balancer, BalancerEffect> {
+  const { errorsMax, ejectedMax, ejectionsMax = 10 } = setting;
   const { errors, ejected, ejections: before, change } = state.views.get(backend) as View;
   const isFull = [...state.views.values()].filter((view) => view.ejected).length >= ejectedMax;
   if (errors < errorsMax || ejected || isFull || leaves(change)) return { state, effects: [] };
   const ejections = Math.min(before + 1, ejectionsMax);
   return {
     state: withView(state, backend, { ejected: true, ejections }),
-    effects: [setTimer(`readmit ${backend}`, ejections * ticks.ejected)],
+    effects: [setTimer(`readmit ${backend}`, ejections * ticksOf(setting).ejection)],
   };
 }
 
-/** @spec LoadBalancer!Readmit */
+/** @spec LoadBalancer!Readmit
+ *  @spec BackendViews!Readmit */
 export function readmit(
   state: Balancer,
   backend: NodeId,
@@ -140,7 +151,8 @@ export function readmit(
   return { state: withView(state, backend, { ejected: false, errors: 0, cold }), effects: [] };
 }
 
-/** Each check counts as missed until it is answered.
+/** Sends the health checks. Each counts as missed until it is answered.
+ *  @spec BackendViews!TakeOut
  *  @spec LoadBalancer!TakeOut */
 export function takeOut(
   state: Balancer,
@@ -162,7 +174,9 @@ export function takeOut(
   };
 }
 
-/** @spec LoadBalancer!TakeBack */
+/** A health check has passed.
+ *  @spec BackendViews!TakeBack
+ *  @spec LoadBalancer!TakeBack */
 export function takeBack(
   state: Balancer,
   { source, load }: MessageOf<'Checked'>,
@@ -174,7 +188,8 @@ export function takeBack(
   return { state: withView(state, source, { misses: 0, load, cold }), effects: [] };
 }
 
-/** The backend leaves, or is back.
+/** A backend starts draining, or returns.
+ *  @spec BackendViews!Hear
  *  @spec LoadBalancer!Hear */
 export function hear(
   state: Balancer,
@@ -206,8 +221,8 @@ export function balancerProgram(setting: Setting): BalancerProgram {
     receive(state, message) {
       switch (message.type) {
         case 'Call': {
-          const { source: client, number, body, retry } = message;
-          const open = { client, number, body, retry, tried: [], unsure: false };
+          const { source: client, number, body, retry, sticky } = message;
+          const open = { client, number, body, retry, sticky, tried: [], hasTimedOut: false };
           return route(state, open, setting) ?? close(state, open, { type: 'failed' });
         }
         case 'Response':

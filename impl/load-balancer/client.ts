@@ -8,14 +8,27 @@ import {
   startSingleAttempt,
 } from '../lib/client/single-attempt.ts';
 import type { Program, Step } from '../protocol.ts';
-import { type BalancerEffect, type Message, type Request, type Result, ticks } from './message.ts';
+import {
+  type BalancerEffect,
+  type Message,
+  type Request,
+  type Result,
+  type Setting,
+  ticksOf,
+} from './message.ts';
 
 type ClientStep = Step<SingleAttemptClient, BalancerEffect> | undefined;
 
 /** @spec LoadBalancer!Ask */
-export function ask(state: SingleAttemptClient, { via: dest, body, retry }: Request): ClientStep {
+export function ask(
+  state: SingleAttemptClient,
+  { via: dest, body, retry, sticky }: Request,
+  setting: Setting,
+): ClientStep {
   const { self: source, number } = state;
-  return sendAttempt(state, { type: 'Call', source, dest, number, body, retry }, ticks.client);
+  const cookie = sticky === undefined ? {} : { sticky };
+  const call = { type: 'Call', source, dest, number, body, retry, ...cookie } as const;
+  return sendAttempt(state, call, ticksOf(setting).client);
 }
 
 /** @spec LoadBalancer!Tell */
@@ -39,13 +52,15 @@ export type ClientProgram = Program<
   BalancerEffect
 >;
 
-export const clientProgram: ClientProgram = {
-  start: startSingleAttempt,
-  call: ask,
-  receive(state, message) {
-    return message.type === 'Reply' && message.number === state.number
-      ? tell(state, message.result)
-      : undefined;
-  },
-  timeout: (state) => tell(state, { type: 'unknown' }),
-};
+export function clientProgram(setting: Setting): ClientProgram {
+  return {
+    start: startSingleAttempt,
+    call: (state, request) => ask(state, request, setting),
+    receive(state, message) {
+      return message.type === 'Reply' && message.number === state.number
+        ? tell(state, message.result)
+        : undefined;
+    },
+    timeout: (state) => tell(state, { type: 'unknown' }),
+  };
+}

@@ -1,19 +1,23 @@
-/** Clients, balancers that know nothing of each other, and the backends that they share, configured. */
+/** A layer 7 load balancer: clients, independent balancers, and the backends that they share. */
 
 import { protocolOf } from '../lib/define-protocol.ts';
+import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BackendProgram, backendProgram } from './backend.ts';
 import { type BalancerProgram, balancerProgram } from './balancer.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
-import type { Setting } from './message.ts';
+import { type Setting, ticksOf } from './message.ts';
 import { loadBalancerShapes } from './shapes.ts';
 
 export type LoadBalancerProgram = ClientProgram | BalancerProgram | BackendProgram;
 
+/** Throws RangeError for a weight or a duration that is not a positive integer. */
 export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
+  checkPositive(ticksOf(setting));
+  for (const weight of setting.weights?.values() ?? []) checkPositive({ weight });
   const programs = new Map<NodeId, LoadBalancerProgram>([
-    ...setting.clients.map((client) => [client, clientProgram] as const),
+    ...setting.clients.map((client) => [client, clientProgram(setting)] as const),
     ...setting.balancers.map((balancer) => [balancer, balancerProgram(setting)] as const),
     ...setting.backends.map((backend) => [backend, backendProgram(setting)] as const),
   ]);

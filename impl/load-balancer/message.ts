@@ -1,21 +1,23 @@
 /**
- * What clients, balancers and backends say to each other. Requests and their answers travel on connections: in order, once,
- * and lost with an end that crashes. A health check is a connection of its own, so its answer may come late, or overtake.
+ * The messages, records and options of the load balancer. Requests and responses travel on connections: in order, at most once,
+ * and lost if an end crashes. Each health check has its own connection, so its response may be late or reordered.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
 export interface Request {
-  /** The balancer that the client's name service gave it. */
+  /** The balancer to use, as DNS would choose it. */
   readonly via: NodeId;
-  /** Any text; nobody here reads it. */
+  /** The payload, which the balancer does not read. */
   readonly body: string;
-  /** It does no harm to do it twice: another backend may be tried if the first one fails. */
+  /** The request is idempotent, so another backend may be tried if the first one fails. */
   readonly retry: boolean;
+  /** The cookie of a sticky session: the backend that served it before. It is used while it is a candidate. */
+  readonly sticky?: NodeId;
 }
 
-/** Whose request it is: no client uses a number twice. */
+/** The identity of a request. A client never reuses a number. */
 export interface Caller {
   readonly client: NodeId;
   readonly number: number;
@@ -35,7 +37,7 @@ export type Message =
   | (Envelope & { readonly type: 'Reply'; readonly number: number; readonly result: Result })
   /** From a balancer to a backend. */
   | (Envelope & Caller & { readonly type: 'Request'; readonly body: string })
-  /** `full`: there is no room, which is no sign of a fault. `load`: how many requests the backend has by now. */
+  /** `full`: the queue is full, which does not count as an error. `load`: the length of the queue. */
   | (Envelope &
       Caller & {
         readonly type: 'Response';
@@ -43,25 +45,25 @@ export type Message =
         readonly load: number;
       })
   | (Envelope & { readonly type: 'Check' })
-  /** The check has passed; otherwise nothing is answered. */
+  /** The health check has passed. A failed one gets no response. */
   | (Envelope & { readonly type: 'Checked'; readonly load: number })
-  /** A backend is to leave, or is back: see `leaves`. */
+  /** A backend starts draining, or returns: see `leaves`. */
   | (Envelope & { readonly type: 'Change'; readonly change: number })
-  /** The balancer has written it down. Requests that it sent before arrive before this. */
+  /** The balancer has persisted the change. All its earlier requests arrive before this. */
   | (Envelope & { readonly type: 'Heard'; readonly change: number });
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;
 
-/** Changes of a backend are counted: it leaves with the odd ones, and comes back with the even ones. */
+/** The membership changes of a backend are numbered: it leaves with the odd ones, and returns with the even ones. */
 export const leaves = (change: number): boolean => change % 2 === 1;
 
-/** A balancer remembers which backends are to leave: after a crash it must not send them anything. */
+/** A balancer's record of a change. After a crash it must not route to a backend that has left. */
 export interface ChangeHeard {
   readonly backend: NodeId;
   readonly change: number;
 }
 
-/** A backend's disk: its own changes, the balancers that are dead, and the work that it has done. */
+/** A backend's records: its changes, the deregistered balancers, and the requests that it has executed. */
 export type BackendRecord =
   | { readonly type: 'changed'; readonly change: number }
   | { readonly type: 'removed' }
@@ -70,37 +72,44 @@ export type BackendRecord =
 
 export type BalancerEffect = Effect<Message, BlockTaken | ChangeHeard | BackendRecord, NodeId>;
 
+/** Durations in ticks. A client waits longer than a balancer needs for two attempts. */
+export const ticks = { work: 4, attempt: 100, client: 250, ejection: 300 };
+
 export interface Limits {
-  /** Undefined: there are no health checks, and only requests tell which backends fail. */
+  /** The interval of health checks. Undefined disables them. */
   readonly checkTicks: number | undefined;
-  /** A backend that leaves tells the balancers again. Undefined: connections lose nothing, and once is enough. */
+  /** The interval at which a backend repeats a change. Undefined: it is sent once, for links that lose nothing. */
   readonly tellTicks: number | undefined;
-  /** After so many checks in a row without an answer a backend is out. */
+  /** After this many unanswered health checks in a row, a backend is unhealthy. */
   readonly missesMax: number;
-  /** After so many failed requests in a row it is ejected, ... */
+  /** After this many failed requests in a row, a backend is ejected as an outlier. */
   readonly errorsMax: number;
-  /** ... if no more than this are ejected at the same time. */
+  /** The most backends that one balancer ejects at the same time. */
   readonly ejectedMax: number;
-  /** A backend that comes back must pass so many checks to get its full share; see `View.cold`. */
+  /** Slow start: the health checks that a returning backend must pass to get its full share. */
   readonly coldMax: number;
-  /** A request goes to the least loaded of so many that chance gives; usually two. */
+  /** A request goes to the least loaded of this many random backends; usually two. */
   readonly choices: number;
-  /** How many backends are tried for a request that may be retried. */
+  /** The most backends that are tried for an idempotent request. */
   readonly triesMax: number;
-  /** How many requests a backend takes at the same time. */
+  /** The length of a backend's queue. */
   readonly queueMax: number;
+  /** The relative capacity of each backend. Default: 1. */
+  readonly weights?: ReadonlyMap<NodeId, number>;
+  /** Replaces durations of `ticks`. */
+  readonly ticks?: Partial<typeof ticks>;
+  /** The longest ejection, as a multiple of the first. Default: 10. */
+  readonly ejectionsMax?: number;
 }
 
 export interface Setting extends Limits {
   readonly clients: readonly NodeId[];
   readonly balancers: readonly NodeId[];
   readonly backends: readonly NodeId[];
-  /** Decides what is left to chance. Clients must not know it: they could choose their backend. */
+  /** The seed of the random choices. */
   readonly seed: string;
 }
 
-/** A client waits longer than a balancer needs to try two backends. */
-export const ticks = { work: 4, tryout: 100, client: 250, ejected: 300 } as const;
-
-/** The longest ejection, as a multiple of `ticks.ejected`. */
-export const ejectionsMax = 10;
+export function ticksOf(limits: Limits): typeof ticks {
+  return { ...ticks, ...limits.ticks };
+}

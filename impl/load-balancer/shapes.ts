@@ -1,13 +1,18 @@
 /** The operations and inputs that load-balancer accepts. */
 
-import { fields, flag, oneOf, text, variants } from '../lib/validation/shape.ts';
+import { fields, flag, oneOf, optional, text, variants } from '../lib/validation/shape.ts';
 import type { Shapes } from '../lib/validation/validated.ts';
 import type { BackendInput } from './backend.ts';
 import type { Request, Setting } from './message.ts';
 
 export function loadBalancerShapes({ balancers, backends }: Setting): Shapes {
   return {
-    operations: fields<Request>({ via: oneOf(balancers), body: text(), retry: flag }),
+    operations: fields<Request>({
+      via: oneOf(balancers),
+      body: text(),
+      retry: flag,
+      sticky: optional(oneOf(backends)),
+    }),
     inputs: [
       [
         backends,

@@ -1,6 +1,6 @@
 /**
- * What one balancer believes of the backends, and how it chooses among them. All of it may be old, and the checks may be
- * wrong everywhere at once: so it never believes that most backends are out.
+ * One balancer's view of the backends, and its choice among them. The view may be stale, and health checks may fail everywhere at
+ * once, so the balancer fails open if most backends seem unhealthy.
  */
 
 import { sha256 } from '../lib/hash/sha256.ts';
@@ -8,18 +8,18 @@ import type { NodeId } from '../protocol.ts';
 import { type Limits, leaves } from './message.ts';
 
 export interface View {
-  /** The newest change of the backend that is known here. */
+  /** The backend's latest known membership change. */
   readonly change: number;
-  /** Checks in a row that have no answer, the last one included. */
+  /** Consecutive health checks without a response, including the outstanding one. */
   readonly misses: number;
-  /** Requests in a row that have failed or timed out. */
+  /** Consecutive requests that have failed or timed out. */
   readonly errors: number;
   readonly ejected: boolean;
   /** Ejections since the last request that succeeded. Each lasts longer than the one before. */
   readonly ejections: number;
-  /** It was away: so many requests it seems to have beside its load, one less with each check that it passes. */
+  /** Slow start: a penalty that is added to the load, and falls by one with each passed health check. */
   readonly cold: number;
-  /** What the backend said last, and what was sent since. */
+  /** The queue length that the backend last reported, plus the requests sent since. */
   readonly load: number;
 }
 
@@ -29,11 +29,11 @@ export function isFailing({ misses }: View, { missesMax }: Limits): boolean {
   return misses > missesMax;
 }
 
-export function isHealthy(view: View, limits: Limits): boolean {
+function isHealthy(view: View, limits: Limits): boolean {
   return !view.ejected && !isFailing(view, limits);
 }
 
-/** If most are out, all are used: it is the checks that are wrong, or the few that are left would be overrun. */
+/** If fewer than half are healthy, all members are used: either the checks are wrong, or the rest would be overloaded. */
 export function candidates(views: Views, limits: Limits): readonly NodeId[] {
   const members = [...views].filter(([, { change }]) => !leaves(change));
   const healthy = members.filter(([, view]) => isHealthy(view, limits));
@@ -42,23 +42,23 @@ export function candidates(views: Views, limits: Limits): readonly NodeId[] {
 }
 
 /**
- * The best one of a few that chance gives. The best of all would be the same for every balancer, and each of them would send
- * its requests there until it hears of the others'.
+ * The power of two choices: the least loaded of a few random backends, relative to their weights. The least loaded of all would be
+ * the same for every balancer, and all would send their requests there until they learn of each other's.
  */
-export function choose(views: Views, among: readonly NodeId[], limits: Limits, chance: string) {
-  const [first, ...others] = draw(among, limits.choices, BigInt(`0x${sha256(chance)}`));
+export function choose(views: Views, among: readonly NodeId[], limits: Limits, seed: string) {
+  const [first, ...others] = draw(among, limits.choices, BigInt(`0x${sha256(seed)}`));
   const costOf = (backend: NodeId) => {
     const { load, cold } = views.get(backend) as View;
-    return load + cold;
+    return (load + cold + 1) / (limits.weights?.get(backend) ?? 1);
   };
   return others.reduce((best, one) => (costOf(one) < costOf(best as NodeId) ? one : best), first);
 }
 
-/** So many of them, none twice. Each choice uses up a part of a large random number. */
-function draw(among: readonly NodeId[], count: number, lots: bigint): readonly NodeId[] {
+/** A sample without replacement. Each draw uses up a part of the large random number. */
+function draw(among: readonly NodeId[], count: number, random: bigint): readonly NodeId[] {
   const size = BigInt(among.length);
-  const chosen = count > 0 && among.length > 0 ? among[Number(lots % size)] : undefined;
+  const chosen = count > 0 && among.length > 0 ? among[Number(random % size)] : undefined;
   if (chosen === undefined) return [];
   const others = among.filter((backend) => backend !== chosen);
-  return [chosen, ...draw(others, count - 1, lots / size)];
+  return [chosen, ...draw(others, count - 1, random / size)];
 }

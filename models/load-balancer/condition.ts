@@ -1,10 +1,10 @@
 /**
  * What clients rely on. A request that is not retried is done at most once, an answer is true, a backend that was removed
- * does nothing more, and there are no errors but those that somebody has caused.
+ * does nothing more, and there are no errors but those that a fault has caused.
  */
 import type { Applied, Condition, RecordedOperation, World } from 'lockstep/model';
 import { leaves, type Message, type Request } from '../../impl/load-balancer/message.ts';
-import { backendOf, backendsIn, doneIn, heardBy, queueMax, recordsOf } from './scopes.ts';
+import { backendOf, backendsIn, doneIn, heardBy, recordsOf, settingOf } from './scopes.ts';
 
 type Wrong = readonly [broken: string, words: string];
 
@@ -57,7 +57,7 @@ function sentToRemoved({ event, before, node }: Applied): readonly Wrong[] {
     : [];
 }
 
-/** Of a cluster that runs for real there are no steps, and nobody knows what went wrong there. */
+/** A real cluster has no steps, so the causes of its errors are unknown. */
 function withoutCause(
   steps: readonly Applied[],
   { process, operation, outcome }: RecordedOperation,
@@ -81,7 +81,7 @@ function isRefused({ event, before, node }: Applied, body: string): boolean {
   const backend = backendOf(before, node);
   if (message?.type !== 'Request' || message.body !== body || backend === undefined) return false;
   if (backend.deregistered.includes(message.source)) return true;
-  return backend.fails === 'requests' || backend.queue.length >= queueMax;
+  return backend.fails === 'requests' || backend.queue.length >= settingOf(before).queueMax;
 }
 
 /** Something was lost or down; or a timeout fired while something was in flight. */

@@ -1,7 +1,6 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Automatic mutants that are not bugs, by the keys of `mutants --automatic`, each with the reason. */
 export const equivalents: Readonly<Record<string, string>> = {
-  'view.ts draw: lots / size => lots * size':
-    'the second choice is another one, and as much a matter of chance',
+  'view.ts draw: random / size => random * size': 'the later draws differ, but are still random',
   'view.ts choose: costOf(one) < costOf(best as NodeId) => (costOf(one) <= costOf(best as NodeId))':
     'of two backends with the same load either may be chosen',
 };

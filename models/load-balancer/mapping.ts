@@ -1,6 +1,6 @@
 /**
- * Where the world of impl/load-balancer and specs/load-balancer/LoadBalancer.tla meet. A request is known by its body, which
- * the workload uses once. What a step of a balancer or a backend was is told by what it wrote down and sent.
+ * The mapping to LoadBalancer.tla. A request is identified by its body, which the workload uses once. The actions of a step follow
+ * from its records and messages.
  */
 import {
   type ActionOf,
@@ -25,8 +25,8 @@ import {
   doneIn,
   heardBy,
   isGone,
-  missesMax,
   requestsOf,
+  settingOf,
 } from './scopes.ts';
 
 const spec = defineSignature({
@@ -73,6 +73,7 @@ export const mapping = spec.mapping({
     const requests = requestsOf(world);
     const ofEach = <T>(names: readonly string[], value: (name: string) => T) =>
       new Map(names.map((name) => [name, value(name)]));
+    const done = doneIn(world);
     const [balancers, backends] = [balancersIn(world), backendsIn(world)];
     return {
       via: ofEach(requests, (r) => (operationOf(world, r)?.operation as Request)?.via ?? 'nobody'),
@@ -82,7 +83,7 @@ export const mapping = spec.mapping({
       working: new Set(
         backends.flatMap((b) => (backendOf(world, b)?.queue ?? []).map(({ body }) => [body, b])),
       ),
-      done: ofEach(requests, (r) => doneIn(world).filter(({ body }) => body === r).length),
+      done: ofEach(requests, (r) => done.filter(({ body }) => body === r).length),
       told: ofEach(requests, (r) => toldOf(world, r)),
       change: ofEach(backends, (b) => changeOf(world, b)),
       heard: ofEach(balancers, (l) => ofEach(backends, (b) => heardBy(world, l, b))),
@@ -123,7 +124,7 @@ function taken(context: MappingContext, message?: Message): readonly Action[] {
   return backendsIn(after).includes(node) ? worked(context, message) : answered(before, after);
 }
 
-/** Opinions that have changed. Of a step that a crash cut short, only what the next effects need. */
+/** Changes of the view. Of a step that a crash cut short, only what the next effects need. */
 function seen({ node: l, before, after, effects }: MappingContext): readonly Action[] {
   return backendsIn(after).flatMap((b): readonly Action[] => {
     const n = heardBy(after, l, b);
@@ -192,7 +193,7 @@ function toldOf(world: World, r: string) {
   return outcome === undefined ? 'nothing' : { ok: 'ok', fail: 'failed', info: 'unknown' }[outcome];
 }
 
-function phaseOf(world: World, r: string) {
+function phaseOf(world: World, r: string): string {
   if (operationOf(world, r) === undefined) return 'new';
   const inFlight = world.network.inFlight as readonly Message[];
   if (inFlight.some((message) => message.type === 'Call' && message.body === r)) return 'asked';
@@ -219,11 +220,11 @@ function releasedOf(world: World, b: NodeId): ReadonlySet<NodeId> {
   const state = backendOf(world, b);
   if (isGone(world, b)) return new Set(balancersIn(world));
   if (state === undefined || !leaves(changeOf(world, b))) return new Set();
-  return new Set(balancersIn(world).filter((l) => !state.unheard.includes(l)));
+  return new Set(balancersIn(world).filter((l) => !state.unacknowledged.includes(l)));
 }
 
 function viewOf(world: World, l: NodeId, b: NodeId) {
   const view = balancerOf(world, l)?.views.get(b);
   if (view?.ejected === true) return 'ejected';
-  return (view?.misses ?? 0) > missesMax ? 'failing' : 'healthy';
+  return (view?.misses ?? 0) > settingOf(world).missesMax ? 'failing' : 'healthy';
 }

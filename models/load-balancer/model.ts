@@ -1,15 +1,26 @@
-/** Load balancers: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, ok, usualFaults } from 'lockstep/model';
 import { served } from './condition.ts';
-import { deregistering, deregistrationMapping } from './deregistration.ts';
+import { deregistering, deregistrationMapping } from './deregistration-mapping.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { timeoutIsError } from './properties.ts';
+import { invariants, stepPropertiesOf, timedOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { checked, leaving, leavingTwo, replayed, retried, threeBalancers } from './scopes.ts';
+import {
+  checked,
+  leaving,
+  leavingTwo,
+  replayed,
+  retried,
+  settingOf,
+  threeBalancers,
+} from './scopes.ts';
+import { settings } from './settings.ts';
 import { soak } from './soak.ts';
+import { viewsMapping } from './views-mapping.ts';
 import { anything, asking, failing, load, settled } from './workload.ts';
 
 /** Each health check has a connection of its own. */
@@ -26,9 +37,9 @@ const refined = {
   worldsMax: 20_000,
 } as const;
 
-/** It cannot know that there is nobody to answer. */
-const unheard = (edges: number) => ({
-  Tell: { edges, why: 'a client whose request was lost is never told that it has failed' },
+/** The only edges that the code never takes. */
+const lostCall = (edges: number) => ({
+  Tell: { edges, why: 'a client whose request was lost cannot know that, and times out' },
 });
 
 export const model = defineModel({
@@ -48,11 +59,14 @@ export const model = defineModel({
     { file: 'MCLoadBalancerLiveness.cfg', expect: ok(411, 1660, 13) },
     { file: 'MCLoadBalancerHealthLiveness.cfg', expect: ok(6, 10, 4) },
     { file: 'MCDeregistration.cfg', expect: ok(196, 557, 8) },
+    { file: 'MCBackendViews.cfg', expect: ok(1584, 44_209, 9) },
+    { file: 'MCBackendViewsCounters.cfg', expect: ok(126, 1441, 12) },
     { file: 'MCHerd.cfg', expect: ok(215, 858, 7) },
     { file: 'MCLoadBalancerDebugDrained.cfg', expect: { violation: 'DebugDrained', states: 6 } },
     { file: 'MCLoadBalancerDebugDoneLate.cfg', expect: { violation: 'DebugDoneLate', states: 4 } },
   ],
   mapping,
+  mappings: [{ mapping: viewsMapping, config: 'MCBackendViewsReplay.cfg' }],
   replay: {
     config: 'MCLoadBalancerReplay.cfg',
     protocol: replayed.protocol,
@@ -60,7 +74,10 @@ export const model = defineModel({
     workload: anything,
     faults: usualFaults,
     crashesMax: 6,
-    histories: 70,
+    clock: { share: 0.3 },
+    settings,
+    survives: [['b2']],
+    histories: 40,
     eventsMax: 150,
     settled,
   },
@@ -70,22 +87,32 @@ export const model = defineModel({
     config: 'MCLoadBalancerRefine.cfg',
     protocol: retried.protocol,
     workload: failing,
-    waived: unheard(1),
+    waived: lostCall(1),
   },
   refineAlso: [
+    {
+      ...refined,
+      config: 'MCLoadBalancerRefineCrash.cfg',
+      protocol: leaving.protocol,
+      workload: asking(1),
+      faults: ['loss', 'crash'],
+      crashable: ['l1', 'b1'],
+      crashesMax: 2,
+      waived: lostCall(2),
+    },
     {
       ...refined,
       config: 'MCLoadBalancerRefineLeave.cfg',
       protocol: leaving.protocol,
       workload: asking(1),
-      waived: unheard(2),
+      waived: lostCall(2),
     },
     {
       ...refined,
       config: 'MCLoadBalancerRefineTwoLarge.cfg',
       protocol: leavingTwo.protocol,
       workload: asking(1),
-      waived: unheard(8),
+      waived: lostCall(8),
     },
     {
       ...refined,
@@ -103,7 +130,18 @@ export const model = defineModel({
     },
   ],
   condition: served,
-  stepProperties: [timeoutIsError],
+  invariants,
+  stepProperties: stepPropertiesOf(({ world }) => settingOf(world)),
+  timed: timedOf(replayed.setting),
+  fairness: {
+    retransmits: true,
+    waived: {
+      TakeOut: 'the specification lets any backend fail its health checks',
+      TakeBack: 'a backend may keep failing its health checks',
+      CrashBalancer: 'it is not fair, but can be the same step as TakeBack',
+      Eject: 'the specification lets any backend fail requests',
+    },
+  },
   soak,
   evidence: {
     operations: 45,
@@ -119,4 +157,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

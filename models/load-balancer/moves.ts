@@ -1,14 +1,13 @@
-/** Moves for scenarios, and summaries of their results. Which backend is chosen is left to chance. */
+/** Moves for scenarios, and summaries of their results. The choice of a backend is random. */
 import {
   type Event,
   type FinishedRun,
   type Move,
   type NodeId,
-  type RunCheck,
   timer,
   type World,
 } from 'lockstep/model';
-import { backendOf, backendsIn, balancerOf, balancersIn, isGone, missesMax } from './scopes.ts';
+import { backendOf, backendsIn, balancerOf, balancersIn, isGone, settingOf } from './scopes.ts';
 
 /** The backends that have something to do, ... */
 const busyIn = (world: World) =>
@@ -26,9 +25,6 @@ export const toAll =
   (world) =>
     backendsIn(world).map(happens);
 
-/** Time for checks: no answer arrives before the next ones are sent. */
-export const checksAreDue: Move = (world) => balancersIn(world).map((l) => timer(l, 'check'));
-
 /** `alice: done; gone: 1; ejected by l1: 1`: the result of each call, and what became of the backends. */
 export function summary({ world }: FinishedRun): string {
   const told = world.history.map(({ process, outcome }) => {
@@ -39,7 +35,7 @@ export function summary({ world }: FinishedRun): string {
   const seen = balancersIn(world).flatMap((l) => {
     const views = [...(balancerOf(world, l)?.views.values() ?? [])];
     const ejected = views.filter((view) => view.ejected).length;
-    const failing = views.filter((view) => view.misses > missesMax).length;
+    const failing = views.filter((view) => view.misses > settingOf(world).missesMax).length;
     return [
       ...(ejected > 0 ? [`ejected by ${l}: ${ejected}`] : []),
       ...(failing > 0 ? [`failing for ${l}: ${failing}`] : []),
@@ -55,11 +51,4 @@ export function routesIn({ steps }: FinishedRun): readonly NodeId[] {
       effect.kind === 'send' && effect.message.type === 'Request' ? [effect.message.dest] : [],
     ),
   );
-}
-
-export function routing(...wanted: readonly NodeId[]): RunCheck {
-  return (run) => {
-    const routes = routesIn(run).join(', ');
-    return routes === wanted.join(', ') ? undefined : `the requests went to ${routes}`;
-  };
 }

@@ -1,14 +1,19 @@
-/** Bugs with a history: the ways in which balancers have turned a small fault into an outage. */
+/** Known and plausible bugs by which a load balancer turns a small fault into an outage. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const backend = 'impl/load-balancer/backend.ts';
 const balancer = 'impl/load-balancer/balancer.ts';
 const view = 'impl/load-balancer/view.ts';
+const drains = 'a backend drains: it finishes its request, and is then removed';
+const ejected = 'a backend passes its health checks but fails requests, and is ejected';
+const failsOpen = 'all health checks fail at once, and the balancer fails open';
+const lost = 'a response is lost, and a request that is not idempotent is not retried';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'nobody doubts the health checks',
-    source: 'AWS, 20 October 2025: without fail-open one broken dependency empties the pool',
+    name: 'there is no fail-open',
+    source: 'AWS, 20 October 2025: health checks took healthy capacity out of service',
+    harm: 'Every request fails, though every backend works.',
     code: [
       patch(
         view,
@@ -17,12 +22,13 @@ export const mutants: readonly Mutant[] = [
         'healthy',
       ),
     ],
-    shownBy: 'every health check fails at once, and every request is served',
+    shownBy: failsOpen,
     spec: brokenSpec('MCLoadBalancerBrokenNoFailOpen.cfg', 'FailOpenInv'),
   },
   {
-    name: 'a deep check fails everywhere at once, and only ejected backends count as out',
-    source: 'Yanacek, Implementing health checks: a check that asks a shared database',
+    name: 'fail-open counts only ejected backends',
+    source: 'Yanacek, Implementing health checks: a deep check of a shared database',
+    harm: 'One slow dependency empties the pool.',
     code: [
       patch(
         view,
@@ -31,72 +37,81 @@ export const mutants: readonly Mutant[] = [
         '2 * members.filter(([, { ejected }]) => !ejected).length < members.length',
       ),
     ],
-    shownBy: 'every health check fails at once, and every request is served',
+    shownBy: failsOpen,
     spec: brokenSpec('MCLoadBalancerBrokenDeepCheck.cfg', 'FailOpenInv'),
   },
   {
-    name: 'a backend is removed before its work is done',
+    name: 'a backend is removed before its queue is empty',
     source: 'a deregistration delay that is shorter than the longest request',
+    harm: 'Every deployment breaks the requests in progress.',
     code: [patch(backend, 'remove', ' || queue.length > 0', '')],
-    shownBy: 'a backend is to leave while it works: it answers first, and is gone then',
+    shownBy: drains,
     spec: brokenSpec('MCLoadBalancerBrokenAtWork.cfg', 'DrainLosesNothingInv'),
   },
   {
     name: 'a backend is removed before all balancers know',
     source: 'Kubernetes: a pod stops while proxies still route to it',
-    code: [patch(backend, 'remove', ' || unheard.length > 0', '')],
+    harm: 'Requests are sent to a machine that has been switched off.',
+    code: [patch(backend, 'remove', ' || unacknowledged.length > 0', '')],
+    shownBy: 'a request is in flight when its backend starts draining',
     spec: brokenSpec('MCLoadBalancerBrokenAtOnce.cfg', 'NoRouteToRemovedInv'),
   },
   {
-    name: 'fast errors attract all traffic',
+    name: 'a backend that fails requests is never ejected',
     source: 'least connections: a backend that fails at once has none',
+    harm: 'A broken backend attracts the traffic, and fails all of it.',
     code: [patch(balancer, 'eject', 'errors < errorsMax', 'errors >= 0')],
-    shownBy:
-      'all backends pass their checks and fail requests: two are ejected, and tried again later',
+    shownBy: ejected,
     spec: brokenSpec('MCLoadBalancerBrokenBlackHole.cfg', 'GreyEventuallyUnusedProp'),
   },
   {
-    name: 'a health check shares the fate of a backend that is overloaded',
-    source: 'Yanacek, Implementing health checks: the busiest one is taken out, and then the next',
+    name: 'a busy backend fails its health check',
+    source: 'Yanacek, Implementing health checks',
+    harm: 'The busiest backend is taken out, and its load overwhelms the next.',
     code: [
       patch(backend, 'answerCheck', "fails === 'checks'", "fails === 'checks' || queue.length > 0"),
     ],
-    shownBy: 'a backend is full: it refuses requests, and nobody takes it for ill',
+    shownBy: 1,
     spec: brokenSpec('MCLoadBalancerBrokenCascade.cfg', 'EjectBudgetInv'),
   },
   {
-    name: 'every balancer chooses the backend that had the least load when it last heard',
-    source: 'Mitzenmacher, How useful is old information?, 2000: a herd from old statistics',
+    name: 'every balancer takes the least loaded backend of all',
+    source: 'Mitzenmacher, How Useful Is Old Information?, 2000',
+    harm: 'Requests queue at one backend while the others are idle.',
     code: [
       patch(view, 'choose', 'draw(among, limits.choices,', '((all) => all)(among, limits.choices,'),
     ],
-    shownBy: 'balancers with the same old view do not all choose the same backend',
+    shownBy: 'requests that see the same loads are spread over all backends',
     spec: brokenSpec('MCHerdBrokenBestOfAll.cfg', 'NoHerdInv'),
   },
   {
-    name: 'whatever was not answered is sent once more',
-    source: 'a proxy that retries a payment',
-    code: [patch(balancer, 'goOn', 'open.retry && ', '')],
-    shownBy: 'a request that may not be retried is not: nobody knows whether it was done',
+    name: 'a request that is not idempotent is retried',
+    source: 'RFC 9110, section 9.2.2',
+    harm: 'A payment is made twice.',
+    code: [patch(balancer, 'retryOrClose', 'open.retry && ', '')],
+    shownBy: lost,
     spec: brokenSpec('MCLoadBalancerBrokenResent.cfg', 'AtMostOnceInv'),
   },
   {
-    name: 'no answer in time is taken for a failure',
-    source: 'a payment that was made, and that its client makes again',
-    code: [patch(balancer, 'goOn', "open.unsure ? 'unknown' : 'failed'", "'failed'")],
-    shownBy: 'a backend dies when it has done a request: nobody is told that it failed',
+    name: 'a timeout is reported as a failure',
+    source: 'a mistake about unknown outcomes',
+    harm: 'A client repeats a payment that was already made.',
+    code: [patch(balancer, 'retryOrClose', "open.hasTimedOut ? 'unknown' : 'failed'", "'failed'")],
+    shownBy: lost,
     spec: brokenSpec('MCLoadBalancerBrokenTooSoon.cfg', 'RefinesOneServer'),
   },
   {
-    name: 'a balancer answers a backend that leaves only if it did not know that yet',
-    source: 'a removal that waits for ever for an answer that was lost',
+    name: 'a balancer acknowledges a change only once',
+    source: 'a mistake about lost acknowledgements',
+    harm: 'A deployment waits for ever for a backend to drain.',
     code: [patch(balancer, 'hear', 'effects: [heard] }', 'effects: [] }')],
-    shownBy: 'a backend crashes when it is to leave: it asks again who still sends it requests',
+    shownBy: 'an acknowledgement of an earlier change does not release a backend',
     spec: brokenSpec('MCLoadBalancerBrokenToldOnce.cfg', 'RemovalEndsProp'),
   },
   {
-    name: 'errors are counted, and a success does not end the count',
+    name: 'a success does not reset the count of errors',
     source: 'Envoy, Outlier detection: consecutive errors',
+    harm: 'Healthy backends are ejected for occasional errors.',
     code: [
       patch(
         balancer,
@@ -105,25 +120,36 @@ export const mutants: readonly Mutant[] = [
         '.errors + 1 : (state.views.get(source) as View).errors',
       ),
     ],
-    shownBy: 'now and then a request fails: that is no reason to eject a backend',
+    shownBy: 14,
     spec: brokenSpec('MCLoadBalancerBrokenOneError.cfg', 'HealthyEventuallyUsedProp'),
   },
   {
-    name: 'a balancer forgets in a crash which backends have left',
-    source: 'a proxy that starts with yesterday’s list of addresses',
+    name: 'a balancer forgets the membership in a crash',
+    source: 'a proxy that restarts with an old list of addresses',
+    harm: 'Requests are sent to backends that were removed.',
     code: [patch(balancer, 'balancerProgram', 'changes.get(backend) ?? 0', '0')],
-    shownBy: 'a balancer restarts, and still knows that the backends have left',
+    shownBy: 'a balancer restarts, and still avoids a removed backend',
   },
   {
     name: 'a timeout does not count as an error',
-    source: 'Envoy, Outlier detection: a backend that hangs keeps its share of the requests',
+    source: 'Envoy, Outlier detection',
+    harm: 'A backend that hangs keeps its share of the requests.',
     code: [patch(balancer, 'timeOut', '.errors + 1', '.errors')],
-    shownBy: 'a backend dies when it has done a request: nobody is told that it failed',
+    shownBy: lost,
   },
   {
-    name: 'a removal waits for a balancer that is dead',
-    source: 'one dead balancer blocks the removal of every backend',
-    code: [patch(backend, 'tellAll', '!state.deregistered.includes(balancer)', 'true')],
+    name: 'the cookie of a sticky session is ignored',
+    source: 'a mistake about session affinity',
+    harm: 'A user loses the session that one backend holds in memory.',
+    code: [patch(balancer, 'route', 'backend === sticky', 'false')],
+    shownBy: ejected,
+    spec: brokenSpec('MCBackendViewsBrokenCookie.cfg', 'StickyUntilUnhealthyInv'),
+  },
+  {
+    name: 'a removal waits for a deregistered balancer',
+    source: 'a mistake about permanent failures',
+    harm: 'One dead balancer blocks the removal of every backend.',
+    code: [patch(backend, 'announceToAll', '!state.deregistered.includes(balancer)', 'true')],
     shownBy: 'soak',
     spec: brokenSpec('MCDeregistrationBrokenWaits.cfg', 'RemovalEndsProp'),
   },

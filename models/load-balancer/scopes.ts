@@ -1,4 +1,4 @@
-/** The services that are looked at, and what their nodes have on their disks and in their memory. */
+/** The clusters that are checked, and how mappings and properties read their nodes. */
 import type { NodeId, Protocol, World } from 'lockstep/model';
 import type { Backend } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
@@ -10,23 +10,19 @@ import type {
   Setting,
 } from '../../impl/load-balancer/message.ts';
 
-/** The same everywhere, since the mapping and the condition count on them. */
-export const missesMax = 1;
-export const queueMax = 2;
-
 const usual: Limits = {
   checkTicks: 50,
   tellTicks: 20,
-  missesMax,
+  missesMax: 1,
   errorsMax: 2,
   ejectedMax: 1,
   coldMax: 6,
   choices: 2,
   triesMax: 2,
-  queueMax,
+  queueMax: 2,
 };
 
-/** `o3`, `a1`: a request's name says whether it is sent once, or may be sent again. */
+/** `o3`, `a1`: a request's name says whether it is sent once, or may be retried. */
 const named = (kind: 'o' | 'a', count: number) =>
   Array.from({ length: count }, (_, index) => `${kind}${index + 1}`);
 
@@ -37,7 +33,9 @@ interface Scope {
   readonly requests: readonly string[];
 }
 
-function scope(
+const scopes = new WeakMap<Protocol, Scope>();
+
+export function scope(
   parties: { readonly clients: readonly NodeId[]; readonly l: number; readonly b: number },
   requests: { readonly once: number; readonly again: number },
   limits: Partial<Limits> = {},
@@ -52,11 +50,13 @@ function scope(
     ...usual,
     ...limits,
   };
-  return {
+  const made = {
     setting,
     protocol: loadBalancer(setting),
     requests: [...named('o', requests.once), ...named('a', requests.again)],
   };
+  scopes.set(made.protocol, made);
+  return made;
 }
 
 export const replayed = scope(
@@ -65,9 +65,9 @@ export const replayed = scope(
   { ejectedMax: 2 },
 );
 
-/** Without what comes again and again, so that the worlds are few. */
+/** Exhaustive scopes have no periodic timers. */
 const quiet = { checkTicks: undefined, tellTicks: undefined, coldMax: 0 };
-/** Chance has another backend for each client. */
+/** The random choice differs between these two clients. */
 export const retried = scope(
   { clients: ['alice', 'carol'], l: 1, b: 2 },
   { once: 0, again: 1 },
@@ -78,17 +78,12 @@ export const leavingTwo = scope({ clients: ['alice'], l: 2, b: 1 }, { once: 1, a
 export const threeBalancers = scope({ clients: [], l: 3, b: 1 }, { once: 0, again: 0 }, quiet);
 export const checked = scope({ clients: [], l: 1, b: 2 }, { once: 0, again: 0 }, { coldMax: 0 });
 
-export function requestsOf({ protocol }: World): readonly string[] {
-  const scopes = [retried, leaving, leavingTwo, checked];
-  return (scopes.find((one) => one.protocol === protocol) ?? replayed).requests;
-}
+const scopeOf = ({ protocol }: World): Scope => scopes.get(protocol) ?? replayed;
+export const requestsOf = (world: World): readonly string[] => scopeOf(world).requests;
+export const settingOf = (world: World): Setting => scopeOf(world).setting;
 
-const namesIn = (kind: string) => {
-  return ({ protocol }: World) =>
-    protocol.nodes.filter((node) => new RegExp(`^${kind}\\d`).test(node));
-};
-export const balancersIn = namesIn('l');
-export const backendsIn = namesIn('b');
+export const balancersIn = (world: World): readonly NodeId[] => settingOf(world).balancers;
+export const backendsIn = (world: World): readonly NodeId[] => settingOf(world).backends;
 
 /** Undefined while it is down. */
 export const balancerOf = ({ nodes }: World, l: NodeId) =>

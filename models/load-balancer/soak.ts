@@ -6,12 +6,12 @@ import {
   type NodeId,
   nodeNames,
   type SoakView,
-  stepProperty,
 } from 'lockstep/model';
 import type { Backend, Health } from '../../impl/load-balancer/backend.ts';
 import type { Balancer } from '../../impl/load-balancer/balancer.ts';
 import { loadBalancer } from '../../impl/load-balancer/load-balancer.ts';
-import { ejectionsMax, leaves, type Request, ticks } from '../../impl/load-balancer/message.ts';
+import { leaves, type Request, ticks } from '../../impl/load-balancer/message.ts';
+import { stepPropertiesOf, timedOf } from './properties.ts';
 import { comeBack, deregister, fails, leave } from './workload.ts';
 
 const clients = ['alice', 'bob', 'carol'];
@@ -71,11 +71,25 @@ const deadBalancer: LastingFault<Setting, Memory> = {
   },
 };
 
+const ejectionsMax = 3;
+const optionsOf = (drawn: Setting) => ({
+  ...limits,
+  ...drawn,
+  clients,
+  balancers,
+  backends: nodeNames('b', drawn.backends),
+  queueMax: 2 * clients.length,
+  ejectionsMax,
+  seed: 'soak',
+});
+
 const operatorTicks = 5;
 /** Two hops there and back, a queue with one request of each client, and the client's pause. */
 const callTicks = 4 + clients.length * ticks.work + 2;
 /** One repetition of the announcement, its round trip, and the work in the queue. */
 const removalTicks = limits.tellTicks + callTicks + operatorTicks;
+
+const messageBytes = 120;
 
 export const soak = defineSoak<Setting, Memory>({
   draw: (fc) =>
@@ -86,16 +100,7 @@ export const soak = defineSoak<Setting, Memory>({
       choices: fc.constantFrom(1, 2),
     }),
   memory: () => ({ dead: undefined, removedAt: 0 }),
-  cluster: (setting) =>
-    loadBalancer({
-      ...limits,
-      ...setting,
-      clients,
-      balancers,
-      backends: nodeNames('b', setting.backends),
-      queueMax: 2 * clients.length,
-      seed: 'soak',
-    }),
+  cluster: (drawn) => loadBalancer(optionsOf(drawn)),
   servers: ({ backends }) => nodeNames('b', backends),
   load(view): Request {
     const { random, sequence, memory } = view;
@@ -110,7 +115,7 @@ export const soak = defineSoak<Setting, Memory>({
     {
       name: 'a backend hangs, and passes its checks',
       blocks: ({ type, dest }, backend) => type === 'Request' && dest === backend,
-      ticks: 4 * (ticks.ejected + ticks.tryout),
+      ticks: 4 * (ticks.ejection + ticks.attempt),
     },
     deadBalancer,
     'node down',
@@ -119,19 +124,9 @@ export const soak = defineSoak<Setting, Memory>({
   ],
   recoversFrom: ['network outage'],
   runs: 7,
-  settleTicks: ejectionsMax * ticks.ejected,
-  stepProperties: [
-    stepProperty<Balancer>(
-      'each ejection without a success in between lasts one period longer',
-      ({ node }) => balancers.includes(node),
-      ({ before, effects }) =>
-        effects.every((effect) => {
-          if (effect.kind !== 'setTimer' || !effect.timer.startsWith('readmit ')) return true;
-          const earlier = before.views.get(effect.timer.slice('readmit '.length))?.ejections ?? 0;
-          return effect.ticks === Math.min(earlier + 1, ejectionsMax) * ticks.ejected;
-        }),
-    ),
-  ],
+  settleTicks: ejectionsMax * ticks.ejection,
+  stepProperties: (drawn) => stepPropertiesOf(() => optionsOf(drawn)),
+  timed: (drawn) => timedOf(optionsOf(drawn)),
   checks: [
     {
       name: 'a removal ends, also while a deregistered balancer is down',
@@ -162,16 +157,28 @@ export const soak = defineSoak<Setting, Memory>({
     recoveryTicks: ticks.client + 2 * callTicks,
     // The same, or the client has each of the requests that time out until the backend is ejected.
     failoverTicks: ({ errorsMax }) =>
-      Math.max(ticks.client, (errorsMax + 1) * ticks.tryout) + 2 * callTicks,
+      Math.max(ticks.client, (errorsMax + 1) * ticks.attempt) + 2 * callTicks,
     starvationTicks: callTicks,
     errorRate: 0,
     // Each readmission costs `errorsMax` requests and those in flight. The factor allows for a part of one more period.
     errorRateWithFault({ errorsMax }) {
       const lost = errorsMax + clients.length - 1;
-      return (1.5 * lost) / (lost + (clients.length * (ticks.ejected - ticks.tryout)) / callTicks);
+      return (
+        (1.5 * lost) / (lost + (clients.length * (ticks.ejection - ticks.attempt)) / callTicks)
+      );
     },
     // Four for the request, and its share of the health checks and announcements.
     messagesPerOperation: 6,
+    // A retry adds two, and a client that waits for a timeout leaves its share of the checks to the others.
+    messagesPerOperationWithFault: 6 + 2 + 4,
+    // No message has more than a few short fields.
+    bytesPerOperation: 6 * messageBytes,
+    bytesPerOperationWithFault: 12 * messageBytes,
+    // Health checks, the announcement of one backend, and for each client a call and its attempts.
+    messagesPerTickInOutage: ({ backends }) =>
+      (balancers.length * backends) / limits.checkTicks +
+      balancers.length / limits.tellTicks +
+      (clients.length * (1 + limits.triesMax)) / ticks.attempt,
     messagesPerTickAtRest: ({ backends }) =>
       (2 * balancers.length * backends * 1.25) / limits.checkTicks,
     openCallsAtRest: 0,

@@ -18,13 +18,19 @@ import {
   balancerOf,
   balancersIn,
   changeOf,
+  heardBy,
   isGone,
   requestsOf,
 } from './scopes.ts';
 
 /** `a1` may be retried, and `o1` may not. */
-export const request = (client: NodeId, body: string, via: NodeId = 'l1'): Event =>
-  call(client, { via, body, retry: body.startsWith('a') } satisfies Request);
+export const request = (client: NodeId, body: string, via: NodeId = 'l1', sticky?: NodeId): Event =>
+  call(client, {
+    via,
+    body,
+    retry: body.startsWith('a'),
+    ...(sticky && { sticky }),
+  } satisfies Request);
 
 const tell = (backend: NodeId, what: BackendInput) => input(backend, what);
 export const leave = (backend: NodeId) => tell(backend, { type: 'leave' });
@@ -34,13 +40,13 @@ export const deregister = (backend: NodeId, balancer: NodeId) =>
 export const fails = (backend: NodeId, what: Health['fails']) =>
   tell(backend, { type: 'health', fails: what });
 
-/** Free clients ask any balancer for what nobody has asked for yet. */
-function asks(world: World): readonly Event[] {
+/** Free clients send the next unused request to any balancer. */
+function asks(world: World, sticky?: NodeId): readonly Event[] {
   const asked = world.history.map(({ operation }) => (operation as Request).body);
   const left = requestsOf(world).filter((body) => !asked.includes(body));
   const next = ['o', 'a'].flatMap((kind) => left.find((body) => body.startsWith(kind)) ?? []);
   return freeClients(world).flatMap((client) =>
-    next.flatMap((body) => balancersIn(world).map((l) => request(client, body, l))),
+    next.flatMap((body) => balancersIn(world).map((l) => request(client, body, l, sticky))),
   );
 }
 
@@ -62,8 +68,14 @@ export function anything(world: World): readonly Event[] {
       state.fails === 'nothing' ? (['requests', 'checks'] as const) : (['nothing'] as const);
     return [...next.map((what) => fails(b, what)), ...moves(world, b, changesMax)];
   });
-  // Three times, since there are fewer requests than other things that can happen.
-  return [...asks(world), ...asks(world), ...inputs];
+  const backends = backendsIn(world);
+  // In every other world only requests are offered, since there are fewer of them than of inputs.
+  const requests = [
+    ...asks(world),
+    ...asks(world),
+    ...asks(world, backends[world.time % backends.length]),
+  ];
+  return world.time % 2 === 0 && requests.length > 0 ? requests : [...requests, ...inputs];
 }
 
 /** The operator of the backends takes them out, and puts them back. */
@@ -90,22 +102,25 @@ const writesTwice = ({ nodes }: World, l: NodeId) => {
   return new Set(records).size < records.length;
 };
 
-/** When the faults have stopped: everybody is answered, what is to leave is gone, and what is well is used. */
+/** After the faults, every call is answered, draining backends are gone, and healthy ones are used. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
   for (const b of backendsIn(world)) {
-    if (leaves(changeOf(world, b)) && !isGone(world, b))
+    const isUp = backendOf(world, b) !== undefined;
+    if (isUp && leaves(changeOf(world, b)) && !isGone(world, b))
       return `${b} is to leave, and is still there: RemovalEndsProp`;
     if (isGone(world, b) && (world.nodes.get(b)?.timers.size ?? 0) > 0)
-      return `${b} is gone, and does not rest: RemovalEndsProp`;
+      return `${b} is gone, and still has a timer: RemovalEndsProp`;
     for (const l of balancersIn(world)) {
       const state = balancerOf(world, l);
-      if (writesTwice(world, l)) return `${l} writes down a change again: BoundedMemory`;
+      if (writesTwice(world, l)) return `${l} persists a change twice: BoundedMemory`;
       if (state !== undefined && state.open.size > 0) return `${l} remembers what it has answered`;
+      if (isUp && heardBy(world, l, b) !== changeOf(world, b))
+        return `${l} has missed a change of ${b}`;
       const isSeen = (state?.views.get(b)?.misses ?? 0) <= 1;
-      const fine = backendOf(world, b)?.fails !== 'checks';
-      if (!isGone(world, b) && fine !== isSeen)
+      const fine = isUp && backendOf(world, b)?.fails !== 'checks';
+      if (!leaves(heardBy(world, l, b)) && fine !== isSeen)
         return `${b} ${fine ? 'passes' : 'fails'} its checks, and ${l} does not see it: HealthyEventuallyUsedProp`;
     }
   }

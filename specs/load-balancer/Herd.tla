@@ -1,11 +1,12 @@
 -------------------------------- MODULE Herd --------------------------------
 (***************************************************************************)
-(* Balancers have the same old view of the load, and each of them chooses  *)
-(* a backend for its next request.  None sees what the others choose.      *)
+(* Balancers have the same stale view of the load, and each chooses a      *)
+(* backend for its next request without seeing the others' choices.        *)
 (* Mitzenmacher, "How Useful Is Old Information?", 2000.                   *)
 (*                                                                         *)
-(* Chance gives each of them two backends.  There is one balancer for each *)
-(* pair, so this is the average of what chance does.                       *)
+(* Each draws two backends at random. The module has one balancer for each *)
+(* pair, so it describes the average of those draws, not a run of the      *)
+(* code.                                                                   *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -14,7 +15,7 @@ CONSTANTS Backend, MaxLoad
 Balancer == {pair \in SUBSET Backend : Cardinality(pair) = 2}
 
 VARIABLES
-    load,   \* load[b]: what everybody has heard of backend b
+    load,   \* load[b]: the last reported load of backend b
     chosen  \* chosen[l]: where balancer l sends its request, or "nowhere"
 
 vars == <<load, chosen>>

@@ -1,28 +1,27 @@
 ---------------------------- MODULE LoadBalancer ----------------------------
 (***************************************************************************)
-(* Balancers share backends, and each has a view of its own.  Mitzenmacher,*)
-(* "The Power of Two Choices", 2001; Yanacek, "Implementing health         *)
-(* checks", Amazon Builders' Library; Envoy's outlier detection and panic  *)
+(* Independent balancers share a pool of backends. Mitzenmacher, "The      *)
+(* Power of Two Choices", 2001; Yanacek, "Implementing health checks",     *)
+(* Amazon Builders' Library; Envoy's outlier detection and panic           *)
 (* threshold.                                                              *)
 (*                                                                         *)
-(* Health is an opinion here.  A balancer may take any backend for failing *)
-(* at any time, and a dead one for healthy: checks are late or lost, they  *)
-(* fail everywhere at once, or they pass where requests fail.  So what is  *)
-(* promised holds whatever the checks say.                                 *)
+(* A balancer may consider any backend healthy or unhealthy at any time:   *)
+(* health checks are late or lost, fail everywhere at once, or pass while  *)
+(* requests fail. So the safety properties hold whatever they report.      *)
 (*                                                                         *)
-(* How much load a backend has is not modelled.  A balancer routes to any  *)
-(* candidate; Herd.tla and the tests say how evenly.                       *)
+(* Not modelled: load, and the counters behind health. A balancer routes   *)
+(* to any candidate. BackendViews.tla has both.                            *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
 CONSTANTS
     Balancer,
     Backend,
-    Once,        \* requests that go to one backend, and never to another
-    Again,       \* requests that may be tried at several
-    MaxTries,    \* so many backends are tried for one request
-    MaxEjected,  \* a balancer ejects no more at the same time
-    MaxChange    \* a bound: a backend leaves and comes back so many times
+    Once,        \* requests that must not be retried
+    Again,       \* idempotent requests
+    MaxTries,    \* the most backends that are tried for one request
+    MaxEjected,  \* the most backends that a balancer ejects at once
+    MaxChange    \* bounds the membership changes of a backend
 
 Request == Once \cup Again
 
@@ -30,10 +29,10 @@ VARIABLES
     via,      \* via[r]: the balancer that was asked, or "nobody"
     phase,    \* phase[r]: "new", "asked", "open" at its balancer, or "closed"
     tried,    \* tried[r]: the backends that its balancer has tried so far
-    sent,     \* <<r, b>>: on its way to the backend
-    working,  \* <<r, b>>: the backend has begun
-    done,     \* done[r]: how often it was done
-    told,     \* told[r]: what the client knows
+    sent,     \* <<r, b>>: in flight to the backend
+    working,  \* <<r, b>>: in the backend's queue
+    done,     \* done[r]: how often it was executed
+    told,     \* told[r]: the outcome that the client got
     change,   \* change[b]: odd when b is to leave, even when it serves
     heard,    \* heard[l][b]: the newest change of b that balancer l knows
     released, \* released[b]: the balancers that will send b nothing more
@@ -77,8 +76,8 @@ Leaves(n) == n % 2 = 1
 Members(l) == {b \in Backend : ~Leaves(heard[l][b])}
 Healthy(l) == {b \in Members(l) : view[l][b] = "healthy"}
 
-\* Fail-open: if most seem to be out, it is the checks that are wrong, or the
-\* few that are left would be overrun.
+\* Fail-open: if fewer than half seem healthy, either the checks are wrong, or
+\* the rest would be overloaded.
 Candidates(l) ==
     IF 2 * Cardinality(Healthy(l)) < Cardinality(Members(l))
     THEN Members(l)
@@ -94,7 +93,7 @@ Ask(r, l) ==
     /\ via' = [via EXCEPT ![r] = l]
     /\ UNCHANGED <<tried, sent, working, done, told, removalVars, view>>
 
-\* For the first time, or after another backend has failed or been silent.
+\* The first attempt, or a retry after an error or a timeout.
 Route(r, b) ==
     /\ phase[r] = "asked" \/ (phase[r] = "open" /\ r \in Again)
     /\ Cardinality(tried[r]) < MaxTries
@@ -148,8 +147,8 @@ Tell(r, answer) ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* A backend leaves: it tells the balancers, and works on until each of    *)
-(* them has released it.                                                   *)
+(* Draining: a backend announces that it leaves, and keeps serving until   *)
+(* every balancer has acknowledged that.                                   *)
 (***************************************************************************)
 Leave(b) ==
     /\ ~Leaves(change[b])
@@ -157,15 +156,15 @@ Leave(b) ==
     /\ change' = [change EXCEPT ![b] = @ + 1]
     /\ UNCHANGED <<requestVars, heard, released, gone, view>>
 
-\* From now on the balancer drains the backend, or uses it again.  Word of a
-\* return may be overtaken by the next departure.
+\* From now on the balancer drains the backend, or uses it again.  It may miss
+\* a return, and learn only of the next departure.
 Hear(l, b, n) ==
     /\ n \in (heard[l][b] + 1)..change[b]
     /\ heard' = [heard EXCEPT ![l][b] = n]
     /\ view' = [view EXCEPT ![l][b] = "healthy"]
     /\ UNCHANGED <<requestVars, change, released, gone>>
 
-\* The balancer's word travels behind its last request, on one connection.
+\* The acknowledgement follows the balancer's last request on one connection.
 Release(l, b) ==
     /\ Leaves(change[b])
     /\ heard[l][b] = change[b]
@@ -190,7 +189,7 @@ ComeBack(b) ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Opinions about health.                                                  *)
+(* Health, as it is seen.                                                  *)
 (***************************************************************************)
 See(l, b, health) ==
     /\ view' = [view EXCEPT ![l][b] = health]
@@ -205,22 +204,22 @@ TakeBack(l, b) ==
     /\ view[l][b] = "failing"
     /\ See(l, b, "healthy")
 
-\* It passes its checks, and fails requests.
+\* Outlier ejection: the backend passes its checks, but fails requests.
 Eject(l, b) ==
     /\ b \in Members(l)
     /\ view[l][b] # "ejected"
     /\ Cardinality({c \in Backend : view[l][c] = "ejected"}) < MaxEjected
     /\ See(l, b, "ejected")
 
-\* Its time is over.  Its checks may have failed meanwhile.
+\* The ejection ends.  The backend's checks may have failed meanwhile.
 Readmit(l, b) ==
     /\ view[l][b] = "ejected"
     /\ \E health \in {"healthy", "failing"} : See(l, b, health)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Crashes.  What a backend has not done is not done; it knows that it is  *)
-(* to leave, and asks the balancers again.  A balancer knows who has left. *)
+(* Crashes. A backend loses its queue and the acknowledgements. A balancer *)
+(* loses its open requests, but not the membership.                        *)
 (***************************************************************************)
 CrashBackend(b) ==
     /\ sent' = {try \in sent : try[2] # b}

@@ -1,6 +1,6 @@
 ----------------------- MODULE LoadBalancerProperties -----------------------
 (***************************************************************************)
-(* What LoadBalancer.tla promises.  Nothing here takes a step.             *)
+(* The properties of LoadBalancer.tla, and the fairness that they need.    *)
 (***************************************************************************)
 EXTENDS LoadBalancer
 
@@ -9,14 +9,16 @@ OneServer == INSTANCE OneServer WITH
     asked <- {r \in Request : phase[r] # "new"}
 RefinesOneServer == OneServer!Spec
 
+\* A request that must not be retried is executed at most once.
 AtMostOnceInv == \A r \in Once : done[r] <= 1
 
-\* No request is on its way to a backend that has been removed.
+\* No request is in flight to a backend that has been removed.
 NoRouteToRemovedInv == \A try \in sent : try[2] \notin gone
 
-\* What a backend has begun it has finished before it is gone.
+\* A backend finishes its queue before it is removed.
 DrainLosesNothingInv == \A try \in working : try[2] \notin gone
 
+\* Ejections stay within their budget.
 EjectBudgetInv ==
     \A l \in Balancer :
         Cardinality({b \in Backend : view[l][b] = "ejected"}) <= MaxEjected
@@ -42,7 +44,7 @@ Fairness ==
 
 FairSpec == Spec /\ Fairness
 
-\* A backend that is to leave can be switched off at some time.
+\* A draining backend is eventually removed.
 RemovalEndsProp == \A b \in Backend : Leaves(change[b]) ~> b \in gone
 
 ----------------------------------------------------------------------------

@@ -6,7 +6,7 @@ EXTENDS Herd, TLC
 
 Symmetric == Permutations(Backend)
 
-\* Everybody looks for the best one of all.
+\* Every balancer takes the least loaded backend of all.
 AllOfThem(l) == Backend
 
 =============================================================================

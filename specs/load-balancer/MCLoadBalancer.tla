@@ -6,7 +6,7 @@
 (***************************************************************************)
 EXTENDS LoadBalancerProperties, TLC
 
-\* Where balancers are right in the end, as they are when a fault stays:
+\* For liveness: the lasting faults, which balancers eventually detect.
 CONSTANTS
     Dead,   \* these fail their checks, ...
     Grey    \* ... and these pass them, and fail requests
@@ -37,11 +37,11 @@ GreyEventuallyUnusedProp ==
     \A l \in Balancer, b \in Grey : []<>(b \notin Candidates(l))
 
 ----------------------------------------------------------------------------
-\* Nobody doubts the checks.
+\* There is no fail-open.
 HealthyOnly(l) == Healthy(l)
 
 \* Only ejected backends count as out: a check that fails everywhere at once
-\* leaves nobody.
+\* empties the pool.
 OpenForEjected(l) ==
     LET Kept == {b \in Members(l) : view[l][b] # "ejected"}
     IN  IF 2 * Cardinality(Kept) < Cardinality(Members(l))
@@ -67,7 +67,7 @@ EjectAll(l, b) ==
     /\ view[l][b] = "healthy"
     /\ See(l, b, "ejected")
 
-\* Whatever was not answered is sent once more.
+\* Any request is retried after a timeout.
 RouteAgain(r, b) ==
     /\ phase[r] \in {"asked", "open"}
     /\ b \in Candidates(via[r]) \ tried[r]
@@ -76,7 +76,7 @@ RouteAgain(r, b) ==
     /\ sent' = sent \cup {<<r, b>>}
     /\ UNCHANGED <<via, working, done, told, removalVars, view>>
 
-\* No answer in time is taken for a failure, while a backend may still work.
+\* A timeout is reported as a failure, while a backend may still execute.
 TellTooSoon(r, answer) ==
     /\ phase[r] = "closed"
     /\ told[r] = "nothing"

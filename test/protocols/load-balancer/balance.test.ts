@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Backend, BackendInput } from '../../../impl/load-balancer/backend.ts';
 import { loadBalancer } from '../../../impl/load-balancer/load-balancer.ts';
 import type { Limits } from '../../../impl/load-balancer/message.ts';
+import { choose, type View } from '../../../impl/load-balancer/view.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
 const names = (kind: string, count: number) =>
@@ -23,7 +24,7 @@ const usual: Limits = {
   queueMax: 100,
 };
 
-/** What b1 is told, and at which tick. */
+/** The inputs of b1, by tick. */
 type Happens = Readonly<Record<number, BackendInput>>;
 
 /** Two requests a tick, each at any balancer: four fifths of what ten backends can do. */
@@ -63,7 +64,7 @@ const queuesWith = (count: number) =>
     return [longest, average];
   });
 
-test('with few balancers two choices halve the longest queue that chance alone gives', () => {
+test('with few balancers two choices halve the longest queue of a random choice', () => {
   expect(queuesWith(4)).toEqual([
     [13, 2.2],
     [7, 1.6],
@@ -71,7 +72,7 @@ test('with few balancers two choices halve the longest queue that chance alone g
   ]);
 });
 
-test('with many balancers, whose views are old, two choices are no worse than chance, and the best of all is', () => {
+test('with many balancers, whose views are old, two choices are no worse than a random choice, and the best of all is', () => {
   expect(queuesWith(40)).toEqual([
     [13, 2.2],
     [13, 2.4],
@@ -97,4 +98,13 @@ test('a backend that comes back gets its share step by step', () => {
     [1, 14, 31],
     [25, 43, 63],
   ]);
+});
+
+test('samples are uniform over pairs, as Herd.tla assumes', () => {
+  const four = backends.slice(0, 4);
+  const views = new Map(four.map((backend, load) => [backend, { load, cold: 0 } as View]));
+  const chosen = Array.from({ length: 1200 }, (_, seed) => choose(views, four, usual, `${seed}`));
+  // Of the six pairs, the backends win three, two, one and none.
+  const wins = four.map((backend) => chosen.filter((one) => one === backend).length / 200);
+  expect(wins.map((share) => Math.round(share * 2) / 2)).toEqual([3, 2, 1, 0]);
 });

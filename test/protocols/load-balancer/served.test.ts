@@ -1,4 +1,4 @@
-/** The condition that judges the clients: it must refuse what a balancer is there to prevent, and nothing else. */
+/** The clients' condition fails on broken runs, and the next stronger one fails on a generated history. */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { crash } from '../../../harness/conformance/moves.ts';
@@ -44,7 +44,7 @@ test('a request that was done twice is not', () => {
   expect(brokenIn(written(done, done))).toBe('at most once');
 });
 
-test('an answer without work is a lie, and so is a failure after work', () => {
+test('a success without execution is a violation, and so is a failure after execution', () => {
   expect(brokenIn(written())).toBe('an answer means that it was done');
   expect(brokenIn(told({ type: 'fail', reason: '' }))).toBe('a failure means that it was not done');
 });
@@ -64,7 +64,7 @@ test('an error has a cause, and time that passes is none', () => {
   expect(words({ type: 'info', reason: '' }, run(world, [crash('l1')]))).toBe('ok');
 });
 
-/** Whoever got no answer takes it that nothing was done. */
+/** A request without an answer was not executed. */
 const unlessAnswered: Condition = {
   name: 'done only where an answer came',
   judge({ world: end }) {

@@ -15,13 +15,13 @@ const spec = defineSignature({
 
 export const deregistrationMapping = spec.mapping({
   abstraction(world) {
-    const { unheard, deregistered, gone } = backendOf(world, backend) as Backend;
+    const { unacknowledged, deregistered, gone } = backendOf(world, backend) as Backend;
     const heard = balancersIn(world).filter((l) => heardBy(world, l, backend) > 0);
     const changes = world.network.inFlight.filter(({ type }) => type === 'Change');
     return {
       told: new Set([...heard, ...changes.map(({ dest }) => dest)]),
       heard: new Set(heard),
-      waiting: new Set(unheard),
+      waiting: new Set(unacknowledged),
       deregistered: new Set(deregistered),
       gone,
     };
@@ -34,7 +34,9 @@ export const deregistrationMapping = spec.mapping({
     deliver({ node, event, before }) {
       const { type, source } = event.message as Message;
       if (type === 'Change') return heardBy(before, node, backend) > 0 ? stutter : ['Hear', node];
-      return backendOf(before, backend)?.unheard.includes(source) ? ['Release', source] : stutter;
+      return backendOf(before, backend)?.unacknowledged.includes(source)
+        ? ['Release', source]
+        : stutter;
     },
   },
 });

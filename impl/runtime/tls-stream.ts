@@ -44,8 +44,13 @@ export function tlsNode({ cert, key, ca = [] }: TlsOptions): TlsNode {
   const streamOver = (socket: Socket, name?: string) => {
     node.host = { ...node.host, today: today() };
     return new TlsStream(socket, (transport) => {
-      const unsaid = { random: secret(32), ageAdd: secret(4), sessionId: '', changesCipher: false };
-      const connection = new WireConnection({ node, unsaid, suiteOf, transport });
+      const wireFields = {
+        random: secret(32),
+        ageAdd: secret(4),
+        sessionId: '',
+        changesCipher: false,
+      };
+      const connection = new WireConnection({ node, wireFields, suiteOf, transport });
       if (name !== undefined) connection.connect(name);
       return connection;
     });

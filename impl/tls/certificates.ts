@@ -1,16 +1,18 @@
 /**
- * The certificates of a server. A new one does not replace the old one at once: to a client whose clock is slow it would not be good
- * yet. Who orders it, and when, is in TlsRotation.tla alone.
+ * Certificate rotation. A new certificate is not presented at once, because a client with a slow clock would find it not yet
+ * valid. Ordering it is the operator's job; TlsRotation.tla says when.
  */
 
 import type { CipherSuite } from './cipher-suite.ts';
 import type { Credential } from './connection.ts';
 
-/** Clocks are wrong by at most so many days. */
+/** The largest clock skew that is tolerated. */
 const skewDays = 1;
 
-/** Undefined: clients would not believe it, and what they believe stays.
- *  @spec TlsRotation!Install */
+/**
+ * Keeps the previous certificate for the name beside the new one. Undefined if the new one is untrusted, misnamed or expired.
+ * @spec TlsRotation!Install
+ */
 export function install(
   credentials: readonly Credential[],
   { name, chain, key }: Credential,
@@ -23,8 +25,10 @@ export function install(
   return [...others, ...last, { name, chain, key, from: certified.from }];
 }
 
-/** The one that is shown to a client that wants this name. A client that wants another one may still know what to do with it.
- *  @spec TlsRotation!Chosen */
+/**
+ * The certificate for a server name (SNI). For an unknown name it is the first one, and the client decides.
+ * @spec TlsRotation!Chosen
+ */
 export function chosen(
   credentials: readonly Credential[],
   { name, today }: { readonly name: string; readonly today: number },

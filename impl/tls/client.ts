@@ -1,16 +1,16 @@
 /**
- * The client's side of a handshake. It believes nothing that the server says before the last message of the answer, and then it looks
- * at all of it: the name, the date, the signature, and the proof that the server has the key.
+ * The client's side of the handshake. It trusts nothing before the server's Finished, and then checks the certificate's name and
+ * dates, the signature and the MAC.
  */
 import type { Bytes, NodeId } from '../protocol.ts';
 import type { CipherSuite } from './cipher-suite.ts';
 import {
+  applyEach,
   type ClientHandshake,
+  type ClientTicket,
   type Connection,
   type Failure,
-  inTurn,
-  type KeptTicket,
-  type Turn,
+  type Transition,
 } from './connection.ts';
 import {
   applicationTraffic,
@@ -23,20 +23,25 @@ import {
 import type { ClientHello, Group, Handshake, ServerHello } from './message.ts';
 import { firstOf, seal } from './record.ts';
 
-export interface Wanted {
+export interface ConnectOptions {
   readonly id: string;
   readonly server: NodeId;
-  /** That the certificate must have. */
+  /** The name that the certificate must have. */
   readonly name: string;
   readonly groups: readonly Group[];
-  readonly ticket: KeptTicket | undefined;
-  /** Goes with the hello, if there is a ticket. */
+  readonly ticket: ClientTicket | undefined;
+  /** 0-RTT data, which is sent only with a ticket. */
   readonly early: Bytes;
 }
 
-/** A client begins, and may say something at once. Anybody can send that once more.
- *  @spec TlsHandshake!Ask */
-export function ask({ id, server, name, ticket, ...wanted }: Wanted, suite: CipherSuite): Turn {
+/**
+ * Sends the ClientHello, and any 0-RTT data.
+ * @spec TlsHandshake!Ask
+ */
+export function ask(
+  { id, server, name, ticket, ...wanted }: ConnectOptions,
+  suite: CipherSuite,
+): Transition {
   const secrets = new Map(wanted.groups.map((group) => [group, suite.secret(`${id} ${group}`)]));
   const hasEarlyData = ticket !== undefined && wanted.early !== '';
   const unbound: ClientHello = {
@@ -77,18 +82,18 @@ export function ask({ id, server, name, ticket, ...wanted }: Wanted, suite: Ciph
     early: hasEarlyData ? 'ignored' : 'not sent',
     ticketsUntil: ticket?.until ?? 0,
   };
-  return inTurn<Bytes, never>({ connection, records: [hello] }, [wanted.early], (next, bytes) =>
+  return applyEach<Bytes, never>({ connection, records: [hello] }, [wanted.early], (next, bytes) =>
     seal(next, [{ type: 'data', bytes }], suite),
   );
 }
 
-/** The server's hello: from here on everything is sealed. */
+/** Derives the handshake keys from the ServerHello. All later records are encrypted. */
 export function agree(
   connection: Connection,
   { transcript: [hello], ...handshake }: ClientHandshake,
   answer: ServerHello,
   suite: CipherSuite,
-): Turn | Failure {
+): Transition | Failure {
   const { group, share } = answer.share;
   const secret = handshake.secrets.get(group);
   const agreed = secret === undefined ? undefined : suite.agree(group, secret, share);
@@ -112,22 +117,22 @@ const answers = {
   resumed: ['EncryptedExtensions', 'Finished'],
 } as const;
 
-/** The next message of the server's answer. The last one decides. */
-export function hear(
+/** Takes the next message of the server's flight, which must come in the prescribed order. */
+export function receiveFromServer(
   connection: Connection,
   before: ClientHandshake,
   message: Handshake,
-  place: Judge,
-): Turn | Failure {
+  verifier: Verifier,
+): Transition | Failure {
   const { transcript } = before;
   const expected = isResumed(transcript) ? answers.resumed : answers.full;
   if (message.type !== expected[transcript.length - 2]) return 'unexpected_message';
   const handshake = { ...before, transcript: [...transcript, message] as const };
-  if (message.type === 'Finished') return connect(connection, handshake, place);
+  if (message.type === 'Finished') return connect(connection, handshake, verifier);
   return { connection: { ...connection, handshake }, records: [] };
 }
 
-interface Judge {
+interface Verifier {
   readonly suite: CipherSuite;
   readonly today: number;
 }
@@ -139,8 +144,8 @@ const ticketDaysMax = 7;
 function connect(
   connection: Connection,
   { transcript, secret, early }: ClientHandshake,
-  { suite, today }: Judge,
-): Turn | Failure {
+  { suite, today }: Verifier,
+): Transition | Failure {
   const until = isResumed(transcript)
     ? connection.ticketsUntil
     : trustedUntil(transcript, { suite, today });
@@ -157,7 +162,7 @@ function connect(
     mac: suite.mac(finishedKey(suite, connection.writes?.traffic ?? ''), suite.hash(heard)),
   } as const;
   const first = { connection: { ...connection, writes: early }, records: [] };
-  const said = inTurn<Handshake, never>(first, end, (next, one) => seal(next, [one], suite));
+  const said = applyEach<Handshake, never>(first, end, (next, one) => seal(next, [one], suite));
   const last = seal(connection, [finished], suite);
   return {
     connection: {
@@ -174,10 +179,10 @@ function connect(
   };
 }
 
-/** The last day of the certificate, or what is wrong with it. */
+/** Verifies the certificate and the signature. Returns the certificate's expiry, or the alert. */
 function trustedUntil(
   transcript: ClientHandshake['transcript'],
-  { suite, today }: Judge,
+  { suite, today }: Verifier,
 ): Failure | number {
   const { chain = [] } = find(transcript, 'Certificate') ?? {};
   const certified = suite.inspect(chain, transcript[0].name);

@@ -1,25 +1,25 @@
-/** A connection as one of its ends knows it, and what comes of a step. */
+/** The state of one end of a connection, and the result of a step on it. */
 import type { Bytes, NodeId } from '../protocol.ts';
 import type { Alert, ClientHello, Group, Handshake, TlsRecord } from './message.ts';
 
 export interface Setting {
-  /** Best first. */
+  /** The key exchange groups, in order of preference. */
   readonly groups: readonly Group[];
   readonly clients: readonly NodeId[];
   readonly servers: readonly NodeId[];
-  /** When this was set up: no clock is earlier. */
+  /** The time at a node's start, in days. */
   readonly today: number;
-  /** So many connections, and as many tickets. */
+  /** The most connections of a node, and the most tickets. */
   readonly capacity: number;
-  /** Data that an application may leave unread. */
+  /** The most data that an application may leave unread. */
   readonly unreadBytes: number;
-  /** A record holds no more than this (section 5.1), */
+  /** The most data in one record (section 5.1). */
   readonly recordBytes: number;
-  /** and a key seals no more than this (section 5.5). */
+  /** The records after which a key is updated (section 5.5). */
   readonly recordsPerKey: number;
-  /** A connection ends on which nothing happens for so long. Undefined: never. */
+  /** The idle timeout. Undefined disables it. */
   readonly idleTicks?: number;
-  /** For small worlds: a server answers no more than so many hellos. */
+  /** A bound for exhaustive runs: the most handshakes that a server answers. */
   readonly handshakesMax?: number;
   /** Default size of a block of numbers: impl/lib/client/request-numbers.ts. */
   readonly numbersAtOnce?: number;
@@ -30,104 +30,104 @@ export interface Credential {
   readonly name: string;
   readonly chain: readonly Bytes[];
   readonly key: Bytes;
-  /** The first day on which it is good. */
+  /** The start of its validity period. */
   readonly from: number;
 }
 
-/** The key and the number of the next record. */
-export interface Place {
+/** A traffic secret, and the sequence number of its next record. */
+export interface TrafficState {
   readonly traffic: Bytes;
   readonly number: number;
 }
 
-/** It lets a client come back without a certificate. */
+/** A pre-shared key (PSK), with which a client resumes without a certificate. */
 export interface Ticket {
   readonly identity: Bytes;
   readonly key: Bytes;
 }
 
-/** A client's: it stands for the certificate that it has seen, and ends with that. */
-export interface KeptTicket extends Ticket {
-  /** The last day. */
+/** A client's ticket. It stands for the certificate of the full handshake, and expires no later. */
+export interface ClientTicket extends Ticket {
+  /** Its expiry. */
   readonly until: number;
 }
 
 export interface ClientHandshake {
   readonly role: 'client';
   readonly secrets: ReadonlyMap<Group, Bytes>;
-  readonly ticket: KeptTicket | undefined;
+  readonly ticket: ClientTicket | undefined;
   readonly transcript: readonly [ClientHello, ...Handshake[]];
-  /** Since the server's hello: what further secrets are made of, */
+  /** The handshake secret, from the ServerHello on. */
   readonly secret: Bytes;
-  /** and where early data has ended. */
-  readonly early: Place | undefined;
+  /** The write state of 0-RTT data, for EndOfEarlyData. */
+  readonly early: TrafficState | undefined;
 }
 
 export interface ServerHandshake {
   readonly role: 'server';
   readonly transcript: readonly Handshake[];
-  /** The key of the client's Finished. */
+  /** The client's handshake traffic secret. */
   readonly traffic: Bytes;
-  /** What the keys of tickets are made of, */
+  /** The master secret. */
   readonly secret: Bytes;
-  /** and the key of what comes behind the client's Finished. */
+  /** The client's application traffic secret. */
   readonly next: Bytes;
-  /** The name of the next ticket. */
+  /** The identity of the ticket that will be issued. */
   readonly identity: Bytes;
 }
 
 export interface Connection {
   readonly id: string;
   readonly peer: NodeId;
-  /** Of the server, as its certificate has it. */
+  /** The server name (SNI). */
   readonly name: string;
-  /** Undefined: both sides have their keys. */
+  /** Undefined when the handshake is complete. */
   readonly handshake: ClientHandshake | ServerHandshake | undefined;
-  /** The hash of the handshake: both ends have the same if they talk to each other. */
+  /** The transcript hash, which is equal at the two ends of a session. */
   readonly session: Bytes;
-  /** Undefined: we have said that this is all, or have no key yet. */
-  readonly writes: Place | undefined;
-  /** Undefined: the peer has said that this is all, or there is no key yet. */
-  readonly reads: Place | undefined;
+  /** Undefined before there are keys, and after sending close_notify. */
+  readonly writes: TrafficState | undefined;
+  /** Undefined before there are keys, and after receiving close_notify. */
+  readonly reads: TrafficState | undefined;
   /** Data that the application has not read. */
   readonly arrived: Bytes;
-  /** What became of the data that came with the hello. */
+  /** The fate of the 0-RTT data. */
   readonly early: EarlyData;
-  /** What keys of tickets are made of. */
+  /** The client's resumption secret. It is empty at a server. */
   readonly resumption: Bytes;
-  /** The last day on which the client comes back with one. */
+  /** The expiry of the tickets that the client gets on this connection. */
   readonly ticketsUntil: number;
 }
 
 /** `ignored`: by this server. Another one may have taken it, if an attacker has sent it there. */
 export type EarlyData = 'not sent' | 'taken' | 'ignored';
 
-export interface Turn {
+export interface Transition {
   readonly connection: Connection;
-  /** To be sent. */
+  /** The records to send. */
   readonly records: readonly TlsRecord[];
-  /** A new one. */
+  /** A ticket that was issued or received. */
   readonly ticket?: Ticket;
 }
 
 /** Why a connection fails. */
 export type Failure = Alert | `peer: ${Alert}`;
 
-export function isFailure(turn: Turn | Failure): turn is Failure {
-  return typeof turn === 'string';
+export function isFailure(transition: Transition | Failure): transition is Failure {
+  return typeof transition === 'string';
 }
 
-/** One after the other, until one fails. */
-export function inTurn<Item, End extends Failure = never>(
-  first: Turn,
+/** Applies `step` to each item in order, until one fails. */
+export function applyEach<Item, End extends Failure = never>(
+  first: Transition,
   items: readonly Item[],
-  step: (connection: Connection, item: Item) => Turn | End,
-): Turn | End {
-  let turn = first;
+  step: (connection: Connection, item: Item) => Transition | End,
+): Transition | End {
+  let transition = first;
   for (const item of items) {
-    const next = step(turn.connection, item);
+    const next = step(transition.connection, item);
     if (typeof next === 'string') return next;
-    turn = { ...turn, ...next, records: [...turn.records, ...next.records] };
+    transition = { ...transition, ...next, records: [...transition.records, ...next.records] };
   }
-  return turn;
+  return transition;
 }

@@ -1,4 +1,4 @@
-/** A node with its connections: records come in, and what they lead to goes out. */
+/** A node with its connections and tickets. It dispatches incoming records to the handshake or the record layer. */
 
 import { type BlockTaken, takeBlock } from '../lib/client/request-numbers.ts';
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -6,43 +6,43 @@ import { cancelTimer, complete, optionalTimer, send } from '../lib/effects.ts';
 import type { Effect, NodeId, Step } from '../protocol.ts';
 import { chosen } from './certificates.ts';
 import type { CipherSuite } from './cipher-suite.ts';
-import { agree, hear as hearServer } from './client.ts';
+import { agree, receiveFromServer } from './client.ts';
 import {
+  applyEach,
+  type ClientTicket,
   type Connection,
   type Credential,
   type EarlyData,
   type Failure,
-  inTurn,
   isFailure,
-  type KeptTicket,
   type Setting,
   type Ticket,
-  type Turn,
+  type Transition,
 } from './connection.ts';
 import type { Alert, Content, Message, TlsRecord } from './message.ts';
 import { cut, opens, receive as receiveContent, seal } from './record.ts';
-import { hear as hearClient, respond } from './server.ts';
+import { receiveFromClient, respond } from './server.ts';
 
 export interface Host {
   readonly setting: Setting;
   readonly self: NodeId;
-  /** How many handshakes it has begun or answered. */
+  /** The number of the last handshake that it began or answered. */
   readonly count: number;
-  /** The time in days, as it was last told. It needs its fraction where certificates end during a day. */
+  /** The time in days, from the last `today` input. It may have a fraction. */
   readonly today: number;
-  /** A server has some. */
+  /** A server's certificates. */
   readonly credentials: readonly Credential[];
   readonly connections: ReadonlyMap<string, Connection>;
-  /** For the client's side, by the name of the server. */
-  readonly tickets: ReadonlyMap<string, KeptTicket>;
-  /** For the server's side, by identity: those that nobody has used. */
+  /** The client's tickets, by server name. */
+  readonly tickets: ReadonlyMap<string, ClientTicket>;
+  /** The server's unused tickets, by identity. */
   readonly issued: ReadonlyMap<string, Ticket>;
 }
 
-/** What the application is told of a connection. */
+/** What the application learns of a connection. */
 export interface Connected {
   readonly connection: string;
-  /** Both ends have the same if they talk to each other. */
+  /** The transcript hash, which is equal at the two ends of a session. */
   readonly session: string;
   readonly early: EarlyData;
 }
@@ -58,18 +58,22 @@ export function takeNumber(state: Host) {
 
 export function receive(state: Host, message: Message, suite: CipherSuite): HostStep | undefined {
   const known = state.connections.get(message.connection);
-  if (known === undefined) return greet(state, message, suite);
-  const turn = takeAll({ connection: known, records: [] }, message, { state, suite });
-  if (isFailure(turn)) return fail(state, known, alerted(known, turn, suite));
-  const step = follow(withTicket(state, known, turn), turn, isAsked(known) ? 'Finished' : 'Ticket');
-  const { connection } = turn;
-  return isAsked(known) && connection.handshake === undefined
+  if (known === undefined) return acceptHello(state, message, suite);
+  const transition = takeAll({ connection: known, records: [] }, message, { state, suite });
+  if (isFailure(transition)) return fail(state, known, alerted(known, transition, suite));
+  const step = commit(
+    withTicket(state, known, transition),
+    transition,
+    isConnecting(known) ? 'Finished' : 'Ticket',
+  );
+  const { connection } = transition;
+  return isConnecting(known) && connection.handshake === undefined
     ? withAnswer(step, connectedBy(connection))
     : step;
 }
 
-/** The application waits for it: a client has one handshake at a time. */
-export function isAsked({ handshake }: Connection): boolean {
+/** Whether a `connect` call waits for this handshake. */
+export function isConnecting({ handshake }: Connection): boolean {
   return handshake?.role === 'client';
 }
 
@@ -84,8 +88,8 @@ export function withAnswer(step: HostStep, output: Connected): HostStep {
   };
 }
 
-/** Somebody wants a connection with this server. */
-function greet(state: Host, message: Message, suite: CipherSuite): HostStep | undefined {
+/** Answers a ClientHello on a new connection. It is dropped if the server is full or has no certificate. */
+function acceptHello(state: Host, message: Message, suite: CipherSuite): HostStep | undefined {
   const { setting, self, today, connections, credentials, issued } = state;
   const [hello, ...records] = message.records;
   if (hello?.type !== 'ClientHello') return undefined;
@@ -105,39 +109,45 @@ function greet(state: Host, message: Message, suite: CipherSuite): HostStep | un
     credential,
   };
   const answer = respond(asked, suite);
-  const turn = isFailure(answer)
+  const transition = isFailure(answer)
     ? answer
     : takeAll(answer, { ...message, records }, { state, suite });
-  const step = isFailure(turn)
-    ? refuse(numbered.state, message, turn)
-    : follow({ ...numbered.state, issued: without(issued, identity) }, turn, 'ServerHello');
+  const step = isFailure(transition)
+    ? refuse(numbered.state, message, transition)
+    : commit({ ...numbered.state, issued: without(issued, identity) }, transition, 'ServerHello');
   return { ...step, effects: [...numbered.effects, ...step.effects] };
 }
 
-interface Place {
+interface Context {
   readonly state: Host;
   readonly suite: CipherSuite;
 }
 
-function takeAll(first: Turn, { records, isLast }: Message, place: Place): Turn | Failure {
-  const turn = inTurn(first, records, (connection, record) => take(connection, record, place));
-  return isFailure(turn) || !isLast ? turn : (cut(turn.connection) ?? turn);
+function takeAll(
+  first: Transition,
+  { records, isLast }: Message,
+  context: Context,
+): Transition | Failure {
+  const transition = applyEach(first, records, (connection, record) =>
+    take(connection, record, context),
+  );
+  return isFailure(transition) || !isLast ? transition : (cut(transition.connection) ?? transition);
 }
 
-function take(connection: Connection, record: TlsRecord, place: Place): Turn | Failure {
-  const { suite } = place;
+function take(connection: Connection, record: TlsRecord, context: Context): Transition | Failure {
+  const { suite } = context;
   const { handshake, reads } = connection;
   if (record.type === 'sealed') {
     const opened = opens(connection, record.sealed, suite);
     if (opened !== undefined)
-      return inTurn({ connection: opened[0], records: [] }, opened[1], (next, content) =>
-        takeContent(next, content, place),
+      return applyEach({ connection: opened[0], records: [] }, opened[1], (next, content) =>
+        takeContent(next, content, context),
       );
-    // Early data that this server has no key for.
+    // 0-RTT data that the server has rejected is skipped (section 4.2.10).
     const mayIgnore = handshake?.role === 'server' && connection.early === 'ignored';
     return mayIgnore ? { connection, records: [] } : 'bad_record_mac';
   }
-  // What is not sealed can be anybody's: it counts only before there are keys.
+  // Plaintext records are not authenticated, so they are accepted only before there are keys.
   if (handshake?.role !== 'client' || reads !== undefined) return 'unexpected_message';
   if (record.type === 'alert') return `peer: ${record.alert}`;
   if (record.type === 'ClientHello') return 'unexpected_message';
@@ -147,45 +157,49 @@ function take(connection: Connection, record: TlsRecord, place: Place): Turn | F
 function takeContent(
   connection: Connection,
   content: Content,
-  { state: { setting, today }, suite }: Place,
-): Turn | Failure {
+  { state: { setting, today }, suite }: Context,
+): Transition | Failure {
   const { handshake } = connection;
   const limits = { ...setting, suite };
   if (handshake === undefined) return receiveContent(connection, content, limits);
   if (content.type === 'alert') return `peer: ${content.alert}`;
-  if (handshake.role === 'server') return hearClient(connection, handshake, content, limits);
+  if (handshake.role === 'server') return receiveFromClient(connection, handshake, content, limits);
   if (content.type === 'data') return 'unexpected_message';
-  return hearServer(connection, handshake, content, { suite, today });
+  return receiveFromServer(connection, handshake, content, { suite, today });
 }
 
-/** The client keeps the ticket for the next time, and the server remembers that it is good. */
+/** Stores a new ticket, at the client or at the server that issued it. */
 function withTicket(
   state: Host,
   { handshake, name }: Connection,
-  { ticket, connection: { ticketsUntil: until } }: Turn,
+  { ticket, connection: { ticketsUntil: until } }: Transition,
 ): Host {
   if (ticket === undefined) return state;
   const { capacity } = state.setting;
   return handshake?.role === 'server'
-    ? { ...state, issued: withRoom(state.issued, ticket.identity, ticket, capacity) }
-    : { ...state, tickets: withRoom(state.tickets, name, { ...ticket, until }, capacity) };
+    ? { ...state, issued: withEviction(state.issued, ticket.identity, ticket, capacity) }
+    : { ...state, tickets: withEviction(state.tickets, name, { ...ticket, until }, capacity) };
 }
 
-/** Where there is no room, any other one has to go. Its client needs a certificate again, and no more. */
-function withRoom<T extends Ticket>(
+/** A full table evicts the ticket with the smallest key. That only costs its client a full handshake. */
+function withEviction<T extends Ticket>(
   tickets: ReadonlyMap<string, T>,
   key: string,
   ticket: T,
   capacity: number,
 ): ReadonlyMap<string, T> {
   const [other = key] = tickets.keys();
-  return withEntry(tickets.size < capacity ? tickets : without(tickets, other), key, ticket);
+  return withEntry(
+    tickets.size < capacity || tickets.has(key) ? tickets : without(tickets, other),
+    key,
+    ticket,
+  );
 }
 
-/** What has become of a connection, and what is sent. */
-export function follow(
+/** Stores the connection, sends its records and restarts its idle timer. */
+export function commit(
   state: Host,
-  { connection, records }: Turn,
+  { connection, records }: Transition,
   type: Message['type'],
 ): HostStep {
   const { id } = connection;
@@ -196,7 +210,7 @@ export function follow(
   };
 }
 
-/** The transport ends when this side has said that it will write no more. */
+/** The transport is shut down after this side's close_notify. */
 function sent(
   { self }: Host,
   { id, peer, handshake, writes }: Connection,
@@ -207,7 +221,7 @@ function sent(
   return records.length === 0 ? [] : [send(message)];
 }
 
-/** There will be no connection. Nobody has a key yet, so this is not sealed. */
+/** Refuses a ClientHello. There are no keys yet, so the alert is plaintext. */
 function refuse(state: Host, { source, connection }: Message, failure: Failure): HostStep {
   const records = [{ type: 'alert', alert: failure as Alert } as const];
   const message = { source: state.self, dest: source, connection, records, isLast: true };
@@ -219,16 +233,16 @@ interface Ending {
   readonly records: readonly TlsRecord[];
 }
 
-/** What the peer is told, if it does not know that something is wrong. */
+/** The fatal alert for the peer, unless the failure came from the peer. */
 function alerted(connection: Connection, reason: Failure, suite: CipherSuite): Ending {
   if (reason.startsWith('peer: ')) return { reason, records: [] };
   return { reason, ...seal(connection, [{ type: 'alert', alert: reason as Alert }], suite) };
 }
 
-/** The connection is gone, with all that was not read. */
+/** Aborts the connection, and discards unread data. */
 export function fail(state: Host, connection: Connection, { reason, records }: Ending): HostStep {
   const step = forget(state, connection);
-  const answer: readonly TlsEffect[] = isAsked(connection)
+  const answer: readonly TlsEffect[] = isConnecting(connection)
     ? [complete({ type: 'fail', reason })]
     : [];
   const told = sent(state, connection, { type: 'Alert', records });

@@ -1,7 +1,4 @@
-/**
- * Which key is made of what: RFC 8446, section 7.1. test/protocols/tls/key-schedule.test.ts holds it to the vectors of RFC 8448. A traffic
- * secret is what record keys are made of.
- */
+/** The key schedule of RFC 8446, section 7.1. A test compares it with the vectors of RFC 8448. */
 import type { Bytes } from '../protocol.ts';
 import type { CipherSuite } from './cipher-suite.ts';
 import type { ClientHello, Handshake } from './message.ts';
@@ -9,7 +6,7 @@ import type { ClientHello, Handshake } from './message.ts';
 type Transcript = readonly Handshake[];
 
 interface Traffic {
-  /** What later secrets are made of. */
+  /** The handshake secret or the master secret. */
   readonly secret: Bytes;
   readonly client: Bytes;
   readonly server: Bytes;
@@ -17,11 +14,11 @@ interface Traffic {
 
 const earlySecret = (suite: CipherSuite, ticketKey: Bytes) => suite.extract(suite.zeros, ticketKey);
 
-/** What one secret leads to, and another one that is added. */
+/** The next secret of the schedule, with new keying material. */
 const mixed = (suite: CipherSuite, secret: Bytes, added: Bytes) =>
   suite.extract(suite.expand(secret, 'derived', suite.hash([])), added);
 
-/** For the data that comes with a hello. */
+/** The traffic secret of 0-RTT data. */
 export function earlyTraffic(suite: CipherSuite, ticketKey: Bytes, hello: ClientHello): Bytes {
   return suite.expand(earlySecret(suite, ticketKey), 'c e traffic', suite.hash([hello]));
 }
@@ -56,7 +53,7 @@ export function applicationTraffic(
   };
 }
 
-/** What the keys of tickets are made of. The transcript ends with the client's Finished. */
+/** The resumption master secret. The transcript ends with the client's Finished. */
 export function resumptionSecret(suite: CipherSuite, secret: Bytes, transcript: Transcript): Bytes {
   return suite.expand(secret, 'res master', suite.hash(transcript));
 }

@@ -1,10 +1,7 @@
-/**
- * What client and server say to each other, with the names of RFC 8446. How it looks as bytes is no business of the state machines:
- * versions, random numbers and the like are added in impl/tls/wire.
- */
+/** The messages of TLS, with the names of RFC 8446. impl/tls/wire encodes them, and adds versions and random values. */
 import type { Bytes, Envelope } from '../protocol.ts';
 
-/** A way to agree on a secret, such as `x25519`. */
+/** A key exchange group, such as `x25519`. */
 export type Group = string;
 
 export interface KeyShare {
@@ -15,15 +12,15 @@ export interface KeyShare {
 /** Section 4.1.2. */
 export interface ClientHello {
   readonly type: 'ClientHello';
-  /** Of the server that is wanted. */
+  /** The server name (SNI). */
   readonly name: string;
-  /** Best group first. */
+  /** In order of preference. */
   readonly shares: readonly KeyShare[];
-  /** Tickets (section 4.2.11): there is one, or none. */
+  /** PSK identities (section 4.2.11): one or none. */
   readonly identities: readonly Bytes[];
   /** Each proves that the client has the ticket's key. It covers the hello without binders. */
   readonly binders: readonly Bytes[];
-  /** Data comes with it that was sealed with the ticket's key. */
+  /** 0-RTT data follows, encrypted with a key from the PSK. */
   readonly hasEarlyData: boolean;
 }
 
@@ -31,7 +28,7 @@ export interface ClientHello {
 export interface ServerHello {
   readonly type: 'ServerHello';
   readonly share: KeyShare;
-  /** The ticket is good, and stands for a certificate. */
+  /** The server has accepted the PSK, and sends no certificate. */
   readonly isResumed: boolean;
 }
 
@@ -47,7 +44,7 @@ export type Handshake =
   | { readonly type: 'NewSessionTicket'; readonly identity: Bytes; readonly nonce: Bytes }
   | { readonly type: 'KeyUpdate' };
 
-/** Why a connection ends (section 6). All but the first are errors, and most of them are only heard from others. */
+/** The alerts of section 6. All but the first are fatal, and most are only ever received. */
 export type Alert =
   | 'close_notify'
   | 'unexpected_message'
@@ -76,10 +73,10 @@ export type Alert =
   | 'unknown_psk_identity'
   | 'certificate_required'
   | 'no_application_protocol'
-  /** One that has no name here. */
+  /** An unknown alert. */
   | `alert ${number}`;
 
-/** What a sealed record holds. */
+/** The content of an encrypted record. */
 export type Content =
   | Handshake
   | { readonly type: 'data'; readonly bytes: Bytes }
@@ -91,13 +88,13 @@ export type TlsRecord =
   | { readonly type: 'alert'; readonly alert: Alert }
   | { readonly type: 'sealed'; readonly sealed: Bytes };
 
-/** Records that one side sends at once. */
+/** A flight of records. */
 export interface Message extends Envelope {
-  /** For people who look on. Nobody believes it. */
+  /** A label for diagrams. Receivers ignore it. */
   readonly type: 'ClientHello' | 'ServerHello' | 'Finished' | 'Ticket' | 'Data' | 'Close' | 'Alert';
-  /** Which transport connection it is: its client has named it. Anybody can write into it. */
+  /** The transport connection, named by its client. An attacker can write into it. */
   readonly connection: string;
   readonly records: readonly TlsRecord[];
-  /** The transport ends behind it. */
+  /** The transport is shut down after these records. */
   readonly isLast: boolean;
 }

@@ -1,19 +1,31 @@
 /**
- * Sealed records. Each has a key and a number, which both sides count and nobody sends. So a record that is repeated, left out or
- * overtaken cannot be opened, and the connection ends.
+ * The record layer (RFC 8446, section 5). The AEAD nonce is a sequence number that both sides count and neither sends. So a record
+ * that is replayed, dropped or reordered fails to decrypt, and the connection ends.
  */
 import type { Bytes } from '../protocol.ts';
 import type { CipherSuite } from './cipher-suite.ts';
-import { type Connection, type Failure, inTurn, type Place, type Turn } from './connection.ts';
+import {
+  applyEach,
+  type Connection,
+  type Failure,
+  type TrafficState,
+  type Transition,
+} from './connection.ts';
 import { nextTraffic, ticketKeyOf } from './key-schedule.ts';
 import type { Content } from './message.ts';
 
-/** The first record of a key. */
-export const firstOf = (traffic: Bytes): Place => ({ traffic, number: 0 });
+/** The state of a new traffic secret. */
+export const firstOf = (traffic: Bytes): TrafficState => ({ traffic, number: 0 });
 
-/** The numbers begin again only with a new key.
- *  @spec TlsRecord!Following */
-function following(place: Place, contents: readonly Content[], suite: CipherSuite): Place {
+/**
+ * The sequence number restarts only with a new key.
+ * @spec TlsRecord!Following
+ */
+function following(
+  place: TrafficState,
+  contents: readonly Content[],
+  suite: CipherSuite,
+): TrafficState {
   return contents.at(-1)?.type === 'KeyUpdate'
     ? firstOf(nextTraffic(suite, place.traffic))
     : { ...place, number: place.number + 1 };
@@ -24,7 +36,7 @@ export function seal(
   connection: Connection,
   contents: readonly Content[],
   suite: CipherSuite,
-): Turn {
+): Transition {
   const { writes } = connection;
   if (writes === undefined) return { connection, records: [] };
   const sealed = suite.seal(writes.traffic, writes.number, contents);
@@ -40,16 +52,18 @@ interface Limits {
   readonly recordsPerKey: number;
 }
 
-/** In as many records as it takes.
- *  @spec TlsRecord!Write */
-export function write(connection: Connection, bytes: Bytes, limits: Limits): Turn {
+/**
+ * Fragments the data into records.
+ * @spec TlsRecord!Write
+ */
+export function write(connection: Connection, bytes: Bytes, limits: Limits): Transition {
   const { suite, recordBytes } = limits;
   const starts = Array.from(
     { length: Math.ceil(bytes.length / recordBytes) },
     (_, index) => index * recordBytes,
   );
-  return inTurn<number, never>({ connection, records: [] }, starts, (current, start) =>
-    inTurn<Bytes, never>(
+  return applyEach<number, never>({ connection, records: [] }, starts, (current, start) =>
+    applyEach<Bytes, never>(
       changeKey(current, limits),
       [bytes.slice(start, start + recordBytes)],
       (next, piece) => seal(next, [{ type: 'data', bytes: piece }], suite),
@@ -57,22 +71,28 @@ export function write(connection: Connection, bytes: Bytes, limits: Limits): Tur
   );
 }
 
-/** When the old key has sealed enough.
- *  @spec TlsRecord!ChangeKey */
-function changeKey(connection: Connection, { suite, recordsPerKey }: Limits): Turn {
+/**
+ * Sends a KeyUpdate if the key has reached its limit.
+ * @spec TlsRecord!ChangeKey
+ */
+function changeKey(connection: Connection, { suite, recordsPerKey }: Limits): Transition {
   const isSpent = (connection.writes?.number ?? 0) >= recordsPerKey;
   return isSpent ? seal(connection, [{ type: 'KeyUpdate' }], suite) : { connection, records: [] };
 }
 
-/** We write no more. What the peer still writes can be read.
- *  @spec TlsRecord!Close */
-export function close(connection: Connection, suite: CipherSuite): Turn {
-  const turn = seal(connection, [{ type: 'alert', alert: 'close_notify' }], suite);
-  return { ...turn, connection: { ...turn.connection, writes: undefined } };
+/**
+ * Sends close_notify. The connection stays open for reading.
+ * @spec TlsRecord!Close
+ */
+export function close(connection: Connection, suite: CipherSuite): Transition {
+  const transition = seal(connection, [{ type: 'alert', alert: 'close_notify' }], suite);
+  return { ...transition, connection: { ...transition.connection, writes: undefined } };
 }
 
-/** The contents, and the connection that waits for the next record.
- *  @spec TlsRecord!Opens */
+/**
+ * Decrypts the next record. Undefined if authentication fails.
+ * @spec TlsRecord!Opens
+ */
 export function opens(
   connection: Connection,
   sealed: Bytes,
@@ -81,16 +101,18 @@ export function opens(
   const { reads } = connection;
   const contents = reads && suite.open(reads.traffic, reads.number, sealed);
   if (contents === undefined) return undefined;
-  return [{ ...connection, reads: following(reads as Place, contents, suite) }, contents];
+  return [{ ...connection, reads: following(reads as TrafficState, contents, suite) }, contents];
 }
 
-/** What a record holds when both sides have their keys.
- *  @spec TlsRecord!Receive */
+/**
+ * Handles the content of a record after the handshake.
+ * @spec TlsRecord!Receive
+ */
 export function receive(
   connection: Connection,
   content: Content,
   { suite, unreadBytes }: { readonly suite: CipherSuite; readonly unreadBytes: number },
-): Turn | Failure {
+): Transition | Failure {
   switch (content.type) {
     case 'data': {
       const arrived = connection.arrived + content.bytes;
@@ -100,6 +122,8 @@ export function receive(
     case 'KeyUpdate':
       return { connection, records: [] };
     case 'NewSessionTicket': {
+      // Only servers issue tickets (section 4.6.1).
+      if (connection.resumption === '') return 'unexpected_message';
       const key = ticketKeyOf(suite, connection.resumption, content.nonce);
       return { connection, records: [], ticket: { identity: content.identity, key } };
     }
@@ -111,8 +135,10 @@ export function receive(
   }
 }
 
-/** The transport ends. Only the peer can say that this is all; else something may be missing.
- *  @spec TlsRecord!Cut */
+/**
+ * The end of the transport is a truncation, unless close_notify came before it.
+ * @spec TlsRecord!Cut
+ */
 export function cut({ handshake, reads }: Connection): Failure | undefined {
   return handshake === undefined && reads === undefined ? undefined : 'peer: close_notify';
 }

@@ -1,6 +1,6 @@
 /**
- * The server's side of a handshake. It answers any hello at once, and learns only from the client's last message that there is
- * somebody who has the key.
+ * The server's side of the handshake. It answers any ClientHello at once. Only the client's Finished confirms that the peer has
+ * the keys.
  */
 import type { Bytes, NodeId } from '../protocol.ts';
 import type { CipherSuite } from './cipher-suite.ts';
@@ -10,7 +10,7 @@ import type {
   Failure,
   ServerHandshake,
   Ticket,
-  Turn,
+  Transition,
 } from './connection.ts';
 import {
   applicationTraffic,
@@ -24,20 +24,20 @@ import {
 import type { ClientHello, Content, Group, Handshake, ServerHello } from './message.ts';
 import { firstOf, receive, seal } from './record.ts';
 
-export interface Asked {
+export interface HelloContext {
   readonly id: string;
   readonly client: NodeId;
-  /** Names the secrets of this handshake, and is used once. */
+  /** A unique name for the ephemeral secrets of this handshake. */
   readonly secretName: string;
   readonly hello: ClientHello;
   readonly groups: readonly Group[];
-  /** The one that the client has, if it is good. */
+  /** The ticket that the hello names, if this server issued it and it is unused. */
   readonly ticket: Ticket | undefined;
   readonly credential: Credential;
 }
 
 /** @spec TlsHandshake!Respond */
-export function respond(asked: Asked, suite: CipherSuite): Turn | Failure {
+export function respond(asked: HelloContext, suite: CipherSuite): Transition | Failure {
   const { id, hello, ticket, secretName } = asked;
   const share = best(asked);
   if (share === undefined) return 'handshake_failure';
@@ -82,25 +82,29 @@ export function respond(asked: Asked, suite: CipherSuite): Turn | Failure {
   };
 }
 
-/** Of the groups that both know, the one that we like best.
- *  @spec TlsHandshake!Best */
-function best({ groups, hello }: Asked) {
+/**
+ * The server's most preferred group for which the client has sent a share.
+ * @spec TlsHandshake!Best
+ */
+function best({ groups, hello }: HelloContext) {
   const known = groups.map((group) => hello.shares.find((one) => one.group === group));
   return known.find((share) => share !== undefined);
 }
 
-/** The client has the ticket's key, and has said all of this.
- *  @spec TlsHandshake!CanBind */
+/**
+ * Verifies the PSK binder, which covers the whole ClientHello.
+ * @spec TlsHandshake!CanBind
+ */
 function canBind(hello: ClientHello, ticket: Ticket, suite: CipherSuite): boolean {
   const [binder = ''] = hello.binders;
   const hash = suite.hash([{ ...hello, binders: [] }]);
   return suite.isMac(binderKey(suite, ticket.key), hash, binder);
 }
 
-/** The rest of the answer: who we are, unless the ticket says it, and that we have the key. */
+/** The encrypted flight: the certificate and signature unless the session is resumed, and Finished. */
 function withProofs(
   hellos: readonly Handshake[],
-  { hello, ticket, credential }: Asked,
+  { hello, ticket, credential }: HelloContext,
   { suite, traffic }: { readonly suite: CipherSuite; readonly traffic: Bytes },
 ): readonly Handshake[] {
   const takesEarlyData = ticket !== undefined && hello.hasEarlyData;
@@ -114,13 +118,13 @@ function withProofs(
   return [...transcript, { type: 'Finished', mac }];
 }
 
-/** What the client says before it is known to have the key. */
-export function hear(
+/** Takes the client's 0-RTT data, EndOfEarlyData and Finished. */
+export function receiveFromClient(
   connection: Connection,
   handshake: ServerHandshake,
   content: Content,
   limits: { readonly suite: CipherSuite; readonly unreadBytes: number },
-): Turn | Failure {
+): Transition | Failure {
   const isEarly = connection.reads?.traffic !== handshake.traffic;
   if (content.type === 'data' && isEarly) return receive(connection, content, limits);
   if (content.type === 'EndOfEarlyData' && isEarly) {
@@ -135,19 +139,21 @@ export function hear(
   return finish(connection, handshake, content.mac, limits.suite);
 }
 
-/** The client has the key, and is given a ticket.
- *  @spec TlsHandshake!Finish */
+/**
+ * Verifies the client's Finished, and issues a ticket.
+ * @spec TlsHandshake!Finish
+ */
 function finish(
   connection: Connection,
   { transcript, traffic, secret, next, identity }: ServerHandshake,
   mac: Bytes,
   suite: CipherSuite,
-): Turn | Failure {
+): Transition | Failure {
   if (!suite.isMac(finishedKey(suite, traffic), suite.hash(transcript), mac))
     return 'decrypt_error';
   const heard = [...transcript, { type: 'Finished', mac }] as const;
   const resumption = resumptionSecret(suite, secret, heard);
   const ready = { ...connection, handshake: undefined, reads: firstOf(next) };
-  const turn = seal(ready, [{ type: 'NewSessionTicket', identity, nonce: '' }], suite);
-  return { ...turn, ticket: { identity, key: ticketKeyOf(suite, resumption, '') } };
+  const transition = seal(ready, [{ type: 'NewSessionTicket', identity, nonce: '' }], suite);
+  return { ...transition, ticket: { identity, key: ticketKeyOf(suite, resumption, '') } };
 }

@@ -1,6 +1,6 @@
 /**
- * TLS 1.3 (RFC 8446) over a transport that belongs to anybody. Clients connect with servers, and both write, read and close. A crash
- * ends all connections of a node, and it forgets its tickets.
+ * TLS 1.3 (RFC 8446) over a transport that an attacker controls. Clients connect to servers, and both write, read and close. A
+ * crash ends all connections of a node, and loses its tickets.
  */
 
 import { type BlockTaken, lastNumber } from '../lib/client/request-numbers.ts';
@@ -14,13 +14,13 @@ import { ask } from './client.ts';
 import type { Credential, Setting } from './connection.ts';
 import {
   type Connected,
+  commit,
   connectedBy,
   fail,
-  follow,
   forget,
   type Host,
   type HostStep,
-  isAsked,
+  isConnecting,
   receive,
   type TlsEffect,
   takeNumber,
@@ -31,7 +31,7 @@ import { close, write } from './record.ts';
 import { tlsShapes } from './shapes.ts';
 
 export type Operation =
-  /** With a server that has a certificate for this name. Early data is sent if there is a ticket: it may be taken twice. */
+  /** Authenticates the server for `name`. With a ticket, `early` is sent as 0-RTT data, which an attacker can replay. */
   | {
       readonly type: 'connect';
       readonly server: NodeId;
@@ -39,24 +39,31 @@ export type Operation =
       readonly early: Bytes;
     }
   | { readonly type: 'write'; readonly connection: string; readonly bytes: Bytes }
-  /** What has arrived, be it nothing. */
+  /** Returns the data that has arrived, which may be empty. */
   | { readonly type: 'read'; readonly connection: string }
-  /** Nothing more will be written. What the peer still writes can be read. */
+  /** Closes the writing direction. */
   | { readonly type: 'close'; readonly connection: string };
 
 export interface Received extends Connected {
   readonly bytes: Bytes;
-  /** The peer has said that this is all. */
+  /** The peer has sent close_notify. */
   readonly hasEnded: boolean;
 }
 
-export type Told =
-  /** Nodes have no clock. */
+export type HostInput =
+  /** Sets the date, against which certificates and tickets are checked. */
   | { readonly type: 'today'; readonly day: number }
-  /** For a server. After a restart it has what it was configured with. */
+  /** Adds a certificate to a server. After a restart it has only the configured ones. */
   | { readonly type: 'install'; readonly credential: Credential };
 
-export type HostProgram = Program<Host, Message, BlockTaken, Operation, Told | GiveUp, TlsEffect>;
+export type HostProgram = Program<
+  Host,
+  Message,
+  BlockTaken,
+  Operation,
+  HostInput | GiveUp,
+  TlsEffect
+>;
 
 export function tls(
   setting: Setting,
@@ -92,12 +99,15 @@ export function tls(
         });
         return credentials && { state: { ...state, credentials }, effects: [] };
       }
-      const known = [...state.connections.values()].find(isAsked);
+      const known = [...state.connections.values()].find(isConnecting);
       return known && fail(state, known, { reason: 'given up', records: [] });
     },
   };
   const nodes = [...setting.clients, ...setting.servers];
-  return validated({ name: 'tls', nodes, clients: nodes, program: () => program }, tlsShapes);
+  return validated(
+    { name: 'tls', nodes, clients: nodes, program: () => program },
+    tlsShapes(setting),
+  );
 }
 
 /** @spec TlsRotation!Tick */
@@ -121,15 +131,15 @@ function call(state: Host, operation: Operation, suite: CipherSuite): HostStep {
     const received: Received = { ...output, bytes: known.arrived, hasEnded };
     const isOver = hasEnded && known.writes === undefined;
     const read = { connection: { ...known, arrived: '' }, records: [] };
-    return withAnswer(isOver ? forget(state, known) : follow(state, read, 'Data'), received);
+    return withAnswer(isOver ? forget(state, known) : commit(state, read, 'Data'), received);
   }
   if (known.handshake !== undefined || known.writes === undefined)
     return refused(state, 'nothing can be written');
   if (operation.type === 'close')
-    return withAnswer(follow(state, close(known, suite), 'Close'), output);
+    return withAnswer(commit(state, close(known, suite), 'Close'), output);
   if (!areBytes(operation.bytes)) return refused(state, 'these are not bytes');
   return withAnswer(
-    follow(state, write(known, operation.bytes, { ...state.setting, suite }), 'Data'),
+    commit(state, write(known, operation.bytes, { ...state.setting, suite }), 'Data'),
     output,
   );
 }
@@ -153,6 +163,6 @@ function connect(
   const ticket = kept !== undefined && today <= kept.until ? kept : undefined;
   const wanted = { id, server, name, early, ticket, groups: setting.groups };
   const asking = { ...numbered, tickets: without(tickets, name) };
-  const step = follow(asking, ask(wanted, suite), 'ClientHello');
+  const step = commit(asking, ask(wanted, suite), 'ClientHello');
   return { ...step, effects: [...effects, ...step.effects] };
 }

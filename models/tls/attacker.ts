@@ -1,7 +1,7 @@
 /**
- * Mallory, who owns the network. She sees every message, and sends what she likes into any connection. Three servers are hers, and run
- * the same program as others do: `thief` has the key of a certificate that has expired, `fake` has a good certificate for another name,
- * and `copy` has the certificate of the shop, which everybody can see, without its key.
+ * Mallory, the attacker. She sees every message, and can send anything into any connection. She also runs three servers with the
+ * real program: `thief` has the key of an expired certificate, `fake` has a valid certificate for another name, and `copy` has the
+ * shop's certificate without its private key.
  */
 import {
   type Envelope,
@@ -16,7 +16,7 @@ import type { Message } from '../../impl/tls/message.ts';
 const mallory = 'mallory';
 export const hers: readonly string[] = ['thief', 'fake', 'copy', mallory];
 
-/** Receivers do not look at it: it is for us, who watch. */
+/** The mark is for the checks. Receivers ignore it. */
 type Marked = Envelope & { readonly by?: typeof mallory };
 
 const attacker: Program<null, Envelope, never, never, Message> = {
@@ -38,7 +38,7 @@ export function attacked(protocol: Protocol): Protocol {
   };
 }
 
-/** All that was ever sent, by whomever. */
+/** Every message that was ever sent. */
 export function sentIn({ network }: World): readonly Message[] {
   return network.everSent as readonly Message[];
 }

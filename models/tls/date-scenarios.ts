@@ -1,4 +1,4 @@
-/** Stories of days: certificates begin and end, clocks are wrong, and tickets do not last for ever. */
+/** Scenarios with dates: validity periods, clock skew and the expiry of tickets. */
 import { type Move, type Scenario, scenario, tryInput } from 'lockstep/model';
 import type { Credential } from '../../impl/tls/connection.ts';
 import { calls, summary } from './moves.ts';

@@ -1,2 +1,2 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Automatic mutants that are not bugs, by the keys of `mutants --automatic`, each with the reason. */
 export const equivalents: Readonly<Record<string, string>> = {};

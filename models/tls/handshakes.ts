@@ -1,8 +1,8 @@
-/** The handshakes of a world as the specification has them: found in what was sent, since nodes forget. */
+/** The handshakes of a world as the specification has them: derived from the messages, since nodes forget. */
 import type { World } from 'lockstep/model';
-import type { ClientHello, Message, ServerHello } from '../../impl/tls/message.ts';
+import type { ClientHello, Handshake, Message, ServerHello } from '../../impl/tls/message.ts';
 import { genuineIn, sentIn } from './attacker.ts';
-import { secretIn, symbolic } from './symbolic.ts';
+import { partsOfRecord, publicKey, secretIn, symbolic } from './symbolic.ts';
 
 export interface Said {
   readonly share: number;
@@ -44,13 +44,11 @@ function handshakesOf(world: World): Handshakes {
     groups: new Set(hello.shares.map(({ group }) => group)),
     ticket: 1 + answers.findIndex((answer) => hello.identities.includes(ticketOf(answer))),
   });
-  const answered = ({ share: { share, group }, isResumed }: ServerHello): Answered => {
+  const answered = (answer: ServerHello): Answered => {
+    const { isResumed } = answer;
+    const { share, group } = answer.share;
     const index = 1 + answers.findIndex((one) => one.share.share === share);
-    return {
-      share: index,
-      group,
-      certificate: isResumed ? 'none' : index > 0 ? 'valid' : 'other',
-    };
+    return { share: index, group, certificate: isResumed ? 'none' : certificateOf(world, answer) };
   };
   const transcriptOf = (message: Message | undefined) => {
     const [hello, answer] = agreedIn(world, message) ?? [];
@@ -88,7 +86,7 @@ function sealedIn({ records }: Message): string {
   return records.map((record) => (record.type === 'sealed' ? record.sealed : '')).join();
 }
 
-/** The two hellos that the keys of this message were made of. Anybody can say hello in the same connection. */
+/** The two hellos that the keys of this message were made of. The attacker may have sent others on the same connection. */
 export function agreedIn(
   world: World,
   message: Message | undefined,
@@ -105,4 +103,40 @@ export function agreedIn(
     if (answer !== undefined) return [hello, answer];
   }
   return undefined;
+}
+
+/** The encrypted flights that came with a ServerHello. The attacker may have made a second one. */
+function flightsOf(world: World, answer: ServerHello) {
+  return sentIn(world).flatMap(({ records: [first, second] }) =>
+    first?.type === 'ServerHello' &&
+    first.share.share === answer.share.share &&
+    second?.type === 'sealed'
+      ? [partsOfRecord(second.sealed)]
+      : [],
+  );
+}
+
+/** The kind of the certificate that was presented, whether or not its sender has the private key. */
+function certificateOf(world: World, answer: ServerHello): string {
+  const contents = flightsOf(world, answer).flatMap((flight) => flight.contents);
+  const { chain } = contents.find((content) => content.type === 'Certificate') ?? {};
+  const certified = chain && symbolic.inspect(chain, 'shop');
+  if (!certified?.isForName) return 'other';
+  return certified.key === publicKey('<old key of shop>') ? 'expired' : 'valid';
+}
+
+const sessions = new WeakMap<Message, string>();
+
+/** The transcript hash of the session that a client has completed with this Finished. */
+export function sessionOf(world: World, finished: Message): string {
+  const known = sessions.get(finished);
+  if (known !== undefined) return known;
+  const hellos = agreedIn(world, finished);
+  if (hellos === undefined) return '';
+  const flight = flightsOf(world, hellos[1]).find(({ traffic }) =>
+    traffic.includes(symbolic.hash(hellos)),
+  );
+  const session = symbolic.hash([...hellos, ...((flight?.contents ?? []) as readonly Handshake[])]);
+  sessions.set(finished, session);
+  return session;
 }

@@ -1,7 +1,4 @@
-/**
- * Where the world of impl/tls and specs/tls/TlsHandshake.tla meet. The specification looks at handshakes, and forgets none. What follows
- * in a connection is judged by its users: streams.ts.
- */
+/** The mapping to TlsHandshake.tla, which remembers every handshake. record-mapping.ts covers what follows the handshake. */
 import { defineSignature, type MappedOf, type MappingContext, stutter } from 'lockstep/model';
 import type { Message } from '../../impl/tls/message.ts';
 import { genuineIn, isGenuine } from './attacker.ts';
@@ -19,7 +16,7 @@ const spec = defineSignature({
 });
 
 export const mapping = spec.mapping({
-  // Keys are leaked when a run is over, to see what they open: secrecy.ts.
+  // secrecy.ts leaks the keys at the end of a run.
   abstraction: (world) => ({ ...handshakesIn(world), leaked: false }),
   actions: {
     call: happened,
@@ -31,7 +28,7 @@ export const mapping = spec.mapping({
   },
 });
 
-/** A step of a handshake is known by the message that it sends. */
+/** A step of a handshake is identified by the message that it sends. */
 function happened({ effects, before, after }: MappingContext): MappedOf<typeof spec> {
   const [message] = effects.flatMap((effect) =>
     effect.kind === 'send' ? [effect.message as Message] : [],

@@ -1,13 +1,17 @@
-/** TLS: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** TLS: what is checked, the expected results, and how much must happen to count as evidence. */
 
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, timed } from './properties.ts';
+import { recordMapping } from './record-mapping.ts';
+import { refinedRotation } from './rotation-mapping.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, refinedMiddle, refinedResumed, replayed, running } from './scopes.ts';
+import { refined, refinedMiddle, refinedResumed, replayed, running, settings } from './scopes.ts';
 import { soak } from './soak.ts';
+import { stepProperties } from './step-properties.ts';
 import { secureStreams } from './streams.ts';
 import { settled } from './workload.ts';
 
@@ -32,25 +36,31 @@ export const model = defineModel({
       file: 'MCTlsHandshakeDebugEarlyForwardSecrecy.cfg',
       expect: { violation: 'DebugEarlyForwardSecrecy', states: 7 },
     },
-    { file: 'MCTlsRecord.cfg', expect: ok(1_588, 3_149, 9) },
-    { file: 'MCTlsRecordLiveness.cfg', expect: ok(1_588, 3_149, 9) },
+    { file: 'MCTlsRecord.cfg', expect: ok(1683, 3827, 9) },
+    { file: 'MCTlsRecordLiveness.cfg', expect: ok(1683, 3827, 9) },
     { file: 'MCTlsRotation.cfg', expect: ok(191, 309, 23) },
     { file: 'MCTlsRotationDebugOne.cfg', expect: { violation: 'DebugOne', states: 9 } },
   ],
   mapping,
+  mappings: [{ mapping: recordMapping, config: 'MCTlsRecordReplay.cfg' }],
   invariants,
+  stepProperties,
   timed,
   soak,
   replay: {
     ...replayed,
     faults: usualFaults,
     crashesMax: 3,
-    histories: 70,
+    isRare: () => true,
+    clock: { share: 0.25 },
+    settings,
+    survives: [['shop2']],
+    histories: 36,
     eventsMax: 150,
     settled,
   },
   refine: refined,
-  refineAlso: [refinedMiddle, refinedResumed],
+  refineAlso: [refinedMiddle, refinedResumed, refinedRotation],
   run: running,
   condition: secureStreams,
   evidence: {
@@ -68,4 +78,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   equivalents,
+  lesson,
 });

@@ -13,11 +13,11 @@ import { genuineIn, say } from './attacker.ts';
 import { keyOfRecord } from './symbolic.ts';
 
 /** Whatever is in flight arrives. */
-export const talk = work('alice', 'bob', 'shop', 'shop2', 'thief', 'fake', 'copy');
+export const deliver = work('alice', 'bob', 'shop', 'shop2', 'thief', 'fake', 'copy');
 
 /** One after another, each with all that comes of it. */
 export const calls = (...events: readonly (Event | Move)[]): Moves =>
-  events.flatMap((event) => [event, talk]);
+  events.flatMap((event) => [event, deliver]);
 
 /** Mallory makes something of the last message of this type. */
 export const mallory =

@@ -1,4 +1,4 @@
-/** Bugs with a history: each has broken a real implementation, or the protocol before this one. */
+/** Known and plausible bugs of TLS implementations, and flaws of earlier versions of the protocol. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const certificates = 'impl/tls/certificates.ts';
@@ -9,8 +9,9 @@ const server = 'impl/tls/server.ts';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'the signature does not cover what the client has said',
+    name: 'the signature does not cover the ClientHello',
     source: 'Beurdouche et al. (FREAK) and Adrian et al. (Logjam), 2015',
+    harm: 'An attacker forces a weak group, and reads the whole connection.',
     code: [
       patch(
         server,
@@ -20,12 +21,13 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(client, 'trustedUntil', 'slice(0, -2)', 'slice(1, -2)'),
     ],
-    shownBy: 'Mallory takes the strong group out of the hello, and Alice notices',
+    shownBy: 'Mallory removes the strong group from the ClientHello',
     spec: brokenSpec('MCTlsHandshakeBrokenShareOnly.cfg', 'NoDowngradeInv'),
   },
   {
-    name: 'the client does not look at the signature',
+    name: 'the client does not verify the signature',
     source: 'CVE-2014-1266 (goto fail)',
+    harm: 'An attacker impersonates the server with a copy of its public certificate.',
     code: [
       patch(
         client,
@@ -34,45 +36,52 @@ export const mutants: readonly Mutant[] = [
         'certified.until : certified.until',
       ),
     ],
-    shownBy: 'Mallory shows the certificate of the shop, and does not have its key',
+    shownBy: 'Mallory presents the certificate of the shop without its private key',
+    spec: brokenSpec('MCTlsHandshakeBrokenUnsigned.cfg', 'ServerAuthInv'),
   },
   {
-    name: 'the client does not look at the name in the certificate',
+    name: 'the client does not check the name in the certificate',
     source: 'Georgiev et al., The Most Dangerous Code in the World, CCS 2012',
+    harm: 'The owner of any certificate can impersonate any server.',
     code: [patch(client, 'trustedUntil', ' || !certified.isForName', '')],
     shownBy: 'Mallory answers with a certificate for another name',
     spec: brokenSpec('MCTlsHandshakeBrokenAnyName.cfg', 'ServerAuthInv'),
   },
   {
-    name: 'the client does not look at the date in the certificate',
+    name: 'the client accepts an expired certificate',
     source: 'RFC 5280, section 6.1.3',
+    harm: 'A stolen old key impersonates the server for ever.',
     code: [patch(client, 'trustedUntil', ' || today > certified.until', '')],
     shownBy: 'Mallory has stolen the key of a certificate, and it has expired',
     spec: brokenSpec('MCTlsHandshakeBrokenExpired.cfg', 'ServerAuthInv'),
   },
   {
-    name: 'the server does not look at the binder of a ticket',
+    name: 'the server does not verify the PSK binder',
     source: 'RFC 8446, section 4.2.11.2',
+    harm: 'An attacker modifies the ClientHello of a resumed session, and uses up its ticket.',
     code: [patch(server, 'respond', '!canBind(hello, ticket, suite)', 'false')],
     shownBy: 'Mallory changes a hello that has a ticket, and the shop does not answer',
     spec: brokenSpec('MCTlsHandshakeBrokenUnbound.cfg', 'EarlyAuthInv'),
   },
   {
-    name: 'a client comes back with a ticket when the certificate has ended',
-    source: 'a thief of its key could stay the server for ever',
+    name: 'a client resumes after the certificate has expired',
+    source: 'RFC 8446, section 4.6.1',
+    harm: 'An attacker who once had the key stays the server for ever.',
     code: [patch('impl/tls/tls.ts', 'connect', ' && today <= kept.until', '')],
     shownBy: 'the certificate of the shop ends, and the ticket of Alice ends with it',
   },
   {
-    name: 'a ticket is good as often as somebody shows it',
-    source: 'RFC 8446, section 8: early data is taken again',
-    code: [patch(host, 'greet', 'without(issued, identity)', 'issued')],
-    shownBy: 'Mallory sends early data once more, and the shop does not take it again',
+    name: 'a ticket is accepted more than once',
+    source: 'RFC 8446, section 8.1',
+    harm: 'An attacker replays 0-RTT data, and an order is placed twice.',
+    code: [patch(host, 'acceptHello', 'without(issued, identity)', 'issued')],
+    shownBy: 'Mallory replays 0-RTT data, and the shop rejects it',
     spec: brokenSpec('MCTlsHandshakeBrokenTakenAgain.cfg', 'EarlyAtMostOnceInv'),
   },
   {
-    name: 'a client sends its early data again where it was ignored',
-    source: 'RFC 8446, section 8: another server may have taken it',
+    name: 'a client resends rejected 0-RTT data by itself',
+    source: 'RFC 8446, section 8',
+    harm: 'A request is executed by two servers.',
     code: [
       patch(client, 'ask', "resumption: ''", 'resumption: wanted.early'),
       patch(
@@ -92,8 +101,9 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCTlsHandshakeBrokenResent.cfg', 'EarlyAtMostOnceInv'),
   },
   {
-    name: 'a resumed connection has no key but the one of its ticket',
-    source: 'RFC 8446, section 2.2: no forward secrecy without new shares',
+    name: 'a resumed session has no fresh key exchange',
+    source: 'RFC 8446, section 2.2',
+    harm: 'A later theft of tickets reveals recorded connections.',
     code: [
       patch(
         client,
@@ -108,56 +118,85 @@ export const mutants: readonly Mutant[] = [
         '?? suite.zeros, agreed: ticket ? suite.zeros : agreed }',
       ),
     ],
-    shownBy: 'Alice comes back with a ticket, and says something at once',
+    shownBy: 'Alice resumes with a ticket, and sends 0-RTT data',
     spec: brokenSpec('MCTlsHandshakeBrokenTransported.cfg', 'ForwardSecrecyInv'),
   },
   {
-    name: 'the numbers of records begin again, and the key stays',
+    name: 'the sequence number restarts without a new key',
     source: 'Vanhoef and Piessens, Key Reinstallation Attacks (KRACK), CCS 2017',
+    harm: 'Nonces repeat, so an attacker can replay and decrypt records.',
     code: [patch(record, 'following', 'nextTraffic(suite, place.traffic)', 'place.traffic')],
     shownBy: 'a long text needs seven records, and the key changes twice',
     spec: brokenSpec('MCTlsRecordBrokenSameKey.cfg', 'NonceUniqueInv'),
   },
   {
-    name: 'the end of the transport is taken for the end of the data',
+    name: 'the end of the transport counts as close_notify',
     source:
       'Smyth and Pironti, Truncating TLS Connections to Violate Beliefs in Web Applications, WOOT 2013',
+    harm: 'A server acts on a request whose end an attacker has cut off.',
     code: [
       patch(
         host,
         'takeAll',
-        '(cut(turn.connection) ?? turn)',
-        '{ ...turn, connection: { ...turn.connection, reads: undefined } }',
+        '(cut(transition.connection) ?? transition)',
+        '{ ...transition, connection: { ...transition.connection, reads: undefined } }',
       ),
     ],
-    shownBy: 'Mallory ends the transport, and the shop is not told that this is all',
+    shownBy: 'Mallory truncates the stream, and the shop gets an error',
     spec: brokenSpec('MCTlsRecordBrokenCutIsEnd.cfg', 'NoTruncationUnnoticedInv'),
   },
   {
-    name: 'a new certificate is shown on its first day',
+    name: 'a new certificate is presented on its first day',
     source: 'Acer et al., Where the Wild Warnings Are, CCS 2017: clocks that are slow',
+    harm: 'Clients with a slow clock cannot connect.',
     code: [patch(certificates, 'chosen', 'from + skewDays <= today', 'from <= today')],
-    shownBy: 'the shop has a new certificate, and clients with a slow clock can still connect',
+    shownBy: 'refine',
     spec: brokenSpec('MCTlsRotationBrokenAtOnce.cfg', 'RotationNeverGapsInv'),
   },
   {
-    name: 'a certificate is renewed so late that the authority may be down until its end',
-    source: 'certificates that nobody renewed took down services of Microsoft, Ericsson and others',
+    name: 'a certificate is renewed too late for an outage of its authority',
+    source: 'outages by expired certificates at Microsoft (2013) and Ericsson (2018)',
+    harm: 'The certificate expires, and no client can connect.',
     spec: brokenSpec('MCTlsRotationBrokenLate.cfg', 'RotationNeverGapsInv'),
   },
   {
-    name: 'nobody proves at the end that they have the key',
-    source: 'a ticket alone says who the server is, and anybody can show it',
+    name: 'Finished is not verified',
+    source: 'RFC 8446, section 4.4.4',
+    harm: 'A handshake completes although the two sides saw different transcripts.',
+    code: [
+      patch(
+        server,
+        'finish',
+        '!suite.isMac(finishedKey(suite, traffic), suite.hash(transcript), mac)',
+        'false',
+      ),
+    ],
+    shownBy: 'Mallory has the key of a handshake, and ends it with something else',
     spec: brokenSpec('MCTlsHandshakeBrokenUnfinished.cfg', 'ServerAuthInv'),
   },
   {
-    name: 'records are taken in any order, and again',
+    name: 'a record is accepted with an old sequence number',
     source: 'RFC 8446, section 5.3',
+    harm: "An attacker repeats the application's data.",
+    code: [
+      patch(
+        record,
+        'opens',
+        'suite.open(reads.traffic, reads.number, sealed)',
+        '(suite.open(reads.traffic, reads.number, sealed) ?? suite.open(reads.traffic, reads.number - 1, sealed))',
+      ),
+    ],
+    shownBy: 'Mallory sends a record once more, and the connection ends',
     spec: brokenSpec('MCTlsRecordBrokenAnyNumber.cfg', 'RecordsInOrderPrefixInv'),
   },
   {
-    name: 'both sides seal with the same key',
-    source: 'a reflection',
+    name: 'both directions use the same key',
+    source: 'a reflection attack',
+    harm: 'A client receives its own data as if the server had sent it.',
+    code: [
+      patch('impl/tls/key-schedule.ts', 'applicationTraffic', "'s ap traffic'", "'c ap traffic'"),
+    ],
+    shownBy: 'Mallory sends Alice her own record, and the connection ends',
     spec: brokenSpec('MCTlsRecordBrokenOneKey.cfg', 'RecordsInOrderPrefixInv'),
   },
 ];

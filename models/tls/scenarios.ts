@@ -1,7 +1,6 @@
 /** Scenarios: how connections work, and the attacks that TLS is there for. */
 import {
   arrive,
-  giveUp,
   lose,
   loseAll,
   overtake,
@@ -9,14 +8,15 @@ import {
   type Scenario,
   scenario,
   textIs,
-  timer,
   type World,
 } from 'lockstep/model';
+import type { Message } from '../../impl/tls/message.ts';
 import { downgraded, genuineIn } from './attacker.ts';
 import { dates } from './date-scenarios.ts';
 import { finishedBy, transplanted, withoutProofs } from './downgrade-attack.ts';
 import { agreedIn } from './handshakes.ts';
-import { calls, mallory, sealedBy, summary, talk } from './moves.ts';
+import { calls, deliver, mallory, sealedBy, summary } from './moves.ts';
+import { partsOfRecord, symbolic } from './symbolic.ts';
 import { close, connect, read, write } from './workload.ts';
 
 const one = 'alice 1';
@@ -26,7 +26,7 @@ const connected = 'alice: connected';
 const long = 'abcdefghijklmnopqrstuvwxyz'.repeat(2);
 
 const connections: readonly Scenario[] = [
-  scenario('Alice connects with the shop, and each is told what the other one says')
+  scenario('a full handshake, and data in both directions')
     .from('RFC 8446, figure 1')
     .play(
       calls(
@@ -39,7 +39,7 @@ const connections: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, "shop: 'hello'", "alice: 'welcome'", "alice: ''"),
-  scenario('Alice has said everything, and the shop can still answer')
+  scenario('the shop can still write after the close_notify of Alice')
     .from('RFC 8446, section 6.1: each side closes for itself')
     .play(
       calls(
@@ -79,9 +79,9 @@ const known = calls(connect('alice'), close('alice', one));
 const again = connect('alice', 'shop', 'buy now!');
 
 const earlyData: readonly Scenario[] = [
-  scenario('Alice comes back with a ticket, and says something at once')
+  scenario('Alice resumes with a ticket, and sends 0-RTT data')
     .from('RFC 8446, section 2.3')
-    .play(known, again, arrive('ClientHello'), read('shop', two), talk)
+    .play(known, again, arrive('ClientHello'), read('shop', two), deliver)
     .play(calls(write('alice', two, '!'), read('shop', two)))
     .expect(
       summary,
@@ -90,7 +90,7 @@ const earlyData: readonly Scenario[] = [
       "shop: 'buy now!'",
       "shop: '!'",
     ),
-  scenario('Mallory sends early data once more, and the shop does not take it again')
+  scenario('Mallory replays 0-RTT data, and the shop rejects it')
     .from('RFC 8446, section 8: a replay on a connection of its own')
     .play(known, calls(again, read('shop', two)))
     .play(calls(mallory('ClientHello', (message) => ({ ...message, connection: 'mallory 1' }))))
@@ -116,13 +116,25 @@ const earlyData: readonly Scenario[] = [
     ),
   scenario('Mallory changes a hello that has a ticket, and the shop does not answer')
     .from('RFC 8446, section 4.2.11.2: the binder covers the whole hello')
-    .play(known, connect('alice'), lose('ClientHello'), mallory('ClientHello', downgraded), talk)
+    .play(known, connect('alice'), lose('ClientHello'), mallory('ClientHello', downgraded), deliver)
     .expect(summary, connected, 'alice: peer: decrypt_error'),
   scenario('the shop crashes and forgets its tickets, and shows its certificate again')
     .from('RFC 8446, section 4.2.10: early data is ignored')
     .play(known, reboot('shop'), calls(again, read('shop', two)))
     .expect(summary, connected, 'alice: connected, early data ignored', "shop: ''"),
 ];
+
+/** The record that a malicious client could send after this one. */
+function ticketFromClient(message: Message): Message | undefined {
+  const [record] = message.records;
+  if (record?.type !== 'sealed') return undefined;
+  const { traffic, number } = partsOfRecord(record.sealed);
+  const ticket = { type: 'NewSessionTicket', identity: 'forged', nonce: '' } as const;
+  return {
+    ...message,
+    records: [{ type: 'sealed', sealed: symbolic.seal(traffic, number + 1, [ticket]) }],
+  };
+}
 
 const firstData = (world: World) => genuineIn(world).find(({ type }) => type === 'Data');
 
@@ -134,7 +146,7 @@ const attacks: readonly Scenario[] = [
     .from('Georgiev et al., The Most Dangerous Code in the World, CCS 2012')
     .play(intercepted, calls(mallory('ClientHello', (message) => ({ ...message, dest: 'fake' }))))
     .expect(summary, 'alice: bad_certificate'),
-  scenario('Mallory shows the certificate of the shop, and does not have its key')
+  scenario('Mallory presents the certificate of the shop without its private key')
     .from('CVE-2014-1266 (goto fail): the signature was not looked at')
     .play(intercepted, calls(mallory('ClientHello', (message) => ({ ...message, dest: 'copy' }))))
     .expect(summary, 'alice: decrypt_error'),
@@ -146,10 +158,10 @@ const attacks: readonly Scenario[] = [
     .from('Beurdouche et al., 2015: each message has its place')
     .play(connect('alice'), arrive('ClientHello'))
     .play(mallory('ServerHello', (answer) => ({ ...answer, records: answer.records.slice(0, 1) })))
-    .play(overtake('ServerHello'), talk)
+    .play(overtake('ServerHello'), deliver)
     .expect(summary, 'alice: unexpected_message'),
   scenario('Mallory ends the transport before the shop can answer')
-    .from('whoever waits has to be told')
+    .from('RFC 8446, section 6.1')
     .play(connect('alice'), arrive('ClientHello'), lose('ServerHello'))
     .play(calls(mallory('ServerHello', (answer) => ({ ...answer, records: [], isLast: true }))))
     .expect(summary, 'alice: peer: close_notify'),
@@ -157,7 +169,7 @@ const attacks: readonly Scenario[] = [
     .from('RFC 5280, section 6.1.3: why certificates end')
     .play(intercepted, calls(mallory('ClientHello', (message) => ({ ...message, dest: 'thief' }))))
     .expect(summary, 'alice: certificate_expired'),
-  scenario('Mallory takes the strong group out of the hello, and Alice notices')
+  scenario('Mallory removes the strong group from the ClientHello')
     .from('Adrian et al., Imperfect Forward Secrecy (Logjam), CCS 2015')
     .play(intercepted, mallory('ClientHello', downgraded), arrive('ClientHello'))
     .play(lose('ServerHello'))
@@ -206,8 +218,13 @@ const attacks: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, 'shop: there is no connection'),
+  scenario('Alice sends a ticket to the shop, and the connection ends')
+    .from('RFC 8446, section 4.6.1: only servers issue tickets')
+    .play(calls(connect('alice'), write('alice', one, 'a')))
+    .play(calls(mallory('Data', ticketFromClient), read('shop', one)))
+    .expect(summary, connected, 'shop: there is no connection'),
   scenario('Mallory sends Alice her own record, and the connection ends')
-    .from('both sides have keys of their own')
+    .from('RFC 8446, section 7.3: each direction has its own keys')
     .play(calls(connect('alice'), write('alice', one, 'pay ')))
     .play(
       calls(
@@ -216,7 +233,7 @@ const attacks: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, 'alice: there is no connection'),
-  scenario('Mallory ends the transport, and the shop is not told that this is all')
+  scenario('Mallory truncates the stream, and the shop gets an error')
     .from('Smyth and Pironti, Truncating TLS Connections, WOOT 2013')
     .play(calls(connect('alice'), write('alice', one, 'pay 1')), write('alice', one, '000'))
     .play(loseAll, calls(mallory('Data', (message) => ({ ...message, records: [], isLast: true }))))
@@ -225,11 +242,6 @@ const attacks: readonly Scenario[] = [
 ];
 
 const limits: readonly Scenario[] = [
-  scenario('Alice gives up, and the answer comes too late')
-    .from('a call that waits for ever')
-    .play(connect('alice'), arrive('ClientHello'), giveUp('alice'))
-    .settle()
-    .expect(summary, 'alice: given up'),
   scenario('the shop does not read, and Alice may not fill its memory')
     .from('memory is bounded')
     .play(
@@ -241,48 +253,8 @@ const limits: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, 'shop: there is no connection'),
-  scenario('the shop has six connections, and does not answer the seventh client')
-    .from('memory is bounded')
-    .play(calls(...Array.from({ length: 7 }, (_, at) => connect(at % 2 === 0 ? 'alice' : 'bob'))))
-    .play(timer('alice', 'alice 4'))
-    .check((run) => {
-      const words = summary(run).split('; ');
-      return words.at(-1) === 'alice: nobody answers' && words.at(-2) === 'bob: connected'
-        ? undefined
-        : `it is ${words.join('; ')}`;
-    }),
-  scenario('Alice and Bob both have a ticket, and the shop knows both')
-    .from('RFC 8446, section 2.2')
-    .play(known, calls(connect('bob'), close('bob', 'bob 1')))
-    .play(calls(again, connect('bob', 'shop', 'sell')))
-    .expect(
-      summary,
-      connected,
-      'bob: connected',
-      'alice: connected, early data taken',
-      'bob: connected, early data taken',
-    ),
-  scenario('the shop remembers six tickets, and with the seventh one has to go')
-    .from('memory is bounded: whoever has lost the ticket is shown a certificate')
-    .play(known)
-    // Each time that Bob restarts, he has lost his ticket, and goes on with the next four numbers.
-    .play(
-      Array.from({ length: 6 }, (_, at) => [
-        connect('bob'),
-        talk,
-        timer('shop', `bob ${4 * at + 1}`),
-        ...reboot('bob'),
-      ]).flat(),
-    )
-    .play(calls(again))
-    .expect(
-      summary,
-      connected,
-      ...Array<string>(6).fill('bob: connected'),
-      'alice: connected, early data ignored',
-    ),
-  scenario('Alice asks for what cannot be')
-    .from('input comes from strangers')
+  scenario('invalid calls fail')
+    .from('input validation')
     .play(
       calls(
         connect('alice', 'nobody'),

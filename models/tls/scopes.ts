@@ -1,5 +1,5 @@
-/** The nodes that are looked at: two clients, two servers and an attacker in random histories, and one of each for every step. */
-import type { World } from 'lockstep/model';
+/** The scopes of TLS: two clients, two servers and an attacker in random histories, and one of each in exhaustive ones. */
+import { defineSettings, type World } from 'lockstep/model';
 import type { Setting } from '../../impl/tls/connection.ts';
 import { tls } from '../../impl/tls/tls.ts';
 import { attacked } from './attacker.ts';
@@ -41,6 +41,28 @@ export const replayed = {
   crashable: ['alice', 'bob', 'shop', 'shop2'],
 } as const;
 
+export const settings = defineSettings({
+  draw: (fc) =>
+    fc.record({
+      capacity: fc.constantFrom(6, 1, 2),
+      unreadBytes: fc.constantFrom(100, 7, 14),
+      recordBytes: fc.constantFrom(16, 7, 2),
+      recordsPerKey: fc.constantFrom(1, 2, 5),
+      idleTicks: fc.constantFrom(30, 47),
+      numbersAtOnce: fc.constantFrom(1, 3),
+      attackEvents: fc.constantFrom(5, 23, 1_000),
+      hasDates: fc.boolean(),
+      isTcp: fc.boolean(),
+    }),
+  scope: ({ attackEvents, hasDates, isTcp, ...limits }) => ({
+    protocol: attacked(tls({ ...setting, ...limits }, symbolic, credentials)),
+    workload: anything(16, { attackEvents, hasDates }),
+    // Without loss and reordering, sessions last long enough for key updates and resumption.
+    ...(isTcp && { faults: ['crash'] as const, crashesMax: 1 }),
+  }),
+  histories: 50,
+});
+
 const { idleTicks, ...endless } = setting;
 const small = { ...endless, clients: ['alice'], servers: ['shop'] };
 const refine = {
@@ -75,7 +97,7 @@ export const refinedResumed = {
   workload: twice,
 } as const;
 
-/** A cluster on one machine, to be looked at. Real nodes take their cryptography from impl/runtime/tls-crypto.ts. */
+/** The cluster of `lockstep run`, with symbolic cryptography. Real nodes take their cryptography from impl/runtime/tls-crypto.ts. */
 export const running = {
   protocol: () =>
     tls(

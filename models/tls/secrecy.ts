@@ -1,6 +1,6 @@
 /**
- * What an attacker can read who has listened all the time. When the run is over she is given everything that the servers keep: the keys of
- * their certificates, and all tickets. Data that was sent in a connection must stay secret even then. Early data need not.
+ * Forward secrecy. At the end of a run the attacker gets the servers' certificate keys and all tickets. Data must stay secret even
+ * then, except for 0-RTT data.
  */
 import type { World } from 'lockstep/model';
 import { genuineIn, hers } from './attacker.ts';
@@ -9,7 +9,7 @@ import { canMake, keyOfRecord, placeOfRecord } from './symbolic.ts';
 /** Secrets have the names of their nodes: `<fake 2 Strong>`. */
 const isHers = (secret: string) => hers.some((node) => secret.startsWith(`<${node} `));
 
-/** The first record of a client that she can open. A server may well talk to her: it does not know its clients. */
+/** The first record of a client that she can open. A server may well deliver to her: it does not know its clients. */
 export function readByMallory(world: World): string | undefined {
   for (const { source, records } of genuineIn(world)) {
     if (!world.protocol.clients.includes(source) || source.startsWith('shop')) continue;
@@ -24,7 +24,7 @@ export function readByMallory(world: World): string | undefined {
   return undefined;
 }
 
-/** Two texts that were sealed with one key and number: who has both can undo the seal. */
+/** A key and sequence number that were used for two different records. */
 export function sealedTwice(world: World): string | undefined {
   const seen = new Map<string, string>();
   for (const { records } of genuineIn(world)) {

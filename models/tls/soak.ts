@@ -12,7 +12,7 @@ const thinkTicks = [1, 3] as const;
 /** Five calls of the client, four of a server that also serves the other client, and five messages. */
 const sessionTicks = (5 + 4 * clients.length) * thinkTicks[1] + 5;
 
-/** A client writes and closes at once, and a server when it has read all. Nobody polls, so a dead connection is idle. */
+/** A client writes and closes at once, and a server when it has read all. No application polls, so a dead connection is idle. */
 function load({
   client: node,
   state,
@@ -24,7 +24,9 @@ function load({
   const all = [...(state<Host>(node)?.connections.values() ?? [])];
   if (isClient && all.length === 0) {
     const early = random.chance(0.5) ? `e${sequence}.` : '';
-    return { type: 'connect', server: random.pick(servers), name: 'shop', early };
+    // Two sessions in a row go to each server, so the second one resumes.
+    const server = servers[((state<Host>(node)?.count ?? 0) >> 1) % 2] as string;
+    return { type: 'connect', server, name: 'shop', early };
   }
   const previous = last?.operation as Operation | undefined;
   if (previous?.type === 'write' && last?.outcome?.type === 'ok')
@@ -67,13 +69,17 @@ export const soak = defineSoak({
   ],
   bounds: {
     // The client's dead connection times out, and so do those that fill the server.
-    recoveryTicks: 2 * idleTicks + sessionTicks,
-    starvationTicks: {
-      waived: 'clients choose their server at random, so a server may be left out',
-    },
+    recoveryTicks: 2 * idleTicks + 3 * sessionTicks,
+    // A server gets one of any three consecutive sessions of a client.
+    starvationTicks: 3 * sessionTicks,
     errorRate: { waived: 'only the last read of a session counts as a success' },
     // Eight messages for a session, in which both ends succeed.
     messagesPerOperation: 5,
+    // A client sends at most three messages with each call, and each may get an alert.
+    messagesPerTickInOutage: (6 * clients.length) / thinkTicks[0],
+    bytesPerOperation: {
+      waived: 'a symbolic record spells out its key, so its size means nothing',
+    },
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -1,6 +1,6 @@
 /**
- * What applications rely on. In a session each is given what the other one has written, from the beginning and in that order, and is told
- * the end only behind the last byte. Early data is given to one server, once. Nobody else reads any of it.
+ * What applications rely on. Each end of a session reads a prefix of what its peer wrote, and sees the end only after the last
+ * byte. 0-RTT data is delivered at most once. The attacker can read none of it.
  */
 import type { Condition, RecordedOperation, World } from 'lockstep/model';
 import type { Connected } from '../../impl/tls/host.ts';
@@ -143,7 +143,7 @@ export const secureStreams: Condition = {
   },
 };
 
-/** The next stronger condition: who is connected is heard. TLS does not guarantee it, since an attacker can cut any connection. */
+/** The next stronger condition: all data is delivered. TLS does not guarantee it, since an attacker can cut any connection. */
 export const heardStreams: Condition = {
   name: 'streams that are heard',
   judge(run) {

@@ -1,6 +1,6 @@
 /**
- * Cryptography without numbers. A key is a term that says how it was made, such as `expand(extract(0, <alice 1>), c e traffic, #12)`.
- * Nodes compare and use terms as a whole. Only `canMake` looks into them: it says which ones the attacker can make herself.
+ * Symbolic cryptography. A key is a term that says how it was made, such as `expand(extract(0, <alice 1>), c e traffic, #12)`.
+ * Nodes use terms as opaque values. `canMake` says which ones the attacker can derive.
  */
 import { keyOf } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
@@ -9,7 +9,7 @@ import type { Content } from '../../impl/tls/message.ts';
 
 const term = (operator: string, ...parts: readonly string[]) => `${operator}(${parts.join(', ')})`;
 
-/** The same text has the same digest, whoever asks: what is remembered here only saves time. */
+/** A memo of digests. */
 const digests = new Map<string, string>();
 
 function digest(text: string): string {
@@ -29,7 +29,7 @@ export const certificate = (name: string, key: string, [from, until]: readonly [
 
 const sealedWith = (traffic: string, number: number) => ` | ${number} | ${traffic}`;
 
-/** What a share was made of. Nobody can tell, but for an attacker who has broken the group. */
+/** The secret of a key share, which only an attacker who has broken the group can learn. */
 export const secretIn = (group: string, share: string) => share.slice(8 + group.length, -1);
 
 export const symbolic: CipherSuite = {
@@ -110,4 +110,11 @@ function partsOf(key: string): readonly string[] {
     if (key[at] === ')') depth -= 1;
   }
   return parts;
+}
+
+/** A record taken apart, as only an observer can. */
+export function partsOfRecord(sealed: string) {
+  const place = placeOfRecord(sealed);
+  const contents = JSON.parse(sealed.slice(0, -place.length)) as readonly Content[];
+  return { traffic: keyOfRecord(sealed), number: Number.parseInt(place.slice(3), 10), contents };
 }

@@ -1,4 +1,4 @@
-/** What applications do with their connections, and what Mallory makes of what she sees. */
+/** The workloads of TLS: the calls of applications, and the attacks of Mallory. */
 import {
   call,
   callsOf,
@@ -48,11 +48,13 @@ function calls(world: World, callsMax: number): readonly Event[] {
     const connections = [...(hostOf(world, node)?.connections.keys() ?? [])];
     const uses = connections.flatMap((connection) => [
       write(node, connection, text),
+      write(node, connection, text),
       read(node, connection),
       read(node, connection),
       close(node, connection),
     ]);
-    if (isServer(node)) return uses;
+    // A client with an open connection mostly uses it.
+    if (isServer(node) || (connections.length > 0 && world.time % 3 > 0)) return uses;
     return [connect(node), connect(node, 'shop', text), connect(node, 'shop2', text), ...uses];
   });
 }
@@ -85,20 +87,30 @@ function attacksWith(world: World, message: Message): readonly Message[] {
   ];
 }
 
-export function anything(callsMax: number) {
+/** A client's date moves on, until the certificate has expired. */
+function laterDays(world: World): readonly Event[] {
+  return ['alice', 'bob'].flatMap((node) => {
+    const day = hostOf(world, node)?.today;
+    return day === undefined || day > 20 ? [] : [today(node, day + (day < 17 ? 7 : 1))];
+  });
+}
+
+/** Mallory may attack once in `attackEvents` events. */
+export function anything(callsMax: number, { attackEvents = 4, hasDates = false } = {}) {
   return (world: World): readonly Event[] => [
     ...calls(world, callsMax),
-    ...(world.time % 4 === 0 ? attacks(world) : []),
+    ...(world.time % attackEvents === 0 ? attacks(world) : []),
+    ...(hasDates && world.time % 9 === 0 ? laterDays(world) : []),
     ...giveUpAfter(world, 40),
   ];
 }
 
-/** When the faults have stopped, nobody waits, and nothing is remembered for ever. */
+/** After the faults, every call is answered and every connection is freed. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} still waits: EstablishedProp`;
   const kept = [...world.nodes.keys()].find((node) => hostOf(world, node)?.connections?.size);
-  return kept === undefined ? idleTimer(run) : `${kept} keeps a connection on which nobody speaks`;
+  return kept === undefined ? idleTimer(run) : `${kept} keeps an idle connection`;
 }
 
 const connectOnce = (world: World): readonly Event[] =>

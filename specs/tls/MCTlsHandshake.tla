@@ -8,7 +8,7 @@ EXTENDS TlsHandshake
 Yes == TRUE
 Always(hello) == TRUE
 
-\* Nobody attacks: servers hear only what clients say.
+\* Without an attacker, servers receive only the hellos of clients.
 Spoken == {client[c][1] : c \in DOMAIN client}
 
 \* ... and once, by a server that forgets nothing.
@@ -38,11 +38,11 @@ HelloOfAllGroups ==
 (* Bugs.                                                                   *)
 (***************************************************************************)
 
-\* The server signs its share, and not what the client has said.
+\* The server signs its share, but not the ClientHello.
 SignedShare(transcript) ==
     <<transcript[2].share, transcript[2].certificate>>
 
-\* Whoever resumes need not prove anything.
+\* Finished is not verified.
 CanFinishAlways(transcript, side) == TRUE
 
 \* Each server remembers the tickets that it has seen, and there are many.

@@ -1,14 +1,14 @@
 ---------------------------- MODULE MCTlsRecord ----------------------------
 (***************************************************************************)
 (* For the models in MCTlsRecord*.cfg: the bugs that the                   *)
-(* MCTlsRecordBroken*.cfg put in the place of a definition.                *)
+(* MCTlsRecordBroken*.cfg put in the state of a definition.                *)
 (***************************************************************************)
 EXTENDS TlsRecord
 
 \* The numbers begin again, and the key stays.
-FollowingSameKey(place, content) ==
-    IF content = Update THEN [place EXCEPT !.number = 0]
-                        ELSE [place EXCEPT !.number = @ + 1]
+FollowingSameKey(state, content) ==
+    IF content = Update THEN [state EXCEPT !.number = 0]
+                        ELSE [state EXCEPT !.number = @ + 1]
 
 \* Any record is taken that has the right key.
 OpensAnyNumber(p, record) ==
@@ -20,10 +20,8 @@ OpensOfEither(p, record) ==
 
 \* The end of the transport is taken for the end of the data.
 CutAsEnd(p) ==
-    /\ p \notin cut
+    /\ Abort(p)
     /\ ~HasEnd(given[p])
-    /\ cut' = cut \cup {p}
     /\ given' = [given EXCEPT ![p] = Append(@, End)]
-    /\ UNCHANGED <<sealed, writes, reads>>
 
 ============================================================================

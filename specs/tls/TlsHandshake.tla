@@ -1,28 +1,25 @@
 ---------------------------- MODULE TlsHandshake ----------------------------
 (***************************************************************************)
 (* The handshake of TLS 1.3 (RFC 8446, sections 2 and 4): a client and a   *)
-(* server that have never met agree on a key, over a network that belongs  *)
-(* to an attacker.                                                         *)
+(* server agree on a key, over a network that an attacker controls.        *)
 (*                                                                         *)
-(* Cryptography is symbolic (Dolev and Yao, 1983).  The attacker can make  *)
-(* a signature, a finished message or a binder only if she knows the key;  *)
-(* else she needs one that somebody has made of the same thing.  So there  *)
-(* is no variable for messages.  Each action takes any message that she    *)
-(* can put together: that is loss, replay, change, and a man in the        *)
-(* middle.                                                                 *)
+(* Cryptography is symbolic (Dolev and Yao, 1983). The attacker can make a *)
+(* signature, a Finished or a PSK binder only if she knows the key, or has *)
+(* seen one for the same transcript. So there is no variable for messages: *)
+(* each action takes any message that she can construct. That covers loss, *)
+(* replay, modification and a man in the middle.                           *)
 (*                                                                         *)
-(* A transcript is <<hello, answer>>: what was said in the handshake.      *)
-(* Both sides see their own, and must end with the same.  Shares and       *)
-(* tickets have the number of the handshake that they were made in; 0 is   *)
-(* the attacker's share, and no ticket.                                    *)
+(* A transcript is <<hello, answer>>. Key shares and tickets have the      *)
+(* number of the handshake that made them; 0 is the attacker's share, or   *)
+(* no ticket.                                                              *)
 (*                                                                         *)
-(* Not modelled: the encryption of the handshake, which hides the names of *)
-(* both from those who only listen.                                        *)
+(* Not modelled: the encryption of the handshake, which hides the          *)
+(* certificate from eavesdroppers.                                         *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS
-    Strong,       \* a group: a way to agree on a secret
+    Strong,       \* a key exchange group
     Weak,         \* another one, which the attacker can break
     MaxClient,    \* bounds: so many handshakes of clients ...
     MaxServer     \* ... and of servers
@@ -30,8 +27,8 @@ CONSTANTS
 VARIABLES
     client,       \* client[c]: the transcript of a client, so far
     server,       \* server[s]: the transcript of a server
-    finished,     \* the servers that have heard from their client again
-    leaked        \* does the attacker have all that the servers keep?
+    finished,     \* the servers that have their client's Finished
+    leaked        \* does the attacker have the servers' long-term keys?
 
 vars == <<client, server, finished, leaked>>
 
@@ -77,7 +74,7 @@ KnowsKey(transcript) ==
     /\ KnowsSecret(transcript)
     /\ IsResumed(transcript) => KnowsTicket(transcript[1].ticket)
 
-\* The server signs all that was said.
+\* The server signs the whole transcript.
 Signed(transcript) == transcript
 
 CanSign(transcript) ==
@@ -102,7 +99,7 @@ HasTicket(s) ==
     /\ \E c \in DOMAIN client : client[c] = server[s]
     /\ \A c \in DOMAIN client : client[c][1].ticket # s
 
-\* With a ticket the client can send data at once: early data.
+\* With a ticket the client can send early data (0-RTT).
 Ask(ticket) ==
     /\ Len(client) < MaxClient
     /\ ticket = 0 \/ HasTicket(ticket)
@@ -113,8 +110,8 @@ Ask(ticket) ==
 HasName(certificate) == certificate # "other"
 IsInDate(certificate) == certificate # "expired"
 
-\* After a leak nobody can tell servers from the attacker.  What is promised
-\* then is for those who have connected before.
+\* After a leak the attacker can impersonate the server, so the properties
+\* are about clients that connected before it.
 Connect(c, answer) ==
     LET transcript == Append(client[c], answer)
     IN  /\ ~leaked
@@ -139,7 +136,7 @@ IsGood(ticket) ==
     /\ \A s \in DOMAIN server :
         server[s][1].ticket = ticket => ~IsResumed(server[s])
 
-\* A hello is in the clear, and can be anybody's.
+\* A ClientHello is plaintext, so the attacker can send any.
 Heard == Hello
 
 Best(groups) == IF Strong \in groups THEN Strong ELSE Weak
@@ -221,7 +218,7 @@ EarlyAuthInv ==
             \/ \E c \in DOMAIN client : client[c][1] = server[s][1]
 
 ----------------------------------------------------------------------------
-\* Where nobody attacks, every client is connected in the end.
+\* Without an attacker, every client eventually connects.
 FairSpec ==
     /\ Spec
     /\ WF_vars(\E hello \in Heard : Respond(hello, FALSE))

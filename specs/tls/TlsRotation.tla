@@ -1,11 +1,11 @@
 ---------------------------- MODULE TlsRotation ----------------------------
 (***************************************************************************)
-(* A certificate ends, and its successor has to be there in time.  The     *)
-(* server orders it some days before, since the authority may be down.     *)
-(* It does not show it on the first day, since some clients' clocks are    *)
-(* slow, and to them it would not be good yet.                             *)
+(* Certificate rotation. The operator renews a certificate some days       *)
+(* before it expires, since the authority may be down. The server does not *)
+(* present the new one on its first day, since a client with a slow clock  *)
+(* would find it not yet valid.                                            *)
 (*                                                                         *)
-(* A certificate is its age in days.                                       *)
+(* A certificate is represented by its age in days.                        *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -17,16 +17,20 @@ CONSTANTS
 
 VARIABLES
     ages,      \* the certificates that the server has
+    shown,     \* the one that it presents
     down       \* for so many days the authority will be down
 
-vars == <<ages, down>>
+vars == <<ages, shown, down>>
 
-TypeOK == ages \subseteq 0..2 * Life /\ ages # {} /\ down \in 0..Outage
+TypeOK == ages \subseteq 0..2 * Life /\ shown \in ages /\ down \in 0..Outage
 
-Init == ages = {Skew} /\ down = 0
+Init == ages = {Skew} /\ shown = Skew /\ down = 0
 
 Newest == CHOOSE age \in ages : \A other \in ages : age <= other
 Oldest == CHOOSE age \in ages : \A other \in ages : age >= other
+
+\* The newest certificate that is valid by every clock.
+Chosen == IF Newest >= Skew THEN Newest ELSE Oldest
 
 IsDue == Newest >= Life - Early
 
@@ -35,22 +39,21 @@ Install ==
     /\ IsDue
     /\ down = 0
     /\ ages' = {0, Newest}
+    /\ shown' = Chosen'
     /\ UNCHANGED down
 
-\* A day is over.  What could be done on it has been done.
+\* A day passes. A renewal that is due and possible happens first.
 Tick ==
     /\ ~(IsDue /\ down = 0)
     /\ ages' = {age + 1 : age \in ages}
+    /\ shown' = Chosen'
     /\ down' \in IF down > 0 THEN {down - 1} ELSE 0..Outage
 
 Next == Install \/ Tick
 
 Spec == Init /\ [][Next]_vars
 
-\* The certificate that is shown to clients.
-Chosen == IF Newest >= Skew THEN Newest ELSE Oldest
-
-\* On every day there is one that every client takes, also with a wrong clock.
-RotationNeverGapsInv == Chosen >= Skew /\ Chosen <= Life - Skew
+\* Every client accepts the presented certificate, even with a skewed clock.
+RotationNeverGapsInv == shown >= Skew /\ shown <= Life - Skew
 
 ============================================================================

@@ -1,4 +1,4 @@
-/** Alerts (RFC 8446, section 6) and their numbers. The level that stands before them is looked at by nobody. */
+/** Alerts (RFC 8446, section 6) and their numbers. The alert level is ignored. */
 import type { Bytes } from '../../protocol.ts';
 import type { Alert } from '../message.ts';
 import { readAll, struct, uint } from './format.ts';

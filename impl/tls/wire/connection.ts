@@ -1,16 +1,16 @@
 /**
- * One connection in bytes: what arrives is given to it, and it says what to send. The state machines of impl/tls decide all that
- * matters. Here is what they need not know: where messages begin, and which alert belongs to bytes that make no sense.
+ * One connection as a stream of bytes. The state machines of impl/tls make the decisions. This class adds framing,
+ * HelloRetryRequest, and the alerts for malformed input.
  */
 import type { Bytes } from '../../protocol.ts';
 import type { CipherSuite } from '../cipher-suite.ts';
-import { fail, follow, forget, type Host, type HostStep } from '../host.ts';
+import { commit, fail, forget, type Host, type HostStep } from '../host.ts';
 import type { Alert, Content, Handshake, TlsRecord } from '../message.ts';
 import { seal } from '../record.ts';
 import { type HostProgram, type Operation, type Received, tls } from '../tls.ts';
 import { isAlert } from './alerts.ts';
 import { writeHandshake, writeHash, writeRetry } from './handshake.ts';
-import { sessionIdOf, type Unsaid } from './hello.ts';
+import { sessionIdOf, type WireFields } from './hello.ts';
 import { here, there } from './host.ts';
 import {
   ContentReader,
@@ -23,7 +23,7 @@ import {
 } from './records.ts';
 import { Refusal, refuse } from './refusal.ts';
 
-/** How messages look where they are hashed and sealed. */
+/** The encoding of messages for hashing and encryption. */
 export interface Encoding {
   message(message: Handshake): Bytes;
   contents(contents: readonly Content[]): Bytes;
@@ -36,17 +36,17 @@ export interface Transport {
 }
 
 interface Options {
-  /** All connections of a node have one: it keeps the tickets. */
+  /** Shared by all connections of a node, for the tickets. */
   readonly node: { host: Host };
-  readonly unsaid: Unsaid;
+  readonly wireFields: WireFields;
   readonly suiteOf: (encoding: Encoding) => CipherSuite;
   readonly transport: Transport;
 }
 
 export class WireConnection {
-  /** Why there is no connection. */
+  /** Why the connection has failed. */
   failure: string | undefined;
-  /** The peer has said that this is all. */
+  /** The peer has sent close_notify. */
   hasEnded = false;
 
   readonly #node: Options['node'];
@@ -55,32 +55,32 @@ export class WireConnection {
   readonly #program: HostProgram;
   readonly #records = recordPieces();
   readonly #contents = new ContentReader();
-  #unsaid: Unsaid;
-  /** If a server has asked for another one: what stands before that in the transcript. */
+  #wireFields: WireFields;
+  /** After a HelloRetryRequest: the transcript before the second ClientHello. */
   #firstHello: Bytes = '';
   #id: string;
-  /** The peer wants us to change our key, too, before we write again (section 4.6.3). */
-  #owesKey = false;
+  /** The peer has requested a KeyUpdate before our next write (section 4.6.3). */
+  #owesKeyUpdate = false;
 
-  constructor({ node, unsaid, suiteOf, transport }: Options) {
+  constructor({ node, wireFields, suiteOf, transport }: Options) {
     this.#node = node;
     this.#transport = transport;
-    this.#unsaid = unsaid;
+    this.#wireFields = wireFields;
     // For a server. A client names its connections itself.
-    const { random: name } = unsaid;
+    const { random: name } = wireFields;
     this.#id = name;
     this.#suite = suiteOf({
       message: (message) =>
         (message.type === 'ClientHello' ? this.#firstHello : '') +
-        writeHandshake(message, this.#unsaid),
+        writeHandshake(message, this.#wireFields),
       contents: (contents) => {
         this.#note(contents, '');
-        return writeContents(contents, this.#unsaid);
+        return writeContents(contents, this.#wireFields);
       },
       read: (inner) => {
         const contents = this.#contents.readSealed(inner);
         this.#note(contents, 'peer: ');
-        this.#owesKey ||= contents.some(asksForKey);
+        this.#owesKeyUpdate ||= contents.some(asksForKey);
         return contents;
       },
     });
@@ -91,35 +91,35 @@ export class WireConnection {
     return this.#node.host.connections.get(this.#id);
   }
 
-  /** Both sides have their keys. */
+  /** The handshake is complete. */
   get isReady(): boolean {
     const known = this.#known;
     return known !== undefined && known.handshake === undefined;
   }
 
-  /** As a client, with the server of this name. A server waits. */
+  /** Begins the handshake as a client. */
   connect(name: string): void {
     this.#call({ type: 'connect', server: there, name, early: '' });
   }
 
   write(bytes: Bytes): void {
-    if (this.#owesKey) this.#changeKey();
+    if (this.#owesKeyUpdate) this.#changeKey();
     this.#call({ type: 'write', connection: this.#id, bytes });
   }
 
-  /** Nothing more will be written. */
+  /** Sends close_notify. */
   close(): void {
     this.#call({ type: 'close', connection: this.#id });
     this.#read();
   }
 
-  /** The data in what has arrived. */
+  /** Takes bytes from the transport, and returns the application data in them. */
   hear(bytes: Bytes): Bytes {
     let heard = '';
-    if (this.#isDeaf) return heard;
+    if (this.#isClosedForReading) return heard;
     this.#records.add(bytes);
     try {
-      while (!this.#isDeaf) {
+      while (!this.#isClosedForReading) {
         const record = this.#records.next();
         if (record === undefined) break;
         this.#take(readRecord(record));
@@ -144,7 +144,7 @@ export class WireConnection {
     if (known !== undefined) this.#node.host = forget(this.#node.host, known).state;
   }
 
-  get #isDeaf(): boolean {
+  get #isClosedForReading(): boolean {
     return this.hasEnded || this.failure !== undefined;
   }
 
@@ -152,28 +152,28 @@ export class WireConnection {
     const known = this.#known;
     const reads = known?.reads;
     const hasBegun = known === undefined ? this.#firstHello !== '' : !this.isReady;
-    // It is there for boxes on the way.
+    // ChangeCipherSpec exists only for middlebox compatibility (appendix D.4).
     if (type === contentTypes.changeCipherSpec && fragment === '\x01' && hasBegun) return;
     // With a key everything is sealed, and without one nothing is.
     if ((type === contentTypes.data) !== (reads !== undefined)) refuse('unexpected_message');
     if (reads !== undefined) this.#receive([{ type: 'sealed', sealed: fragment }]);
-    else for (const content of this.#contents.read(type, fragment)) this.#hearOpen(content);
+    else for (const content of this.#contents.read(type, fragment)) this.#takePlaintext(content);
   }
 
-  /** There is no key yet. */
-  #hearOpen(content: Content): void {
+  /** Takes a plaintext message. */
+  #takePlaintext(content: Content): void {
     if (content.type === 'ClientHello' && this.#known === undefined) {
       const isFirst = this.#firstHello === '';
       const sessionId = sessionIdOf(content);
-      this.#unsaid = {
-        ...this.#unsaid,
+      this.#wireFields = {
+        ...this.#wireFields,
         sessionId,
         changesCipher: isFirst && sessionId !== '',
       };
       const retry = isFirst && writeRetry(content, this.#node.host.setting.groups);
       if (retry) {
         this.#firstHello = writeHash(this.#suite.hash([content])) + retry;
-        this.#transport.send(writeHello(retry, this.#unsaid));
+        this.#transport.send(writeHello(retry, this.#wireFields));
         return;
       }
     }
@@ -185,14 +185,14 @@ export class WireConnection {
     const [first] = records;
     const message = { type: 'Data', source: there, dest: here, connection: this.#id } as const;
     const step = this.#program.receive(this.#node.host, { ...message, records, isLast });
-    // A server has no room or no certificate, or something else than a hello has come.
+    // The server is full or has no certificate, or the first message is not a ClientHello.
     if (step === undefined)
       refuse(first?.type === 'ClientHello' ? 'internal_error' : 'unexpected_message');
-    this.#follow(step);
+    this.#commit(step);
   }
 
   #call(operation: Operation): Partial<Received> | undefined {
-    return this.#follow(this.#program.call?.(this.#node.host, operation));
+    return this.#commit(this.#program.call?.(this.#node.host, operation));
   }
 
   #read(): Bytes {
@@ -201,11 +201,11 @@ export class WireConnection {
   }
 
   #changeKey(): void {
-    this.#owesKey = false;
+    this.#owesKeyUpdate = false;
     const known = this.#known;
     if (known === undefined) return;
-    const turn = seal(known, [{ type: 'KeyUpdate' }], this.#suite);
-    this.#follow(follow(this.#node.host, turn, 'Data'));
+    const transition = seal(known, [{ type: 'KeyUpdate' }], this.#suite);
+    this.#commit(commit(this.#node.host, transition, 'Data'));
   }
 
   #refuse(alert: Alert): void {
@@ -214,11 +214,11 @@ export class WireConnection {
     if (known === undefined) this.#send(records, true);
     else {
       const ending = { reason: alert, ...seal(known, records, this.#suite) };
-      this.#follow(fail(this.#node.host, known, ending));
+      this.#commit(fail(this.#node.host, known, ending));
     }
   }
 
-  #follow(step: HostStep | undefined): Partial<Received> | undefined {
+  #commit(step: HostStep | undefined): Partial<Received> | undefined {
     if (step === undefined) return undefined;
     const wasKnown = this.#known !== undefined;
     this.#node.host = step.state;
@@ -231,7 +231,7 @@ export class WireConnection {
     }
     const outcome = step.effects.find((effect) => effect.kind === 'complete')?.outcome;
     if (outcome?.type === 'fail') {
-      // Without a key the state machines say nothing.
+      // Before there are keys, the state machines send no alert.
       if (messages.length === 0 && isAlert(outcome.reason))
         this.#send([{ type: 'alert', alert: outcome.reason }], true);
       this.failure ??= outcome.reason;
@@ -250,11 +250,11 @@ export class WireConnection {
       records.filter((record) => record.type === 'alert'),
       '',
     );
-    this.#transport.send(records.map((record) => writeRecord(record, this.#unsaid)).join(''));
+    this.#transport.send(records.map((record) => writeRecord(record, this.#wireFields)).join(''));
     if (isLast) this.#transport.end();
   }
 
-  /** Why the connection is about to end. */
+  /** Records a fatal alert as the reason of the failure. */
   #note(contents: readonly Content[], by: 'peer: ' | ''): void {
     for (const content of contents) {
       if (content.type === 'alert' && content.alert !== 'close_notify')

@@ -28,13 +28,13 @@ export class Source {
 }
 
 export interface Format<Value> {
-  /** Throws RangeError for what has no place here: that is a mistake of ours. */
+  /** Throws RangeError for a value that does not fit, which is a bug of the caller. */
   write(value: Value): Bytes;
   /** Throws Refusal. */
   read(from: Source): Value;
 }
 
-/** Nothing may stand behind it. */
+/** Reads a value, and refuses trailing bytes. */
 export function readAll<Value>(format: Format<Value>, bytes: Bytes): Value {
   const source = new Source(bytes);
   const value = format.read(source);

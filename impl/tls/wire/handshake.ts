@@ -11,7 +11,7 @@ import {
   readClientHello,
   readServerHello,
   signatureSchemes,
-  type Unsaid,
+  type WireFields,
   withoutBinders,
   writeClientHello,
   writeServerHello,
@@ -57,21 +57,21 @@ const lifetime = 7200;
 /** Without its binders a hello is what they cover. */
 export function writeHandshake(
   message: Handshake & { readonly wire?: Bytes },
-  unsaid: Unsaid,
+  wireFields: WireFields,
 ): Bytes {
   const { type } = message;
   const wire =
-    message.wire ?? handshake.write({ type: codes[type], body: writeBody(message, unsaid) });
+    message.wire ?? handshake.write({ type: codes[type], body: writeBody(message, wireFields) });
   const isBound = type !== 'ClientHello' || message.binders.length === message.identities.length;
   return isBound ? wire : withoutBinders(wire, readAll(handshake, wire).body);
 }
 
-function writeBody(message: Handshake, unsaid: Unsaid): Bytes {
+function writeBody(message: Handshake, wireFields: WireFields): Bytes {
   switch (message.type) {
     case 'ClientHello':
-      return writeClientHello(message, unsaid);
+      return writeClientHello(message, wireFields);
     case 'ServerHello':
-      return writeServerHello(message, unsaid);
+      return writeServerHello(message, wireFields);
     case 'EncryptedExtensions':
       return encryptedExtensions.write(message.takesEarlyData ? [extend(kinds.earlyData, '')] : []);
     case 'Certificate': {
@@ -86,7 +86,7 @@ function writeBody(message: Handshake, unsaid: Unsaid): Bytes {
       return finished.write(message.mac);
     case 'NewSessionTicket': {
       const { identity: ticket, nonce } = message;
-      const { ageAdd } = unsaid;
+      const { ageAdd } = wireFields;
       return newSessionTicket.write({ lifetime, ageAdd, nonce, ticket, extensions: [] });
     }
     case 'EndOfEarlyData':

@@ -1,6 +1,6 @@
 /**
- * The two hellos (RFC 8446, section 4.1) between their bytes and what the state machines know of them. There is one cipher suite
- * here. We ask for no group without a share, so a server that wants another hello of us is wrong.
+ * The encoding of ClientHello and ServerHello (RFC 8446, section 4.1), with one cipher suite. Our client sends a share for every
+ * group, so it refuses a HelloRetryRequest.
  */
 import type { Bytes } from '../../protocol.ts';
 import type { ClientHello, Group, ServerHello } from '../message.ts';
@@ -8,13 +8,13 @@ import { binders, check, extend, extension, find, kinds } from './extensions.ts'
 import { fixed, list, opaque, readAll, struct, uint } from './format.ts';
 import { refuse } from './refusal.ts';
 
-/** What the state machines leave out. */
-export interface Unsaid {
+/** The fields that the state machines do not need. */
+export interface WireFields {
   /** 32 bytes for the hello. */
   readonly random: Bytes;
-  /** Of the client's hello. The server repeats it, and nobody uses it. */
+  /** The legacy session ID, which the server echoes. */
   readonly sessionId: Bytes;
-  /** Behind our first message comes one of old versions: boxes on the way may wait for it (appendix D.4). */
+  /** Whether a ChangeCipherSpec follows our first message, for middleboxes (appendix D.4). */
   readonly changesCipher: boolean;
   /** Four bytes that hide the age of a ticket. */
   readonly ageAdd: Bytes;
@@ -27,7 +27,7 @@ const cipherSuite = 0x1301;
 const withFreshSecrets = '\x01';
 const hostName = 0;
 
-/** The random number of a server that wants another hello (section 4.1.3). */
+/** The random value that marks a HelloRetryRequest (section 4.1.3). */
 const again =
   '\xcf\x21\xad\x74\xe5\x9a\x61\x11\xbe\x1d\x8c\x02\x1e\x65\xb8\x91' +
   '\xc2\xa2\x11\x16\x7a\xbb\x8c\x5e\x07\x9e\x09\xe2\xc8\xa8\x33\x9c';
@@ -46,7 +46,7 @@ const codeOf = (group: Group): number => {
 
 /** Ed25519, ECDSA with P-256 and RSA-PSS. */
 export const signatureSchemes: readonly Bytes[] = ['\x08\x07', '\x04\x03', '\x08\x04'];
-/** Certificates may be signed as of old. */
+/** Certificates may also have PKCS #1 signatures. */
 const rsaPkcs1 = '\x04\x01';
 
 export const clientHello = struct({
@@ -68,7 +68,7 @@ const serverHello = struct({
 });
 
 /** Binders that are not made yet have their place. */
-export function writeClientHello(hello: ClientHello, { random, sessionId }: Unsaid): Bytes {
+export function writeClientHello(hello: ClientHello, { random, sessionId }: WireFields): Bytes {
   const shares = hello.shares.map(({ group, share }) => ({ group: codeOf(group), share }));
   const offered = shares.map(({ group }) => group);
   const extensions = [
@@ -166,7 +166,7 @@ export function withoutBinders(message: Bytes, body: Bytes): Bytes {
   return message.slice(0, -last.length);
 }
 
-export function writeServerHello(hello: ServerHello, { random, sessionId }: Unsaid): Bytes {
+export function writeServerHello(hello: ServerHello, { random, sessionId }: WireFields): Bytes {
   const { group, share } = hello.share;
   return serverHello.write({
     legacyVersion,

@@ -1,9 +1,9 @@
-/** A node of impl/tls that has one peer for each connection, whoever that is. */
+/** The state of a node whose connections are sockets. */
 import type { Setting } from '../connection.ts';
 import type { Host } from '../host.ts';
 import { recordBytesMax } from './records.ts';
 
-/** The names that both ends of a connection have for each other. */
+/** The node names of the local and the remote end of every connection. */
 export const here = 'here';
 export const there = 'there';
 

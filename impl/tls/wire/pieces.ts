@@ -1,4 +1,4 @@
-/** Puts together what comes in pieces, where a header says how long the whole is. Pieces are joined once, however small they are. */
+/** Reassembles length-prefixed messages from fragments. Fragments are joined once, however small they are. */
 import type { Bytes } from '../../protocol.ts';
 
 export class Pieces {
@@ -14,7 +14,7 @@ export class Pieces {
     this.#wanted = headerBytes;
   }
 
-  /** There is nothing that waits for its end. */
+  /** No message is incomplete. */
   get isEmpty(): boolean {
     return this.#bytes === '';
   }

@@ -4,15 +4,15 @@ import type { Content, TlsRecord } from '../message.ts';
 import { readAlert, writeAlert } from './alerts.ts';
 import { opaque, readAll, struct, uint } from './format.ts';
 import { codes, readHandshake, writeHandshake } from './handshake.ts';
-import type { Unsaid } from './hello.ts';
+import type { WireFields } from './hello.ts';
 import { Pieces } from './pieces.ts';
 import { refuse } from './refusal.ts';
 
 export const contentTypes = { changeCipherSpec: 20, alert: 21, handshake: 22, data: 23 } as const;
 
-/** The most that a record holds, */
+/** The limit of a record's plaintext. */
 export const recordBytesMax = 2 ** 14;
-/** and what sealing may add. */
+/** The limit of the expansion by encryption. */
 const sealBytesMax = 256;
 /** The longest message that we wait for: a chain of certificates may take so much. */
 const messageBytesMax = 2 ** 16;
@@ -37,7 +37,7 @@ export const recordPieces = () =>
     return size > max ? refuse('record_overflow') : size;
   });
 
-/** Nobody looks at the version, but the seal covers it. */
+/** The legacy version is ignored, but the AEAD covers it. */
 export function readRecord(bytes: Bytes): { readonly type: number; readonly fragment: Bytes } {
   const { type, fragment, legacyVersion: given } = readAll(record, bytes);
   if (type === contentTypes.data && given !== legacyVersion) refuse('bad_record_mac');
@@ -48,18 +48,18 @@ const recordOf = (type: number, fragment: Bytes) => record.write({ type, legacyV
 
 const changeCipherSpec = recordOf(contentTypes.changeCipherSpec, '\x01');
 
-export function writeRecord(message: TlsRecord, unsaid: Unsaid): Bytes {
+export function writeRecord(message: TlsRecord, wireFields: WireFields): Bytes {
   if (message.type === 'sealed') return recordOf(contentTypes.data, message.sealed);
   if (message.type === 'alert') return recordOf(contentTypes.alert, writeAlert(message.alert));
-  return writeHello(writeHandshake(message, unsaid), unsaid);
+  return writeHello(writeHandshake(message, wireFields), wireFields);
 }
 
-export function writeHello(hello: Bytes, { changesCipher }: Unsaid): Bytes {
+export function writeHello(hello: Bytes, { changesCipher }: WireFields): Bytes {
   return recordOf(contentTypes.handshake, hello) + (changesCipher ? changeCipherSpec : '');
 }
 
 /** What is sealed: the contents, and their type behind them (section 5.2). */
-export function writeContents(contents: readonly Content[], unsaid: Unsaid): Bytes {
+export function writeContents(contents: readonly Content[], wireFields: WireFields): Bytes {
   const [first] = contents;
   const type = String.fromCharCode(
     first?.type === 'data'
@@ -70,12 +70,14 @@ export function writeContents(contents: readonly Content[], unsaid: Unsaid): Byt
   );
   const bytes = contents.map((content) => {
     if (content.type === 'data') return content.bytes;
-    return content.type === 'alert' ? writeAlert(content.alert) : writeHandshake(content, unsaid);
+    return content.type === 'alert'
+      ? writeAlert(content.alert)
+      : writeHandshake(content, wireFields);
   });
   return bytes.join('') + type;
 }
 
-/** Behind them comes another key, so nothing may stand behind them in the same record (section 5.1). */
+/** These messages precede a key change, so they must end their record (section 5.1). */
 const lastOfKey: ReadonlySet<number> = new Set([
   codes.ClientHello,
   codes.ServerHello,
@@ -91,7 +93,7 @@ export class ContentReader {
     return size > messageBytesMax ? refuse('decode_error') : size;
   });
 
-  /** What was sealed. Zeros may stand behind it. */
+  /** Reads a decrypted record, which may be padded with zeros. */
   readSealed(inner: Bytes): readonly Content[] {
     let end = inner.length;
     while (inner.charCodeAt(end - 1) === 0) end -= 1;

@@ -1,4 +1,4 @@
-/** What applications may rely on: the judge sees what an attacker does, and nobody is promised to be heard. */
+/** The applications' condition, and the attacker's knowledge. */
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { model } from '../../../models/tls/model.ts';
@@ -6,7 +6,7 @@ import { heardStreams, secureStreams } from '../../../models/tls/streams.ts';
 import { canMake, symbolic } from '../../../models/tls/symbolic.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
-test('nobody is promised to be heard: a generated history shows a text that is lost', () => {
+test('delivery is not guaranteed: a generated history shows a text that is lost', () => {
   expect(brokenByChance(model.replay, heardStreams)).toBe('all that was written');
 });
 

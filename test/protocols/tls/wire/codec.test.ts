@@ -12,7 +12,7 @@ import {
 } from '../../../../impl/tls/wire/records.ts';
 import { Refusal } from '../../../../impl/tls/wire/refusal.ts';
 import { messages, resumed } from '../rfc8448.ts';
-import { contents, handshakes, unsaid } from './messages.ts';
+import { contents, handshakes, wireFields } from './messages.ts';
 
 const bytesOf = (hex: string) => Buffer.from(hex, 'hex').toString('latin1');
 const data = 23;
@@ -39,7 +39,7 @@ function alertOf(act: () => unknown): string | undefined {
 anyTest.prop([contents, fc.nat(100)], { seed: 1 })(
   'what is written is read, whatever zeros stand behind it',
   (list, zeros) => {
-    const inner = writeContents(list, unsaid) + '\0'.repeat(zeros);
+    const inner = writeContents(list, wireFields) + '\0'.repeat(zeros);
     expect(said(new ContentReader().readSealed(inner))).toEqual(list);
   },
 );
@@ -52,7 +52,7 @@ anyTest.prop(
 )('messages arrive in records that are cut anywhere', (list, size) => {
   const reader = new ContentReader();
   const heard = list.flatMap((message) => {
-    const bytes = writeContents([message], unsaid).slice(0, -1);
+    const bytes = writeContents([message], wireFields).slice(0, -1);
     const starts = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) => at * size);
     return starts.flatMap((start) => reader.read(handshake, bytes.slice(start, start + size)));
   });
@@ -61,7 +61,9 @@ anyTest.prop(
 
 test('records arrive in pieces of any size', () => {
   const sealed = ['', 'a', 'b'.repeat(300), 'c'.repeat(2 ** 14 + 256)];
-  const stream = sealed.map((one) => writeRecord({ type: 'sealed', sealed: one }, unsaid)).join('');
+  const stream = sealed
+    .map((one) => writeRecord({ type: 'sealed', sealed: one }, wireFields))
+    .join('');
   for (const size of [1, 2, 7, 1000, stream.length]) {
     const pieces = recordPieces();
     const found: string[] = [];
@@ -229,5 +231,5 @@ test('a ticket that has no place in a hello is passed over', () => {
     nonce: '',
     identity: 'x'.repeat(2 ** 13 + 1),
   } as const;
-  expect(new ContentReader().readSealed(writeContents([ticket], unsaid))).toEqual([]);
+  expect(new ContentReader().readSealed(writeContents([ticket], wireFields))).toEqual([]);
 });

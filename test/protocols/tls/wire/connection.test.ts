@@ -5,7 +5,7 @@ import { credentialOf, suiteWith } from '../../../../impl/runtime/tls-stream.ts'
 import { type Encoding, WireConnection } from '../../../../impl/tls/wire/connection.ts';
 import { hostWith } from '../../../../impl/tls/wire/host.ts';
 import { authority, ed25519 } from '../certificates.ts';
-import { unsaid } from './messages.ts';
+import { wireFields } from './messages.ts';
 
 const today = 20_500;
 const credentials = [credentialOf(ed25519.certificate, ed25519.key)];
@@ -25,7 +25,7 @@ function endOf(side: string, { encodingOf = (same) => same, ...setting }: Option
   const suiteOf = suiteWith({ authorities, random });
   const connection = new WireConnection({
     node: { host: hostWith({ today, credentials: [], groups: ['secp256r1'], ...setting }) },
-    unsaid: { ...unsaid, random: random('hello').toString('latin1') },
+    wireFields: { ...wireFields, random: random('hello').toString('latin1') },
     suiteOf: (encoding) => suiteOf(encodingOf(encoding)),
     transport: { send: (bytes) => sent.push(bytes), end: () => {} },
   });

@@ -50,7 +50,7 @@ export const contents: fc.Arbitrary<readonly Content[]> = fc.oneof(
   alert.map((one) => [{ type: 'alert', alert: one }] as const),
 );
 
-export const unsaid = {
+export const wireFields = {
   random: 'r'.repeat(32),
   ageAdd: 'aged',
   sessionId: '',

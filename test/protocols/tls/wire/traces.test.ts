@@ -13,7 +13,7 @@ import {
 } from '../../../../impl/tls/wire/handshake.ts';
 import { clientHello } from '../../../../impl/tls/wire/hello.ts';
 import { messages, resumed, secrets } from '../rfc8448.ts';
-import { unsaid } from './messages.ts';
+import { wireFields } from './messages.ts';
 
 const bytesOf = (hex: string) => Buffer.from(hex, 'hex').toString('latin1');
 const hexOf = (bytes: string) => Buffer.from(bytes, 'latin1').toString('hex');
@@ -24,7 +24,7 @@ const bodyOf = (hex: string) => bytesOf(hex).slice(4);
 function writtenAgain(hex: string): string {
   const { wire, ...message } = readHandshake(bytesOf(hex));
   const random = wire.slice(6, 38);
-  return hexOf(writeHandshake(message as Handshake, { ...unsaid, random }));
+  return hexOf(writeHandshake(message as Handshake, { ...wireFields, random }));
 }
 
 test.each([
@@ -108,7 +108,7 @@ test('the binder of the trace covers the hello that comes with the ticket', () =
   const suite = tlsCrypto({
     authorities: [],
     encoding: {
-      message: (message) => Buffer.from(writeHandshake(message, unsaid), 'latin1'),
+      message: (message) => Buffer.from(writeHandshake(message, wireFields), 'latin1'),
       contents: () => Buffer.alloc(0),
       read: () => undefined,
     },

@@ -1,0 +1,190 @@
+/** Properties of single steps, for what the specifications leave out: data in records, tickets, dates and refusals. */
+import { type NodeStep, sameData, stepProperty } from 'lockstep/model';
+import type { Connection } from '../../impl/tls/connection.ts';
+import type { Host } from '../../impl/tls/host.ts';
+import type { Content, Message } from '../../impl/tls/message.ts';
+import type { Operation, Received } from '../../impl/tls/tls.ts';
+import { outcomeIn } from '../lib/step-io.ts';
+import { isGenuine } from './attacker.ts';
+import { partsOfRecord, symbolic } from './symbolic.ts';
+
+type Step = NodeStep<Host>;
+
+const sent = ({ effects }: Step, ...types: readonly Message['type'][]): readonly Message[] =>
+  effects
+    .flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []))
+    .filter(({ type }) => types.includes(type));
+
+const messageIn = ({ event, before }: Step) =>
+  event.type === 'deliver' && before !== null ? (event.message as Message) : undefined;
+
+function callIn<Type extends Operation['type']>({ event }: Step, type: Type) {
+  const operation = event.type === 'call' ? (event.operation as Operation) : undefined;
+  return operation?.type === type ? (operation as Extract<Operation, { type: Type }>) : undefined;
+}
+
+const opened = (messages: readonly Message[]) =>
+  messages.flatMap(({ records }) =>
+    records.flatMap((record) => (record.type === 'sealed' ? partsOfRecord(record.sealed) : [])),
+  );
+const dataIn = (contents: readonly Content[]): string =>
+  contents.map((content) => (content.type === 'data' ? content.bytes : '')).join('');
+
+/** The connection that a message is for, before and after the step. */
+function endsOf(step: Step): readonly (Connection | undefined)[] {
+  const id = messageIn(step)?.connection ?? '';
+  return [step.before?.connections.get(id), step.after?.connections.get(id)];
+}
+
+/** Whether an unmodified message begins with the very record that its connection expects. */
+function isNextRecord(step: Step): boolean {
+  const message = messageIn(step);
+  const [record] = message?.records ?? [];
+  if (message === undefined || record?.type !== 'sealed' || !isGenuine(message)) return false;
+  const { traffic, number } = partsOfRecord(record.sealed);
+  return sameData(endsOf(step)[0]?.reads ?? null, { traffic, number });
+}
+
+const isHello = (step: Step): boolean =>
+  messageIn(step)?.records[0]?.type === 'ClientHello' && endsOf(step)[0] === undefined;
+
+const isConnected = (step: Step): boolean =>
+  sent(step, 'Finished').length > 0 && step.before !== null;
+
+const records = [
+  stepProperty<Host>(
+    'the next record is accepted, unless it is fatal or too much',
+    isNextRecord,
+    (step) => {
+      const [was, is] = endsOf(step);
+      const contents = opened([messageIn(step) as Message]).flatMap((record) => record.contents);
+      const arrived = (was?.arrived ?? '') + dataIn(contents);
+      const isFatal = contents.some((one) => one.type === 'alert' && one.alert !== 'close_notify');
+      if (isFatal) return is === undefined && sent(step, 'Alert').length === 0;
+      return arrived.length > step.before.setting.unreadBytes
+        ? is === undefined
+        : is?.arrived === arrived;
+    },
+  ),
+  stepProperty<Host>(
+    'a write is split into full records, and keys are updated at their limit',
+    (step) => callIn(step, 'write') !== undefined && outcomeIn(step)?.type === 'ok',
+    (step) => {
+      const { recordBytes, recordsPerKey } = step.before.setting;
+      const all = opened(sent(step, 'Data'));
+      const pieces = all.map(({ contents }) => dataIn(contents)).filter((piece) => piece !== '');
+      const bytes = callIn(step, 'write')?.bytes ?? '';
+      return (
+        pieces.join('') === bytes &&
+        pieces.length === Math.ceil(bytes.length / recordBytes) &&
+        pieces.every((piece) => piece.length <= recordBytes) &&
+        all.every(
+          ({ number, contents }) => (contents[0]?.type === 'KeyUpdate') === number >= recordsPerKey,
+        )
+      );
+    },
+  ),
+  stepProperty<Host>(
+    'a read returns all that has arrived, and frees a closed connection',
+    (step) => callIn(step, 'read') !== undefined,
+    (step) => {
+      const id = callIn(step, 'read')?.connection ?? '';
+      const [was, is, outcome] = [
+        step.before.connections.get(id),
+        step.after.connections.get(id),
+        outcomeIn(step),
+      ];
+      if (was === undefined || outcome?.type !== 'ok')
+        return was === undefined && outcome?.type === 'fail';
+      const { bytes, hasEnded } = outcome.output as Received;
+      const isClosed = was.reads === undefined && was.writes === undefined;
+      return (
+        bytes === was.arrived &&
+        hasEnded === (was.reads === undefined) &&
+        (isClosed ? is === undefined : is?.arrived === '')
+      );
+    },
+  ),
+  stepProperty<Host>(
+    'a local failure sends a fatal alert, and a truncation aborts',
+    (step) => messageIn(step) !== undefined && endsOf(step)[0] !== undefined,
+    (step) => {
+      const [was, is] = endsOf(step);
+      const message = messageIn(step) as Message;
+      if (is !== undefined) return !message.isLast || (is.reads === undefined && !is.handshake);
+      const mayBeFromPeer = message.isLast || message.type === 'Alert' || was?.writes === undefined;
+      return mayBeFromPeer || sent(step, 'Alert').length === 1;
+    },
+  ),
+  stepProperty<Host>(
+    'each connection has an idle timer, and nothing else has',
+    ({ before }) => before?.setting.idleTicks !== undefined,
+    ({ after, node, world }) =>
+      sameData(new Set(world.nodes.get(node)?.timers.keys()), new Set(after.connections.keys())),
+  ),
+];
+
+const handshakes = [
+  stepProperty<Host>(
+    'a server with room answers, and resumes exactly if it knows the ticket',
+    isHello,
+    (step) => {
+      const { connections, setting, credentials, issued, count } = step.before;
+      const [hello] = messageIn(step)?.records ?? [];
+      const [reply] = sent(step, 'ServerHello', 'Alert');
+      const isFull = connections.size >= setting.capacity || count === setting.handshakesMax;
+      if (isFull || credentials.length === 0) return reply === undefined;
+      const [answer] = reply?.records ?? [];
+      if (hello?.type !== 'ClientHello' || answer?.type !== 'ServerHello')
+        return reply !== undefined;
+      const identity = hello.identities[0] ?? '';
+      return (
+        answer.isResumed === issued.has(identity) &&
+        !step.after.issued.has(identity) &&
+        step.after.issued.size === issued.size - Number(answer.isResumed)
+      );
+    },
+  ),
+  stepProperty<Host>(
+    'a client offers a ticket once, and only before it expires',
+    (step) => callIn(step, 'connect') !== undefined && sent(step, 'ClientHello').length > 0,
+    (step) => {
+      const { name = '', early = '' } = callIn(step, 'connect') ?? {};
+      const ticket = step.before.tickets.get(name);
+      const identities =
+        ticket !== undefined && step.before.today <= ticket.until ? [ticket.identity] : [];
+      const hellos = sent(step, 'ClientHello');
+      const [hello] = hellos[0]?.records ?? [];
+      const data = dataIn(opened(hellos).flatMap(({ contents }) => contents));
+      return (
+        hello?.type === 'ClientHello' &&
+        sameData(hello.identities, identities) &&
+        data === (identities.length > 0 ? early : '') &&
+        !step.after.tickets.has(name)
+      );
+    },
+  ),
+  stepProperty<Host>(
+    'tickets expire with the certificate, within a week, and resuming adds no time',
+    isConnected,
+    (step) => {
+      const [was, is] = endsOf(step);
+      const { today } = step.before;
+      const contents = opened([messageIn(step) as Message]).flatMap((record) => record.contents);
+      const { chain } = contents.find((content) => content.type === 'Certificate') ?? {};
+      const { from = today, until = was?.ticketsUntil ?? 0 } =
+        (chain && symbolic.inspect(chain, '')) ?? {};
+      const isValid = chain === undefined || (from <= today && today <= until);
+      return isValid && is?.ticketsUntil === Math.min(until, today + 7);
+    },
+  ),
+  stepProperty<Host>(
+    'a new ticket is stored, and evicts another only from a full table',
+    (step) => step.before !== null && sent(step, 'Ticket').length > 0,
+    ({ before, after }) =>
+      after.issued.size === Math.min(before.issued.size + 1, before.setting.capacity) &&
+      [...after.issued.keys()].some((identity) => !before.issued.has(identity)),
+  ),
+];
+
+export const stepProperties = [...records, ...handshakes];

@@ -138,7 +138,8 @@ export const model = defineModel({
       ...refined,
       config: 'MCPrimaryBackupRefineRemoveLarge.cfg',
       protocol: small(['n1', 'n2'], { mode: 'synchronous' }),
-      workload: assigning('n1'),
+      workload: () => [assign('n1')],
+      waived: { Fence: { edges: 4, why: 'a removed replica is not notified of later epochs' } },
     },
     {
       ...refined,

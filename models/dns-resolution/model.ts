@@ -15,7 +15,7 @@ import { refine, refineTransfer, settings } from './scopes.ts';
 import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
-import { anything, settled } from './workload.ts';
+import { anything, settled, withStoredEvents } from './workload.ts';
 
 const { ttl, negativeTtl, staleMax, secondTicks, secret } = fixed;
 
@@ -51,7 +51,7 @@ export const model = defineModel({
     config: 'MCDnsResolutionReplay.cfg',
     protocol: withAttacker(dnsResolution(fixed)),
     options: { network: 'copies' },
-    workload: anything(12, 'ns.bank'),
+    workload: withStoredEvents(12, anything(12, 'ns.bank')),
     isRare: (timer) => timer === 'expire' || timer === 'refresh',
     faults: usualFaults,
     clock: { share: 0.35 },

@@ -69,13 +69,13 @@ export function anything(world: World): readonly Event[] {
     return [...next.map((what) => fails(b, what)), ...moves(world, b, changesMax)];
   });
   const backends = backendsIn(world);
-  // In every other world only requests are offered, since there are fewer of them than of inputs.
+  // Requests are repeated, since there are fewer of them than of inputs.
   const requests = [
     ...asks(world),
     ...asks(world),
     ...asks(world, backends[world.time % backends.length]),
   ];
-  return world.time % 2 === 0 && requests.length > 0 ? requests : [...requests, ...inputs];
+  return [...requests, ...inputs];
 }
 
 /** The operator of the backends takes them out, and puts them back. */

@@ -56,7 +56,7 @@ export const settings = defineSettings({
     }),
   scope: ({ attackEvents, hasDates, isTcp, ...limits }) => ({
     protocol: attacked(tls({ ...setting, ...limits }, symbolic, credentials)),
-    workload: anything(16, { attackEvents, hasDates }),
+    workload: anything(16, { attackEvents, hasDates, reuses: true }),
     // Without loss and reordering, sessions last long enough for key updates and resumption.
     ...(isTcp && { faults: ['crash'] as const, crashesMax: 1 }),
   }),

@@ -42,7 +42,7 @@ function hostOf({ nodes }: World, node: string): Host | undefined {
 const isServer = (node: string) => node.startsWith('shop');
 
 /** Every text is another one: `alice3.` is in the third call of Alice. */
-function calls(world: World, callsMax: number): readonly Event[] {
+function calls(world: World, callsMax: number, reuses: boolean): readonly Event[] {
   return freeClients(world, callsMax).flatMap((node) => {
     const text = `${node}${callsOf(world, node) + 1}.`;
     const connections = [...(hostOf(world, node)?.connections.keys() ?? [])];
@@ -53,8 +53,8 @@ function calls(world: World, callsMax: number): readonly Event[] {
       read(node, connection),
       close(node, connection),
     ]);
-    // A client with an open connection mostly uses it.
-    if (isServer(node) || (connections.length > 0 && world.time % 3 > 0)) return uses;
+    // With `reuses`, a client with an open connection mostly uses it.
+    if (isServer(node) || (reuses && connections.length > 0 && world.time % 3 > 0)) return uses;
     return [connect(node), connect(node, 'shop', text), connect(node, 'shop2', text), ...uses];
   });
 }
@@ -96,9 +96,12 @@ function laterDays(world: World): readonly Event[] {
 }
 
 /** Mallory may attack once in `attackEvents` events. */
-export function anything(callsMax: number, { attackEvents = 4, hasDates = false } = {}) {
+export function anything(
+  callsMax: number,
+  { attackEvents = 4, hasDates = false, reuses = false } = {},
+) {
   return (world: World): readonly Event[] => [
-    ...calls(world, callsMax),
+    ...calls(world, callsMax, reuses),
     ...(world.time % attackEvents === 0 ? attacks(world) : []),
     ...(hasDates && world.time % 9 === 0 ? laterDays(world) : []),
     ...giveUpAfter(world, 40),

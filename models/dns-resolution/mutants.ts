@@ -95,7 +95,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 4074, section 4.2',
     harm: 'A client that asks for AAAA first concludes that the host does not exist.',
     code: [patch(file('zone'), 'recordFor', 'records.length > 0', 'false')],
-    shownBy: 2,
+    shownBy: 1,
     spec: brokenSpec('MCRecordTypesBrokenNxdomain.cfg', 'NxdomainProp'),
   },
   {
@@ -182,7 +182,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 1034, section 4.3.5',
     harm: 'A secondary that is cut off serves old records as authoritative for ever.',
     code: [patch(file('secondary'), 'expire', 'served: undefined', '')],
-    shownBy: 0,
+    shownBy: 1,
   },
   {
     name: 'CNAME chains have no limit',

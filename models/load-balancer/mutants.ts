@@ -120,7 +120,7 @@ export const mutants: readonly Mutant[] = [
         '.errors + 1 : (state.views.get(source) as View).errors',
       ),
     ],
-    shownBy: 14,
+    shownBy: 44,
     spec: brokenSpec('MCLoadBalancerBrokenOneError.cfg', 'HealthyEventuallyUsedProp'),
   },
   {

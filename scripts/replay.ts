@@ -16,6 +16,7 @@ import { bracket, command, count, plain, plural, print, printJson } from './comm
 import { progressUnless } from './command/progress.ts';
 import { type LocatedModel, locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
+import { modelForList } from './replay/stored-workload.ts';
 import { readText, refuseMissingFolders, writeText } from './repository.ts';
 import type { ShownRun } from './site.ts';
 import { runAlone } from './verify/part-command.ts';
@@ -100,7 +101,8 @@ async function modelFor(name: string, stored: StoredRun | undefined): Promise<Lo
   const problem = stored && variationProblem(model, stored);
   if (problem !== undefined)
     throw new CommandError(exitCodes.usage, `the event list does not fit the model: ${problem}`);
-  return { ...model, ...inVariation(model, stored) };
+  const varied = { ...model, ...inVariation(model, stored) };
+  return stored === undefined ? varied : modelForList(varied, stored.events);
 }
 
 async function replayList(

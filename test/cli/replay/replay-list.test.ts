@@ -48,14 +48,21 @@ it('an event that cannot happen is named with the reason, and the run is no plai
   });
 });
 
-it('a run without the events that the workload does not offer proves nothing about them', async () => {
+it('calls that the workload does not offer are replayed if all checks pass with them', async () => {
   const commit = { type: 'call', node: 'client', operation: { type: 'commit' } };
   const answer = { type: 'input', node: 'client', input: { type: 'give up' } };
   const events = [commit, answer, commit, answer, commit];
-  const { code, text } = await said('two-phase-commit', events);
-  expect(text).toContain(
-    "event 5, call {type: commit}: the model's workload does not offer it here",
-  );
+  expect(await said('two-phase-commit', events)).toEqual({ code: 0, text: '5 events\n[ok]\n' });
+});
+
+it("a run without a call that leaves the specification's bounds proves nothing about it", async () => {
+  const operation = { type: 'put', key: 'not a key of the specification', value: 'v' };
+  const events = [
+    { type: 'crash', node: 'a' },
+    { type: 'call', node: 'c1', operation },
+  ];
+  const { code, text } = await said('chain-replication', events);
+  expect(text).toMatch(/event 2, call .*: the model's workload does not offer it here/);
   expect(text).toContain('[vacuous]');
   expect(code).toBe(3);
 });

@@ -1,0 +1,41 @@
+/**
+ * Workloads change between versions, so a stored event list may have calls and inputs that the model no longer offers.
+ * Such a list is replayed whole if it passes all checks. If it does not, that may be because it leaves the bounds of the
+ * specification, which the workload respects. Then only the offered events are replayed.
+ */
+import { leftOut } from '../../harness/conformance/replay/left-out-events.ts';
+import { replayEvents } from '../../harness/conformance/replay/replay.ts';
+import { loadFor } from '../../harness/home.ts';
+import type { Event } from '../../harness/simulation/event.ts';
+import { ProgramError } from '../../harness/simulation/program-error.ts';
+import type { World } from '../../harness/simulation/world.ts';
+import type { LocatedModel } from '../models/located-model.ts';
+import { blamed } from '../models/model-error.ts';
+
+/** The model in which to replay these events. */
+export async function modelForList(
+  model: LocatedModel,
+  events: readonly Event[],
+): Promise<LocatedModel> {
+  const { replay } = model;
+  const stored = events.flatMap((event) => {
+    if (event.type !== 'call' && event.type !== 'input') return [];
+    const { crashAfter: _, ...uncut } = event;
+    return [uncut];
+  });
+  try {
+    if (!leftOut(replay, events).some(({ possible }) => possible)) return model;
+  } catch (error) {
+    // The run itself reports this, with its explanation.
+    if (error instanceof ProgramError) return model;
+    throw error;
+  }
+  const wider = {
+    ...model,
+    replay: { ...replay, outside: (world: World) => [...stored, ...replay.outside(world)] },
+  };
+  const failure = await blamed(wider, async () =>
+    replayEvents(wider, await loadFor(model.home, replay.config), events, { buildsReport: false }),
+  );
+  return failure === undefined ? wider : model;
+}

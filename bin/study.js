@@ -1,6 +1,6 @@
 /**
- * Builds the script that all pages of the study site share: the engine, the simulator and the page.
- * bin/build.js puts it into the package. In a checkout, `lockstep study` rebuilds it.
+ * Builds the files that all pages of the study site share: the player with the engine, the search, the editor and the
+ * style. bin/build.js puts them into the package. In a checkout, `lockstep study` rebuilds them.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,9 +11,21 @@ import { gzipSync } from 'node:zlib';
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const require = createRequire(import.meta.url);
 
-/** The texts of study.js and study.css, by their names. */
+/** The texts of the shared files, by their names. */
 export async function studyFiles() {
-  return { 'study.js': await studyScript(), 'study.css': await studyStyle() };
+  const [main, search, editor, style] = await Promise.all([
+    script('browser'),
+    script('search'),
+    script('editor'),
+    studyStyle(),
+  ]);
+  return {
+    // A function, so that the page can hand its text to a worker.
+    'study.js': `var lockstepStudy=function(){${main}};lockstepStudy();\n`,
+    'search.js': search,
+    'editor.js': editor,
+    'study.css': style,
+  };
 }
 
 async function studyStyle() {
@@ -23,25 +35,24 @@ async function studyStyle() {
   return outputFiles[0].text;
 }
 
-async function studyScript() {
+async function script(entry) {
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: ['study/browser/browser.ts'],
+    entryPoints: [`study/browser/${entry}.ts`],
     write: false,
     bundle: true,
     minify: true,
     format: 'iife',
     platform: 'browser',
     target: 'es2022',
-    external: ['sucrase', 'ts-morph'],
+    // Only the editor compiles TypeScript.
+    external: entry === 'editor' ? ['ts-morph'] : ['sucrase', 'ts-morph'],
     define: { 'import.meta.url': '"file:///"' },
     plugins: [page, noNode],
     logLevel: 'silent',
   });
-  const { text } = outputFiles[0];
-  // A function, so that the page can hand its text to a worker.
-  return `var lockstepStudy=function(){${text}};lockstepStudy();\n`;
+  return outputFiles[0].text;
 }
 
 /** `virtual:page`: see study/browser/virtual-page.d.ts. */

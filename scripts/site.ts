@@ -3,13 +3,16 @@
  * study/ has the content.
  */
 import { execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import type { Failure } from '../harness/conformance/result.ts';
-import { textOf } from '../harness/files.ts';
-import { type Site, writeSite } from '../study/site.ts';
+import { filesBelow, textOf } from '../harness/files.ts';
+import { keyLine } from '../study/data-script.ts';
+import { type ScriptJob, scriptFor, type WrittenPage, writePages } from '../study/site.ts';
 import { SiteError } from '../study/site-error.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
@@ -18,6 +21,7 @@ import { type ProgressLine, progressUnless } from './command/progress.ts';
 import { allModels, type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { readText, root, shortPath, writeText } from './repository.ts';
+import { partPool } from './verify/part-pool.ts';
 
 export interface SiteOptions {
   readonly out?: string;
@@ -33,7 +37,16 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
     throw new CommandError(exitCodes.noInput, message, 'lockstep new <name> writes an example.');
   }
   const folder = resolve(options.out ?? join('out', 'study'));
-  const protocols = await writeAll(wanted, folder, progressUnless(options.json, 'site'));
+  const pages = writeAllPages(await Promise.all(wanted.map(locateModel)), folder);
+  const index = join(folder, 'index.html');
+  // The pages are readable now, and wait for their scripts.
+  if (options.open === true) open(pathToFileURL(index).href);
+  await writeScripts(pages, folder, progressUnless(options.json, 'study'));
+  const protocols = pages.map(({ name, scripts }) => ({
+    name,
+    page: `${name}.html`,
+    bytes: scripts.reduce((sum, { file }) => sum + statSync(join(folder, file)).size, 0),
+  }));
   const exitCode = exitCodes.ok;
   if (options.json === true) {
     printJson({ verdict: 'ok', exitCode, folder, protocols });
@@ -42,9 +55,7 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
   for (const { page, bytes } of protocols) {
     print(`${shortPath(join(folder, page))}  ${count(bytes / 1000)} kB`);
   }
-  const index = join(folder, 'index.html');
   print(shortPath(index));
-  if (options.open === true) open(pathToFileURL(index).href);
   return exitCode;
 }
 
@@ -58,9 +69,10 @@ export type ShownRun = Pick<Failure, 'events' | 'setting' | 'down'> &
 /** Opens the protocol's page at the end of this run, or at its scenarios if there is no run. */
 export async function openRun(name: string, run?: ShownRun): Promise<void> {
   const folder = resolve('out', 'study');
-  const [written] = await writeAll([name], folder, progressUnless(false, 'site'));
-  const page = pathToFileURL(join(folder, written?.page ?? 'index.html')).href;
+  const pages = writeAllPages([await locateModel(name)], folder);
+  const page = pathToFileURL(join(folder, `${pages[0]?.name}.html`)).href;
   open(`${page}${run === undefined ? '' : endOf(run)}`);
+  await writeScripts(pages, folder, progressUnless(false, 'study'));
 }
 
 /** The URL fragment that shows the end of this run. */
@@ -77,35 +89,67 @@ function endOf({ events, kind, setting, down }: ShownRun): string {
  */
 export async function writeRun(name: string, run: ShownRun, folder: string): Promise<string> {
   const model = { ...(await locateModel(name)), mutants: [] };
-  const [written] = await writeModels([model], folder, progressUnless(true, 'site'));
-  return `${written?.page}${endOf(run)}`;
+  const pages = writeAllPages([model], folder);
+  await writeScripts(pages, folder, progressUnless(true, 'study'));
+  return `${pages[0]?.name}.html${endOf(run)}`;
 }
 
-async function writeAll(
-  names: readonly string[],
-  folder: string,
-  line: ProgressLine,
-): Promise<Site['protocols']> {
-  return writeModels(await Promise.all(names.map(locateModel)), folder, line);
-}
+type Page = WrittenPage<LocatedModel>;
 
-async function writeModels(
-  models: readonly LocatedModel[],
-  folder: string,
-  line: ProgressLine,
-): Promise<Site['protocols']> {
-  const { protocols } = await writeSite(models, {
-    shared: sharedFiles(),
+/** Also removes the data scripts that are out of date, so that no page loads them. */
+function writeAllPages(models: readonly LocatedModel[], folder: string): readonly Page[] {
+  const shared = sharedFiles();
+  for (const [file, text] of shared) writeInto(folder, file, text);
+  // The page's script has the engine and the simulator. A checkout has the rest as sources.
+  const builders = filesBelow(join(root, 'study', 'collect'), '.ts').map(textOf);
+  const version = createHash('sha256')
+    .update(JSON.stringify([shared.get('study.js'), builders]))
+    .digest('hex');
+  const pages = writePages(models, {
+    version,
+    guarantees: textOf(join(root, 'docs', 'guarantees.md')),
     write: (file, text) => writeInto(folder, file, text),
-    read: (file) => textOf(join(folder, file)),
-    commandFor: ({ word }) => command('npx', 'lockstep', 'verify', word),
-    replayFor: ({ word }) => command('npx', 'lockstep', 'replay', word, '--token'),
-    collect: (model, collecting) => blamed(model, () => refused(collecting)),
-    onProtocol: (detail, done) =>
-      line.update({ done, total: models.length, unit: 'protocols', detail }),
+    wordOf: ({ word }) => command(word),
   });
-  line.clear();
-  return protocols;
+  for (const { file, key } of pages.flatMap(({ scripts }) => scripts)) {
+    const path = join(folder, file);
+    if (textOf(path)?.startsWith(keyLine(key)) === false) rmSync(path);
+  }
+  return pages;
+}
+
+/** Writes the missing data scripts, on all cores. The bugs come last, because they take longest. */
+async function writeScripts(
+  pages: readonly Page[],
+  folder: string,
+  line: ProgressLine,
+): Promise<void> {
+  const jobs = pages
+    .flatMap(({ model, scripts }) => scripts.map((script) => ({ model, script })))
+    .filter(({ script }) => !existsSync(join(folder, script.file)));
+  const pool = partPool(availableParallelism());
+  let done = 0;
+  const write = async ({ model, script }: (typeof jobs)[number]): Promise<void> => {
+    const job = { protocol: model.word, part: 'study', options: {}, alone: { script } } as const;
+    const text =
+      pages.length === 1 ? await studyScript(model, script) : await pool.run(job, () => {});
+    // An open page may load the script at any moment.
+    writeInto(folder, `${script.file}.part`, text as string);
+    renameSync(join(folder, `${script.file}.part`), join(folder, script.file));
+    line.update({ done: ++done, total: jobs.length, unit: 'scripts', detail: model.name });
+  };
+  try {
+    for (const part of ['data', 'bugs'])
+      await Promise.all(jobs.filter(({ script }) => script.part === part).map(write));
+  } finally {
+    pool.close();
+    line.clear();
+  }
+}
+
+/** The text of one data script. A worker of the pool calls this too. */
+export function studyScript(model: LocatedModel, script: unknown): Promise<string> {
+  return blamed(model, () => refused(() => scriptFor(model, script as ScriptJob)));
 }
 
 async function refused<T>(collecting: () => Promise<T>): Promise<T> {
@@ -129,7 +173,7 @@ function writeInto(folder: string, file: string, text: string): void {
 }
 
 /**
- * The script and stylesheet of all pages. The package contains them, and a checkout builds them
+ * The scripts and the stylesheet of all pages. The package contains them, and a checkout builds them
  * from its sources.
  */
 function sharedFiles(): ReadonlyMap<string, string> {
@@ -138,7 +182,7 @@ function sharedFiles(): ReadonlyMap<string, string> {
     const made = execFileSync(process.execPath, [maker], { encoding: 'utf8', maxBuffer: 2 ** 26 });
     return new Map(Object.entries(JSON.parse(made) as Record<string, string>));
   }
-  const names = ['study.js', 'study.css'];
+  const names = ['study.js', 'search.js', 'editor.js', 'study.css'];
   return new Map(names.map((name) => [name, readText(join(root, 'dist', name))]));
 }
 

@@ -1,111 +1,105 @@
 /**
- * Writes the study site: a front page, a page and a data script per protocol, and shared scripts
- * and a stylesheet. The files are static, work from disk or from any server, and load nothing
- * external.
+ * Writes the study site. Its pages are quick to write, and readable at once. Each protocol then gets two data scripts,
+ * which take seconds each and are kept while their sources are unchanged. The files are static, work from disk or from
+ * any server, and load nothing external.
  */
+import { createHash } from 'node:crypto';
 import type { Model } from '../harness/conformance/model.ts';
-import { moduleHost } from '../harness/files.ts';
 import type { Home } from '../harness/home.ts';
+import { collectBugs } from './collect/planted-bugs.ts';
 import { collectProtocol } from './collect/protocol-data.ts';
-import { slugOf } from './collect/readme-parts.ts';
-import { dataScripts, readDataScript } from './data-script.ts';
-import { type Card, frontPage } from './page/front-page.ts';
+import { readmeParts } from './collect/readme-parts.ts';
+import { sourcesOf } from './collect/sources.ts';
+import { dataScript } from './data-script.ts';
+import { type Entry, inBookOrder } from './page/book.ts';
+import { frontPage } from './page/front-page.ts';
+import { guidePages } from './page/guides.ts';
+import { renderMarkdown } from './page/markdown.ts';
 import { protocolPage } from './page/protocol-page.ts';
-import type { ProtocolData } from './player/data.ts';
-import { diagramOf } from './player/diagram.ts';
-import { createPlayer, type Play } from './player/player.ts';
-import { type StepDetails, stepDetailsOf } from './player/step-details.ts';
+import { searchDocuments } from './page/search-index.ts';
+import { slugOf } from './player/words.ts';
 
 export interface StudyModel extends Model {
   readonly home: Home;
 }
 
-/** What all pages share, by the names of the files. */
-export type SharedFiles = ReadonlyMap<string, string>;
+/** A data script that a page needs. */
+export interface ScriptJob {
+  readonly part: 'data' | 'bugs';
+  readonly file: string;
+  /** A hash of its inputs. */
+  readonly key: string;
+}
 
 export interface SiteOptions<M extends StudyModel> {
-  readonly shared: SharedFiles;
+  /** Identifies the code that builds and plays the data. */
+  readonly version: string;
+  /** The table of the bundled protocols' guarantees, as Markdown. */
+  readonly guarantees: string | undefined;
   readonly write: (file: string, text: string) => void;
-  /** Reads a file of the previous site. Its failing runs are tried first for each bug. */
-  readonly read: (file: string) => string | undefined;
-  /** Runs the work for a model, and attributes any error to the model or to Lockstep. */
-  readonly collect: <T>(model: M, work: () => Promise<T>) => Promise<T>;
-  /** The command that verifies the model. */
-  readonly commandFor: (model: M) => string;
-  /** The command that replays an event list, without the list itself. */
-  readonly replayFor: (model: M) => string;
-  readonly onProtocol?: (name: string, done: number) => void;
+  /** The model's argument in a command line. */
+  readonly wordOf: (model: M) => string;
 }
 
-export interface Site {
-  readonly protocols: readonly {
-    readonly name: string;
-    /** The file of its page. */
-    readonly page: string;
-    readonly bytes: number;
-  }[];
+export interface WrittenPage<M> {
+  readonly model: M;
+  /** The file name without its extension. */
+  readonly name: string;
+  readonly scripts: readonly ScriptJob[];
 }
 
-export async function writeSite<M extends StudyModel>(
+/** Writes all pages, and returns those of the protocols, in the order of the models. */
+export function writePages<M extends StudyModel>(
   models: readonly M[],
-  { shared, write, read, collect, commandFor, replayFor, onProtocol }: SiteOptions<M>,
-): Promise<Site> {
-  for (const [name, text] of shared) write(name, text);
-  const cards: Card[] = [];
-  const protocols: Site['protocols'][number][] = [];
-  for (const [done, model] of models.entries()) {
-    onProtocol?.(model.name, done);
-    const name = fileName(model.name, protocols);
-    const former = readDataScript(read(`${name}.js`));
-    const data = await collect(model, () => collectProtocol(model, model.home, former));
-    const scripts = dataScripts(data);
-    const play = await firstPlay(data, model.home);
-    const diagram = diagramOf(play);
-    const view = {
-      diagram,
-      details: stepDetailsOf(data, play, 0),
-      phases: data.phases,
-      command: commandFor(model),
-      replay: replayFor(model),
-    };
-    const files = new Map([...scripts.shared, [`${name}.js`, scripts.own]]);
-    for (const [file, text] of files) write(file, text);
-    write(`${name}.html`, protocolPage(data, [...files.keys()], view));
-    protocols.push({ name, page: `${name}.html`, bytes: scripts.own.length });
-    cards.push({ file: `${name}.html`, data, diagram, excerpt: excerptStep(data, play) });
+  { version, guarantees, write, wordOf }: SiteOptions<M>,
+): readonly WrittenPage<M>[] {
+  const taken = new Set([
+    'index',
+    'study',
+    'search',
+    'search-index',
+    'editor',
+    'tla',
+    'guarantees',
+  ]);
+  const protocols = models.map((model, index) => {
+    // Model names are untrusted, and two models may share one.
+    const slug = slugOf(model.name);
+    const name = taken.has(slug) ? `${slug}-${index + 1}` : slug;
+    taken.add(name);
+    const sources = sourcesOf(model, model.home);
+    const { title, promise } = readmeParts(sources.readme, model.name);
+    const entry: Entry = { name, title, promise, topic: model.topic, book: model.book ?? [] };
+    return { model, sources, entry };
+  });
+  const entries = inBookOrder(protocols.map(({ entry }) => entry));
+  const pages = new Set(entries.map(({ name }) => name));
+  const documents = [];
+  const written: WrittenPage<M>[] = [];
+  for (const { model, sources, entry } of protocols) {
+    const { name } = entry;
+    const lesson = renderMarkdown(sources.readme, { ...sources, pages, model });
+    write(`${name}.html`, protocolPage({ entry, entries, model, lesson, word: wordOf(model) }));
+    documents.push(...searchDocuments(entry, lesson, sources.texts));
+    const key = createHash('sha256')
+      .update(JSON.stringify([version, model.mutants.length, sources.readme, [...sources.texts]]))
+      .digest('hex');
+    const scripts = [
+      { part: 'data', file: `${name}.js`, key },
+      { part: 'bugs', file: `${name}.bugs.js`, key },
+    ] as const;
+    written.push({ model, name, scripts });
   }
-  write('index.html', frontPage(cards));
-  return { protocols };
+  const guides = guidePages(pages, guarantees);
+  for (const { name, page } of guides) write(`${name}.html`, page);
+  documents.push(...guides.flatMap((guide) => guide.documents));
+  write('search-index.js', dataScript('search', version, documents));
+  write('index.html', frontPage(entries, guides));
+  return written;
 }
 
-/** A safe, unique file name. Model names are untrusted, and two models may share one. */
-function fileName(name: string, taken: readonly { readonly name: string }[]): string {
-  const slug = slugOf(name);
-  const isFree = slug !== 'index' && slug !== 'study' && taken.every((each) => each.name !== slug);
-  return isFree ? slug : `${slug}-${taken.length + 1}`;
-}
-
-function firstPlay(data: ProtocolData, { root = '.', load }: Home): Promise<Play> {
-  const host = moduleHost(root, load);
-  const player = createPlayer(data, (specifier) => host.import(specifier));
-  return player.play(data.stories[0]?.events ?? []);
-}
-
-/**
- * The best step for an excerpt: the most kinds of state changed on both sides, in the shortest
- * text.
- */
-function excerptStep(data: ProtocolData, play: Play): StepDetails {
-  const allDetails = play.run.steps.map((_, index) => stepDetailsOf(data, play, index));
-  const worth = ({ pairs }: StepDetails): number => {
-    const [pair] = pairs;
-    if (pair?.spec === undefined || pair.code === undefined || pairs.length > 1) return -1000;
-    const code = new Set(pair.code.lines.flatMap(({ inks = [] }) => inks));
-    const both = new Set(
-      pair.spec.lines.flatMap(({ inks = [] }) => inks.filter((category) => code.has(category))),
-    );
-    const texts = [...pair.spec.lines, ...pair.code.lines].map(({ text }) => text.trim());
-    return both.size * 300 - texts.join('').length;
-  };
-  return allDetails.reduce((best, details) => (worth(details) > worth(best) ? details : best));
+/** The text of a data script. */
+export async function scriptFor(model: StudyModel, { part, key }: ScriptJob): Promise<string> {
+  const collect = part === 'data' ? collectProtocol : collectBugs;
+  return dataScript(part, key, await collect(model, model.home));
 }

@@ -36,7 +36,7 @@ export type AloneOptions = Omit<
     DriveModelOptions &
     AutomaticBudget &
     SoakOptions &
-    AnalyzeOptions,
+    AnalyzeOptions & { readonly script?: unknown },
   'onProgress' | 'onMutant'
 >;
 
@@ -49,7 +49,8 @@ export type ResultAlone<P extends AlonePart> = P extends Part
 export interface PartJob {
   /** The command-line argument: a name or a path. */
   readonly protocol: string;
-  readonly part: Part | AlonePart;
+  /** `study` builds the data script `alone.script` of the study site. */
+  readonly part: Part | AlonePart | 'study';
   readonly options: Pick<
     VerifyOptions,
     'thorough' | 'twice' | 'sample' | 'seed' | 'coverage' | 'details'
@@ -57,6 +58,8 @@ export interface PartJob {
   /** Replaces `options` if the part runs as its own command. */
   readonly alone?: AloneOptions;
 }
+
+type JobResult = ResultAlone<AlonePart> | PartResult | string;
 
 /** A message from a worker about its job. */
 export type Message =
@@ -67,7 +70,7 @@ export type Message =
     }
   /** The result of one automatic mutant. A run may have hundreds, minutes apart. */
   | { readonly kind: 'mutant'; readonly mutant: AutomaticMutant }
-  | { readonly kind: 'result'; readonly result: ResultAlone<AlonePart> | PartResult }
+  | { readonly kind: 'result'; readonly result: JobResult }
   | {
       readonly kind: 'error';
       readonly message: string;
@@ -88,7 +91,7 @@ export interface PartPool {
     job: PartJob,
     onProgress: (name: string, progress: Parameters<OnProgress>[0]) => void,
     onMutant?: (mutant: AutomaticMutant) => void,
-  ): Promise<ResultAlone<AlonePart> | PartResult>;
+  ): Promise<JobResult>;
   /** Kills the workers, even if they are busy. */
   close(): void;
 }

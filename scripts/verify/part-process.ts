@@ -11,7 +11,7 @@ import { commandErrorOf } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { type LocatedModel, locateModel } from '../models/located-model.ts';
 import { blamed } from '../models/model-error.ts';
-import type { Message, PartJob } from './part-pool.ts';
+import type { AloneOptions, Message, PartJob } from './part-pool.ts';
 import {
   runAnalyses,
   runAutomatic,
@@ -59,7 +59,7 @@ async function perform(
   };
   try {
     const model = await locateModel(protocol);
-    if (part === 'automatic' || part === 'analyze' || alone !== undefined) {
+    if (part === 'automatic' || part === 'analyze' || part === 'study' || alone !== undefined) {
       const partOptions = {
         ...alone,
         onProgress: (now: Progress) => onProgress('', now),
@@ -114,6 +114,8 @@ const runAlone = {
   mutants: runMutants,
   automatic: runAutomatic,
   analyze: runAnalyses,
+  study: async (model: LocatedModel, { script }: AloneOptions) =>
+    (await import('../site.ts')).studyScript(model, script),
 } as const satisfies Record<PartJob['part'], unknown>;
 
 function errorMessageOf(error: unknown): Omit<Extract<Message, { kind: 'error' }>, 'kind'> {

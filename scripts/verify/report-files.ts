@@ -16,6 +16,7 @@ import { fileNameOf } from '../replay/failure-file.ts';
 import { outFolder, shortPath, version } from '../repository.ts';
 import { reproduceSoak } from '../soak/soak-report.ts';
 import { placeInModel } from './model-locations.ts';
+import { type Links, linksOf } from './report-links.ts';
 import { reproduce } from './reproduce.ts';
 
 interface Names {
@@ -32,14 +33,16 @@ export function writeReport(
   { named, stages }: Names,
   folder = outFolder('latest'),
 ): string | undefined {
-  const files = {
+  const links = new Map<string, Links>();
+  const files = () => ({
     'verify.json': `${JSON.stringify(result, undefined, 2)}\n`,
-    ...drawn(result, words, { named, stages }),
-  };
+    ...drawn(result, words, { named, stages, links }),
+  });
   try {
+    for (const [name, word] of named) links.set(name, linksOf(name, word, folder));
     rmSync(join(folder, 'failures'), { recursive: true, force: true });
     mkdirSync(join(folder, 'failures'), { recursive: true });
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+    for (const [name, text] of Object.entries(files())) writeFileSync(join(folder, name), text);
     return shortPath(join(folder, 'report.html'));
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
@@ -61,7 +64,7 @@ export function reproduceProtocol(result: ProtocolResult, name = result.name): s
 function drawn(
   result: VerifyResult,
   words: readonly string[],
-  { named, stages }: Names,
+  { named, stages, links }: Names & { readonly links: ReadonlyMap<string, Links> },
 ): Readonly<Record<string, string>> {
   const again = result.protocols.flatMap((each) => {
     const line = reproduceProtocol(each, named.get(each.name));
@@ -72,6 +75,7 @@ function drawn(
     command: command('npx', 'lockstep', 'verify', ...words),
     reproduce: new Map(again),
     stages,
+    links,
   };
   return {
     'report.html': reportPage(result, about),

@@ -1,44 +1,53 @@
-/**
- * The URL fragment of a page. It selects a scenario (`story`), a planted bug or the reader's own
- * event list, and a step.
- */
+/** The URL fragment of a page. It selects a view, and what the view shows, so that every step and every edit has a link. */
+import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import type { Variation } from '../../harness/conformance/settings.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { forAddress, fromAddress } from './packed.ts';
 
-export interface Address {
-  readonly story?: string;
-  readonly bug?: string;
-  /** The events, packed. */
-  readonly path?: string;
-  /** The run's setting and the nodes that stay down, as percent-encoded JSON. */
-  readonly variation?: string;
-  /** After the events, faults stop and the system settles. Some failures appear only then. */
-  readonly end?: 'settled';
-  /** Counted from 1. Default: the first step, or the step at which a failure is detected. */
-  readonly step?: number;
-}
+const fields = [
+  'view',
+  // Explore: a scenario, a planted bug, or the reader's own event list, packed.
+  'story',
+  'bug',
+  'path',
+  // With `bug`: `fixed` plays its run in the correct code, and `break` is the exercise.
+  'task',
+  // The run's setting and the nodes that stay down, as JSON.
+  'variation',
+  // `settled`: after the events, faults stop and the system settles. Some failures appear only then.
+  'end',
+  // A configuration to model-check.
+  'check',
+  // Code: a file at a line, a bug to repair, and the reader's edits, packed.
+  'file',
+  'line',
+  'repair',
+  'edit',
+  // Counted from 1. Default: the first step, or the step at which a failure is detected.
+  'step',
+] as const;
+
+export type Address = { readonly [Field in (typeof fields)[number]]?: string | undefined };
 
 export function readAddress(hash: string): Address {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
-  const [story, bug, path] = ['story', 'bug', 'path'].map((name) => words.get(name) ?? undefined);
-  const variation = words.get('variation');
-  const step = Number(words.get('step'));
-  return {
-    ...(story === undefined ? {} : { story }),
-    ...(bug === undefined ? {} : { bug }),
-    ...(path === undefined ? {} : { path }),
-    ...(variation === null ? {} : { variation: encodeURIComponent(variation) }),
-    ...(words.get('end') === 'settled' ? { end: 'settled' } : {}),
-    ...(Number.isInteger(step) && step > 0 ? { step } : {}),
-  };
+  return Object.fromEntries(
+    fields.flatMap((name) => (words.has(name) ? [[name, words.get(name)]] : [])),
+  );
 }
 
-export function writeAddress({ story, bug, path, variation, end, step }: Address): string {
-  const words = Object.entries({ story, bug, path, variation, end, step }).filter(
-    ([, word]) => word !== undefined,
-  );
-  return `#${words.map(([name, word]) => `${name}=${word}`).join('&')}`;
+export function writeAddress(address: Address): string {
+  const given = fields.filter((name) => address[name] !== undefined);
+  return `#${given.map((name) => `${name}=${encodeURIComponent(address[name] ?? '')}`).join('&')}`;
+}
+
+export function viewOf(address: Address): string {
+  const has = (...names: readonly (keyof Address)[]) => names.some((name) => name in address);
+  if (has('story', 'bug', 'path', 'check')) return 'explore';
+  if (has('file', 'repair', 'edit')) return 'code';
+  return /^(explore|bugs|exercises|code)$/.test(address.view ?? '')
+    ? (address.view as string)
+    : 'lesson';
 }
 
 /** The fragment without the step. Equal results identify the same run. */
@@ -53,7 +62,7 @@ export function packEvents(events: readonly Event[]): Promise<string> {
 /** The setting and the nodes that stay down, which a link has as `variation`. Undefined if it is invalid. */
 export function variationIn({ variation }: Address): Variation | undefined {
   try {
-    return variation === undefined ? undefined : JSON.parse(decodeURIComponent(variation));
+    return variation === undefined ? undefined : variationOf(JSON.parse(variation));
   } catch {
     return undefined;
   }

@@ -1,34 +1,58 @@
 /**
- * The page's entry point. The URL fragment selects what is shown (`#story=…&step=3`, `#bug=…`,
- * `#path=…`), so every step has a link and the browser's history works. In a worker, the same
- * script runs the model checker.
+ * The entry point of study.js, for the page of a protocol. The URL fragment selects the view, so the browser's history
+ * works. In a worker, the same script runs the checks.
  */
-import { grammarOf, sharedModule } from 'virtual:page';
-import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
-import { createPlayer } from '../player/player.ts';
-import { readStoredData } from '../player/stored-data.ts';
-import { answerQuestions } from './model-checker.ts';
-import { bytesOf, unpackedText } from './packed.ts';
-import { showProtocol } from './protocol-view.ts';
+import { markup } from '../../harness/conformance/report/markup.ts';
+import { readAddress, viewOf } from './address.ts';
+import { all, fill, isTyping, onClick, one } from './dom.ts';
+import { showExercises } from './exercises.ts';
+import { Explore } from './explore.ts';
+import { startLesson } from './lesson.ts';
+import { protocolData, protocolPlayer } from './protocol.ts';
+import { loadScript, once } from './scripts.ts';
+import { Workbench } from './workbench.ts';
+import { serveRequests } from './worker.ts';
 
-declare global {
-  /** Data scripts push onto this. Those that load before this script wait in the array. */
-  var lockstep: { push(packed: string): void } | string[];
-  /** The modules that pages share. Their scripts load before the page's data script. */
-  var lockstepModules: string[] | undefined;
+const explore = once(async () => new Explore(await protocolPlayer()));
+
+const workbench = once(async () => {
+  const [data] = await Promise.all([protocolData(), loadScript('editor.js')]);
+  return new Workbench(data);
+});
+
+/** How far the reader had scrolled in the lesson. */
+let lessonScroll = 0;
+
+async function follow(): Promise<void> {
+  const { hash } = location;
+  const address = readAddress(hash);
+  const view = viewOf(address);
+  const isOther = one(`#view-${view}`).hidden;
+  if (isOther && !one('#view-lesson').hidden) lessonScroll = scrollY;
+  for (const each of all('main > *')) each.hidden = each.id !== `view-${view}`;
+  for (const tab of all<HTMLAnchorElement>('.tabs a'))
+    tab.ariaCurrent = tab.hash === `#view=${view}` ? 'page' : null;
+  if (isOther) scrollTo(0, view === 'lesson' ? lessonScroll : 0);
+  if (hash.startsWith('#s-')) document.getElementById(hash.slice(1))?.scrollIntoView();
+  const controller =
+    view === 'explore' ? await explore() : view === 'code' ? await workbench() : undefined;
+  if (location.hash !== hash) return;
+  if (controller !== undefined) return controller.follow(address);
+  if (view === 'exercises') await showExercises();
+  document.body.dataset.shows = hash;
 }
 
-async function open(packed: string): Promise<void> {
-  const own = readStoredData(await unpackedText(packed));
-  const shared = await Promise.all((globalThis.lockstepModules ?? []).map(unpackedText));
-  const data = { ...own, modules: [...own.modules, ...shared.map((text) => JSON.parse(text))] };
-  await loadGrammar(grammarOf(bytesOf));
-  await showProtocol(createPlayer(data, sharedModule));
+function start(): void {
+  const keys = one<HTMLDialogElement>('#keys');
+  fill(one('#view-exercises'), markup`<p class="waiting">Loading the exercises …</p>`);
+  addEventListener('hashchange', () => void follow());
+  addEventListener('keydown', (event) => {
+    if (event.key === '?' && !isTyping(event) && !keys.open) keys.showModal();
+  });
+  onClick(one('#view-explore .tools'), 'do', () => keys.showModal());
+  void follow();
+  startLesson();
 }
 
-if (typeof document === 'undefined') answerQuestions(() => loadGrammar(grammarOf(bytesOf)));
-else {
-  const waiting = Array.isArray(globalThis.lockstep) ? globalThis.lockstep : [];
-  globalThis.lockstep = { push: (packed: string) => void open(packed) };
-  for (const packed of waiting) void open(packed);
-}
+if (typeof document === 'undefined') serveRequests();
+else start();

@@ -1,61 +1,66 @@
-/**
- * Resolves a URL fragment to a run. A truncated, outdated or mistyped link falls back to the first
- * scenario.
- */
-import type { Event } from '../../harness/simulation/event.ts';
-import type { Bug, ProtocolData } from '../player/data.ts';
-import type { Play, Player, PlayOptions } from '../player/player.ts';
+/** Resolves a URL fragment to a run. A truncated, outdated or mistyped link falls back to the first scenario. */
+import type { Bug, ScenarioData } from '../player/data.ts';
+import { openingOf } from '../player/exercises.ts';
+import { namedSeverity, severityOf } from '../player/observe.ts';
+import type { Play, Player } from '../player/player.ts';
 import { type Address, unpackEvents, variationIn } from './address.ts';
+import { protocolBugs } from './protocol.ts';
 
 export interface ChosenRun {
   readonly address: Address;
   readonly bug?: Bug | undefined;
-  readonly play: Play;
+  /** Absent for a bug that no run of the code shows, and if the code takes no step. */
+  readonly play: Play | undefined;
   /** The URL named a run that does not exist. */
   readonly isLost: boolean;
 }
 
-export async function chosenRun(player: Player, wanted: Address): Promise<ChosenRun> {
-  const { step: _, ...address } = wanted;
-  const { path, end } = address;
-  const bug = player.data.bugs.find(({ slug }) => slug === wanted.bug);
-  const events = await eventsOf(player.data, wanted, bug);
-  const settles = path === undefined ? bug?.code?.settles : end === 'settled';
-  const play =
-    events &&
-    (await playOrNothing(player, events, { bug, settles, variation: variationIn(address) }));
-  if (play !== undefined) return { address, bug, play, isLost: false };
-  const [first] = player.data.stories;
+export async function chosenRun(
+  player: Player,
+  address: Address,
+  first: ScenarioData | undefined,
+): Promise<ChosenRun> {
+  const bug = address.bug && (await protocolBugs()).find(({ slug }) => slug === address.bug);
+  if (bug && bug.script === undefined) return { address, bug, play: undefined, isLost: false };
+  // The events of a link are untrusted, and may be invalid in any way.
+  const play = await (address.bug === undefined || bug
+    ? playOf(player, address, bug || undefined)
+    : undefined
+  )?.catch(() => undefined);
+  if (play !== undefined && play.run.steps.length > 0)
+    return { address, bug: bug || undefined, play, isLost: false };
+  const fallback = first && (await player.play(first));
   return {
-    address: first === undefined ? {} : { story: first.slug },
-    play: await player.play(first?.events ?? []),
-    isLost: Object.keys(address).length > 0,
+    address: { story: first?.slug },
+    play: fallback?.run.steps.length ? fallback : undefined,
+    isLost: (address.story ?? address.bug ?? address.path) !== undefined,
   };
 }
 
-/** Undefined if the URL names no run, or one that does not exist. */
-async function eventsOf(
-  { stories }: ProtocolData,
-  { story, bug: wantedBug, path }: Address,
-  bug: Bug | undefined,
-): Promise<readonly Event[] | undefined> {
-  if (wantedBug !== undefined && bug === undefined) return undefined;
-  if (path !== undefined) return unpackEvents(path);
-  // A bug without a failing run of the code is planted in the first scenario.
-  if (bug !== undefined) return (bug.code ?? stories[0])?.events;
-  return stories.find(({ slug }) => slug === story)?.events;
-}
-
-async function playOrNothing(
+async function playOf(
   player: Player,
-  events: readonly Event[],
-  { bug, settles, variation }: Omit<PlayOptions, 'scope'>,
+  address: Address,
+  bug: Bug | undefined,
 ): Promise<Play | undefined> {
-  const { scope = 'replay' } = bug?.code ?? {};
-  try {
-    const play = await player.play(events, { bug, scope, settles, variation });
-    return play.run.steps.length === 0 ? undefined : play;
-  } catch {
-    return undefined; // The link's events are invalid.
+  const { story, path, task, end } = address;
+  const change = task === 'fixed' ? undefined : bug?.code;
+  if (path !== undefined) {
+    const events = await unpackEvents(path);
+    return (
+      events &&
+      player.play(
+        { ...(bug?.script ?? variationIn(address)), events, settles: end === 'settled' },
+        change,
+      )
+    );
   }
+  const script = bug?.script ?? player.data.stories.find(({ slug }) => slug === story);
+  const play = script && (await player.play(script, bug?.code));
+  if (play?.counterpart === undefined || (task !== 'fixed' && task !== 'break')) return play;
+  const harm = play.findings.find((each) => severityOf(each) >= namedSeverity)?.index ?? 0;
+  const events =
+    task === 'fixed'
+      ? play.counterpart.run.steps.map(({ event }) => event)
+      : openingOf(play.script, harm);
+  return player.play({ ...play.script, events, settles: false }, change);
 }

@@ -1,17 +1,9 @@
 /** Compressed data as text, because a page opened from disk can load only scripts. */
-import { fromBase85 } from '../base85.ts';
 
 /** Of gzipped base64. */
 export async function bytesOf(packed: string): Promise<Uint8Array> {
   const bytes = Uint8Array.from(atob(packed), (character) => character.charCodeAt(0));
   return new Uint8Array(await through(bytes, new DecompressionStream('gzip')));
-}
-
-/** Of a data script's gzipped base85. */
-export async function unpackedText(packed: string): Promise<string> {
-  return new TextDecoder().decode(
-    await through(fromBase85(packed), new DecompressionStream('gzip')),
-  );
 }
 
 /** A short encoding that needs no escaping in a URL. */

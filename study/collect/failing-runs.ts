@@ -1,154 +1,126 @@
 /**
- * Finds a short failing run for each planted bug in the code: a scenario if one fails, else a
- * shrunk random history, else a counterexample from refinement checking.
+ * Finds a run in which a check notices a planted bug: a scenario if one fails, else a shrunk random history, else a
+ * counterexample from refinement checking. The mutant's `shownBy` is tried first.
  */
 import { eventListOf } from '../../harness/conformance/explain/failure.ts';
-import { summaryOf } from '../../harness/conformance/explain/finding.ts';
-import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
-import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
+import { sharedCache } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import { historiesMax } from '../../harness/conformance/mutants/check-mutant.ts';
 import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
 import { refine } from '../../harness/conformance/refine/refine.ts';
-import { type Failing, failingScenario } from '../../harness/conformance/replay/play-scenario.ts';
+import { failingScenario, scenarioRuns } from '../../harness/conformance/replay/play-scenario.ts';
 import { replay } from '../../harness/conformance/replay/replay.ts';
-import { checksOf, runOnce } from '../../harness/conformance/replay/run.ts';
+import { checksOf, runOnce, unchecked } from '../../harness/conformance/replay/run.ts';
 import { shrink } from '../../harness/conformance/replay/shrink.ts';
 import { shrinkersOf } from '../../harness/conformance/replay/shrink-simplify.ts';
-import { variationProblem } from '../../harness/conformance/replay/stored-variation.ts';
-import { inVariation, variationOf } from '../../harness/conformance/replay/variation.ts';
+import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import type { Failure } from '../../harness/conformance/result.ts';
+import type { Scenario } from '../../harness/conformance/scenario.ts';
 import type { Event } from '../../harness/simulation/event.ts';
-import { ProgramError } from '../../harness/simulation/program-error.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
-import type { Bug } from '../player/data.ts';
+import type { Script } from '../player/data.ts';
+import type { Bound } from '../player/observe.ts';
+import { boundFor } from '../player/player.ts';
 
-export type Shown = Pick<
-  NonNullable<Bug['code']>,
-  'events' | 'scope' | 'settles' | 'summary' | 'setting' | 'down'
->;
+export type SpecOf = (config: string) => Spec;
 
-export interface Specs {
-  readonly replay: Spec;
-  readonly refine: Spec;
+export interface Shown {
+  readonly script: Script;
+  /** A `shownBy` that leads to this run. */
+  readonly by: string | number;
 }
 
-export interface Hints {
-  readonly hint: Mutant['shownBy'];
-  /** A run that failed for the previous site. */
-  readonly known: Shown | undefined;
+/** `model` runs the patched code. Undefined if the hint does not show the bug. */
+export function shownByHint(
+  model: Model,
+  hint: Mutant['shownBy'],
+  specOf: SpecOf,
+): Shown | undefined {
+  if (hint === undefined || hint === 'soak') return undefined;
+  if (hint === 'refine') return byRefine(model, specOf);
+  // As in mutation testing, history 0 stands for the scenarios.
+  if (hint === 0) return byScenario(model, model.scenarios ?? [], specOf);
+  if (typeof hint === 'number') return byHistory(model, hint, specOf);
+  return byScenario(model, model.scenarios?.filter(({ name }) => name === hint) ?? [], specOf);
 }
 
-/** `model` runs the patched code. Undefined if no run fails. */
-export function showBug(model: Model, { hint, known }: Hints, specs: Specs): Shown | undefined {
-  const byHint = (): Shown | undefined => {
-    if (typeof hint === 'string' && hint !== 'refine') return byScenario(model, hint, specs);
-    const again = known && byKnown(model, known, specs);
-    if (again !== undefined || hint === undefined) return again;
-    if (hint === 'refine') return byRefine(model, specs);
-    return byHistory(model, hint, specs);
-  };
+export function shownBySearch(model: Model, specOf: SpecOf): Shown | undefined {
+  return (
+    byScenario(model, model.scenarios ?? [], specOf) ??
+    byHistory(model, undefined, specOf) ??
+    byRefine(model, specOf)
+  );
+}
+
+/** Prefers a scenario that violates more than its own expected result. */
+function byScenario(
+  model: Model,
+  scenarios: readonly Scenario[],
+  specOf: SpecOf,
+): Shown | undefined {
+  const bound = boundFor(model, { events: [] }, specOf);
+  let unexpectedResult: Shown | undefined;
+  for (const scenario of scenarios) {
+    const run = failingScenario(bound.session, checksOf(model), [scenario]);
+    if (run === undefined) continue;
+    const events = wholeScenario(bound, scenario) ?? eventListOf(run);
+    const shown = { script: { events }, by: scenario.name };
+    if (run.found.kind !== 'scenario') return shown;
+    unexpectedResult ??= shown;
+  }
+  return unexpectedResult;
+}
+
+/** The events of a scenario, played beyond the first finding. Undefined if one of its moves then throws. */
+export function wholeScenario(
+  { model, session }: Bound,
+  scenario: Scenario,
+): readonly Event[] | undefined {
+  const checks = { ...unchecked(checksOf(model)), condition: undefined };
   try {
-    // A run of the soak has thousands of events, and no page can show it.
-    if (hint === 'soak') return byScenario(model, undefined, specs);
-    // A hint may be outdated.
-    return (
-      byHint() ??
-      byScenario(model, undefined, specs) ??
-      byHistory(model, undefined, specs) ??
-      byRefine(model, specs)
-    );
-  } catch (error) {
-    // The nodes fail to start, or reach a state that the mapping cannot read, so there is no run to
-    // show.
-    if (error instanceof ProgramError || error instanceof MappingError) return undefined;
-    throw error;
+    const [run] = scenarioRuns(session, checks, { scenarios: [scenario] });
+    return run?.steps.map(({ event }) => event);
+  } catch {
+    return undefined;
   }
 }
 
-/**
- * Tries the named scenario, or all in order. Prefers one that violates more than its own expected
- * result.
- */
-function byScenario(model: Model, name: string | undefined, specs: Specs): Shown | undefined {
-  const all = model.scenarios ?? [];
-  const named = all.filter((each) => each.name === name);
-  const order = named.length > 0 ? named : all;
-  const session = bind(specs.replay, model.mapping, model.replay, sharedCache(specs.replay));
-  const judges = checksOf(model);
-  let unexpectedResult: Failing | undefined;
-  for (const scenario of order) {
-    const run = failingScenario(session, judges, [scenario]);
-    // A scenario that runs in a scope of its own fails without steps that the page could play.
-    if (run === undefined || run.steps.length === 0) continue;
-    if (run.found.kind !== 'scenario') return shownBy(run);
-    unexpectedResult ??= run;
-  }
-  return unexpectedResult && shownBy(unexpectedResult);
-}
-
-function shownBy(run: Failing): Shown {
-  const { found } = run;
-  const summary = found.kind === 'scenario' ? found.message : summaryOf(found);
-  return { events: eventListOf(run), scope: 'replay', settles: false, summary };
-}
-
-/** The same events, if they still fail. */
-function byKnown(fixed: Model, known: Shown, specs: Specs): Shown | undefined {
-  if (variationProblem(fixed, known) !== undefined) return undefined;
-  const model = inVariation(fixed, known);
-  const { events, scope, settles } = known;
-  const session = bind(specs[scope], model.mapping, model[scope]);
-  const { found, steps } = runOnce(session, checksOf(model), events, settles);
-  const isWhole = settles || steps.length === events.length;
-  return found === undefined || !isWhole
-    ? undefined
-    : { ...variationOf(known), events, scope, settles, summary: summaryOf(found) };
-}
-
-function byHistory(model: Model, only: number | undefined, specs: Specs): Shown | undefined {
-  const { failure } = replay({ ...model, scenarios: [] }, specs.replay, {
+function byHistory(model: Model, only: number | undefined, specOf: SpecOf): Shown | undefined {
+  const spec = specOf(model.replay.config);
+  const { failure, histories } = replay({ ...model, scenarios: [] }, spec, {
     buildsReport: false,
     shrinkTriesMax: 0,
-    cache: sharedCache(specs.replay),
-    // Use the same history count as mutation testing, because a numeric hint is an index into those
-    // histories.
+    cache: sharedCache(spec),
+    // Mutation testing uses the same count, and a numeric hint is an index into its histories.
     histories: Math.min(historiesMax, model.replay.histories),
     ...(only === undefined ? {} : { only }),
   });
-  return failure && shrunk(inVariation(model, failure), shownFrom(failure, 'replay'), specs);
+  return failure && { script: shrunk(model, scriptOf(failure), specOf), by: only ?? histories };
 }
 
-const triesMax = 300;
+const triesMax = 120;
 
-/**
- * Shrinks the failing run. It skips the checks that the code is deterministic and pure, which saves
- * most of the time.
- */
-function shrunk(model: Model, shown: Shown, specs: Specs): Shown {
-  const session = bind(specs.replay, model.mapping, model.replay, sharedCache(specs.replay));
-  const judges = checksOf(model);
-  const play = (events: readonly Event[]) => runOnce(session, judges, events, shown.settles);
-  const { found } = play(shown.events);
-  if (found === undefined) return shown;
+function shrunk(fixed: Model, script: Script, specOf: SpecOf): Script {
+  const { model, session } = boundFor(fixed, script, specOf);
+  const checks = checksOf(model);
+  const play = (events: readonly Event[]) =>
+    runOnce(session, checks, events, script.settles === true);
+  const { found } = play(script.events);
+  if (found === undefined) return { ...script, settles: true };
   const again = (events: readonly Event[]) => {
     const run = play(events);
     return run.found?.class === found.class ? eventListOf(run) : undefined;
   };
-  const { events } = shrink(shown.events, again, shrinkersOf(session), triesMax);
-  return { ...shown, events };
+  return { ...script, events: shrink(script.events, again, shrinkersOf(session), triesMax).events };
 }
 
-function byRefine(model: Model, specs: Specs): Shown | undefined {
-  const { failure } = refine(model, specs.refine, {
-    buildsReport: false,
-    failFast: true,
-    cache: sharedCache(specs.refine),
-  });
-  return failure && shownFrom(failure, 'refine');
+function byRefine(model: Model, specOf: SpecOf): Shown | undefined {
+  const spec = specOf(model.refine.config);
+  const options = { buildsReport: false, failFast: true, cache: sharedCache(spec) };
+  const { failure } = refine(model, spec, options);
+  return failure && { script: { ...scriptOf(failure), scope: 'refine' }, by: 'refine' };
 }
 
-function shownFrom(failure: Failure, scope: Shown['scope']): Shown {
-  const { events, summary, kind } = failure;
-  return { ...variationOf(failure), events, summary, scope, settles: kind === 'settled' };
+function scriptOf(failure: Failure): Script {
+  return { ...variationOf(failure), events: failure.events, settles: failure.kind === 'settled' };
 }

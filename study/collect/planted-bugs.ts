@@ -1,45 +1,118 @@
-/**
- * The named mutants of a model, each with a failing run and with its change, both compiled and as
- * source.
- */
+/** The named mutants of a model, each with its change, a run that shows it, and what it ends in. */
+import { summaryOf } from '../../harness/conformance/explain/finding.ts';
+import { MappingError } from '../../harness/conformance/mapping/dictionary.ts';
 import type { Model } from '../../harness/conformance/model.ts';
-import type { ModuleGraph, ModuleHost } from '../../harness/conformance/mutants/module-graph.ts';
+import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
 import type { Mutant } from '../../harness/conformance/mutants/mutant.ts';
-import { applyPatches, type Compiler } from '../../harness/conformance/mutants/patch.ts';
-import type { Bug } from '../player/data.ts';
-import { sentence } from '../player/words.ts';
-import { type Compilation, compileModule, patchBetween } from './compiled-modules.ts';
-import { type Specs, showBug } from './failing-runs.ts';
-import { slugOf } from './readme-parts.ts';
+import {
+  applyPatches,
+  type Compiler,
+  loadCompiler,
+} from '../../harness/conformance/mutants/patch.ts';
+import { transpile } from '../../harness/conformance/mutants/transpile.ts';
+import { soakModel } from '../../harness/conformance/soak/soak.ts';
+import { moduleHost } from '../../harness/files.ts';
+import { type Home, loadFor } from '../../harness/home.ts';
+import { ProgramError } from '../../harness/simulation/program-error.ts';
+import type { Spec } from '../../harness/tla/spec.ts';
+import type { Bug, ChangedFunction, Ending, Patch } from '../player/data.ts';
+import { namedSeverity, severityOf } from '../player/observe.ts';
+import { patchBetween } from '../player/patches.ts';
+import { slugsOf } from '../player/words.ts';
+import { compileModules } from './compiled-modules.ts';
+import { shownByHint, shownBySearch } from './failing-runs.ts';
+import { differentOutcome, type Harmful, harmfulRun, type Versions } from './harmful-runs.ts';
+import { withLineFeeds } from './sources.ts';
 
-export interface PlantingContext {
-  readonly host: ModuleHost;
-  readonly graph: ModuleGraph;
-  /** The file that exports the model. */
-  readonly file: string;
-  readonly modules: ReadonlyMap<string, string>;
-  readonly specs: Specs;
-  readonly compilation: Compilation;
-  /** The bugs of the previous site. Their failing runs often still fail. */
-  readonly former: readonly Bug[];
+export async function collectBugs(model: Model, home: Home): Promise<readonly Bug[]> {
+  if (model.mutants.length === 0) return [];
+  const { root = '.', model: file = '' } = home;
+  const host = moduleHost(root, home.load);
+  const [graph, compiler] = [createModuleGraph(host), await loadCompiler()];
+  const modules = await compileModules(file, host.read, compiler);
+  const specs = new Map<string, Spec>();
+  for (const { config } of [model.replay, model.refine])
+    specs.set(config, await loadFor(home, config));
+  const specOf = (config: string) => specs.get(config) as Spec;
+  const slugs = slugsOf(model.mutants.map(({ name }) => name));
+  const bugs: Bug[] = [];
+  for (const [index, mutant] of model.mutants.entries()) {
+    const { name, source, harm, spec, code } = mutant;
+    const bug = {
+      slug: slugs[index] ?? '',
+      name,
+      source,
+      ...(harm && { harm }),
+      ...(spec && { spec }),
+    };
+    if (code === undefined) {
+      bugs.push({ ...bug, ...endingOf(mutant, undefined, () => undefined) });
+      continue;
+    }
+    const texts = applyPatches(code, host.read, compiler);
+    const patches: Patch[] = [];
+    for (const [path, text] of texts) {
+      const compiled = modules.get(path);
+      if (compiled !== undefined)
+        patches.push(patchBetween(path, compiled, await transpile(path, text)));
+    }
+    const edits = [...texts].map(([path, text]) =>
+      patchBetween(path, withLineFeeds(host.read(path) ?? ''), withLineFeeds(text)),
+    );
+    const functions = changedFunctions(mutant, texts, (path) => host.read(path) ?? '', compiler);
+    const faulty = (await graph.load(file, texts)).model as Model;
+    const played = play(mutant, { faulty, correct: model, specOf });
+    bugs.push({ ...bug, code: { patches, edits, functions }, ...played });
+  }
+  return bugs;
 }
 
-export async function plant(mutant: Mutant, context: PlantingContext): Promise<Bug> {
-  const { host, graph, file, modules, specs, compilation, former } = context;
-  const { name, source, spec, code, shownBy } = mutant;
-  const bug = { slug: slugOf(name), title: sentence(name), source, ...(spec && { spec }) };
-  if (code === undefined) return bug;
-  const { compiler } = compilation;
-  const patched = applyPatches(code, (path) => host.read(path), compiler);
-  const mutated = (await graph.load(file, patched)).model as Model;
-  const known = former.find(({ slug }) => slug === bug.slug)?.code;
-  const shown = showBug(mutated, { hint: shownBy, known }, specs);
-  if (shown === undefined) return bug;
-  const patches = [...patched].map(([path, text]) =>
-    patchBetween(path, modules.get(path) ?? '', compileModule(path, text, compilation)),
-  );
-  const functions = changedFunctions(mutant, patched, (path) => host.read(path) ?? '', compiler);
-  return { ...bug, code: { patches, functions, ...shown } };
+function play(mutant: Mutant, versions: Versions): Pick<Bug, 'script' | 'ending' | 'staleHint'> {
+  const { faulty, specOf } = versions;
+  const { shownBy: given } = mutant;
+  const bySoak = given === 'soak' ? soakEnding(faulty) : undefined;
+  if (bySoak !== undefined) return { ending: bySoak };
+  try {
+    const hinted = shownByHint(faulty, given, specOf);
+    const shown = hinted ?? shownBySearch(faulty, specOf);
+    const harmful = shown && harmfulRun(versions, shown.script, mutant.spec === undefined);
+    const script = harmful?.script ?? shown?.script;
+    const { ending } = endingOf(mutant, harmful, () => {
+      const summary = script && differentOutcome(versions, script);
+      return summary === undefined ? soakEnding(faulty) : { kind: 'outcome', name: '', summary };
+    });
+    const better = shown?.by ?? (ending?.kind === 'soak' ? 'soak' : undefined);
+    return {
+      ...(ending && { ending }),
+      ...(script && (harmful || ending?.kind === 'outcome') && { script }),
+      ...(given !== undefined && !hinted && { staleHint: { given, ...(better && { better }) } }),
+    };
+  } catch (error) {
+    // The nodes fail to start, or start in a state that the mapping cannot read, so there is no run.
+    if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;
+    return { ending: { kind: 'code', name: error.name, summary: error.message } };
+  }
+}
+
+/** A run's harm is best. Next comes the model checker's, and then any other. */
+function endingOf(
+  { spec }: Mutant,
+  harmful: Harmful | undefined,
+  otherwise: () => Ending | undefined,
+): Pick<Bug, 'ending'> {
+  const { kind, found } = harmful?.worst ?? {};
+  const ofRun = kind && found && { kind, name: found.name, summary: summaryOf(found) };
+  if (ofRun && harmful && severityOf(harmful.worst) >= namedSeverity) return { ending: ofRun };
+  const summary = `the model checker finds that the specification with this bug violates ${spec?.killedBy}`;
+  const ending: Ending | undefined = spec
+    ? { kind: 'model checker', name: spec.killedBy, summary }
+    : (otherwise() ?? ofRun);
+  return ending === undefined ? {} : { ending };
+}
+
+function soakEnding(faulty: Model): Ending | undefined {
+  const [failure] = faulty.soak === undefined ? [] : soakModel(faulty, { failFast: true }).failures;
+  return failure && { kind: 'soak', name: failure.name, summary: failure.summary };
 }
 
 function changedFunctions(
@@ -47,7 +120,7 @@ function changedFunctions(
   patched: ReadonlyMap<string, string>,
   read: (path: string) => string,
   compiler: Compiler,
-): NonNullable<Bug['code']>['functions'] {
+): readonly ChangedFunction[] {
   const names = new Set(code.map((patch) => `${patch.file}\n${patch.function}`));
   return [...names].map((key) => {
     const [file = '', path = ''] = key.split('\n');

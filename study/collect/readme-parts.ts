@@ -1,10 +1,11 @@
 /** Extracts the title, the guarantee and the properties from a protocol's README. */
+import type { PropertyText } from '../player/data.ts';
 import { sentence } from '../player/words.ts';
 
 export interface ReadmeParts {
   readonly title: string;
   readonly promise: string;
-  readonly properties: readonly { readonly names: readonly string[]; readonly words: string }[];
+  readonly properties: readonly PropertyText[];
 }
 
 /** `name` provides the title if there is no README. */
@@ -17,7 +18,7 @@ export function readmeParts(text: string | undefined, name: string): ReadmeParts
     .trim()
     .replace(/\s*[^.:]*:$/, '');
   const [, section = ''] = /^## Properties\n([\s\S]*?)(?=^## |$(?![\s\S]))/m.exec(text ?? '') ?? [];
-  const properties = [...section.matchAll(/^\| (`\w+`(?:, `\w+`)*) \| (.+) \|$/gm)].map(
+  const properties = [...section.matchAll(/^\| (`\w+`(?:, `\w+`)*) \| (.+?) \|(?: .*)?$/gm)].map(
     ([, names = '', words = '']) => ({ names: names.match(/\w+/g) ?? [], words: plain(words) }),
   );
   return { title, promise, properties };
@@ -30,15 +31,4 @@ function plain(markdown: string): string {
     .replace(/(?<!\*)\*([^*]+)\*(?!\*)/g, '$1')
     .replace(/\s+/g, ' ')
     .trim();
-}
-
-/** A short, hyphenated name for URLs. */
-export function slugOf(text: string): string {
-  const words = text.toLowerCase().match(/[a-z0-9]+/g) ?? ['x'];
-  let slug = words[0] as string;
-  for (const word of words.slice(1)) {
-    if (slug.length + word.length > 48) break;
-    slug += `-${word}`;
-  }
-  return slug;
 }

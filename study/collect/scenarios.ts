@@ -10,8 +10,8 @@ import { checksOf, type Run } from '../../harness/conformance/replay/run.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import type { Actor, ProtocolData, ScenarioData } from '../player/data.ts';
 import { phasesOf } from '../player/lanes.ts';
-import { sentence } from '../player/words.ts';
-import { slugOf } from './readme-parts.ts';
+import { isFault } from '../player/options.ts';
+import { slugsOf } from '../player/words.ts';
 
 export interface PlayedScenario {
   readonly story: ScenarioData;
@@ -34,24 +34,17 @@ export function scenariosOf(model: Model, session: Session): readonly PlayedScen
     source: 'generated at random, as by lockstep replay',
     run,
   }));
-  const slugs = new Set<string>();
   // Some scenarios have only an expected result and no steps.
   const played = [...scripted, ...drawn].filter(({ run }) => run.steps.length > 0);
   // Put a scenario without faults first.
-  const faultFree = played.findIndex(
-    ({ run }) => !run.steps.some(({ event }) => isFault(event.type)),
-  );
+  const faultFree = played.findIndex(({ run }) => !run.steps.some(({ event }) => isFault(event)));
   played.unshift(...played.splice(faultFree, faultFree < 0 ? 0 : 1));
+  const slugs = slugsOf(played.map(({ name }) => name));
   return played.map(({ name, source, run }, index) => {
-    const slug = slugs.has(slugOf(name)) ? `${slugOf(name)}-${index + 1}` : slugOf(name);
-    slugs.add(slug);
     const events = run.steps.map(({ event }) => event);
-    return { run, story: { slug, title: sentence(name), source, events } };
+    return { run, story: { slug: slugs[index] ?? '', name, source, events } };
   });
 }
-
-const isFault = (type: string) =>
-  /^(crash|loseDisk|restart|rot|rollBack|drop|duplicate|partition)$/.test(type);
 
 /** The page tries every value of an action's arguments. A larger number, such as a timestamp, has too many. */
 const argumentMax = 100;

@@ -1,5 +1,4 @@
 /** The parts and chapters of the book (Vitillo, *Understanding Distributed Systems*, 2nd edition), in its order. */
-import type { ProtocolData } from '../player/data.ts';
 
 export interface Chapter {
   readonly number: number;
@@ -54,18 +53,43 @@ export interface BookPlace {
   readonly chapter: Chapter;
 }
 
-/**
- * Finds the chapter whose title is the topic. Without a topic, the model's first book section
- * decides.
- */
-export function placeInBook({
-  topic,
-  book: sections,
-}: Pick<ProtocolData, 'topic' | 'book'>): BookPlace | undefined {
-  const number = Number.parseInt(sections[0] ?? '', 10);
-  const all = book.flatMap((part) => part.chapters.map((chapter) => ({ part, chapter })));
+/** A protocol in the table of contents. */
+export interface Entry {
+  /** Its page, without the extension. */
+  readonly name: string;
+  readonly title: string;
+  /** The README's first paragraph. `**` marks bold text. */
+  readonly promise: string;
+  readonly topic: string | undefined;
+  /** The sections of the book that it covers. */
+  readonly book: readonly string[];
+}
+
+const places = book.flatMap((part) => part.chapters.map((chapter) => ({ part, chapter })));
+
+export function sectionsIn({ book: sections }: Entry, { number }: Chapter): readonly string[] {
+  return sections.filter((section) => Number.parseInt(section, 10) === number);
+}
+
+/** The chapter of the protocol's first section. If it has sections in several chapters, its topic may choose among them. */
+export function placeInBook(entry: Entry): BookPlace | undefined {
+  const own = places.filter(({ chapter }) => sectionsIn(entry, chapter).length > 0);
+  const first = Number.parseInt(entry.book[0] ?? '', 10);
   return (
-    all.find(({ chapter }) => chapter.title === topic) ??
-    (topic === undefined ? all.find(({ chapter }) => chapter.number === number) : undefined)
+    own.find(({ chapter }) => chapter.title === entry.topic) ??
+    own.find(({ chapter }) => chapter.number === first)
   );
+}
+
+/** By chapter and section. Within a section, a protocol precedes those whose names extend its own. */
+export function inBookOrder(entries: readonly Entry[]): readonly Entry[] {
+  const rank = (entry: Entry): number => {
+    const { chapter } = placeInBook(entry) ?? {};
+    if (chapter === undefined) return 1e6;
+    const [, section = 0] = (sectionsIn(entry, chapter)[0] ?? '').split('.').map(Number);
+    return chapter.number * 100 + section;
+  };
+  const extendsOther = ({ name }: Entry): number =>
+    Number(entries.some((other) => other.name !== name && `-${name}-`.includes(`-${other.name}-`)));
+  return [...entries].sort((a, b) => rank(a) - rank(b) || extendsOther(a) - extendsOther(b));
 }

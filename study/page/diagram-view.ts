@@ -7,31 +7,25 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import type { Diagram, Lane } from '../player/diagram.ts';
 import type { Phase } from '../player/lanes.ts';
 
-export const rowHeight = 26;
+const rowHeight = 26;
 
 /** The middle of a row. */
 const y = (row: number) => (row + 0.5) * rowHeight;
 /** A percentage of the width, rounded because a diagram has hundreds of them. */
 const share = (part: number) => Number((part * 100).toFixed(2));
 
-/** `href`: where the link of a row leads. */
-export function diagramView(
-  diagram: Diagram,
-  phases: readonly string[],
-  href: (row: number) => string,
-): Markup {
-  const { lanes, rows, arrows } = diagram;
+export function diagramView(diagram: Diagram): Markup {
+  const { lanes, rows, arrows, phases } = diagram;
   const x = new Map(lanes.map(({ node }, i) => [node, share((i + 0.5) / lanes.length)] as const));
   const height = rows.length * rowHeight;
-  const steps = rows.map(({ sentence, isFault }, row) => {
-    const isBad = diagram.isBroken && row === rows.length - 1;
-    const kind = `${isFault ? 'fault' : ''} ${isBad ? 'bad' : ''}`.trim();
-    return markup`<li${kind !== '' && markup` class="${kind}"`}><a href="${href(row)}" tabindex="-1"><span>${sentence}</span></a></li>`;
-  });
+  const steps = rows.map(
+    ({ sentence, isBad }, row) =>
+      markup`<li${isBad && markup` class="bad"`} data-stop="${row}" title="${sentence}"><span>${sentence}</span></li>`,
+  );
   return markup`<div class="sheet"><div class="band"></div>
 <svg height="${height}" aria-hidden="true" focusable="false"><defs><marker id="head" viewBox="0 0 8 8" refX="8" refY="4" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 .8 8 4 0 7.2z"/></marker></defs>
 ${lanes.map((lane) => laneView(lane, x.get(lane.node) ?? 0, rows.length, phases))}
-${arrows.map((arrow) => arrowView(arrow, x, rows.length))}
+${arrows.map((arrow, index) => arrowView(arrow, index, x))}
 ${rows.map(({ node, isFault }, row) => {
   const at = x.get(node);
   if (at === undefined)
@@ -39,25 +33,6 @@ ${rows.map(({ node, isFault }, row) => {
   return markup`<circle${isFault && markup` class="fault"`} cx="${at}%" cy="${y(row)}" r="4"/>`;
 })}</svg>
 <ol class="rows">${steps}</ol><div class="veil"></div></div>`;
-}
-
-/** Enough rows to fill the diagram's panel. */
-const visibleRows = 35;
-
-/** The part of a diagram that is visible without scrolling. The page holds it until the script has drawn the whole run. */
-export function topOf(diagram: Diagram): Diagram {
-  const { lanes, rows, arrows } = diagram;
-  if (rows.length <= visibleRows) return diagram;
-  return {
-    ...diagram,
-    isBroken: false,
-    rows: rows.slice(0, visibleRows),
-    arrows: arrows.filter(({ sent, ended = sent }) => ended < visibleRows),
-    lanes: lanes.map((lane) => ({
-      ...lane,
-      phases: lane.phases.filter(({ from }) => from < visibleRows),
-    })),
-  };
 }
 
 /** A node's initial phase gets the neutral colour. */
@@ -78,31 +53,36 @@ function laneView({ phases }: Lane, x: number, count: number, known: readonly st
 
 type Arrow = Diagram['arrows'][number];
 
-function arrowView(arrow: Arrow, x: ReadonlyMap<string, number>, count: number): Markup {
+function arrowView(arrow: Arrow, index: number, x: ReadonlyMap<string, number>): Markup {
   const { label, source, dest, sent, ended, fate } = arrow;
   const [from, to] = [x.get(source) ?? 0, x.get(dest) ?? 0];
-  const toRight = to > from;
-  if (fate !== 'delivered') {
-    // The message is never delivered, so its line ends partway.
-    const end = ended ?? Math.min(sent + 1, count - 1);
-    const way = (to - from) * (ended === undefined ? 0.3 : 0.5);
-    const [middle, bottom] = [share((from + way) / 100), y(end)];
-    return markup`<g class="arrow ${fate === 'dropped' ? 'lost' : 'open'}" data-rows="${sent} ${end}"><line x1="${from}%" y1="${y(sent)}" x2="${middle}%" y2="${bottom}"/>${
-      fate === 'dropped' &&
-      markup`<text x="${middle}%" y="${bottom}" dy="4" text-anchor="middle">×</text>`
-    }</g>`;
-  }
-  const end = y(ended ?? sent);
+  const isDelivered = fate === 'delivered';
+  // The line of a message that never arrives ends partway.
+  const tip = isDelivered ? to : share((from + (to - from) * 0.55) / 100);
+  const end = y(ended ?? sent + 0.45);
+  const line = (kind: Markup) =>
+    markup`<line ${kind} x1="${from}%" y1="${y(sent)}" x2="${tip}%" y2="${end}"/>`;
   // The label goes beside the arrow if there is room, and otherwise behind its head.
-  const before = toRight === label.length * 6 + 12 < (toRight ? to : 100 - to) * 3.3;
-  return markup`<g class="arrow" data-rows="${sent} ${ended ?? sent}"><line x1="${from}%" y1="${y(sent)}" x2="${to}%" y2="${end}" marker-end="url(#head)"/><text x="${to}%" y="${end}" dx="${before ? -9 : 9}" dy="-6" text-anchor="${before ? 'end' : 'start'}">${label}</text></g>`;
+  const before = to > from === label.length * 6 + 12 < (to > from ? to : 100 - to) * 3.3;
+  // Labels between two rows would overlap the others.
+  const text = isDelivered
+    ? Number.isInteger(ended) &&
+      markup`<text x="${to}%" y="${end}" dx="${before ? -9 : 9}" dy="-6" text-anchor="${before ? 'end' : 'start'}">${label}</text>`
+    : fate === 'dropped' &&
+      markup`<text x="${tip}%" y="${end}" dy="4" text-anchor="middle">×</text>`;
+  const kind = { delivered: '', dropped: 'lost', 'under way': 'open' }[fate];
+  return markup`<g class="arrow ${kind}" data-arrow="${index}"><title>${label} from ${source} to ${dest}</title>${line(markup`class="target"`)}${line(markup`${isDelivered && markup`marker-end="url(#head)"`}`)}${text}</g>`;
 }
 
-/** The node names, each with its phase at this step. */
-export function headsView({ lanes }: Diagram, index: number, phases: readonly string[]): Markup {
-  const crowded = lanes.length > 7 ? ' crowded' : '';
-  return markup`${lanes.map(({ node, phases: all }) => {
-    const now = all.find(({ from, to }) => from <= index && index < to);
-    return markup`<div class="${toneOf(now, phases)}${crowded}" title="${node}"><b>${node}</b><span>${now?.name ?? ''}</span></div>`;
+/** The node names, each with its phase at this stop. With `hasFaults`, they and the gaps between them are buttons. */
+export function headsView({ lanes, phases }: Diagram, stop: number, hasFaults: boolean): Markup {
+  const crowded = lanes.length > 5 ? ' crowded' : '';
+  return markup`${lanes.map(({ node, phases: all }, index) => {
+    const now = all.find(({ from, to }) => from <= stop && stop < to);
+    const inside = markup`<b>${node}</b><span>${now?.name ?? ''}</span>`;
+    const classes = `head ${toneOf(now, phases)}${crowded}`;
+    if (!hasFaults) return markup`<div class="${classes}" title="${node}">${inside}</div>`;
+    const gap = markup`<button type="button" class="gap" tabindex="-1" data-gap="${index}" title="Cut or heal the network here" aria-label="Cut or heal the network before ${node}">⌇</button>`;
+    return markup`${index > 0 && gap}<button type="button" class="${classes}" tabindex="-1" data-node="${node}" title="Crash or restart ${node}">${inside}</button>`;
   })}`;
 }

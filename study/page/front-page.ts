@@ -1,57 +1,65 @@
-/** The front page: what this is, where to begin, and the protocols in the order of the book. */
+/** The front page: what Lockstep is, where to begin, and the book's table of contents. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import type { ProtocolData } from '../player/data.ts';
-import type { Diagram } from '../player/diagram.ts';
-import type { StepDetails } from '../player/step-details.ts';
-import { book, type Chapter, placeInBook } from './book.ts';
-import { document } from './protocol-page.ts';
-import { pairExcerpt } from './step-view.ts';
-import { plural, proseMarkup } from './text.ts';
-
-export interface Card {
-  readonly file: string;
-  readonly data: ProtocolData;
-  readonly diagram: Diagram;
-  /** The step of the first scenario that is shown as an excerpt. */
-  readonly excerpt: StepDetails;
-}
+import { book, type Chapter, type Entry, placeInBook, sectionsIn } from './book.ts';
+import { documentOf } from './document.ts';
+import type { Guide } from './guides.ts';
+import { codeView } from './step-view.ts';
+import { proseMarkup } from './text.ts';
 
 /** The suggested first protocol, if present. It needs no other chapter of the book. */
 const easiest = 'two-phase-commit';
 
-export function frontPage(cards: readonly Card[]): string {
-  const begins = ({ data }: Card) => Number(data.name !== easiest);
-  const sorted = [...cards].sort((a, b) => orderOf(a) - orderOf(b) || begins(a) - begins(b));
-  const first = sorted.find(({ data }) => data.name === easiest) ?? sorted[0];
-  const rest = sorted.filter((card) => placeInBook(card.data) === undefined);
-  const main = markup`<header class="hero wide"><div><p class="brand">Lockstep</p><h1>Every step, written twice</h1>
-<p class="lead">The protocols of distributed systems, each as a specification and as running code. Take a step, and watch both move. Plant a bug, and see which check catches it.</p>
-${first && markup`<p><a class="begin" href="${first.file}">Begin with ${inSentence(first.data.title)}</a></p>`}</div>
-${first && markup`<a class="excerpt" href="${first.file}" aria-label="${first.data.title}" tabindex="-1">${pairExcerpt(first.excerpt)}</a>`}</header>
-<main>${(rest.length === cards.length ? [] : book).map(({ title, chapters }) => {
-    const here = sorted.filter((card) => placeInBook(card.data)?.part.title === title);
-    const open = chapters.filter((chapter) => !sorted.some((card) => isAbout(card, chapter)));
-    const later = markup`<p class="later">${open.map(({ title: name }) => markup`<span>${name}</span> `)}</p>`;
-    return markup`<section class="part wide${here.length === 0 ? ' empty' : ''}"><h2>${title}</h2><div>${here.length > 0 && markup`<ul class="cards">${here.map(cardView)}</ul>`}${later}</div></section>`;
-  })}
-${rest.length > 0 && markup`<section class="part wide"><h2>${rest.length === cards.length ? 'Protocols' : 'Your own'}</h2><div><ul class="cards">${rest.map(cardView)}</ul></div></section>`}</main>
-${
-  rest.length < cards.length &&
-  markup`<footer class="wide"><p>The topics are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo. Grey ones have no protocol yet.</p></footer>`
+const action = `Acquire(c) ==
+  /\\ holders = {}
+  /\\ holders' = holders \\cup {c}`;
+
+const handler = `function acquire(lock: Lock, c: Client) {
+  if (lock.holders.length > 0) return undefined;
+  return { ...lock, holders: [...lock.holders, c] };
 }`;
-  return document('Lockstep: every step, written twice', main, []);
+
+export function frontPage(entries: readonly Entry[], guides: readonly Guide[]): string {
+  const first = entries.find(({ name }) => name === easiest) ?? entries[0];
+  const own = entries.filter((entry) => placeInBook(entry) === undefined);
+  const parts = book.flatMap(({ title, chapters }) => {
+    const views = chapters.flatMap((chapter) => chapterView(chapter, entries) ?? []);
+    return views.length === 0
+      ? []
+      : markup`<section class="part wide"><h2>${title}</h2><div>${views}</div></section>`;
+  });
+  const main = markup`<div class="hero wide"><div><h1>Distributed systems, one step at a time</h1>
+<p class="lead">Each protocol here exists twice: as a TLA+ specification, and as TypeScript code that is checked against it at every step. Both run in your browser. Crash a node, plant a known bug, or edit a line, and see what clients lose.</p>
+<p class="ways">${first && markup`<a class="button primary" href="${first.name}.html">Begin with ${inSentence(first.title)}</a>`}${guides.map(
+    ({ name, title }) => markup`<a class="button" href="${name}.html">${title}</a>`,
+  )}</p></div>
+<div class="excerpt passage"><h4><small>An action of a specification</small></h4>${codeView(action, 'tla')}<h4><small>Its function in the code</small></h4>${codeView(handler, 'ts')}</div></div>
+<main>${parts}${own.length > 0 && markup`<section class="part wide"><h2>${parts.length === 0 ? 'Protocols' : 'Your own'}</h2><ul class="cards">${own.map((entry) => cardView(entry, []))}</ul></section>`}</main>
+${parts.length > 0 && markup`<footer class="wide"><p>The chapters and sections are those of <i>Understanding Distributed Systems</i> by Roberto Vitillo, second edition.</p></footer>`}`;
+  return documentOf({ title: 'Lockstep: distributed systems, one step at a time' }, main);
 }
 
-function isAbout({ data }: Card, chapter: Chapter): boolean {
-  const isNeeded = data.book.some((section) => Number.parseInt(section, 10) === chapter.number);
-  return isNeeded || placeInBook(data)?.chapter === chapter;
+/** Undefined if no protocol covers the chapter. */
+function chapterView(chapter: Chapter, entries: readonly Entry[]): Markup | undefined {
+  const covering = entries.filter((entry) => sectionsIn(entry, chapter).length > 0);
+  if (covering.length === 0) return undefined;
+  const here = covering.filter((entry) => placeInBook(entry)?.chapter === chapter);
+  const others = covering.filter((entry) => !here.includes(entry));
+  return markup`<section class="chapter" id="chapter-${chapter.number}"><h3><span>${chapter.number}</span>${chapter.title}</h3>${
+    here.length > 0 &&
+    markup`<ul class="cards">${here.map((entry) => cardView(entry, sectionsIn(entry, chapter)))}</ul>`
+  }${
+    others.length > 0 &&
+    markup`<p class="also">${here.length > 0 ? 'See also' : 'See'} ${others.map(
+      (entry, i) =>
+        markup`${i > 0 && ', '}<a href="${entry.name}.html">${entry.title}</a> (${rangeOf(sectionsIn(entry, chapter))})`,
+    )}</p>`
+  }</section>`;
 }
 
-/** Sorts by chapter, then by section. */
-function orderOf({ data }: Card): number {
-  const { number = 99 } = placeInBook(data)?.chapter ?? {};
-  const [, section = 0] = (data.book[0] ?? '').split('.').map(Number);
-  return number * 100 + section;
+/** `2.1, 2.2`. The chapter's own number counts only if there is no section. */
+function rangeOf(sections: readonly string[]): string {
+  const numbered = sections.filter((section) => section.includes('.'));
+  return (numbered.length > 0 ? numbered : sections).join(', ');
 }
 
 /** `Two-phase commit` within a sentence; `CRDTs` and `Raft` are names. */
@@ -59,41 +67,14 @@ function inSentence(title: string): string {
   return /^[A-Z][a-z-]+ [a-z]/.test(title) ? title.charAt(0).toLowerCase() + title.slice(1) : title;
 }
 
-function cardView({ file, data, diagram }: Card): Markup {
-  const topic = placeInBook(data)?.chapter.title ?? data.topic;
-  const [first = ''] = /^.*?[.:](?= |$)(?! \*\*)/.exec(data.promise) ?? [data.promise];
-  return markup`<li><a href="${file}">${smallDiagram(diagram)}<small class="chapter">${topic}</small><h3>${data.title}</h3><p>${proseMarkup(guaranteeOf(data.promise) ?? first)}</p><small class="figures">${plural(data.stories.length, 'run')}, ${plural(data.bugs.length, 'bug')}</small></a></li>`;
+const summaryMin = 60;
+
+/** The README's first sentence, and the second too if the first is short. */
+function summaryOf(promise: string): string {
+  const [first = '', second = ''] = promise.replaceAll('**', '').split(/(?<=[.!?]) (?=[A-Z`])/);
+  return first.length < summaryMin ? `${first} ${second}` : first;
 }
 
-/** The guarantee, which READMEs set in bold type. */
-function guaranteeOf(text: string): string | undefined {
-  const [, promise] = /\*\*(.+?)\*\*/.exec(text) ?? [];
-  if (promise === undefined) return undefined;
-  const whole = promise.charAt(0).toUpperCase() + promise.slice(1);
-  return /[.!?]$/.test(whole) ? whole : `${whole}.`;
-}
-
-const [width, height] = [300, 96];
-
-/** A thumbnail diagram: time runs from left to right, with one row per node. */
-function smallDiagram({ lanes, rows, arrows }: Diagram): Markup {
-  const count = Math.min(rows.length, 48);
-  const x = (row: number) => 8 + ((row + 0.5) * (width - 16)) / count;
-  const y = new Map(
-    lanes.map(({ node }, i) => [node, ((i + 0.5) * height) / lanes.length] as const),
-  );
-  const shown = arrows.filter(({ ended }) => ended !== undefined && ended < count);
-  return markup`<svg viewBox="0 0 ${width} ${height}" aria-hidden="true" focusable="false">${lanes.map(
-    ({ node }) =>
-      markup`<line class="lane" x1="8" x2="${width - 8}" y1="${y.get(node)}" y2="${y.get(node)}"/>`,
-  )}${shown.map(
-    ({ source, dest, sent, ended = sent, fate }) =>
-      markup`<line class="message ${fate === 'dropped' ? 'lost' : ''}" x1="${x(sent).toFixed(1)}" y1="${y.get(source)}" x2="${x(ended).toFixed(1)}" y2="${y.get(dest)}"/>`,
-  )}${rows.slice(0, count).map(({ node, isFault }, row) => {
-    const at = y.get(node);
-    return (
-      at !== undefined &&
-      markup`<circle class="${isFault ? 'fault' : ''}" cx="${x(row).toFixed(1)}" cy="${at}" r="2"/>`
-    );
-  })}</svg>`;
+function cardView({ name, title, promise }: Entry, sections: readonly string[]): Markup {
+  return markup`<li><a href="${name}.html"><h4>${title}<small>${rangeOf(sections)}</small></h4><p>${proseMarkup(summaryOf(promise))}</p></a></li>`;
 }

@@ -1,90 +1,127 @@
-/**
- * The page of a protocol. It is readable without JavaScript, and shows the first step of the first
- * scenario. The browser adds the other events and the disabled actions.
- */
+/** The page of a protocol. Its lesson, the README, is readable without any script. The URL selects one of its other views. */
+import type { Model } from '../../harness/conformance/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
-import type { Bug, ProtocolData, ScenarioData } from '../player/data.ts';
-import type { Diagram } from '../player/diagram.ts';
-import type { StepDetails } from '../player/step-details.ts';
-import { placeInBook } from './book.ts';
-import { diagramView, headsView, topOf } from './diagram-view.ts';
-import { sentenceView, stepView } from './step-view.ts';
-import { plural, proseMarkup } from './text.ts';
+import { sentence, slugsOf } from '../player/words.ts';
+import { type Entry, placeInBook } from './book.ts';
+import { documentOf } from './document.ts';
+import type { Rendered } from './markdown.ts';
+import { stepperView } from './stepper-view.ts';
 
-export interface FirstView {
-  readonly diagram: Diagram;
-  readonly details: StepDetails;
-  readonly phases: readonly string[];
-  /** How the protocol is verified in a terminal. */
-  readonly command: string;
-  /** The command that replays an event list, without the list itself. */
-  readonly replay: string;
+export interface ProtocolPage {
+  readonly entry: Entry;
+  /** All protocols, in the book's order. */
+  readonly entries: readonly Entry[];
+  readonly model: Pick<Model, 'mutants'>;
+  readonly lesson: Rendered;
+  /** The protocol's argument in a command line. */
+  readonly word: string;
 }
 
-export function protocolPage(
-  data: ProtocolData,
-  scripts: readonly string[],
-  first: FirstView,
-): string {
-  const { title, promise, stories, bugs } = data;
-  const [story] = stories;
-  const caught = bugs.filter(({ code, spec }) => code !== undefined || spec !== undefined).length;
-  const main = markup`<header class="top wide"><nav aria-label="Topic"><a href="index.html">Lockstep</a>${breadcrumb(data)}</nav>
-<h1>${title}</h1><p class="lead">${proseMarkup(promise)}</p>
-<p class="facts"><span><b>${data.states.toLocaleString('en-US')}</b> states of the specification searched</span> <span><b>${plural(stories.length, 'run')}</b> to step through</span> <span><b>${plural(caught, 'bug')}</b> to plant</span></p></header>
-<nav class="stories wide" aria-label="Scenarios"><ol>${stories.map((each) => scenarioView(each, each === story))}</ol>${
-    stories.length > stripMax &&
-    markup`<button type="button" id="all" aria-expanded="false">All ${stories.length}</button>`
-  }</nav>
-<main class="stage wide" id="stage">
-<div id="banner" aria-live="polite"></div>
-<div class="run"><div id="heads" class="heads">${headsView(first.diagram, 0, first.phases)}</div><div id="diagram" class="diagram" style="--at:0">${diagramView(topOf(first.diagram), first.phases, (row) => `#step=${row + 1}`)}</div></div>
-<div class="step"><div class="bar"><button type="button" id="back" aria-label="Previous step" disabled>←</button><button type="button" id="forth" aria-label="Next step">→</button><input type="range" id="range" min="1" max="${first.details.count}" value="1" aria-label="Step"><button type="button" id="share" class="word">Copy link</button><button type="button" id="replay" class="word" data-command="${first.replay}">Copy command</button></div>
-<div id="sentence" aria-live="polite">${sentenceView(first.details)}</div>
-<div id="moment">${stepView(first.details)}</div>
-<div class="further"><section id="options"></section><section id="refusals" class="refusals"></section></div></div>
-</main>
-${propertiesView(data)}
-${bugsView(bugs)}
-<footer class="wide"><p>In a terminal: <code>${first.command}</code> checks all of this. <a href="index.html">All protocols</a></p></footer>`;
-  return document(`${title} · Lockstep`, main, ['study.js', ...scripts]);
+const views = ['lesson', 'explore', 'bugs', 'exercises', 'code'] as const;
+
+export function protocolPage(page: ProtocolPage): string {
+  const { entry, model, lesson, word } = page;
+  const main = markup`<div class="top wide"><h1>${entry.title}</h1><nav class="tabs" aria-label="Views">${views.map(
+    (view) =>
+      markup`<a href="#view=${view}"${view === 'lesson' && markup` aria-current="page"`}>${sentence(view)}</a>`,
+  )}</nav></div>
+<main><article id="view-lesson" class="prose wide">${lessonView(page)}</article>
+<section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
+<section id="view-bugs" class="wide" hidden>${bugsView(model)}</section>
+<section id="view-exercises" class="wide" hidden></section>
+<section id="view-code" class="wide" hidden>${codeView}</section></main>
+${neighboursView(page)}
+<footer class="wide"><p>In a terminal, <code>npx lockstep verify ${word}</code> checks the specification and the code. <a href="tla.html">How to read TLA+</a></p></footer>
+${keysView}`;
+  return documentOf(
+    { title: `${entry.title} · Lockstep`, crumbs: crumbsOf(entry), protocol: entry.name },
+    main,
+  );
 }
 
-/** The number of scenarios that fit in one row. */
-const stripMax = 6;
-
-export function document(title: string, main: Markup, scripts: readonly string[]): string {
-  return markup`<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>${title}</title><meta name="viewport" content="width=device-width,initial-scale=1"><meta name="color-scheme" content="light dark"><link rel="stylesheet" href="study.css"><link rel="icon" href="data:,"></head>
-<body>${main}${scripts.map((src) => markup`<script src="${src}" defer></script>`)}</body></html>
-`.text;
-}
-
-function breadcrumb(data: ProtocolData): Markup | undefined {
-  const place = placeInBook(data);
+function crumbsOf(entry: Entry): Markup | undefined {
+  const place = placeInBook(entry);
   if (place === undefined)
-    return data.topic === undefined ? undefined : markup` <span>${data.topic}</span>`;
-  return markup` <span>${place.part.title}</span> <span>${place.chapter.title}</span>`;
+    return entry.topic === undefined ? undefined : markup`<span>${entry.topic}</span>`;
+  const { part, chapter } = place;
+  return markup`<span>${part.title}</span><a href="index.html#chapter-${chapter.number}">${chapter.number} ${chapter.title}</a>`;
 }
 
-function scenarioView({ slug, title }: ScenarioData, isShown: boolean): Markup {
-  return markup`<li><a href="#story=${slug}"${isShown && markup` aria-current="true"`}>${title}</a></li>`;
+const harmsMax = 3;
+
+function lessonView({ lesson, model: { mutants } }: ProtocolPage): Markup {
+  const slugs = slugsOf(mutants.map(({ name }) => name));
+  const rank = (name: string): number => lesson.bugs.indexOf(name) >>> 0;
+  const harms = mutants
+    .map((mutant, index) => ({ ...mutant, slug: slugs[index] }))
+    .filter(({ harm }) => harm !== undefined)
+    .sort((a, b) => rank(a.name) - rank(b.name))
+    .slice(0, harmsMax);
+  const headings = lesson.sections.filter(({ id }) => id !== '');
+  const risks = markup`${
+    harms.length > 0 &&
+    markup`<section class="harms"><h2>What can go wrong</h2><ul>${harms.map(
+      ({ slug, name, harm }) =>
+        markup`<li><a href="#bug=${slug}">${harm}<small>${sentence(name)}</small></a></li>`,
+    )}</ul></section>`
+  }`;
+  const contents =
+    headings.length > 2 &&
+    markup`<details class="contents"><summary>On this page</summary><ol>${headings.map(
+      ({ id, title }) => markup`<li><a href="#s-${id}">${title.replaceAll('`', '')}</a></li>`,
+    )}</ol></details>`;
+  const lead =
+    lesson.lead ??
+    markup`This protocol has no README yet. <a href="#view=explore">Explore its runs</a>.`;
+  return markup`<p class="lead">${lead}</p><aside>${risks}${contents}</aside>${lesson.body}`;
 }
 
-function propertiesView({ properties }: ProtocolData): Markup | undefined {
-  if (properties.length === 0) return undefined;
-  return markup`<section class="wide promises"><h2>Properties</h2><dl>${properties.map(
-    ({ names, words }) =>
-      markup`<div data-properties="${names.join(' ')}"><dt>${proseMarkup(words)}</dt><dd><code>${names.join(', ')}</code></dd></div>`,
-  )}</dl></section>`;
+const exploreView = markup`<div class="tools"><label class="choice">Run <select id="runs"></select></label><label><input type="checkbox" id="detail"> All steps</label><button type="button" id="share">Copy link</button><button type="button" id="replay">Copy command</button><button type="button" data-do="keys" aria-label="Keys">?</button></div>
+<div id="banner"></div><div id="search-result" class="checks"></div>
+<div id="stage">${stepperView(
+  undefined,
+  markup`<details open><summary>What else could happen here</summary><div id="options"></div></details><details id="why"><summary>Which actions of this node are enabled, and why not the others</summary><div id="refusals"></div></details>`,
+)}<p id="note" role="status"></p><div id="menu" hidden></div></div>`;
+
+const codeView = markup`<div id="task"></div><div class="tools"><button type="button" class="primary" id="check">Check</button><label class="choice">with <select id="configs"></select></label><button type="button" id="reset">Undo all edits</button><button type="button" id="share-edits">Copy link</button></div>
+<div id="results" class="checks"></div><div class="panes">${['Specification', 'Code'].map(
+  (title) =>
+    markup`<section class="pane"><label class="choice">${title} <select></select></label><div class="editor"><p class="waiting">Loading the editor …</p></div></section>`,
+)}</div><p class="hint">Change an action, a constant in a configuration, or a function, and press Check (Ctrl+Enter). The cursor in an action brings up its function, and the other way round. Point at an operator to see what it means.</p>`;
+
+function bugsView({ mutants }: ProtocolPage['model']): Markup {
+  if (mutants.length === 0) return markup`<p class="none">This model has no mutants.</p>`;
+  const slugs = slugsOf(mutants.map(({ name }) => name));
+  return markup`<p class="intro">Known and plausible bugs. Plant one, and follow it from the changed line to the harm.</p><ul class="bugs">${mutants.map(
+    ({ name, source, harm }, index) =>
+      markup`<li><a href="#bug=${slugs[index]}"><b>${sentence(name)}</b>${harm && markup`<span>${harm}</span>`}<small>${sentence(source)}</small></a></li>`,
+  )}</ul>`;
 }
 
-function bugsView(bugs: readonly Bug[]): Markup | undefined {
-  if (bugs.length === 0) return undefined;
-  return markup`<section class="wide bugs" id="bugs"><h2>Ways to get it wrong</h2><p class="intro">These are known and plausible bugs. Plant one, and see which check catches it.</p><ul>${bugs.map(
-    ({ slug, title, source, code, spec }) =>
-      code === undefined && spec === undefined
-        ? markup`<li><div><b>${title}</b><small>${source}</small><small>No short run shows it; see <code>lockstep mutants</code>.</small></div></li>`
-        : markup`<li><a href="#bug=${slug}"><b>${title}</b><small>${source}</small></a></li>`,
-  )}</ul></section>`;
+function neighboursView({ entry, entries }: ProtocolPage): Markup {
+  const link = (other: Entry | undefined, rel: string, label: string) =>
+    other &&
+    markup`<a rel="${rel}" href="${other.name}.html"><small>${label}</small>${other.title}</a>`;
+  const index = entries.indexOf(entry);
+  return markup`<nav class="neighbours wide" aria-label="Other protocols">${link(entries[index - 1], 'prev', '← Previous')}${link(entries[index + 1], 'next', 'Next →')}</nav>`;
 }
+
+const keys = [
+  ['← →', 'the previous and the next step'],
+  ['Home, End', 'the first and the last step'],
+  ['Space', 'play or pause'],
+  ['/', 'search'],
+  ['Ctrl+Enter', 'check your edits'],
+  ['?', 'this list'],
+];
+
+const keysView = markup`<dialog id="keys"><h2>Keys</h2><dl>${keys.map(
+  ([key, what]) => markup`<dt><kbd>${key}</kbd></dt><dd>${what}</dd>`,
+)}</dl><h2>Colours</h2><p>A bar beside a line of the specification or the code says what the line changes: ${[
+  'memory',
+  'disk',
+  'network',
+  'clock',
+].map(
+  (name) => markup`<b style="color:var(--${name})">${name}</b> `,
+)}</p><form method="dialog"><button>Close</button></form></dialog>`;

@@ -1,96 +1,84 @@
-/**
- * Renders one step, from its sentence down to the disabled actions. It is redrawn from plain data
- * for each step.
- */
+/** The sources of one step: each action beside its function, and what they changed. */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { ChangeRow } from '../player/changes.ts';
 import type { Category, ChangedFunction, Line, Passage } from '../player/data.ts';
-import type { Refusal } from '../player/enabled-actions.ts';
-import type { Option } from '../player/options.ts';
-import type { Pair, StepDetails } from '../player/step-details.ts';
+import { commonEnds } from '../player/patches.ts';
+import type { Frame, Pair, Verdict } from '../player/playback.ts';
 import { codeMarkup, type Language, proseMarkup, wordsMarkup } from './text.ts';
 
-export function sentenceView({ index, count, sentence, occasion }: StepDetails): Markup {
-  return markup`<p class="now"><span class="count"><span class="sr">step </span>${index + 1}<small>/${count}</small></span><span>${wordsMarkup(sentence)}${
-    occasion && markup`<small class="occasion">${wordsMarkup(occasion)}</small>`
-  }</span></p>`;
-}
-
-export function stepView(details: StepDetails): Markup {
-  const { pairs, verdict, planted } = details;
-  const shown = new Set(pairs.map(({ code }) => code && `${code.file}:${code.name}`));
-  const elsewhere = planted.filter(({ file, name }) => !shown.has(`${file}:${name}`));
-  return markup`${verdict && markup`<p class="verdict"><b>${verdict.title}</b> ${wordsMarkup(verdict.words)}</p>`}
-<div class="twice">
-${pairs.length === 0 ? stutterView(details) : pairs.map((pair, i) => pairView(pair, i, details))}
-${elsewhere.map((changed) => plantedView(changed))}
-</div>`;
+export function sourcesView(frame: Frame): Markup {
+  const { pairs } = frame;
+  return markup`<div class="twice">${
+    pairs.length === 0 ? stutterView(frame) : pairs.map((pair) => pairView(pair, frame))
+  }</div>${changesView(frame)}`;
 }
 
 /** A stuttering step: many steps of the code change nothing that the specification models. */
-function stutterView(details: StepDetails): Markup {
-  const { alone } = details;
-  const silent = 'A stuttering step: no variable of the specification changes.';
-  if (alone === undefined)
-    return markup`<p class="silent">${silent}</p>${changesView(details.changes)}`;
-  return markup`<p class="none">${silent}</p><h3 class="name"><code>${spaced(`${alone.name}()`)}</code>${whereView(alone)}</h3>
-${changesView(details.changes)}<div></div>${passageView(alone, 'ts', details)}`;
+function stutterView(frame: Frame): Markup | undefined {
+  const { alone, isSpecificationOnly } = frame;
+  if (isSpecificationOnly) return undefined;
+  return markup`<section class="passage"><h4><small>Specification</small></h4><p class="none">A stuttering step: no variable of the specification changes.</p></section>${
+    alone && passageView(`${alone.name}()`, alone, 'ts', frame)
+  }`;
 }
 
 /** Long names may break where a word begins. */
-function spaced(name: string): Markup {
+export function spaced(name: string): Markup {
   const words = name.split(/(?<=[a-z])(?=[A-Z])/);
   return markup`${words.map((word, index) => (index === 0 ? word : markup`<wbr>${word}`))}`;
 }
 
-function pairView({ action, spec, code }: Pair, index: number, details: StepDetails): Markup {
-  return markup`<h3 class="name"><code>${spaced(action)}</code>${spec && whereView(spec)}</h3>${
-    code === undefined
-      ? markup`<p class="name none">No function implements this action.</p>`
-      : markup`<h3 class="name same"><code>${spaced(`${code.name}()`)}</code>${whereView(code)}</h3>`
-  }
-${index === 0 && changesView(details.changes)}
-${spec === undefined ? markup`<div></div>` : passageView(spec, 'tla', details)}
-${code && passageView(code, 'ts', details)}`;
+function pairView({ action, spec, code }: Pair, frame: Frame): Markup {
+  const missing = (side: string, why: string) =>
+    markup`<section class="passage"><h4><small>${side}</small></h4><p class="none">${why}</p></section>`;
+  return markup`${spec ? passageView(action, spec, 'tla', frame) : missing('Specification', action)}${
+    code
+      ? passageView(`${code.name}()`, code, 'ts', frame)
+      : missing('Code', 'No single function implements this action.')
+  }`;
 }
 
-export function changesView(changes: readonly ChangeRow[]): Markup | undefined {
+/** More changes than this are folded. */
+const changesMax = 5;
+
+export function changeList(all: ChangeRow['spec']): Markup {
+  const lines = all.map((each) => markup`<div>${wordsMarkup(each)}</div>`);
+  if (all.length <= changesMax + 1) return markup`${lines}`;
+  return markup`${lines.slice(0, changesMax)}<details><summary>${all.length - changesMax} more</summary>${lines.slice(changesMax)}</details>`;
+}
+
+function changesView({ changes, isSpecificationOnly }: Frame): Markup | undefined {
   if (changes.length === 0) return undefined;
   const cell = (category: Category, words: ChangeRow['spec'], otherwise: string) =>
     markup`<td data-category="${category}">${
-      words.length === 0
-        ? markup`<i class="nothing">${otherwise}</i>`
-        : words.map((each) => markup`<div>${wordsMarkup(each)}</div>`)
+      words.length === 0 ? markup`<i class="nothing">${otherwise}</i>` : changeList(words)
     }</td>`;
-  return markup`<table class="changes"><caption class="sr">What changed</caption><thead class="sr"><tr><th></th><th>in the specification</th><th>in the code</th></tr></thead><tbody>${changes.map(
+  return markup`<table class="changes${isSpecificationOnly && ' single'}"><thead><tr><th scope="col">Changes<th scope="col">in the specification${!isSpecificationOnly && markup`<th scope="col">in the code`}</tr></thead><tbody>${changes.map(
     ({ category, spec, code }) =>
-      markup`<tr class="${category}"><th scope="row">${category}</th>${cell(category, spec, 'not modelled')}${cell(category, code, 'nothing')}</tr>`,
+      markup`<tr class="${category}"><th scope="row">${category}</th>${cell(category, spec, 'not modelled')}${!isSpecificationOnly && cell(category, code, 'nothing')}</tr>`,
   )}</tbody></table>`;
 }
 
-function passageView(
-  passage: Passage,
-  language: Language,
-  { verdict, planted }: StepDetails,
-): Markup {
+function passageView(title: string, passage: Passage, language: Language, frame: Frame): Markup {
   const { file, prose, name } = passage;
-  const changed = planted.find((each) => each.file === file && each.name === name);
+  const changed = frame.planted.find((each) => each.file === file && each.name === name);
+  const isBad = (index: number) => frame.verdicts.some((each) => isFalse(passage, index, each));
   const lines =
     changed === undefined
-      ? passage.lines.map((each, i) => lineView(each, language, isFalse(passage, i, verdict)))
+      ? passage.lines.map((each, i) => lineView(each, language, isBad(i) ? 'false' : ''))
       : changedLines(changed, passage.lines);
-  return markup`<section class="passage"><pre tabindex="0" aria-label="${name}">${lines}</pre>${
+  return markup`<section class="passage"><h4><small>${language === 'tla' ? 'Specification' : 'Code'}</small>${whereView(passage)}<code>${spaced(title)}</code></h4><pre class="${language}" tabindex="0" aria-label="${name}"><span>${lines}</span></pre>${
     prose !== '' && markup`<p class="prose">${proseMarkup(prose)}</p>`
   }</section>`;
 }
 
 function whereView({ file, line }: Pick<Passage, 'file' | 'line'>): Markup {
-  return markup`<small class="where">${file.replace(/^.*\//, '')}:${line}</small>`;
+  return markup`<a class="where" href="#file=${encodeURIComponent(file)}&amp;line=${line}">${file.replace(/^.*\//, '')}:${line}</a>`;
 }
 
 /** Whether the line is the false conjunct, or names the definition that contains it. */
-function isFalse(passage: Passage, index: number, verdict: StepDetails['verdict']): boolean {
-  if (verdict?.at === undefined) return false;
+function isFalse(passage: Passage, index: number, verdict: Verdict): boolean {
+  if (verdict.at === undefined) return false;
   const { file, line, endLine, within } = verdict.at;
   const first = passage.line;
   if (passage.file === file && line >= first && line < first + passage.lines.length) {
@@ -100,78 +88,40 @@ function isFalse(passage: Passage, index: number, verdict: StepDetails['verdict'
   return index > 0 && within !== undefined && new RegExp(`\\b${within}\\b`).test(text);
 }
 
-/** Wrapped lines are indented past their own start. */
-function lineView({ text, inks = [] }: Line, language: Language, isBad = false, kind = ''): Markup {
-  const depth = text.search(/\S|$/);
+/** A line of TypeScript wraps, indented past its own start. A line of TLA+ never does, because its alignment has a meaning. */
+function lineView({ text, inks = [] }: Line, language: Language, kind = ''): Markup {
+  const depth = language === 'tla' ? 0 : text.search(/\S|$/);
   const [category = 'none', other = category] = inks;
-  const classes = `line ${isBad ? 'false' : ''} ${kind}`.replace(/ +/g, ' ').trim();
-  return markup`<span class="${classes}" style="--in:${depth};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language)}\n</span>`;
+  return markup`<span class="line ${kind}" style="--in:${depth};--a:var(--${category});--b:var(--${other})" data-category="${inks.join(' ')}">${codeMarkup(text.slice(depth), language)}\n</span>`;
 }
 
-/** A diff of the function that a bug changes. */
+export function codeView(text: string, language: Language): Markup {
+  const lines = text.split('\n').map((each) => lineView({ text: each }, language));
+  return markup`<pre class="${language}" tabindex="0"><span>${lines}</span></pre>`;
+}
+
+/** A diff of a function, with at most `context` unchanged lines on each side. */
 function changedLines(
-  { before, after }: ChangedFunction,
+  { file, before, after }: ChangedFunction,
   original: readonly Line[] = [],
+  context = Number.POSITIVE_INFINITY,
 ): readonly Markup[] {
-  let head = 0;
-  while (head < before.length && before[head] === after[head]) head++;
-  let tail = 0;
-  const most = Math.min(before.length, after.length) - head;
-  while (tail < most && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
-  const line = (text: string, index: number) => original[index] ?? { text };
-  const gone = before.slice(head, before.length - tail);
-  const born = after.slice(head, after.length - tail).filter((text) => text.trim() !== '');
+  const language = /\.(tla|cfg)$/.test(file) ? 'tla' : 'ts';
+  const [head, tail] = commonEnds(before, after);
+  const end = before.length - tail;
+  const kept = before.map((text, i) => lineView(original[i] ?? { text }, language));
+  const added = after.slice(head, after.length - tail).filter((text) => text.trim() !== '');
   return [
-    ...before.slice(0, head).map((text, i) => lineView(line(text, i), 'ts')),
-    ...gone.map((text) => lineView({ text }, 'ts', false, 'gone')),
-    ...born.map((text) => lineView({ text }, 'ts', false, 'born')),
-    ...before.slice(before.length - tail).map((text) => lineView({ text }, 'ts')),
+    ...kept.slice(Math.max(0, head - context), head),
+    ...before.slice(head, end).map((text) => lineView({ text }, language, 'removed')),
+    ...added.map((text) => lineView({ text }, language, 'added')),
+    ...kept.slice(end, end + context),
   ];
 }
 
-function plantedView(changed: ChangedFunction): Markup {
-  const { name } = changed;
-  return markup`<h3 class="name planted">The bug is in <code>${name}()</code>${whereView(changed)}</h3><section class="passage planted"><pre tabindex="0" aria-label="${name}">${changedLines(changed)}</pre></section>`;
-}
-
-export function optionsView(options: readonly Option[]): Markup | undefined {
-  if (options.length === 0) return undefined;
-  const button = ({ label, kind, isNext }: Option, index: number) =>
-    markup`<button type="button" class="${kind} ${isNext ? 'next' : ''}" data-option="${index}" data-key="option ${label}">${label}</button>`;
-  const all = options.map((option, index) => ({ kind: option.kind, view: button(option, index) }));
-  const of = (isFault: boolean) =>
-    all.filter(({ kind }) => (kind === 'fault') === isFault).map(({ view }) => view);
-  const [others, faults] = [of(false), of(true)];
-  return markup`<h3>What else could happen here</h3><p class="chips">${others.slice(0, optionsMax)}</p>${
-    others.length > optionsMax &&
-    markup`<details><summary>${others.length - optionsMax} more</summary><p class="chips">${others.slice(optionsMax)}</p></details>`
-  }${faults.length > 0 && markup`<p class="chips" aria-label="faults">${faults}</p>`}`;
-}
-
-export function refusalsView(node: string, refusals: readonly Refusal[]): Markup | undefined {
-  if (refusals.length === 0) return undefined;
-  const allowed = refusals.filter((each) => each.allowed.length > 0);
-  const refused = refusals.filter((each) => each.allowed.length === 0);
-  return markup`<h3>Which actions of <b>${node}</b> are enabled, and why not the others?</h3><dl>${allowed.map(
-    (each) =>
-      markup`<div class="may"><dt><code>${spaced(each.action)}</code></dt><dd>${each.allowed.map((text) => text.slice(each.action.length)).join(' ') || 'enabled'}</dd></div>`,
-  )}${refused.slice(0, refusedMax).map(refusedView)}</dl>${
-    refused.length > refusedMax &&
-    markup`<details><summary>${refused.length - refusedMax} more</summary><dl>${refused.slice(refusedMax).map(refusedView)}</dl></details>`
-  }`;
-}
-
-const refusedMax = 12;
-const optionsMax = 12;
-
-function refusedView({ action, why }: Refusal): Markup {
-  return markup`<div><dt><code>${spaced(action)}</code></dt><dd>${wordsMarkup(why)}</dd></div>`;
-}
-
-/** An action and its function alone, for the front page. */
-export function pairExcerpt({ pairs: [pair] }: StepDetails): Markup | undefined {
-  if (pair?.spec === undefined || pair.code === undefined) return undefined;
-  const lines = (passage: Passage, language: Language) =>
-    markup`<pre>${passage.lines.map((each) => lineView(each, language))}</pre>`;
-  return markup`<span class="name">The specification</span>${lines(pair.spec, 'tla')}<span class="name">The code</span>${lines(pair.code, 'ts')}`;
+/** A change to the code or the specification. */
+export function diffView(changed: ChangedFunction): Markup {
+  const { name, file, line, before, after } = changed;
+  const [head] = commonEnds(before, after);
+  return markup`<section class="passage"><h4>${whereView({ file, line: line + head })}<code>${name && `${name}()`}</code></h4><pre class="${/\.(tla|cfg)$/.test(file) ? 'tla' : 'ts'}" tabindex="0" aria-label="${name}"><span>${changedLines(changed, [], 1)}</span></pre></section>`;
 }

@@ -3,13 +3,24 @@
  */
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
 import type { Words } from '../player/words.ts';
+import { meaningOf, operatorPattern } from './tla-operators.ts';
 
 export function wordsMarkup(words: Words): Markup {
   const parts = words.map((part) => {
     if (typeof part === 'string') return part;
+    if ('value' in part) return valueMarkup(part.value);
     return 'strong' in part ? markup`<b>${part.strong}</b>` : markup`<code>${part.code}</code>`;
   });
   return markup`${parts}`;
+}
+
+/** A value with more characters shows its first lines until it is clicked. */
+const foldedFrom = 110;
+
+export function valueMarkup(text: string): Markup {
+  return text.length < foldedFrom
+    ? markup`<code class="value">${text}</code>`
+    : markup`<code class="value long" tabindex="0">${text}</code>`;
 }
 
 /** `**strong**` and backquotes, as the READMEs have them. */
@@ -29,10 +40,7 @@ const tokens = {
   tla: [
     [/\\\*.*$/, 'comment'],
     [/"[^"]*"/, 'string'],
-    [
-      /\\[A-Za-z]+|\/\\|\\\/|==|->|\b(?:UNCHANGED|EXCEPT|CASE|OTHER|IF|THEN|ELSE|IN|LET|CHOOSE|DOMAIN|SUBSET|UNION)\b/,
-      'word',
-    ],
+    [operatorPattern, 'word'],
   ],
   ts: [
     [/\/\/.*$/, 'comment'],
@@ -46,7 +54,7 @@ const tokens = {
 
 export type Language = keyof typeof tokens;
 
-/** One line with its colours. */
+/** One line with its colours. Each operator of TLA+ has its meaning as a tooltip. */
 export function codeMarkup(text: string, language: Language): Markup {
   const kinds: readonly Token[] = tokens[language];
   const whole = new RegExp(kinds.map(([pattern]) => `(${pattern.source})`).join('|'), 'g');
@@ -54,9 +62,11 @@ export function codeMarkup(text: string, language: Language): Markup {
   let last = 0;
   for (const match of text.matchAll(whole)) {
     const kind = kinds.findIndex((_, index) => match[index + 1] !== undefined);
+    const name = kinds[kind]?.[1] ?? '';
+    const meaning = language === 'tla' && name === 'word' && meaningOf(match[0]);
     parts.push(
       text.slice(last, match.index),
-      markup`<i class="${kinds[kind]?.[1] ?? ''}">${match[0]}</i>`,
+      markup`<i class="${name}"${meaning && markup` title="${meaning}"`}>${match[0]}</i>`,
     );
     last = match.index + match[0].length;
   }

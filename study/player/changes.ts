@@ -1,11 +1,21 @@
-/** What a step changed in the specification and in the code, grouped by category. */
-import { differences } from '../../harness/conformance/mapping/difference.ts';
+/** What a step changed in the specification and in the code: the changed leaves, grouped by category. */
+
+import type { Applied } from '../../harness/simulation/apply.ts';
 import { describeEffect, showValue } from '../../harness/simulation/describe.ts';
 import type { NodeWorld } from '../../harness/simulation/world.ts';
+import type { State } from '../../harness/tla/spec.ts';
+import { show } from '../../harness/tla/values/print.ts';
+import {
+  argumentAt,
+  imagesOf,
+  isFunction,
+  Tag,
+  type Value,
+} from '../../harness/tla/values/value.ts';
 import type { Effect } from '../../impl/protocol.ts';
 import type { Category } from './data.ts';
-import type { Play } from './player.ts';
-import { short, strong, type Words } from './words.ts';
+import { commonEnds } from './patches.ts';
+import { strong, value, type Words } from './words.ts';
 
 export interface ChangeRow {
   readonly category: Category;
@@ -13,86 +23,117 @@ export interface ChangeRow {
   readonly code: readonly Words[];
 }
 
-const inks: readonly Category[] = ['memory', 'disk', 'network', 'clock', 'faults'];
+/** How to look into a kind of value. */
+interface Shape<T> {
+  text(each: T): string;
+  /** The parts of a record, map or list, by the suffix of their path. */
+  fields(each: T): ReadonlyMap<string, T> | undefined;
+  /** The members of a set or list. */
+  members(each: T): { readonly all: readonly T[]; readonly isOrdered: boolean } | undefined;
+}
 
-export function changesIn(
-  play: Play,
-  index: number,
-  variables: ReadonlyMap<string, Category>,
-): readonly ChangeRow[] {
-  const spec = inSpecification(play, index, variables);
-  const code = inCode(play, index);
-  const event = play.run.steps[index]?.event;
-  if (event?.type === 'deliver' && spec.has('network') && !code.has('network')) {
-    const { type, source } = event.message;
-    add(code, 'network', [strong('takes'), ` ${type} from ${source}`]);
+const tlaShape: Shape<Value> = {
+  text: show,
+  fields(each) {
+    if (!isFunction(each)) return undefined;
+    const suffix = (i: number): string => {
+      const text = show(argumentAt(each, i));
+      return each.tag === Tag.record ? `.${text.slice(1, -1)}` : `[${text}]`;
+    };
+    return new Map(imagesOf(each).map((image, i) => [suffix(i), image]));
+  },
+  members: (each) =>
+    typeof each === 'object' && (each.tag === Tag.set || each.tag === Tag.tuple)
+      ? { all: each.items, isOrdered: each.tag === Tag.tuple }
+      : undefined,
+};
+
+const plainShape: Shape<unknown> = {
+  text: (each) => (each instanceof Uint8Array ? `${each.length} bytes` : showValue(each)),
+  fields(each) {
+    if (typeof each !== 'object' || each === null) return undefined;
+    if (each instanceof Set || each instanceof Uint8Array) return undefined;
+    if (each instanceof Map || Array.isArray(each))
+      return new Map([...each.entries()].map(([key, item]) => [`[${showValue(key)}]`, item]));
+    const given = Object.entries(each).filter(([, item]) => item !== undefined);
+    return new Map(given.map(([name, item]) => [`.${name}`, item]));
+  },
+  members: (each) =>
+    each instanceof Set || Array.isArray(each)
+      ? { all: [...each], isOrdered: Array.isArray(each) }
+      : undefined,
+};
+
+/** `sagas[0].asked 2 → 3`, `messages + …`. */
+function leaves<T>(shape: Shape<T>, path: string, was: T, is: T): readonly Words[] {
+  if (was === is) return [];
+  const line = (sign: string, at: string) => (text: string) => [strong(at), sign, value(text)];
+  const [old, now] = [shape.members(was), shape.members(is)];
+  if (old && now && (!old.isOrdered || old.all.length !== now.all.length)) {
+    const [before, after] = [old.all.map(shape.text), now.all.map(shape.text)];
+    const [head, tail] = old.isOrdered ? commonEnds(before, after) : [0, 0];
+    const only = (these: readonly string[], others: ReadonlySet<string>) =>
+      these.slice(head, these.length - tail).filter((text) => old.isOrdered || !others.has(text));
+    return [
+      ...only(after, new Set(before)).map(line(' + ', path)),
+      ...only(before, new Set(after)).map(line(' − ', path)),
+    ];
   }
-  return inks
+  const [before, after] = [shape.fields(was), shape.fields(is)];
+  if (before === undefined || after === undefined) {
+    const [from, to] = [shape.text(was), shape.text(is)];
+    return from === to ? [] : [[strong(path), ' ', value(from), ' → ', value(to)]];
+  }
+  return [...new Set([...before.keys(), ...after.keys()])].flatMap((suffix) => {
+    const at = path + suffix;
+    if (!before.has(suffix)) return [line(' = ', at)(shape.text(after.get(suffix) as T))];
+    if (!after.has(suffix)) return [[strong(at), ' is removed']];
+    return leaves(shape, at, before.get(suffix) as T, after.get(suffix) as T);
+  });
+}
+
+export interface StateChange {
+  readonly variables: readonly string[];
+  readonly before: State | undefined;
+  readonly after: State | undefined;
+}
+
+const categories: readonly Category[] = ['memory', 'disk', 'network', 'clock', 'faults'];
+
+/** A counterexample of the model checker has no `step`. */
+export function changesIn(
+  { variables, before, after }: StateChange,
+  categoryOfVariable: ReadonlyMap<string, Category>,
+  step?: Applied,
+): readonly ChangeRow[] {
+  const inSpec = (category: Category): readonly Words[] =>
+    variables.flatMap((name, index) =>
+      before && after && (categoryOfVariable.get(name) ?? 'memory') === category
+        ? leaves(tlaShape, name, before[index] as Value, after[index] as Value)
+        : [],
+    );
+  return categories
     .map((category) => ({
       category,
-      spec: spec.get(category) ?? [],
-      code: code.get(category) ?? [],
+      spec: inSpec(category),
+      code: step === undefined ? [] : inCode(step, category),
     }))
-    .filter((row) => row.spec.length + row.code.length > 0);
+    .filter(({ spec, code }) => spec.length + code.length > 0);
 }
 
-type ByCategory = Map<Category, Words[]>;
-
-function add(rows: ByCategory, category: Category, words: Words): void {
-  rows.set(category, [...(rows.get(category) ?? []), words]);
-}
-
-function inSpecification(
-  { session, states }: Play,
-  index: number,
-  variables: ReadonlyMap<string, Category>,
-): ByCategory {
-  const rows: ByCategory = new Map();
-  const [before, after] = [states[index], states[index + 1]];
-  if (before === undefined || after === undefined || before === after) return rows;
-  for (const { variable, path, values } of differences(session.spec, [before, after])) {
-    const [was = '', is = ''] = values;
-    add(rows, variables.get(variable) ?? 'memory', [strong(path), ` ${changed(was, is)}`]);
-  }
-  return rows;
-}
-
-/** `gains "prepared"`, `+ rm4`, `"working" → "prepared"`. */
-function changed(was: string, is: string): string {
-  const [, long] = /^<<(.*)>>$/s.exec(is) ?? [];
-  const [, begins] = /^<<(.*)>>$/s.exec(was) ?? [];
-  if (long !== undefined && begins !== undefined && long.startsWith(begins)) {
-    return `gains ${short(long.slice(begins.length).replace(/^, /, ''))}`;
-  }
-  if (/^[+-] /.test(is)) return short(is, 150);
-  return `${short(was, 80)} → ${short(is, 120)}`;
-}
-
-function inCode({ run }: Play, index: number): ByCategory {
-  const rows: ByCategory = new Map();
-  const step = run.steps[index];
-  if (step === undefined) return rows;
-  const { node, effects, before, after } = step;
+function inCode({ node, effects, before, after }: Applied, category: Category): readonly Words[] {
   const [was, is] = [before.nodes.get(node), after.nodes.get(node)];
-  if (was !== undefined && is !== undefined && was !== is) {
-    for (const words of memoryOf(node, was, is)) add(rows, 'memory', words);
-  }
-  const timers = new Map<string, string[]>();
-  for (const effect of effects) {
-    const [verb = '', ...rest] = describeEffect(effect).split(' ');
-    const category = categoryOf(effect);
-    if (category !== 'clock') add(rows, category, [strong(verb), ` ${short(rest.join(' '), 130)}`]);
-    else
-      timers.set(verb, [...(timers.get(verb) ?? []), rest[0] === undefined ? '' : timerIn(effect)]);
-  }
-  for (const [verb, all] of timers) {
-    const words = verb === 'set' ? 'set timer' : 'cancel timer';
-    add(rows, 'clock', [strong(words), ` ${short([...new Set(all)].join(', '))}`]);
-  }
-  return rows;
+  const done = effects.filter((effect) => categoryOf(effect) === category).map(effectWords);
+  return category === 'memory' && was && is ? [...memoryOf(node, was, is), ...done] : done;
 }
 
-const timerIn = (effect: Effect) => ('timer' in effect ? effect.timer : '');
+function effectWords(effect: Effect): Words {
+  if (effect.kind === 'setTimer')
+    return [strong('set timer'), ` ${effect.timer}, ${effect.ticks} ticks`];
+  if (effect.kind === 'cancelTimer') return [strong('cancel timer'), ` ${effect.timer}`];
+  const [verb = '', ...rest] = describeEffect(effect).split(' ');
+  return [strong(verb), ' ', value(rest.join(' '))];
+}
 
 function categoryOf({ kind }: Effect): Category {
   if (kind === 'setTimer' || kind === 'cancelTimer') return 'clock';
@@ -103,30 +144,5 @@ function categoryOf({ kind }: Effect): Category {
 function memoryOf(node: string, was: NodeWorld, is: NodeWorld): readonly Words[] {
   if (was.up && !is.up) return [[strong(node), ' is down: its volatile state is lost']];
   if (!was.up && is.up) return [[strong(node), ' is up, and reads its disk']];
-  return fieldsApart('', was.state, is.state).map(([path, from, to]) => [
-    strong(`${node}${path}`),
-    ` ${short(from, 70)} → ${short(to, 110)}`,
-  ]);
-}
-
-type Apart = readonly [path: string, from: string, to: string];
-
-/** The fields in which two states differ, descending into nested records. */
-function fieldsApart(path: string, was: unknown, is: unknown, depth = 0): readonly Apart[] {
-  const [from, to] = [showField(was), showField(is)];
-  if (from === to) return [];
-  if (depth > 1 || !isRecord(was) || !isRecord(is)) return [[path, from, to]];
-  const [before, after] = [new Map(Object.entries(was)), new Map(Object.entries(is))];
-  return [...new Set([...before.keys(), ...after.keys()])].flatMap((name) =>
-    fieldsApart(`${path}.${name}`, before.get(name), after.get(name), depth + 1),
-  );
-}
-
-function showField(value: unknown): string {
-  return value === undefined ? 'nothing' : showValue(value);
-}
-
-function isRecord(value: unknown): value is object {
-  if (typeof value !== 'object' || value === null) return false;
-  return Object.getPrototypeOf(value) === Object.prototype;
+  return leaves(plainShape, node, was.state, is.state);
 }

@@ -37,12 +37,12 @@ export interface TaggedFunction extends Passage {
 
 export interface ScenarioData {
   readonly slug: string;
-  readonly title: string;
+  readonly name: string;
   readonly source: string;
   readonly events: readonly Event[];
 }
 
-/** Replaces a range of a module's compiled text. */
+/** Replaces a range of a file's text. */
 export interface Patch {
   readonly file: string;
   readonly from: number;
@@ -50,7 +50,7 @@ export interface Patch {
   readonly text: string;
 }
 
-/** The function that a planted bug changes, before and after. */
+/** The function that a planted bug or an edit changes, before and after. */
 export interface ChangedFunction {
   readonly name: string;
   readonly file: string;
@@ -59,26 +59,54 @@ export interface ChangedFunction {
   readonly after: readonly string[];
 }
 
-/** The bounds of a run: those of random histories, or those of exhaustive refinement checking. */
-export type ScopeName = 'replay' | 'refine';
+/** A change to the code. */
+export interface CodeChange {
+  /** Of the compiled modules. */
+  readonly patches: readonly Patch[];
+  readonly functions: readonly ChangedFunction[];
+}
 
+/** A run as an event list, with everything that is needed to play it. */
+export interface Script extends Variation {
+  readonly events: readonly Event[];
+  /** The bounds: those of random histories (the default), or those of exhaustive refinement checking. */
+  readonly scope?: 'replay' | 'refine';
+  /** After the events, the faults stop and the system settles. */
+  readonly settles?: boolean;
+}
+
+/** What a bug ends in. */
+export interface Ending {
+  /**
+   * `clients`, `invariant` and `code` are findings of its run. `soak` is a bound under load, and `model checker` a
+   * property of the specification with the same bug. An `outcome` is an answer that the correct code would not give.
+   * `specification` means that no harm was found, only a refused step.
+   */
+  readonly kind: FindingKind | 'soak' | 'model checker' | 'outcome';
+  /** The property, the condition or the bound. */
+  readonly name: string;
+  readonly summary: string;
+}
+
+/** Which check made a finding: the client history's, an invariant, a property of the code, or the comparison of steps. */
+export type FindingKind = 'clients' | 'invariant' | 'code' | 'specification';
+
+/** A named mutant. Bugs are in a script of their own, because their runs take long to find. */
 export interface Bug {
   readonly slug: string;
-  readonly title: string;
+  readonly name: string;
   readonly source: string;
-  /** Absent where the bug is in the specification alone, or no run of the code shows it. */
-  readonly code?: Variation & {
-    readonly patches: readonly Patch[];
-    readonly functions: readonly ChangedFunction[];
-    readonly events: readonly Event[];
-    readonly scope: ScopeName;
-    /** The system settles before it is checked. */
-    readonly settles: boolean;
-    /** One sentence on which check detects the bug. */
-    readonly summary: string;
-  };
+  readonly harm?: string;
+  /** `edits` are the same change in the sources. */
+  readonly code?: CodeChange & { readonly edits: readonly Patch[] };
+  /** A run that shows the bug. Absent if it is only in the specification, or shows only under load. */
+  readonly script?: Script;
   /** The same mistake in the specification: a configuration in which the model checker finds it. */
   readonly spec?: { readonly config: string; readonly killedBy: string };
+  /** Absent if no check notices the bug. */
+  readonly ending?: Ending;
+  /** Set if the mutant's `shownBy` does not show it: the hint, and one that does. */
+  readonly staleHint?: { readonly given: string | number; readonly better?: string | number };
 }
 
 /**
@@ -90,18 +118,16 @@ export interface Actor {
   readonly at?: number;
 }
 
+/** A row of the README's table of properties. */
+export interface PropertyText {
+  readonly names: readonly string[];
+  readonly words: string;
+}
+
 export interface ProtocolData {
   readonly name: string;
-  readonly title: string;
-  /** The README's first paragraph. `**` marks bold text. */
-  readonly promise: string;
-  readonly topic?: string;
-  readonly book: readonly string[];
-  /** States of the specification that were searched; taken from what the model expects. */
-  readonly states: number;
   readonly stories: readonly ScenarioData[];
-  readonly bugs: readonly Bug[];
-  readonly properties: readonly { readonly names: readonly string[]; readonly words: string }[];
+  readonly properties: readonly PropertyText[];
   readonly functions: readonly TaggedFunction[];
   readonly actors: readonly Actor[];
   /** The phases of nodes, in the order in which the specification mentions them. */
@@ -111,7 +137,17 @@ export interface ProtocolData {
   /** The file that exports the model, and its compiled imports, except the harness. */
   readonly model: string;
   readonly modules: readonly (readonly [file: string, text: string])[];
-  /** Texts of the specification, by path, and the root module of each configuration. */
+  /** By path: the specification's modules and configurations, the sources, and the files that the README links to. */
   readonly texts: readonly (readonly [path: string, text: string])[];
-  readonly roots: readonly (readonly [config: string, module: string])[];
+  readonly configs: readonly ConfigData[];
+}
+
+export interface ConfigData {
+  /** The file name, such as `MCSaga.cfg`. */
+  readonly name: string;
+  readonly path: string;
+  /** The path of its root module. */
+  readonly root: string;
+  /** Its distinct states, if the model expects it to pass and it is small. */
+  readonly states?: number;
 }

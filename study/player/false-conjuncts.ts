@@ -2,7 +2,7 @@
 import { placesApart } from '../../harness/conformance/mapping/difference.ts';
 import type { Falsehood } from '../../harness/tla/spec.ts';
 import { show } from '../../harness/tla/values/print.ts';
-import { code, short, type Words } from './words.ts';
+import { code, value, type Words } from './words.ts';
 
 /**
  * `phase[TM] = "collecting", but it is "aborted"`. `action`: the requested action, without the
@@ -16,16 +16,16 @@ export function refusal(falsehood: Falsehood, action: string): Words {
   const text = falsehood.text.replace(/\s+/g, ' ');
   const [, name, set] = /^\\E (\w+) \\in (.+?) ?:/.exec(text) ?? [];
   if (name !== undefined && set !== undefined)
-    return ['there is no ', code(name), ' in ', code(short(set, 60))];
+    return ['there is no ', code(name), ' in ', value(set)];
   // A guard's name is more informative than its expansion.
   if (named !== undefined && !text.includes("'")) {
     const args =
       named.args === undefined || named.args.length === 0 ? '' : `(${named.args.join(', ')})`;
-    return [code(short(`${named.name}${args}`, 90)), ' is false'];
+    return [value(`${named.name}${args}`), ' is false'];
   }
   const { left } = falsehood;
-  if (left === undefined || left.text === text) return [code(short(text, 120)), ' is false'];
-  return [code(short(text, 120)), ', but it is ', code(short(show(left.value), 60))];
+  if (left === undefined || left.text === text) return [value(text), ' is false'];
+  return [value(text), ', but it is ', value(show(left.value))];
 }
 
 /**
@@ -43,8 +43,8 @@ export function contradiction(falsehood: Falsehood, action: string): Words {
     ...(index === 0 ? [] : ['; ']),
     code(`${name.trim()}${path}`),
     ' should be ',
-    code(short(wanted.replace(/^[+-] /, ''), 80)),
+    value(wanted.replace(/^[+-] /, '')),
     ', and the code has ',
-    code(short(has, 80)),
+    value(has),
   ]);
 }

@@ -3,13 +3,18 @@
  * variable of the specification that maps nodes to strings. Without such a variable, no phase is
  * shown.
  */
+import type { Session } from '../../harness/conformance/mapping/session.ts';
+import type { Run } from '../../harness/conformance/replay/run.ts';
+import type { State } from '../../harness/tla/spec.ts';
 import { show } from '../../harness/tla/values/print.ts';
 import { argumentAt, imagesOf, isFunction, type Value } from '../../harness/tla/values/value.ts';
-import type { Play } from './player.ts';
 
-type PhaseInput = Pick<Play, 'session' | 'states'> & {
-  readonly run: Pick<Play['run'], 'initial' | 'steps'>;
-};
+interface PhaseInput {
+  readonly session: Session;
+  readonly run: Pick<Run, 'initial' | 'steps'>;
+  /** Before the first step, and after each step. */
+  readonly states: readonly (State | undefined)[];
+}
 
 export interface Phase {
   /** The step that enters the phase; -1 for the initial phase. */

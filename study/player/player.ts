@@ -1,46 +1,39 @@
 /**
- * Runs a protocol's precompiled code against its specification, in the browser or in Node. Each
- * tagged function records a mark when it returns a step, so that the page can name the function
- * that ran.
+ * Runs a protocol's precompiled code against its specification, in the browser or in Node. Each tagged function records
+ * a mark when it returns a step, so that the page can name the function that ran.
  */
-import { bind, type Session } from '../../harness/conformance/mapping/session.ts';
-import type { Model, Scope } from '../../harness/conformance/model.ts';
+import { bind, sharedCache } from '../../harness/conformance/mapping/session.ts';
+import type { Model } from '../../harness/conformance/model.ts';
+import { stepName } from '../../harness/conformance/mutants/automatic/step-limit.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
-import { checksOf, type Run, startRun } from '../../harness/conformance/replay/run.ts';
+import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
 import { inVariation } from '../../harness/conformance/replay/variation.ts';
-import type { Variation } from '../../harness/conformance/settings.ts';
-import type { Event } from '../../harness/simulation/event.ts';
-import { loadSpec } from '../../harness/tla/engine.ts';
+import { type Applied, applyDetailed } from '../../harness/simulation/apply.ts';
+import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
 import { memoryResolver } from '../../harness/tla/resolver.ts';
-import type { Spec, State } from '../../harness/tla/spec.ts';
+import type { Spec } from '../../harness/tla/spec.ts';
 import type { SpecificationFiles } from '../../harness/tla/specification.ts';
-import type { Bug, ProtocolData, ScopeName } from './data.ts';
+import type { CodeChange, ProtocolData, Script, TaggedFunction } from './data.ts';
+import { type Bound, type Counterpart, type Observed, observe, observeBeside } from './observe.ts';
+import { patched } from './patches.ts';
 
-/** A run, with details for each step. */
-export interface Play {
-  readonly session: Session;
-  readonly run: Run;
-  /** For each step, the indices of the tagged functions that returned a step, in order. */
-  readonly marks: readonly (readonly number[])[];
-  /**
-   * The specification's state before the first step and after each step. Undefined if the mapping
-   * gives none.
-   */
-  readonly states: readonly (State | undefined)[];
-  readonly bug?: Bug;
-}
-
-export interface PlayOptions {
-  readonly bug?: Bug | undefined;
-  readonly scope?: ScopeName;
-  readonly settles?: boolean | undefined;
-  /** Default: that of the bug's run. */
-  readonly variation?: Variation | undefined;
+/** A run that has been played. */
+export interface Play extends Bound, Observed {
+  readonly data: ProtocolData;
+  readonly script: Script;
+  readonly change?: CodeChange;
+  /** With a change: the same events in the unchanged code. */
+  readonly counterpart?: Counterpart & Bound;
+  /** The tagged functions that return a step during this one, in order. */
+  functionsOf(step: Applied): readonly TaggedFunction[];
 }
 
 export interface Player {
   readonly data: ProtocolData;
-  play(events: readonly Event[], options?: PlayOptions): Promise<Play>;
+  model(change?: CodeChange): Promise<Model>;
+  /** Throws DiagnosticError. */
+  spec(config: string): LoadedSpec;
+  play(script: Script, change?: CodeChange): Promise<Play>;
 }
 
 /** Modules of the harness that the model shares with the page, by path or by the name of a package. */
@@ -51,78 +44,80 @@ export function createPlayer(data: ProtocolData, shared: SharedModules): Player 
   const modules = new Map(data.modules);
   const graph = createModuleGraph(
     { read: (file) => modules.get(file), import: shared },
-    async (_file, text) => text,
+    async (file, text) => withMarks(file, text, data.functions),
   );
-  const specs = new Map<string, Spec>();
-  const specOf = (config: string): Spec => {
+  const specs = new Map<string, LoadedSpec>();
+  const spec = (config: string): LoadedSpec => {
     const known = specs.get(config) ?? loadSpec(specificationFiles(data, config));
     specs.set(config, known);
     return known;
   };
-  let marks: number[] = [];
-  const load = async (bug: Bug | undefined): Promise<Model> => {
-    const step = (mark?: number) => mark !== undefined && marks.push(mark);
-    const exports = await graph.load(data.model, patchedModules(modules, bug), { step });
-    return exports.model as Model;
+  let marks: number[] | undefined;
+  const models = new Map<CodeChange | undefined, Promise<Model>>();
+  const model = (change?: CodeChange): Promise<Model> => {
+    const step = (mark?: number) => void marks?.push(mark ?? -1);
+    const known =
+      models.get(change) ??
+      graph
+        .load(data.model, patched(modules, change?.patches ?? []), { step })
+        .then((exports) => exports.model as Model);
+    models.set(change, known);
+    return known;
   };
-  let original: Promise<Model> | undefined;
+  const functionsOf = ({ before, event }: Applied): readonly TaggedFunction[] => {
+    const recorded: number[] = [];
+    marks = recorded;
+    orThrown(() => void applyDetailed(before, event));
+    marks = undefined;
+    return recorded.flatMap((mark) => data.functions[mark] ?? []);
+  };
   return {
     data,
-    async play(events, { bug, scope = 'replay', settles = false, variation = bug?.code } = {}) {
-      original ??= load(undefined);
-      const fixed = bug?.code === undefined ? await original : await load(bug);
-      const model = inVariation(fixed, variation);
-      const bounds: Scope = model[scope];
-      const session = bind(specOf(bounds.config), model.mapping, bounds);
-      const open = startRun(session, checksOf(model));
-      const marked: number[][] = [];
-      for (const event of events) {
-        if (open.found !== undefined) break;
-        marks = [];
-        if (open.take(event, 'scripted')) marked.push(marks);
-      }
-      const run = open.finish(settles);
-      const worlds = [run.initial, ...run.steps.map(({ after }) => after)];
-      const states = worlds.map((world) => stateOrNothing(session, world));
-      return { session, run, marks: marked, states, ...(bug === undefined ? {} : { bug }) };
+    model,
+    spec,
+    async play(script, change) {
+      const correct = boundFor(await model(), script, spec);
+      const common = { data, script, functionsOf };
+      if (change === undefined) return { ...common, ...correct, ...observe(correct, script) };
+      const faulty = boundFor(await model(change), script, spec);
+      const { counterpart, ...observed } = observeBeside(faulty, correct, script);
+      return {
+        ...common,
+        ...faulty,
+        ...observed,
+        change,
+        counterpart: { ...counterpart, ...correct },
+      };
     },
   };
 }
 
-export function specificationFiles(
-  data: Pick<ProtocolData, 'texts' | 'roots'>,
-  config: string,
-): SpecificationFiles {
-  const texts = Object.fromEntries(data.texts);
-  const specPath = new Map(data.roots).get(config) ?? '';
-  const file = `${specPath.slice(0, specPath.lastIndexOf('/') + 1)}${config}`;
+/** Binds a model in the scope and the setting of a script. */
+export function boundFor(fixed: Model, script: Script, specOf: (config: string) => Spec): Bound {
+  const model = inVariation(fixed, script);
+  const scope = model[script.scope ?? 'replay'];
+  const spec = specOf(scope.config);
+  return { model, session: bind(spec, model.mapping, scope, sharedCache(spec)) };
+}
+
+function specificationFiles(data: ProtocolData, config: string): SpecificationFiles {
+  const texts = Object.fromEntries(data.texts.filter(([path]) => /\.(tla|cfg)$/.test(path)));
+  const { root = '', path = '' } = data.configs.find(({ name }) => name === config) ?? {};
   return {
     resolver: memoryResolver(texts),
-    specPath,
-    config: { text: texts[file] ?? '', file },
+    specPath: root,
+    config: { text: texts[path] ?? '', file: path },
     ofConfig: (other) => specificationFiles(data, other),
   };
 }
 
-function patchedModules(
-  modules: ReadonlyMap<string, string>,
-  bug: Bug | undefined,
-): ReadonlyMap<string, string> {
-  const patches = bug?.code?.patches ?? [];
-  return new Map(
-    patches.map(({ file, from, to, text }) => {
-      const whole = modules.get(file) ?? '';
-      return [file, whole.slice(0, from) + text + whole.slice(to)];
-    }),
-  );
-}
-
-/** Buggy code may reach a state that the mapping cannot abstract. */
-function stateOrNothing(session: Session, world: Run['world']): State | undefined {
-  if (session.infers) return undefined;
-  try {
-    return session.stateOf(world);
-  } catch {
-    return undefined;
-  }
+/** Function declarations are hoisted, so they can be wrapped first. The exports that follow get the wrapped functions. */
+function withMarks(path: string, code: string, functions: readonly TaggedFunction[]): string {
+  const wraps = [...functions.entries()]
+    .filter(([, { file }]) => file === path)
+    .filter(([, { name }]) => new RegExp(`^ ?function ${name}\\(`, 'm').test(code))
+    .map(([mark, { name }]) => `${name} = __marked(${name}, ${mark});`);
+  if (wraps.length === 0) return code;
+  const marked = `const __marked = (f, mark) => (...given) => { const answer = f(...given); if (answer !== undefined) ${stepName}(mark); return answer; };`;
+  return code.replace(/^("use strict";)?/, (strict) => strict + marked + wraps.join(''));
 }

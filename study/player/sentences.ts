@@ -3,13 +3,16 @@ import type { Applied } from '../../harness/simulation/apply.ts';
 import { describeEvent } from '../../harness/simulation/describe.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { Effect, Envelope } from '../../impl/protocol.ts';
-import { code, listed, short, showAsked, strong, type Words } from './words.ts';
+import { code, listed, showAsked, strong, value, type Words } from './words.ts';
 
-/** `tm receives Yes from rm1`. */
-export function sentenceOf({ event, node, effects, ignored }: Applied): Words {
+/** `tm receives Yes from rm1`. `cause` is the step that began the sync that this step completes. */
+export function sentenceOf({ event, node, effects, ignored }: Applied, cause?: Applied): Words {
   const cut = 'crashAfter' in event && event.crashAfter !== undefined;
   const end = cut ? [', and ', strong('crashes'), ' before it has finished'] : [];
-  const words = mainClause(event, node, effects);
+  const words =
+    cause === undefined || event.type !== 'sync' || event.outcome !== undefined
+      ? mainClause(event, node, effects)
+      : [...mainClause(cause.event, node, []), ', writes to disk', ...andSends(effects)];
   return [...words, ...(ignored && !cut ? [', and ignores it'] : []), ...end];
 }
 
@@ -28,9 +31,9 @@ function mainClause(event: Event, node: string, effects: readonly Effect[]): Wor
         : [strong(node), ' times out: ', code(event.timer)];
     }
     case 'call':
-      return [strong(node), ' invokes ', strong(short(showAsked(event.operation), 60))];
+      return [strong(node), ' invokes ', value(showAsked(event.operation))];
     case 'input':
-      return [strong(node), ' receives the input ', strong(short(showAsked(event.input), 60))];
+      return [strong(node), ' receives the input ', value(showAsked(event.input))];
     case 'crash':
       return [strong(node), ' crashes'];
     case 'loseDisk':
@@ -39,7 +42,7 @@ function mainClause(event: Event, node: string, effects: readonly Effect[]): Wor
       return [strong(node), ' restarts from its disk'];
     case 'sync':
       return event.outcome === undefined
-        ? [strong(node), ' completes a sync: ', code(event.tag)]
+        ? [strong(node), ' has written to disk', ...andSends(effects)]
         : [strong(node), ` cannot sync (${event.outcome}): `, code(event.tag)];
     case 'rot':
       return ['A bit flips on the disk of ', strong(node)];
@@ -67,6 +70,11 @@ export function occasionOf({ event, effects }: Applied): Words | undefined {
   return ['because its timer ', code(event.timer), ' fired'];
 }
 
+function andSends(effects: readonly Effect[]): Words {
+  const sent = sentBy(effects);
+  return sent.length === 0 ? [] : [', and sends ', ...sent];
+}
+
 const names = (nodes: readonly string[]): Words => listed(nodes.map(strong));
 
 function nameOf({ type, source }: Envelope): Words {
@@ -89,29 +97,23 @@ function sentBy(effects: readonly Effect[]): Words {
   ]);
 }
 
-/** For a button: `Yes → tm`. */
+/** For a button in the group of the event's node: `receive Yes from rm1`. */
 export function labelOf(event: Event): string {
   switch (event.type) {
     case 'deliver':
-      return `${event.message.dest} receives ${event.message.type} from ${event.message.source}`;
+      return `receive ${event.message.type} from ${event.message.source}`;
     case 'drop':
-      return `lose ${event.message.type} to ${event.message.dest}`;
+      return `drop ${event.message.type} from ${event.message.source}`;
     case 'duplicate':
-      return `duplicate ${event.message.type} to ${event.message.dest}`;
+      return `duplicate ${event.message.type} from ${event.message.source}`;
     case 'timer':
-      return `${event.node}: timer ${event.timer}`;
+      return `fire the timer ${event.timer}`;
     case 'sync':
-      return `${event.node}: sync ${event.tag} ${event.outcome ?? 'completes'}`;
+      return `${event.outcome === undefined ? 'complete' : `fail (${event.outcome})`} the sync ${event.tag}`;
     case 'call':
-      return `${event.node} invokes ${short(showAsked(event.operation), 60)}`;
+      return `invoke ${showAsked(event.operation)}`;
     case 'input':
-      return `${event.node} receives the input ${short(showAsked(event.input), 60)}`;
-    case 'restart':
-      return `${event.node} restarts`;
-    case 'crash':
-      return event.kept === undefined
-        ? `crash ${event.node}`
-        : `${event.node}: ${describeEvent(event)}`;
+      return `input ${showAsked(event.input)}`;
     case 'partition':
       return event.from.length === 1
         ? `block messages from ${event.from[0]}`
@@ -119,6 +121,6 @@ export function labelOf(event: Event): string {
     case 'heal':
       return 'heal the network';
     default:
-      return `${'node' in event ? `${event.node}: ` : ''}${describeEvent(event)}`;
+      return describeEvent(event);
   }
 }

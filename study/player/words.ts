@@ -1,11 +1,17 @@
 /** Inline text for the page: plain strings, bold parts and code. */
 import { showValue } from '../../harness/simulation/describe.ts';
 
-export type Part = string | { readonly strong: string } | { readonly code: string };
+export type Part =
+  | string
+  | { readonly strong: string }
+  | { readonly code: string }
+  /** A value of any length. The page folds a long one, and never cuts it. */
+  | { readonly value: string };
 export type Words = readonly Part[];
 
 export const strong = (text: string): Part => ({ strong: text });
 export const code = (text: string): Part => ({ code: text });
+export const value = (text: string): Part => ({ value: text });
 
 export function sentence(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
@@ -19,11 +25,6 @@ export function listed(parts: readonly Part[]): Words {
   });
 }
 
-/** Shortens a long text by cutting out its middle. */
-export function short(text: string, most = 160): string {
-  return text.length <= most ? text : `${text.slice(0, most - 30)} … ${text.slice(-24)}`;
-}
-
 /** `{type: put, key: x}` as `put key=x`. */
 export function showAsked(asked: unknown): string {
   if (typeof asked !== 'object' || asked === null) return showValue(asked);
@@ -33,7 +34,24 @@ export function showAsked(asked: unknown): string {
 }
 
 export function plainText(words: Words): string {
-  return words
-    .map((part) => (typeof part === 'string' ? part : 'strong' in part ? part.strong : part.code))
-    .join('');
+  return words.map((part) => (typeof part === 'string' ? part : Object.values(part)[0])).join('');
+}
+
+/** A short, hyphenated name for URLs. */
+export function slugOf(text: string): string {
+  const words = text.toLowerCase().match(/[a-z0-9]+/g) ?? ['x'];
+  let slug = words[0] as string;
+  for (const word of words.slice(1)) {
+    if (slug.length + word.length > 48) break;
+    slug += `-${word}`;
+  }
+  return slug;
+}
+
+/** The slugs of these names. A repeated one gets its position as a suffix. */
+export function slugsOf(names: readonly string[]): readonly string[] {
+  const slugs = names.map(slugOf);
+  return slugs.map((slug, index) =>
+    slugs.indexOf(slug) === index ? slug : `${slug}-${index + 1}`,
+  );
 }

@@ -1,196 +1,137 @@
-/**
- * The study site in a real browser, opened from disk: for each protocol every story plays to its end, every planted bug is
- * caught, a link opens the moment that it was copied at, and a phone has no need to scroll sideways. One browser for all.
- */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { deflateRawSync } from 'node:zlib';
-import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+/** The study site in a real browser, opened from disk. This file has what must hold for every protocol. */
+import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { lockstep } from '../cli/command.ts';
-import { isWhole } from '../effort.ts';
-import { selectedProtocols as protocols } from '../selected-protocols.ts';
-import { chromium as installed } from './chromium.ts';
+import { selectedProtocols } from '../selected-protocols.ts';
+import { testFeatures } from './features.ts';
+import {
+  attributesOf,
+  clickFor,
+  follow,
+  isSkipped,
+  siteOf,
+  skipNote,
+  startFigures,
+  textOf,
+  textsOf,
+} from './open-site.ts';
+import { testWaysIn } from './ways-in.ts';
 
-/** The tests of any page use that of two-phase commit. */
-const pages = [...new Set([...protocols, 'two-phase-commit'])];
-const chromium = isWhole ? installed : undefined;
-const title = isWhole && installed === undefined ? ' (skipped: there is no Chromium here)' : '';
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-study-'));
-const addressOf = (name: string, hash = '') =>
-  `${pathToFileURL(join(folder, `${name}.html`)).href}${hash}`;
+const site = siteOf([...new Set([...selectedProtocols, 'two-phase-commit'])]);
 
-/** All protocols are written at once, each in some seconds. */
-const writingMillisMax = 1_800_000;
+/** What must never be on screen: a wrapped line of TLA+, a value without its middle, or a message for a test's author. */
+const blemishesOf = (page: Page) =>
+  page.evaluate(() => {
+    const shown = (selector: string) =>
+      [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.offsetParent);
+    return [
+      ...shown('.tla .line').filter((line) => line.offsetHeight > 30),
+      ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),
+      ...shown('.verdict, .banner ol p:not(.harm)').filter(({ textContent }) =>
+        /cannot happen|is not enabled|\[object /.test(textContent ?? ''),
+      ),
+    ].map(({ textContent }) => textContent);
+  });
 
-let browser: Browser;
-/** What a page complained about. */
-const complaints: string[] = [];
-
-beforeAll(async () => {
-  if (chromium === undefined) return;
-  const written = await lockstep(['site', ...pages, '--out', folder], process.cwd());
-  expect(written).toMatchObject({ status: 0 });
-  // As root, as in a container, Chromium runs without its sandbox only; the pages are our own.
-  browser = await puppeteer.launch({ executablePath: chromium, args: ['--no-sandbox'] });
-}, writingMillisMax);
-afterAll(async () => {
-  await browser?.close();
-  rmSync(folder, { recursive: true, force: true });
-});
-
-async function openPage(address: string): Promise<Page> {
-  const page = await browser.newPage();
-  page.on('pageerror', (error) => complaints.push(`${address}: ${String(error)}`));
-  page.on('requestfailed', (request) => complaints.push(`${request.url()} cannot be loaded`));
-  await page.setViewport({ width: 1400, height: 900 });
-  await page.goto(address);
-  await page.waitForSelector('body[data-ready]');
-  return page;
-}
-
-/** Goes where a link leads, and waits until it is shown. */
-async function follow(page: Page, run: string, step = ''): Promise<void> {
-  await page.evaluate((hash) => {
-    location.hash = hash;
-  }, `${run}${step}`);
-  await page.waitForFunction(
-    (wanted) => document.body.dataset.shows?.startsWith(`${wanted}&`),
-    { polling: 20 },
-    run,
-  );
-}
-
-const textOf = (page: Page, selector: string) =>
-  page.$eval(selector, (element) => element.textContent);
-const linksIn = (page: Page, selector: string) =>
-  page.$$eval(selector, (links) => links.map((link) => link.getAttribute('href') ?? ''));
-
-describe.skipIf(chromium === undefined).each(protocols)(`the page of %s${title}`, (name) => {
+describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, (name) => {
   let page: Page;
   beforeAll(async () => {
-    page = await openPage(addressOf(name));
+    page = await site.open(`${name}.html`);
   });
   afterAll(() => page?.close());
 
+  test('has each diagram of its README as a run, with a step for every row', async () => {
+    await startFigures(page);
+    expect(await textsOf(page, 'figure.still')).toEqual([]);
+    const unmatched = await attributesOf(page, 'figure.run', 'data-unmatched');
+    expect(unmatched.length).toBeGreaterThan(0);
+    expect(unmatched.flatMap((rows) => JSON.parse(rows))).toEqual([]);
+    expect(await textsOf(page, 'figure.chart .verdict')).toEqual([]);
+  });
+
+  test('ends a diagram with a red lamp if it has a bug, and only then', async () => {
+    const ends = await page.$$eval('figure.run', (figures) =>
+      figures.map((figure) => {
+        figure
+          .querySelector('.stepper')
+          ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'End' }));
+        const { bug, scenario } = figure.dataset;
+        const isRed = figure.querySelector('.lamps .broken, .beside') !== null;
+        return isRed === (bug !== undefined) ? [] : [bug ?? scenario];
+      }),
+    );
+    expect(ends.flat()).toEqual([]);
+    expect(await blemishesOf(page)).toEqual([]);
+  });
+
+  test('opens on a step of the specification, and shows its variables', async () => {
+    await follow(page, '#view=explore');
+    expect(await textsOf(page, '#stage [data-part=actions] code')).not.toEqual([]);
+    expect(await textsOf(page, '#stage .state td.lit')).not.toEqual([]);
+    expect(await blemishesOf(page)).toEqual([]);
+  });
+
   test('plays every scenario to its end without a failure', async () => {
-    const stories = await linksIn(page, '.stories a');
+    const stories = await attributesOf(page, '#runs optgroup option', 'value');
     expect(stories.length).toBeGreaterThan(0);
     for (const story of stories) {
-      await follow(page, story, '&step=9999');
-      expect(await page.$eval('#forth', (button) => (button as HTMLButtonElement).disabled)).toBe(
-        true,
-      );
-      expect([story, await page.$('.verdict')]).toEqual([story, null]);
+      await follow(page, `#story=${story}&step=9999`);
+      expect([
+        story,
+        ...(await textsOf(page, '#stage .verdict, #stage .broken, .banner.lost')),
+      ]).toEqual([story]);
     }
   });
 
-  test('catches every bug that is planted', async () => {
-    const bugs = await linksIn(page, '.bugs a');
-    expect(bugs.length).toBeGreaterThan(0);
-    for (const bug of bugs) {
-      await follow(page, bug);
-      if ((await page.$('.verdict')) !== null) continue;
-      // The code never shows it, or has no such bug: the model checker must.
-      await page.click('[data-ask]');
-      await page.waitForSelector('.trace li');
+  test('has a sentence of harm for every bug, and a `shownBy` that shows it', () => {
+    const bugs = site.bugsOf(name);
+    expect(bugs.filter(({ harm }) => harm === undefined).map((bug) => bug.name)).toEqual([]);
+    expect(bugs.flatMap((bug) => (bug.staleHint ? [[bug.name, bug.staleHint]] : []))).toEqual([]);
+  });
+
+  test('ends every bug in a named property, or in something that a client saw', async () => {
+    const bugs = site.bugsOf(name);
+    const harmless = bugs.filter(
+      ({ ending }) => (ending?.kind ?? 'specification') === 'specification',
+    );
+    expect(harmless.map((bug) => bug.name)).toEqual([]);
+    for (const { slug, script, spec, ending } of bugs) {
+      await follow(page, `#bug=${slug}&step=9999`);
+      expect(await attributesOf(page, '.banner.bug', 'data-ending')).toEqual([ending?.kind]);
+      // The run that was found at build time shows the same in the page.
+      if (script !== undefined)
+        expect([slug, await page.$('#stage .beside')]).not.toEqual([slug, null]);
+      else if (spec !== undefined)
+        await page.waitForSelector('#search-result[data-verdict=violation]');
+      expect(await blemishesOf(page)).toEqual([]);
     }
   });
 
-  test('opens the same step from a link, also in a custom run', async () => {
-    await follow(page, (await linksIn(page, '.stories a'))[0] ?? '', '&step=4');
-    await page.click('#options button:not(.next)');
-    await page.waitForFunction(() => document.body.dataset.shows?.startsWith('#path='));
-    const again = await openPage(page.url());
-    for (const part of ['#sentence', '#moment', '#heads'])
-      expect(await textOf(again, part)).toBe(await textOf(page, part));
+  test('opens the same step from a link to a custom run', async () => {
+    await follow(page, '#view=explore');
+    await clickFor(page, '#options button');
+    expect(page.url()).toContain('#path=');
+    const again = await site.open(page.url());
+    expect(await textOf(again, '#stage .stepper')).toBe(await textOf(page, '#stage .stepper'));
     await again.close();
   });
 
-  test('fits a phone, with a scenario and with a bug', async () => {
+  test('has exercises, and fits a phone in every view', async () => {
     await page.setViewport({ width: 420, height: 900 });
-    const [story = ''] = await linksIn(page, '.stories a');
-    const [bug = ''] = await linksIn(page, '.bugs a');
-    for (const run of [story, bug]) {
-      await follow(page, run);
-      const widths = await page.evaluate(() => [document.documentElement.scrollWidth, innerWidth]);
-      expect(widths).toEqual([420, 420]);
+    const bug = `#bug=${site.bugsOf(name)[0]?.slug}`;
+    for (const hash of ['#view=lesson', '#view=explore', bug, '#view=bugs', '#view=exercises']) {
+      await follow(page, hash);
+      expect([hash, await page.evaluate(() => document.documentElement.scrollWidth)]).toEqual([
+        hash,
+        420,
+      ]);
     }
+    expect((await page.$$('.exercise')).length).toBeGreaterThanOrEqual(4);
   });
 
-  test('logs no error', () => {
-    expect(complaints).toEqual([]);
-  });
-});
-
-/** What is the same on every page is asked on one. */
-describe.skipIf(chromium === undefined)(`any page${title}`, () => {
-  let page: Page;
-  beforeAll(async () => {
-    page = await openPage(addressOf('two-phase-commit'));
-  });
-  afterAll(() => page?.close());
-
-  test('gives the run up to this step as a command for a terminal', async () => {
-    await follow(page, (await linksIn(page, '.stories a'))[0] ?? '', '&step=2');
-    const copied = await page.evaluate(`{
-      let copied = '';
-      const writeText = async (text) => { copied = text; };
-      Object.defineProperty(navigator, 'clipboard', { configurable: true, value: { writeText } });
-      document.getElementById('replay').click();
-      copied;
-    }`);
-    const [, events = ''] =
-      /^npx lockstep replay [\w-]+ --token '(.*)'$/.exec(String(copied)) ?? [];
-    expect(JSON.parse(events)).toHaveLength(2);
-  });
-
-  test.each(['#story=gone&step=3', '#path=nonsense', '#path=i67FAA', '#bug=<b>'])(
-    'shows the first scenario, with a notice, for an invalid link: %s',
-    async (hash) => {
-      await follow(page, (await linksIn(page, '.stories a'))[0] ?? '');
-      await page.waitForFunction(() => document.querySelector('.banner.lost') === null);
-      await page.evaluate((wanted) => {
-        location.hash = wanted;
-      }, hash);
-      await page.waitForFunction(() => document.querySelector('.banner.lost') !== null);
-      expect(await textOf(page, '.count')).toMatch(/^step 1\//);
-    },
-  );
-
-  test('shows the end of a run that comes to rest after its events', async () => {
-    const call = [{ type: 'call', node: 'client', operation: { type: 'commit' } }];
-    const path = deflateRawSync(JSON.stringify(call)).toString('base64url');
-    await follow(page, `#path=${path}&end=settled`);
-    const [, step, steps] = /(\d+)\/(\d+)/.exec((await textOf(page, '.count')) ?? '') ?? [];
-    expect(Number(step)).toBeGreaterThan(1);
-    expect(step).toBe(steps);
-  });
-
-  test('is steered by keys, and says aloud what happens', async () => {
-    await follow(page, (await linksIn(page, '.stories a'))[0] ?? '', '&step=1');
-    const before = await textOf(page, '[aria-live] .now');
-    await page.keyboard.press('ArrowRight');
-    expect(await textOf(page, '[aria-live] .now')).not.toBe(before);
+  test('logs no error, and loads nothing external', () => {
+    expect(site.takeErrors()).toEqual([]);
   });
 });
 
-describe.skipIf(chromium === undefined)(`the site${title}`, () => {
-  test('has a front page that leads to every protocol', async () => {
-    const page = await browser.newPage();
-    await page.goto(addressOf('index'));
-    const links = await linksIn(page, '.cards a');
-    expect(links.sort()).toEqual(pages.map((name) => `${name}.html`).sort());
-    await page.close();
-  });
-
-  test('weighs less than 1.5 MB for the first protocol, and 150 kB for each more', () => {
-    const size = (file: string) => readFileSync(join(folder, file)).length;
-    const [first = 0, ...rest] = protocols.map((name) => size(`${name}.html`) + size(`${name}.js`));
-    const shared = readdirSync(folder).filter((file) => /^(study|lib)\./.test(file));
-    expect(shared.reduce((sum, file) => sum + size(file), first)).toBeLessThan(1_500_000);
-    for (const each of rest) expect(each).toBeLessThan(150_000);
-  });
-});
+describe.skipIf(isSkipped)(`any page${skipNote}`, () => testFeatures(site));
+describe.skipIf(isSkipped)(`the site${skipNote}`, () => testWaysIn(site));

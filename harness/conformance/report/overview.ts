@@ -10,8 +10,22 @@ import { Markup, markup } from './markup.ts';
 export function overview(protocols: readonly ProtocolResult[]): Markup {
   return markup`${protocols.length < 2 ? '' : filters(protocols)}<div class="scroll"><table class="overview"><thead><tr><th>verdict<th>protocol<th>topic<th class="number">states<th class="number">histories
 <th class="number">operations<th class="number">effective faults<th class="number">allowed steps<th class="number">covered edges<th>soak<th class="number">mutants</tr></thead>
-<tbody>${protocols.map(row)}</tbody></table></div>`;
+<tbody>${protocols.map(row)}</tbody></table></div>${legend}`;
 }
+
+const legend = markup`<details class="legend"><summary>What the columns mean</summary><dl>${[
+  ['states', 'distinct states of the specification that the model checker searched'],
+  ['histories', 'random runs of the code, each step of which was compared with the specification'],
+  ['operations', 'client operations in those runs that were checked'],
+  [
+    'effective faults',
+    'for each kind of fault, the histories in which it changed something; summed',
+  ],
+  ['allowed steps', 'in a small scope, the steps of the code that the specification allows'],
+  ['covered edges', 'in that scope, the transitions of the specification that the code can take'],
+  ['soak', 'long runs under load and lasting faults, against bounds on progress and cost'],
+  ['mutants', 'planted bugs that the checks noticed'],
+].map(([name, meaning]) => markup`<dt>${name}</dt><dd>${meaning}</dd>`)}</dl></details>`;
 
 function row(protocol: ProtocolResult): Markup {
   const { name, topic, verdict, check, replay, refine, soak, mutants } = protocol;

@@ -30,6 +30,8 @@ export interface PageAbout {
   readonly reproduce: ReadonlyMap<string, string>;
   /** For each protocol with a failing history, the relative URL of a page that steps through it. */
   readonly stages?: ReadonlyMap<string, string>;
+  /** For each protocol, links to its study page and its sources: relative URLs by their text. */
+  readonly links?: ReadonlyMap<string, Readonly<Record<string, string>>>;
 }
 
 /**
@@ -82,6 +84,7 @@ function section(
   const stage = about.stages?.get(name);
   const isOpen = (part: { readonly verdict: Verdict }) => isAlone || part.verdict !== 'ok';
   return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>
+<p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
 ${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
 ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}
 ${failures.map((failure, i) => failurePart(failure, `${diagram}-${i}`))}

@@ -181,11 +181,12 @@ const inNetwork = new Set(['drop', 'duplicate']);
 /** Faults injected into a node. */
 const faulty = new Set(['crash', 'loseDisk', 'rot', 'rollBack', 'drift', 'jump', 'pause']);
 
+/** The diagram is also a file of its own, so it repeats the colours of theme.ts that it needs. */
 const style = `
-.space-time { --ink: #1d2430; --soft: #6b7482; --line: #c3c8d0; --message: #2f6fb2; --bad: #c8372d; --fault: #b8680a;
-  --call: #3d8b57; --cut: #f5e3c8; --paper: #fbfbf9; font: 12px ui-monospace, SFMono-Regular, Menlo, monospace; }
-@media (prefers-color-scheme: dark) { .space-time { --ink: #e4e8ee; --soft: #98a2b0; --line: #454d59; --message: #7db8f5;
-  --bad: #ff8578; --fault: #f0b054; --call: #79c795; --cut: #3d3120; --paper: #15181d; } }
+.space-time { --ink: #1b2330; --soft: #5b6577; --line: #c3c8d0; --message: #08766a; --bad: #b3261e; --fault: #b8680a;
+  --call: #1f5fc4; --cut: #f5e3c8; --paper: #fbfaf6; font: 12px ui-monospace, SFMono-Regular, Menlo, monospace; }
+@media (prefers-color-scheme: dark) { .space-time { --ink: #e7e9ed; --soft: #a3acba; --line: #454d59; --message: #62d2c0;
+  --bad: #ff9085; --fault: #f0b054; --call: #8ab4ff; --cut: #3d3120; --paper: #14171c; } }
 .space-time text { fill: var(--ink); } .space-time .soft, .space-time .index { fill: var(--soft); }
 .space-time .index { text-anchor: end; } .space-time .name { text-anchor: middle; font-weight: 700; }
 .lane { stroke: var(--line); } .hatch { stroke: var(--bad); stroke-width: 2; } .down { stroke: var(--bad); opacity: .7; }

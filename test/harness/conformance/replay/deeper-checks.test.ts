@@ -25,7 +25,7 @@ import type { Spec } from '../../../../harness/tla/spec.ts';
 import { otherConfig } from '../../../../harness/tla/variants.ts';
 import type { Protocol } from '../../../../impl/protocol.ts';
 import { parseRun, textOfRun } from '../../../../scripts/replay/failure-file.ts';
-import { showBug } from '../../../../study/collect/failing-runs.ts';
+import { shownByHint, shownBySearch } from '../../../../study/collect/failing-runs.ts';
 import { type Client, type Planted, type Server, server, tally } from '../tally.ts';
 import { clients, tallyModel } from '../tally-model.ts';
 import { tallyConfig, tallySpec, tallyText } from '../tally-spec.ts';
@@ -234,10 +234,10 @@ describe('settings', () => {
   });
 
   it('are kept with the failing run of the study site', () => {
-    const specs = { replay: spec, refine: tallySpec('refine') };
-    const shown = showBug(withSettings(forgetful), { hint: undefined, known: undefined }, specs);
-    expect(shown?.setting).toHaveProperty('count');
-    expect(showBug(withSettings(forgetful), { hint: 1, known: shown }, specs)).toEqual(shown);
+    const shown = shownBySearch(withSettings(forgetful), () => spec);
+    expect(shown?.script.setting).toHaveProperty('count');
+    expect(shownByHint(withSettings(forgetful), shown?.by, () => spec)).toEqual(shown);
+    expect(shownByHint(withSettings(forgetful), 1, () => spec)).toBeUndefined();
   });
 
   it('give their constants to every mapping, and refuse an unknown one', () => {

@@ -1,0 +1,69 @@
+/** Runs checks in a worker, and shows a lamp for each, with a failure in a stepper. */
+import { markup } from '../../harness/conformance/report/markup.ts';
+import { stepperView } from '../page/stepper-view.ts';
+import type { CheckPlan, CheckResult } from '../player/check-edits.ts';
+import type { ProtocolData } from '../player/data.ts';
+import { playbackOf } from '../player/playback.ts';
+import { fill, one } from './dom.ts';
+import { Stepper } from './stepper.ts';
+import { startWorker } from './worker.ts';
+
+const running = new WeakMap<HTMLElement, () => void>();
+
+/** Ends the checks in this element, and empties it. */
+export function clearChecks(place: HTMLElement): void {
+  running.get(place)?.();
+  fill(place, undefined);
+  delete place.dataset.verdict;
+}
+
+/** Resolves to true if all checks pass. */
+export function showChecks(
+  place: HTMLElement,
+  data: ProtocolData,
+  plan: CheckPlan,
+): Promise<boolean> {
+  clearChecks(place);
+  fill(
+    place,
+    markup`<div class="results"><ul aria-live="polite"></ul><button type="button">Stop</button></div><div></div>`,
+  );
+  const [list, button] = [one('ul', place), one('button', place)];
+  const results = new Map<string, CheckResult>();
+  const report = (result: CheckResult): void => {
+    results.delete('');
+    results.set(result.subject, result);
+    fill(list, markup`${[...results.values()].map(resultView)}`);
+    if (result.recording === undefined) return;
+    const below = place.lastElementChild as HTMLElement;
+    const playback = playbackOf(result.recording);
+    fill(below, stepperView());
+    one<HTMLDetailsElement>('.depth details', below).open = true;
+    new Stepper(one('.stepper', below)).show(playback, playback.length - 1);
+  };
+  report({ subject: '', verdict: 'running', words: '' });
+  const worker = startWorker(data);
+  return new Promise((resolve) => {
+    const end = (verdict?: CheckResult['verdict'], words = ''): void => {
+      worker.stop();
+      button.remove();
+      running.delete(place);
+      const subject = [...results.keys()].at(-1) ?? '';
+      if (verdict !== undefined) report({ subject, verdict, words });
+      const failed = [...results.values()].findLast((each) => each.verdict !== 'ok');
+      place.dataset.verdict = failed?.verdict ?? 'ok';
+      resolve(failed === undefined);
+    };
+    button.onclick = () => end('unknown', 'Stopped.');
+    running.set(place, () => end('unknown', 'Stopped.'));
+    worker.ask({ plan }, report).then(
+      () => end(),
+      (error: Error) => end('error', error.message),
+    );
+  });
+}
+
+function resultView({ subject, verdict, words }: CheckResult) {
+  const text = verdict === 'error' ? markup`<pre>${words}</pre>` : words || 'Running …';
+  return markup`<li class="${verdict}"><b>${subject}</b> ${text}</li>`;
+}

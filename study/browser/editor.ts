@@ -1,0 +1,123 @@
+/** The entry point of editor.js, which is loaded when the reader opens the Code view: CodeMirror, and the TypeScript compiler. */
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { javascriptLanguage } from '@codemirror/lang-javascript';
+import {
+  bracketMatching,
+  HighlightStyle,
+  StreamLanguage,
+  syntaxHighlighting,
+} from '@codemirror/language';
+import { EditorState } from '@codemirror/state';
+import {
+  EditorView,
+  highlightActiveLine,
+  hoverTooltip,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+import { transpile } from '../../harness/conformance/mutants/transpile.ts';
+import { meaningOf, operatorPattern } from '../page/tla-operators.ts';
+import { isSpecification } from '../player/edits.ts';
+
+export interface EditorEvents {
+  onChange(text: string): void;
+  /** The reader has put the cursor on this line. */
+  onLine(line: number): void;
+}
+
+export interface Editor {
+  /** Shows a file with the cursor on a line. Its undo history stays as long as the file and its text are the same. */
+  open(file: string, text: string, line: number): void;
+}
+
+declare global {
+  var lockstepEditor: {
+    create(parent: HTMLElement, events: EditorEvents): Editor;
+    readonly transpile: typeof transpile;
+  };
+}
+
+const tla = StreamLanguage.define({
+  startState: () => ({ depth: 0 }),
+  token(stream, comments) {
+    if (stream.match('(*')) comments.depth += 1;
+    else if (comments.depth === 0) {
+      if (stream.match(/^\\\*.*|^[-=]{4,}/)) return 'comment';
+      if (stream.match(/^"[^"]*"/)) return 'string';
+      if (stream.sol() && stream.match(/^\w+(?=(\(.*\))? *==)/)) return 'heading';
+      if (stream.match(operatorPattern)) return 'keyword';
+      if (!stream.match(/^\w+/)) stream.next();
+      return null;
+    } else if (stream.match('*)')) comments.depth -= 1;
+    else stream.next();
+    return 'comment';
+  },
+});
+
+const tlaTooltips = hoverTooltip(({ state }, position) => {
+  const line = state.doc.lineAt(position);
+  const found = [...line.text.matchAll(new RegExp(operatorPattern, 'g'))].find(
+    ({ index, 0: symbol }) =>
+      line.from + index <= position && position <= line.from + index + symbol.length,
+  );
+  const meaning = found && meaningOf(found[0]);
+  if (found === undefined || meaning === undefined) return null;
+  const dom = Object.assign(document.createElement('div'), { textContent: meaning });
+  return { pos: line.from + found.index, above: true, create: () => ({ dom }) };
+});
+
+const colours = HighlightStyle.define([
+  { tag: tags.comment, color: 'var(--soft)' },
+  { tag: tags.keyword, color: 'var(--tone-3)' },
+  { tag: [tags.string, tags.number], color: 'var(--tone-0)' },
+  { tag: [tags.heading, tags.function(tags.definition(tags.variableName))], fontWeight: '700' },
+]);
+
+const typescript = javascriptLanguage.configure({ dialect: 'ts' });
+
+function create(parent: HTMLElement, { onChange, onLine }: EditorEvents): Editor {
+  parent.replaceChildren();
+  const view = new EditorView({ parent });
+  const listener = EditorView.updateListener.of(({ docChanged, state, transactions }) => {
+    if (docChanged) onChange(state.doc.toString());
+    if (transactions.some((each) => each.isUserEvent('select')))
+      onLine(state.doc.lineAt(state.selection.main.head).number);
+  });
+  // Ctrl+Enter starts the checks, so it must not insert a line.
+  const keys = [...defaultKeymap.filter(({ key }) => key !== 'Mod-Enter'), ...historyKeymap];
+  const common = [
+    lineNumbers(),
+    highlightActiveLine(),
+    history(),
+    bracketMatching(),
+    keymap.of(keys),
+    syntaxHighlighting(colours),
+    listener,
+  ];
+  let shown = '';
+  return {
+    open(file, text, line) {
+      if (file !== shown || text !== view.state.doc.toString()) {
+        const language = isSpecification(file)
+          ? [tla, tlaTooltips]
+          : file.endsWith('.txt')
+            ? []
+            : typescript;
+        const label = EditorView.contentAttributes.of({ 'aria-label': file });
+        view.setState(EditorState.create({ doc: text, extensions: [common, language, label] }));
+      }
+      shown = file;
+      const { doc } = view.state;
+      const { from } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+      view.dispatch({ selection: { anchor: from } });
+      // CodeMirror's own scrolling would move the whole page too.
+      view.requestMeasure({
+        read: () => view.lineBlockAt(from).top,
+        write: (top) => view.scrollDOM.scrollTo(0, top - 80),
+      });
+    },
+  };
+}
+
+globalThis.lockstepEditor = { create, transpile };

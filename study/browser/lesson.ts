@@ -1,0 +1,95 @@
+/** Makes the README's figures live: its runs, its charts and its commands. Each starts when the reader comes near it. */
+import { markup } from '../../harness/conformance/report/markup.ts';
+import { chartView, slidersView } from '../page/chart-view.ts';
+import { figureOf } from '../player/figure.ts';
+import type { Play } from '../player/player.ts';
+import { writeAddress } from './address.ts';
+import { showChecks } from './checks.ts';
+import { all, fill, one } from './dom.ts';
+import { protocolBugs, protocolData, protocolPlayer } from './protocol.ts';
+import { Stepper } from './stepper.ts';
+import { startWorker } from './worker.ts';
+
+export function startLesson(): void {
+  const observer = new IntersectionObserver(
+    (entries) => {
+      for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
+        observer.unobserve(target);
+        void (target.matches('.run') ? startRun : startChart)(target as HTMLElement);
+      }
+    },
+    { rootMargin: '600px' },
+  );
+  for (const figure of all('figure.run, figure.chart')) observer.observe(figure);
+  for (const figure of all('figure.command')) {
+    const button = one<HTMLButtonElement>('button', figure);
+    const configs = figure.dataset.configs?.split(' ') ?? [];
+    button.disabled = false;
+    button.onclick = async () =>
+      showChecks(one('.checks', figure), await protocolData(), { configs });
+  }
+}
+
+async function startRun(figure: HTMLElement): Promise<void> {
+  const player = await protocolPlayer();
+  const { scenario, bug: mutant, sequence = '' } = figure.dataset;
+  const bug =
+    mutant === undefined ? undefined : (await protocolBugs()).find(({ name }) => name === mutant);
+  const story = player.data.stories.find(({ name }) => name === scenario);
+  const script = story ?? bug?.script;
+  const play: Play | undefined = script && (await player.play(script, bug?.code));
+  if (play === undefined || play.run.steps.length === 0) {
+    figure.className = 'still';
+    figure.dataset.unmatched = JSON.stringify(['the run has no steps']);
+    return;
+  }
+  const playback = figureOf(JSON.parse(sequence), play, bug?.harm);
+  const link = one<HTMLAnchorElement>('figcaption a', figure);
+  const onMove = (stop: number): void => {
+    if (story !== undefined)
+      link.href = writeAddress({
+        story: story.slug,
+        step: String((playback.stops[stop] ?? 0) + 1),
+      });
+  };
+  link.hidden = false;
+  new Stepper(one('.stepper', figure), { onMove }).show(playback);
+  figure.dataset.unmatched = JSON.stringify(playback.unmatched);
+}
+
+async function startChart(figure: HTMLElement): Promise<void> {
+  const player = await protocolPlayer();
+  const chart = (await player.model()).lesson?.charts?.find(
+    ({ name }) => name === figure.dataset.chart,
+  );
+  if (chart === undefined) return;
+  figure.insertAdjacentHTML(
+    'beforeend',
+    markup`<div class="plots"></div>${slidersView(chart)}`.text,
+  );
+  const [plots, form] = [one('.plots', figure), one('form', figure)];
+  const worker = startWorker(player.data);
+  const read = () =>
+    all<HTMLInputElement>('input', form).map(({ name, value }) => [name, Number(value)]);
+  // While a slider moves, only its latest position is computed.
+  const compute = async (): Promise<void> => {
+    if (figure.ariaBusy === 'true') return;
+    figure.ariaBusy = 'true';
+    for (let shown = ''; shown !== String(read()); ) {
+      shown = String(read());
+      const view = await worker.ask({ chart: chart.name, values: Object.fromEntries(read()) }).then(
+        (series) => chartView(chart, series ?? {}),
+        (error: Error) => markup`<p class="verdict">${error.message}</p>`,
+      );
+      fill(plots, view);
+      one('pre', figure).hidden = true;
+    }
+    figure.ariaBusy = 'false';
+  };
+  form.oninput = ({ target }) => {
+    const slider = target as HTMLInputElement;
+    one('output', slider.parentElement ?? form).textContent = slider.value;
+    void compute();
+  };
+  await compute();
+}

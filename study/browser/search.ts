@@ -1,0 +1,85 @@
+/** The entry point of search.js, which every page loads. The index is loaded when the reader first uses the field. */
+import MiniSearch, { type SearchResult } from 'minisearch';
+import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import type { SearchDocument } from '../page/search-index.ts';
+import { all, fill, isTyping, one } from './dom.ts';
+import { loadPart, once } from './scripts.ts';
+
+const resultsMax = 8;
+
+/** Section numbers such as 10.1 stay whole. */
+const tokenize = (text: string): string[] => text.match(/\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu) ?? [];
+
+/** So that "sharding" finds "shard" and "shards". */
+const processTerm = (term: string): string =>
+  term.toLowerCase().replace(/(?<=[a-z]{4})(ing|ed|es|e|s)$/, '');
+
+const index = once(async () => {
+  const search = new MiniSearch<SearchDocument>({
+    fields: ['about', 'heading', 'text'],
+    storeFields: ['page', 'heading', 'text'],
+    tokenize,
+    processTerm,
+    searchOptions: {
+      boost: { about: 8, heading: 2 },
+      combineWith: 'AND',
+      prefix: (term) => !/\d/.test(term),
+    },
+  });
+  search.addAll(await loadPart<readonly SearchDocument[]>('search', 'search-index.js'));
+  return search;
+});
+
+/** The best section of each page. Pages with several matching sections come first. */
+function byPage(results: readonly SearchResult[]): readonly SearchResult[] {
+  const pages = new Map<string, SearchResult>();
+  for (const result of results) {
+    const best = pages.get(result.page);
+    pages.set(
+      result.page,
+      best === undefined ? result : { ...best, score: best.score + result.score / 2 },
+    );
+  }
+  return [...pages.values()].sort((a, b) => b.score - a.score).slice(0, resultsMax);
+}
+
+function resultView({ id, page, heading, text, terms }: SearchResult): Markup {
+  const sentences: readonly string[] = text.split(/(?<=\.) /);
+  const fitting = sentences.find((each) => terms.some((term) => each.toLowerCase().includes(term)));
+  return markup`<li><a href="${id}"><b>${page}</b> <small>${heading}</small><span>${fitting ?? sentences[0]}</span></a></li>`;
+}
+
+const [field, list, form] = [one<HTMLInputElement>('#search'), one('#found'), one('form.search')];
+
+field.onfocus = () => void index();
+field.oninput = async () => {
+  const results = byPage((await index()).search(field.value));
+  fill(
+    list,
+    results.length > 0
+      ? markup`${results.map(resultView)}`
+      : markup`<li class="none">Nothing found</li>`,
+  );
+  list.hidden = field.value.trim() === '';
+  list.dataset.query = field.value;
+};
+form.onsubmit = (event) => {
+  event.preventDefault();
+  one('a', list)?.click();
+};
+form.onkeydown = (event) => {
+  const stops = [field, ...all('a', list)];
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (event.key === 'Escape') list.hidden = true;
+  if (by === undefined) return;
+  event.preventDefault();
+  stops[stops.indexOf(document.activeElement as HTMLElement) + by]?.focus();
+};
+addEventListener('click', ({ target }) => {
+  if (target !== field) list.hidden = true;
+});
+addEventListener('keydown', (event) => {
+  if (event.key !== '/' || isTyping(event)) return;
+  event.preventDefault();
+  field.focus();
+});

@@ -1,0 +1,160 @@
+/** Shows a playback in the markup of page/stepper-view.ts, and handles its controls. */
+import { markup } from '../../harness/conformance/report/markup.ts';
+import { diagramView, headsView } from '../page/diagram-view.ts';
+import { sequenceView } from '../page/sequence-view.ts';
+import { frameParts } from '../page/stepper-view.ts';
+import type { Playback } from '../player/playback.ts';
+import { all, fill, isTyping, onClick, one } from './dom.ts';
+
+export interface StepperOptions {
+  readonly onMove?: (stop: number) => void;
+  /** Called when playing reaches the last stop. Resolves to true if it has made the run longer. */
+  readonly onEnd?: () => Promise<boolean>;
+  /** Nodes, gaps and messages of the diagram can be clicked. */
+  readonly hasFaults?: boolean;
+}
+
+/** How long a stop is shown at normal speed, and how much longer for each character of its caption. */
+const stopMilliseconds = 1_100;
+const characterMilliseconds = 35;
+
+export class Stepper {
+  readonly #root: HTMLElement;
+  readonly #options: StepperOptions;
+  #playback: Playback | undefined;
+  #stop = 0;
+  #captionLength = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(root: HTMLElement, options: StepperOptions = {}) {
+    this.#root = root;
+    this.#options = options;
+    onClick(root, 'stop', (stop) => this.#jump(Number(stop)));
+    onClick(root, 'do', (what) => {
+      if (what === 'play') this.#toggle();
+      else if (what === 'back' || what === 'forth')
+        this.#jump(this.#stop + (what === 'back' ? -1 : 1));
+    });
+    const range = one<HTMLInputElement>('.bar input', root);
+    range.oninput = () => this.#jump(Number(range.value) - 1);
+    if (options.hasFaults !== true) root.addEventListener('keydown', (event) => this.press(event));
+    // Pointing at a change lights the lines of its category.
+    root.onpointerover = ({ target }) => {
+      root.dataset.lit =
+        (target as Element).closest<HTMLElement>('[data-category]')?.dataset.category ?? '';
+    };
+  }
+
+  get stop(): number {
+    return this.#stop;
+  }
+
+  show(playback: Playback, stop = 0): void {
+    const root = this.#root;
+    const { timeline, length } = playback;
+    this.#playback = playback;
+    fill(
+      one('.timeline', root),
+      timeline.kind === 'sequence'
+        ? sequenceView(timeline)
+        : markup`<div class="heads"></div><div class="diagram scroll">${diagramView(timeline)}</div>`,
+    );
+    one<HTMLFieldSetElement>('.bar', root).disabled = false;
+    one<HTMLInputElement>('.bar input', root).max = String(length);
+    one('.depth', root).hidden = false;
+    this.go(stop);
+  }
+
+  go(wanted: number): void {
+    const [root, playback] = [this.#root, this.#playback];
+    if (playback === undefined) return;
+    const { timeline, length, loop } = playback;
+    const stop = wanted >= length ? (loop ?? length - 1) : Math.max(0, wanted);
+    const frame = playback.frame(stop);
+    const parts = frameParts(frame);
+    this.#stop = stop;
+    this.#captionLength = frame.caption?.length ?? 0;
+    for (const [name, content] of Object.entries(parts))
+      fill(one(`[data-part=${name}]`, root), content);
+    one('.variables', root).hidden = parts.state === undefined;
+    if (timeline.kind === 'diagram') {
+      fill(one('.heads', root), headsView(timeline, stop, this.#options.hasFaults === true));
+      for (const [index, element] of all('[data-arrow]', root).entries()) {
+        const { sent = 0, ended = Number.POSITIVE_INFINITY } = timeline.arrows[index] ?? {};
+        element.classList.toggle('hot', Math.ceil(sent) === stop || Math.ceil(ended) === stop);
+        element.classList.toggle('flying', sent <= stop && stop < ended);
+      }
+    }
+    one<HTMLInputElement>('.bar input', root).value = String(stop + 1);
+    one('.count', root).textContent = `${stop + 1}/${length}`;
+    one('[data-do=back]', root).ariaDisabled = String(stop === 0);
+    one('[data-do=forth]', root).ariaDisabled = String(stop === length - 1 && loop === undefined);
+    this.#markRows();
+    this.#options.onMove?.(stop);
+  }
+
+  #markRows(): void {
+    const list = one('.timeline .scroll', this.#root);
+    list.style.setProperty('--at', String(this.#stop));
+    let current: HTMLElement | undefined;
+    for (const row of all('[data-stop]', list)) {
+      const stop = Number(row.dataset.stop);
+      row.ariaCurrent = stop === this.#stop ? 'step' : null;
+      row.classList.toggle('later', stop > this.#stop);
+      if (stop === this.#stop) current = row;
+    }
+    if (current === undefined) return;
+    const top = current.getBoundingClientRect().top - list.getBoundingClientRect().top;
+    if (top < 0.15 * list.clientHeight || top + current.offsetHeight > 0.8 * list.clientHeight)
+      list.scrollTop += top - 0.4 * list.clientHeight;
+  }
+
+  #jump(stop: number): void {
+    this.pause();
+    this.go(stop);
+  }
+
+  pause(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    one('[data-do=play]', this.#root).textContent = 'Play';
+  }
+
+  #toggle(): void {
+    if (this.#timer !== undefined) return this.pause();
+    one('[data-do=play]', this.#root).textContent = 'Pause';
+    this.#timer = setTimeout(() => void this.#advance(true), 0);
+  }
+
+  /** At the last stop, a run goes on if it can. Otherwise playing ends, or begins again if the reader has just started it. */
+  async #advance(isFirst: boolean): Promise<void> {
+    const timer = this.#timer;
+    const isLast =
+      this.#stop === (this.#playback?.length ?? 0) - 1 && this.#playback?.loop === undefined;
+    const isOver = isLast && (await this.#options.onEnd?.()) !== true;
+    if (timer !== this.#timer) return;
+    if ((isOver && !isFirst) || this.#root.offsetParent === null) return this.pause();
+    this.go(isOver ? 0 : this.#stop + 1);
+    const speed = Number(one<HTMLSelectElement>('.bar select', this.#root).value);
+    const delay = (stopMilliseconds + characterMilliseconds * this.#captionLength) / speed;
+    this.#timer = setTimeout(() => void this.#advance(false), delay);
+  }
+
+  press(event: KeyboardEvent): void {
+    const { key, target, ctrlKey, metaKey, altKey } = event;
+    if (ctrlKey || metaKey || altKey || isTyping(event)) return;
+    const last = (this.#playback?.length ?? 1) - 1;
+    const stops = new Map([
+      ['ArrowRight', this.#stop + 1],
+      ['ArrowLeft', this.#stop - 1],
+      ['Home', 0],
+      ['End', last],
+    ]);
+    const stop = stops.get(key);
+    if (stop !== undefined) this.#jump(stop);
+    else if (key === ' ' && (target as Element).closest('button, summary, input') === null)
+      this.#toggle();
+    else return;
+    event.preventDefault();
+  }
+}

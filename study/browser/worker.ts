@@ -1,0 +1,77 @@
+/**
+ * The worker, in which the model checker, edited code and charts run, so that the page stays responsive and can stop
+ * them. A worker cannot load a script from disk, so it receives the text of the running script.
+ */
+import type { Series } from '../page/chart-view.ts';
+import { type CheckPlan, type CheckResult, runChecks } from '../player/check-edits.ts';
+import type { ProtocolData } from '../player/data.ts';
+import type { Player } from '../player/player.ts';
+import { playerFor } from './protocol.ts';
+import { once } from './scripts.ts';
+
+export type Request =
+  | { readonly plan: CheckPlan }
+  | { readonly chart: string; readonly values: Readonly<Record<string, number>> };
+
+type Reply =
+  | { readonly progress: CheckResult }
+  | { readonly series: Series | undefined }
+  | { readonly error: string };
+
+/** Runs in the worker. Its first message is the protocol's data. */
+export function serveRequests(): void {
+  let loading: Promise<Player> | undefined;
+  const reply = (message: Reply): void => postMessage(message);
+  const answer = async (player: Player, request: Request): Promise<Series | undefined> => {
+    if ('plan' in request)
+      return void (await runChecks(player, request.plan, (progress) => reply({ progress })));
+    const { charts = [] } = (await player.model()).lesson ?? {};
+    return charts.find(({ name }) => name === request.chart)?.compute(request.values);
+  };
+  globalThis.onmessage = ({ data }: MessageEvent) => {
+    if (loading === undefined) loading = playerFor(data);
+    else
+      loading
+        .then((player) => answer(player, data))
+        .then(
+          (series) => reply({ series }),
+          (error) => reply({ error: String(error) }),
+        );
+  };
+}
+
+declare global {
+  /** The whole script, as bin/study.js wraps it. */
+  var lockstepStudy: () => void;
+}
+
+const workerScript = once(() =>
+  URL.createObjectURL(
+    new Blob([`var lockstepStudy = ${globalThis.lockstepStudy}; lockstepStudy();`]),
+  ),
+);
+
+export interface PageWorker {
+  /** One request at a time. Never settles if the worker is stopped. */
+  ask(request: Request, onProgress?: (result: CheckResult) => void): Promise<Series | undefined>;
+  stop(): void;
+}
+
+export function startWorker(data: ProtocolData): PageWorker {
+  const worker = new Worker(workerScript());
+  worker.postMessage(data);
+  return {
+    ask: (request, onProgress) =>
+      new Promise((resolve, reject) => {
+        worker.onerror = ({ message }) =>
+          reject(new Error(message ?? 'the browser refused a worker'));
+        worker.onmessage = ({ data: reply }: MessageEvent<Reply>) => {
+          if ('progress' in reply) onProgress?.(reply.progress);
+          else if ('error' in reply) reject(new Error(reply.error));
+          else resolve(reply.series);
+        };
+        worker.postMessage(request);
+      }),
+    stop: () => worker.terminate(),
+  };
+}

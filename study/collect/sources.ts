@@ -1,0 +1,96 @@
+/** The files of one protocol that its page shows, by their paths in the project. Nothing else is published. */
+import { join, posix } from 'node:path';
+import type { Model } from '../../harness/conformance/model.ts';
+import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
+import {
+  configsIn,
+  filesBelow,
+  filesIn,
+  pathFrom,
+  rootModuleOf,
+  textOf,
+} from '../../harness/files.ts';
+import type { Home } from '../../harness/home.ts';
+import type { ConfigData } from '../player/data.ts';
+
+export interface Sources {
+  /** Empty if there is none. */
+  readonly readme: string;
+  /** The folder of the README. */
+  readonly folder: string;
+  readonly texts: ReadonlyMap<string, string>;
+  readonly configs: readonly ConfigData[];
+}
+
+/** A README may link to any file. Only these kinds are shown, and no hidden ones. */
+const linkable = /^(?!\.|.*\/\.).*\.(tla|cfg|ts|txt)$/;
+
+export function sourcesOf(model: Model, home: Home): Sources {
+  const { specs, sources = [], root = '.' } = home;
+  const nameOf = (path: string): string => {
+    const short = pathFrom(root, path);
+    return short.startsWith('..') ? `lib/${short.split('/').at(-1)}` : short;
+  };
+  const read = (file: string) =>
+    file.startsWith('harness/') ? undefined : textOf(join(root, file));
+  const readme = withLineFeeds(textOf(join(specs, 'README.md')) ?? '');
+  const folder = pathFrom(root, specs);
+  const linked = [...readme.matchAll(/\]\(([^)#\s:]+)/g)]
+    .map(([, href = '']) => posix.join(folder, href))
+    .filter((path) => linkable.test(path));
+  const code = sources
+    .flatMap((path) => filesBelow(path, '.ts'))
+    .map((path) => pathFrom(root, path));
+  const configPaths = configsIn(specs);
+  const texts = new Map([
+    ...[...modulesOf(home), ...configPaths].map(
+      (path) => [nameOf(path), textOf(path) ?? ''] as const,
+    ),
+    ...withImports([...code, home.model ?? ''], read),
+    ...linked.flatMap((path) => {
+      const text = read(path);
+      return text === undefined ? [] : [[path, text] as const];
+    }),
+  ]);
+  const configs = configPaths.flatMap((path) => {
+    const module = rootModuleOf(path);
+    const name = posix.basename(nameOf(path));
+    return module === undefined
+      ? []
+      : { name, path: nameOf(path), root: nameOf(module), ...sizeOf(model, name) };
+  });
+  for (const [path, text] of texts) texts.set(path, withLineFeeds(text));
+  return { readme, folder, texts, configs };
+}
+
+/** The page's editor writes line feeds, and the ranges of an edit refer to such texts. */
+export function withLineFeeds(text: string): string {
+  return text.replace(/\r\n?/g, '\n');
+}
+
+function sizeOf({ configs }: Model, name: string): Pick<ConfigData, 'states'> {
+  const { expect, thoroughOnly } = configs.find(({ file }) => file === name) ?? {};
+  const isSmall = thoroughOnly !== true && !name.endsWith('Large.cfg');
+  return isSmall && expect !== undefined && 'distinct' in expect ? { states: expect.distinct } : {};
+}
+
+/** The protocol's own modules, and those of the libraries that they name. */
+function modulesOf({ specs, libraries = [] }: Home): ReadonlySet<string> {
+  const shared = libraries.flatMap((folder) => filesIn(folder, '.tla')).reverse();
+  const own = filesIn(specs, '.tla');
+  const byName = new Map(
+    [...shared, ...own].map((path) => [path.replace(/^.*[/\\]|\.tla$/g, ''), path]),
+  );
+  const found = new Set(own);
+  for (const path of found) {
+    for (const word of new Set(
+      textOf(path)
+        ?.replace(/\\\*.*/g, '')
+        .match(/\w+/g),
+    )) {
+      const module = byName.get(word);
+      if (module !== undefined) found.add(module);
+    }
+  }
+  return found;
+}

@@ -1,0 +1,243 @@
+/**
+ * Renders a README. Its diagrams become live runs, its charts get sliders, its `lockstep check` commands get a button,
+ * and its links lead to the page's own files. The text is untrusted: HTML in it stays text.
+ */
+import { posix } from 'node:path';
+import { lexer, type MarkedToken, type Token, type Tokens } from 'marked';
+import type { Model } from '../../harness/conformance/model.ts';
+import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import type { ConfigData } from '../player/data.ts';
+import { readSequence } from '../player/sequence.ts';
+import { sentence, slugsOf } from '../player/words.ts';
+import { sequenceView } from './sequence-view.ts';
+import { codeView } from './step-view.ts';
+import { stepperView } from './stepper-view.ts';
+
+export interface Surroundings {
+  /** The folder of the text, in the project. */
+  readonly folder: string;
+  /** The names of the site's protocol pages. */
+  readonly pages: ReadonlySet<string>;
+  readonly texts?: ReadonlyMap<string, string>;
+  readonly configs?: readonly ConfigData[];
+  readonly model?: Pick<Model, 'scenarios' | 'mutants' | 'lesson'>;
+}
+
+export interface Section {
+  readonly id: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+export interface Rendered {
+  /** The first paragraph. */
+  readonly lead: Markup | undefined;
+  readonly body: Markup;
+  /** The text before the first heading has an empty title. */
+  readonly sections: readonly Section[];
+  /** The scenarios and the mutants that the diagrams show, by name. */
+  readonly scenarios: readonly string[];
+  readonly bugs: readonly string[];
+}
+
+/** The comment above a code block: `<!-- scenario: name -->`. */
+interface Marker {
+  readonly kind: string;
+  readonly name: string;
+}
+
+const markerOf = (token: Token | undefined): Marker | undefined => {
+  const [, kind, name = ''] =
+    /^<!--\s*(scenario|bug|chart):\s*(.*?)\s*-->/.exec(token?.raw ?? '') ?? [];
+  return kind === undefined ? undefined : { kind, name };
+};
+
+export function renderMarkdown(text: string, around: Surroundings): Rendered {
+  const all = lexer(text).filter(({ type }) => type !== 'space') as MarkedToken[];
+  const [first] = all;
+  const tokens = first?.type === 'heading' && first.depth === 1 ? all.slice(1) : all;
+  const lead = tokens[0]?.type === 'paragraph' ? tokens[0] : undefined;
+  const sections = [{ id: '', title: '', text: '' }];
+  for (const token of tokens) {
+    const last = sections.at(-1) as (typeof sections)[number];
+    if (token.type === 'heading')
+      sections.push({ id: anchorOf(token.text), title: token.text, text: '' });
+    else if (token.type !== 'code' && token.type !== 'html')
+      last.text += ` ${token.raw.replace(/\]\([^)]*\)|[[*`|]|-{3,}/g, '').replace(/\s+/g, ' ')}`;
+  }
+  const named = (wanted: string): readonly string[] =>
+    tokens.map(markerOf).flatMap((marker) => (marker?.kind === wanted ? marker.name : []));
+  return {
+    lead: lead && inline(lead.tokens, around),
+    body: blocks(tokens.slice(lead ? 1 : 0), around),
+    sections,
+    scenarios: named('scenario'),
+    bugs: named('bug'),
+  };
+}
+
+/** As on GitHub, so that links between READMEs keep working. */
+function anchorOf(title: string): string {
+  return title
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}_ -]/gu, '')
+    .replaceAll(' ', '-');
+}
+
+function blocks(all: readonly Token[], around: Surroundings): Markup {
+  const tokens = all.filter(({ type }) => type !== 'space') as MarkedToken[];
+  return markup`${tokens.map((token, index) => {
+    switch (token.type) {
+      case 'heading': {
+        const depth = Math.max(2, token.depth);
+        return markup`<h${depth} id="s-${anchorOf(token.text)}">${inline(token.tokens, around)}</h${depth}>`;
+      }
+      case 'paragraph':
+        return markup`<p>${inline(token.tokens, around)}</p>`;
+      case 'code':
+        return codeBlock(token, markerOf(tokens[index - 1]), around);
+      case 'blockquote':
+        return markup`<blockquote>${blocks(token.tokens, around)}</blockquote>`;
+      case 'list': {
+        const items = token.items.map((item) => markup`<li>${blocks(item.tokens, around)}</li>`);
+        return token.ordered
+          ? markup`<ol start="${token.start}">${items}</ol>`
+          : markup`<ul>${items}</ul>`;
+      }
+      case 'table':
+        return tableView(token, around);
+      case 'hr':
+        return markup`<hr>`;
+      case 'def':
+        return undefined;
+      default:
+        return inline([token], around);
+    }
+  })}`;
+}
+
+function tableView({ header, rows }: Tokens.Table, around: Surroundings): Markup {
+  const cell = ({ tokens, align, header: isHead }: Tokens.TableCell) => {
+    const tag = isHead ? 'th' : 'td';
+    return markup`<${tag}${align === 'right' && markup` class="number"`}>${inline(tokens, around)}</${tag}>`;
+  };
+  return markup`<div class="table" tabindex="0"><table><thead><tr>${header.map(cell)}</tr></thead><tbody>${rows.map(
+    (row) => markup`<tr>${row.map(cell)}</tr>`,
+  )}</tbody></table></div>`;
+}
+
+const entities: Readonly<Record<string, string>> = {
+  lt: '<',
+  gt: '>',
+  amp: '&',
+  quot: '"',
+  nbsp: '\u00a0',
+};
+
+function inline(tokens: readonly Token[], around: Surroundings): Markup {
+  return markup`${(tokens as readonly MarkedToken[]).map((token) => {
+    switch (token.type) {
+      case 'strong':
+      case 'em':
+      case 'del':
+        return markup`<${token.type}>${inline(token.tokens, around)}</${token.type}>`;
+      case 'codespan':
+        return codeSpan(token.text, around);
+      case 'link': {
+        const [href, text] = [
+          hrefOf(token.href, around),
+          inline(token.tokens, { ...around, configs: [] }),
+        ];
+        return href === undefined ? text : markup`<a href="${href}">${text}</a>`;
+      }
+      case 'br':
+        return markup`<br>`;
+      case 'html':
+        return token.raw.replace(/<!--[\s\S]*?-->/g, '');
+      case 'text':
+        if (token.tokens !== undefined) return inline(token.tokens, around);
+        return token.text.replace(
+          /&(lt|gt|amp|quot|nbsp);/g,
+          (_, name: string) => entities[name] ?? '',
+        );
+      default:
+        return 'text' in token ? token.text : token.raw;
+    }
+  })}`;
+}
+
+/** The name of a configuration, also in the short form `...BrokenLate`, links to its result. */
+function codeSpan(text: string, { configs = [] }: Surroundings): Markup {
+  const wanted = `${text.replace(/\.cfg$/, '')}.cfg`;
+  const fitting = configs.filter(({ name }) =>
+    /^\.\.\.\w/.test(wanted) ? name.endsWith(wanted.slice(3)) : name === wanted,
+  );
+  const name = fitting.length === 1 ? fitting[0]?.name : undefined;
+  const code = markup`<code>${text}</code>`;
+  // Replay configurations have no bounds, so they cannot be searched.
+  if (name === undefined || /Replay|Refine/.test(name)) return code;
+  return markup`<a href="#check=${encodeURIComponent(name)}" title="Run the model checker">${code}</a>`;
+}
+
+/** Undefined if the site has nothing to show for the link. */
+function hrefOf(href: string, { folder, pages, texts }: Surroundings): string | undefined {
+  if (/^https?:\/\//i.test(href)) return href;
+  const [file = '', anchor] = href.split('#');
+  const section = anchor === undefined ? '' : `#s-${encodeURIComponent(anchor)}`;
+  if (file === '') return section;
+  const path = posix.join(folder, file);
+  if (texts?.has(path)) return `#file=${encodeURIComponent(path)}`;
+  const [, name = ''] = /(?:^|\/)specs\/([^/]+)(?:\/|\/README\.md)?$/.exec(path) ?? [];
+  if (pages.has(name)) return `${name}.html${section}`;
+  const [, owner = ''] = /^(?:specs|impl|models)\/([^/]+)\/.*\.(?:tla|ts)$/.exec(path) ?? [];
+  return pages.has(owner) ? `${owner}.html#file=${encodeURIComponent(path)}` : undefined;
+}
+
+function codeBlock(
+  { text, lang }: Tokens.Code,
+  marker: Marker | undefined,
+  around: Surroundings,
+): Markup {
+  const sequence = lang === 'mermaid' ? readSequence(text) : undefined;
+  if (sequence !== undefined) {
+    const head = figureHead(marker, around);
+    if (head === undefined) return markup`<figure class="still">${sequenceView(sequence)}</figure>`;
+    return markup`<figure class="run" data-${marker?.kind}="${marker?.name}" data-sequence="${JSON.stringify(sequence)}">${head}${stepperView(sequenceView(sequence))}</figure>`;
+  }
+  if (lang === 'tla' || lang === 'ts')
+    return markup`<div class="passage">${codeView(text, lang)}</div>`;
+  const plain = markup`<pre class="plain" tabindex="0">${text}</pre>`;
+  if (
+    marker?.kind === 'chart' &&
+    around.model?.lesson?.charts?.some(({ name }) => name === marker.name)
+  )
+    return markup`<figure class="chart" data-chart="${marker.name}">${plain}</figure>`;
+  const configs = checkedBy(text, around.configs ?? []);
+  if (configs.length === 0) return plain;
+  return markup`<figure class="command" data-configs="${configs.join(' ')}"><div>${plain}<button type="button" class="primary" disabled>Run</button></div><div class="checks"></div></figure>`;
+}
+
+/** Undefined if the marker names no run of the model. */
+function figureHead(marker: Marker | undefined, { model }: Surroundings): Markup | undefined {
+  const { scenarios = [], mutants = [] } = model ?? {};
+  const all = marker?.kind === 'bug' ? mutants : scenarios;
+  const index = all.findIndex(({ name }) => name === marker?.name);
+  if (marker === undefined || index < 0) return undefined;
+  const title = sentence(marker.name);
+  if (marker.kind !== 'bug')
+    return markup`<figcaption><b>${title}</b><a class="explore" hidden>Explore this run</a></figcaption>`;
+  const slug = slugsOf(mutants.map(({ name }) => name))[index];
+  return markup`<figcaption class="bug"><b><small>Planted bug</small> ${title}</b><a href="#bug=${slug}">See the change</a></figcaption>`;
+}
+
+/** The configurations that the `lockstep check` commands in a block search. */
+function checkedBy(text: string, configs: readonly ConfigData[]): readonly string[] {
+  const commands = [...text.replace(/\\\n/g, ' ').matchAll(/\blockstep (?:check|tlc) (.*)/g)];
+  return commands.flatMap(([, words = '']) => {
+    const [, stem] = /([\w-]+)\.cfg\b/.exec(words) ?? /([\w-]+)\.tla\b/.exec(words) ?? [];
+    const wanted = configs.filter(({ name, states }) =>
+      stem ? name === `${stem}.cfg` : states !== undefined,
+    );
+    return wanted.map(({ name }) => name);
+  });
+}

@@ -1,0 +1,35 @@
+/** A sequence diagram as a list: each row has its lanes on the left and its text on the right, so it fits a phone. */
+import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import type { Sequence, SequenceRow } from '../player/sequence.ts';
+
+export function sequenceView({ lanes, rows }: Sequence): Markup {
+  const width = lanes.length * (Math.max(0, ...lanes.map(({ length }) => length)) + 1);
+  return markup`<div class="sequence${lanes.length === 0 && ' numbered'}" style="--lanes:${lanes.length}">${
+    lanes.length > 0 &&
+    markup`<div class="names${width > 24 && ' slanted'}">${lanes.map((name) => markup`<b><span>${name}</span></b>`)}</div>`
+  }<ol class="scroll">${rows.map((row) => rowView(row, lanes))}</ol></div>`;
+}
+
+function rowView(
+  { kind, from, to, text, stop, repeats }: SequenceRow,
+  lanes: readonly string[],
+): Markup {
+  const [left, right] = [Math.min(from, to), Math.max(from, to)];
+  const isMessage = kind !== 'note' && kind !== 'label';
+  const classes = [
+    kind,
+    to < from && 'leftward',
+    repeats && 'repeats',
+    /NOT ALLOWED/.test(text) && 'bad',
+  ];
+  const words = isMessage
+    ? markup`<code>${text}</code><span class="sr"> from ${lanes[from]} to ${lanes[to]}</span>${kind === 'lost' && markup` <small>lost</small>`}`
+    : captionMarkup(text);
+  return markup`<li class="${classes.filter(Boolean).join(' ')}" data-stop="${stop}" style="--left:${left};--right:${right}"><span class="lanes"><i></i></span><span>${words}</span></li>`;
+}
+
+/** Sets the calls of actions in a note as code. */
+export function captionMarkup(text: string): Markup {
+  const parts = text.split(/(\b[A-Z]\w*\([^()]*\)|^\w+(?=: | NOT ALLOWED))/);
+  return markup`${parts.map((part, index) => (index % 2 === 1 ? markup`<code>${part}</code>` : part))}`;
+}

@@ -1,0 +1,87 @@
+/** A counterexample of the model checker as a recording, for the same stepper as a run of the code. */
+import type { Counterexample } from '../../harness/tla/check.ts';
+import { orError } from '../../harness/tla/diagnostic.ts';
+import type { Spec, State } from '../../harness/tla/spec.ts';
+import type { TraceState } from '../../harness/tla/trace/label.ts';
+import { callText } from './call-text.ts';
+import { changesIn } from './changes.ts';
+import type { ProtocolData } from './data.ts';
+import { passageOf } from './passages.ts';
+import type { Frame, Recording, Verdict } from './playback.ts';
+import { stateTables } from './state-tables.ts';
+import { falseInvariants, violationOf, wordsOfProperty } from './verdicts.ts';
+import { sentence, strong } from './words.ts';
+
+export function counterexampleOf(data: ProtocolData, spec: Spec, found: Counterexample): Recording {
+  const { violation, trace, loop } = found;
+  const variables = new Map(data.variables);
+  const texts = { texts: new Map(data.texts), variables };
+  const steps = trace.map((step, index) => named(spec, step, trace[index - 1]?.state));
+  const nodes = data.actors.flatMap((actor) => actor.nodes);
+  const titles = steps.map(({ action, args }, index) => {
+    if (index === 0) return 'The initial state';
+    return action === 'Stuttering' ? 'Nothing happens' : callText(action, args);
+  });
+  const frames = steps.map(({ action, state }, index): Frame => {
+    const isLast = index === steps.length - 1;
+    const change = { variables: spec.variables, before: trace[index - 1]?.state, after: state };
+    const broken = isLast ? [violation.name, ...falseInvariants(spec, state)] : [];
+    const passage = passageOf(spec, action, texts);
+    const code = data.functions.find((each) => each.action === action);
+    return {
+      sentence: [strong(titles[index] ?? '')],
+      occasion: index === loop ? ['the loop begins here'] : undefined,
+      pairs: passage === undefined ? [] : [{ action: titles[index] ?? '', spec: passage, code }],
+      changes: changesIn(change, variables),
+      isSpecificationOnly: true,
+      tables: stateTables(change, nodes),
+      picture: [],
+      previous: [],
+      clients: [],
+      lamps: [...new Set([...spec.invariants, violation.name])].map((name) => ({
+        name,
+        words: wordsOfProperty(name, data.properties),
+        isBroken: broken.includes(name),
+      })),
+      verdicts: isLast ? [verdictOf(data, found)] : [],
+      planted: [],
+    };
+  });
+  const rows = titles.map((text, stop) => {
+    const repeats = loop !== undefined && stop >= loop;
+    return { kind: 'note', from: 0, to: 0, text, stop, repeats } as const;
+  });
+  return { timeline: { kind: 'sequence', lanes: [], rows }, frames, loop };
+}
+
+function verdictOf(
+  { properties }: ProtocolData,
+  { violation, trace, loop }: Counterexample,
+): Verdict {
+  const { kind, name, message, falsehood } = violation;
+  if (!/invariant|action|liveness|initial/.test(kind))
+    return { kind: 'invariant', title: `${name}.`, words: [sentence(message)] };
+  const verdict = violationOf(name, falsehood, properties);
+  if (loop === undefined) return verdict;
+  const repeated =
+    loop === trace.length - 1
+      ? ' The system can stay in this state for ever.'
+      : ` Steps ${loop + 1} to ${trace.length} can repeat for ever.`;
+  return { ...verdict, words: [...verdict.words, repeated] };
+}
+
+/**
+ * Like TLC, the engine labels a step `Next` if that is a conjunction, as in a module with history variables. The
+ * innermost action that takes the step is a better name. Definitions precede their users, so it is the first one.
+ */
+function named(spec: Spec, step: TraceState, before: State | undefined): TraceState {
+  if (before === undefined || !/Next$/.test(step.action)) return step;
+  const takers = [...spec.actions.values()].flatMap(({ name, parameters }) => {
+    const open = parameters.map(() => undefined);
+    const all = orError(() => spec.inferredSuccessors(name, open, before));
+    const same = Array.isArray(all) ? all : [];
+    const taken = same.find(({ state }) => state.every((each, i) => each === step.state[i]));
+    return taken === undefined ? [] : [{ ...step, action: name, args: taken.args }];
+  });
+  return takers[0] ?? step;
+}

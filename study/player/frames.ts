@@ -1,0 +1,188 @@
+/** Turns a run of the code into a playback. Only its stops are shown: the steps that matter, or those that a README names. */
+import { abstractionOf } from '../../harness/conformance/mapping/dictionary.ts';
+import type { Explained, Session } from '../../harness/conformance/mapping/session.ts';
+import type { Model } from '../../harness/conformance/model.ts';
+import type { Applied } from '../../harness/simulation/apply.ts';
+import { showValue } from '../../harness/simulation/describe.ts';
+import { keyOf } from '../../harness/simulation/key.ts';
+import type { World } from '../../harness/simulation/world.ts';
+import type { State } from '../../harness/tla/spec.ts';
+import { callText } from './call-text.ts';
+import { changesIn } from './changes.ts';
+import { causeOf, diagramOf } from './diagram.ts';
+import { isFault } from './options.ts';
+import { passageOf } from './passages.ts';
+import type { ClientOperation, Drawing, Frame, Playback } from './playback.ts';
+import type { Play } from './player.ts';
+import { occasionOf, sentenceOf } from './sentences.ts';
+import { stateTables } from './state-tables.ts';
+import { lampsAt, verdictOf } from './verdicts.ts';
+import { showAsked } from './words.ts';
+
+/**
+ * The steps in which the specification moves, something fails, or a client or the network sees something. The steps
+ * before the specification first moves, such as the syncs of a starting node, are left out.
+ */
+export function keySteps({ run, findings }: Play): readonly number[] {
+  const moves = (index: number): boolean => (run.explained[index]?.kind ?? 'stutter') !== 'stutter';
+  const isVisible = ({ event, effects }: Applied): boolean =>
+    isFault(event) ||
+    /^(call|input|restart|heal)$/.test(event.type) ||
+    effects.some(({ kind }) => kind === 'send' || kind === 'complete');
+  const all = [...run.steps.keys()];
+  const first = all.find(moves) ?? 0;
+  const failing = new Set(findings.map(({ index }) => index));
+  const key = all.filter(
+    (i) => failing.has(i) || moves(i) || (i >= first && isVisible(run.steps[i] as Applied)),
+  );
+  return key.length === 0 ? all : key;
+}
+
+/** `stops` are indices of steps, in order. */
+export function runPlayback(play: Play, stops: readonly number[]): Playback {
+  const states = stops.map((index) => stateOf(play.session, worldAt(play, index)));
+  return {
+    timeline: diagramOf(play, stops, [stateOf(play.session, play.run.initial), ...states]),
+    length: stops.length,
+    frame: framesOf(play, stops),
+  };
+}
+
+const worldAt = ({ run }: Play, index: number): World => run.steps[index]?.after ?? run.initial;
+
+/** Several stops may be at one step. */
+export function framesOf(play: Play, stops: readonly number[]): (stop: number) => Frame {
+  const { data, session, model, run, findings, counterpart } = play;
+  const variables = new Map(data.variables);
+  const texts = { texts: new Map(data.texts), variables };
+  const pictureAt = pictures(
+    model,
+    stops.map((index) => worldAt(play, index)),
+  );
+  const correctAt = pictures(
+    counterpart?.model ?? model,
+    stops.map((index) => counterpart?.worlds[index] ?? run.initial),
+  );
+  return (stop) => {
+    const index = stops[stop] ?? 0;
+    const step = run.steps[index] as Applied;
+    const since = stops.slice(0, stop).findLast((each) => each < index) ?? -1;
+    const after = stateOf(session, step.after);
+    const change = (from: World) => ({
+      variables: session.spec.variables,
+      before: stateOf(session, from),
+      after,
+    });
+    const ran = play.functionsOf(step);
+    const actions = actionsOf(run.explained[index]);
+    const distinct = actions.filter(
+      ({ name }, i) => actions.findIndex((each) => each.name === name) === i,
+    );
+    const pairs = distinct.map(({ name, text }) => ({
+      action: text,
+      spec: passageOf(session.spec, name, texts),
+      // An interrupted or refused step may have left no mark.
+      code: [...data.functions, ...ran].findLast(({ action }) => action === name),
+    }));
+    const beside = counterpart?.worlds[index];
+    const hasDiverged =
+      findings.some((each) => each.index <= index) ||
+      (beside && keyOf(clientsIn(beside)) !== keyOf(clientsIn(step.after)));
+    const correct = hasDiverged && beside;
+    return {
+      sentence: sentenceOf(step, run.steps[causeOf(run.steps, stops, stop) ?? -1]),
+      occasion: occasionOf(step),
+      pairs,
+      alone: pairs.length > 0 ? undefined : ran.at(-1),
+      changes: changesIn(change(step.before), variables, step),
+      tables: stateTables(change(worldAt(play, since)), [...step.after.nodes.keys()]),
+      picture: pictureAt(stop),
+      previous: pictureAt(stop - 1),
+      clients: clientsIn(step.after),
+      lamps: lampsAt(play, index, after),
+      verdicts: findings
+        .filter((each) => since < each.index && each.index <= index)
+        .map((each) => verdictOf(each, data.properties)),
+      planted: play.change?.functions ?? [],
+      correct: correct
+        ? {
+            picture: correctAt(stop),
+            clients: clientsIn(correct),
+            differences: changesIn(change(correct), variables).flatMap(({ category, spec }) =>
+              category === 'network' ? [] : spec,
+            ),
+          }
+        : undefined,
+    };
+  };
+}
+
+/** Undefined if faulty code has reached a state that the mapping cannot read. Hidden variables are shown as `"?"`. */
+export function stateOf(session: Session, world: World): State | undefined {
+  try {
+    if (!session.infers) return session.stateOf(world);
+    const hidden = (session.mapping.hidden ?? []).map((name) => [name, '?']);
+    const known = abstractionOf(session.mapping, world);
+    return session.spec.toState({ ...known, ...Object.fromEntries(hidden) });
+  } catch {
+    return undefined;
+  }
+}
+
+/** The actions of a step. For a refused step, only the action that failed. */
+export function actionsOf(
+  answer: Explained | undefined,
+): readonly { readonly name: string; readonly text: string }[] {
+  if (answer === undefined || answer.kind === 'stutter') return [];
+  const actions =
+    answer.kind === 'forbidden'
+      ? answer.actions.slice(answer.failing, answer.failing + 1)
+      : answer.actions;
+  const named = actions.map(({ name, open, args }) => ({
+    name,
+    text: callText(name, open ?? args),
+  }));
+  return named.filter(({ text }, i) => named.findIndex((each) => each.text === text) === i);
+}
+
+/** The model's picture at each stop, drawn on first use. */
+function pictures(
+  { lesson }: Model,
+  worlds: readonly World[],
+): (stop: number) => readonly Drawing[] {
+  type Widgets = ReturnType<NonNullable<NonNullable<Model['lesson']>['picture']>>;
+  const drawn: Widgets[] = [];
+  const widgetsAt = (stop: number): Widgets => {
+    const world = worlds[stop];
+    try {
+      drawn[stop] ??= (world && lesson?.picture?.(world)) ?? [];
+    } catch {
+      drawn[stop] = []; // Faulty code has broken an assumption of the picture.
+    }
+    return drawn[stop];
+  };
+  const valuesAt = (stop: number, title: string): Readonly<Record<string, number>> => {
+    const widget = widgetsAt(stop).find((each) => each.title === title);
+    return widget?.kind === 'series' ? widget.values : {};
+  };
+  return (stop) =>
+    (stop < 0 ? [] : widgetsAt(stop)).map((widget) => {
+      if (widget.kind !== 'series') return widget;
+      const { title, values } = widget;
+      const past = Array.from({ length: stop + 1 }, (_, each) => valuesAt(each, title));
+      const points = Object.keys(values).map((name) => [name, past.map((each) => each[name] ?? 0)]);
+      return { kind: 'series', title, points: Object.fromEntries(points), length: worlds.length };
+    });
+}
+
+export function clientsIn({ history }: World): readonly ClientOperation[] {
+  return history.map(({ process: client, operation, outcome }) => {
+    const known = { client, operation: showAsked(operation) };
+    if (outcome === undefined) return { ...known, outcome: '' };
+    if (outcome.type === 'ok') return { ...known, outcome: showValue(outcome.output ?? 'ok') };
+    return {
+      ...known,
+      outcome: `${outcome.type === 'fail' ? 'failed' : 'unknown'}: ${outcome.reason}`,
+    };
+  });
+}

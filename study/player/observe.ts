@@ -1,0 +1,189 @@
+/**
+ * Plays a run to its end. The harness stops at the first finding, which for a bug is usually a refused step. Here the
+ * faulty code goes on, so that the reader sees which properties break next, and what clients lose.
+ */
+import { type Finding, violatedInvariant } from '../../harness/conformance/explain/finding.ts';
+import { furtherSessions } from '../../harness/conformance/mapping/further-mappings.ts';
+import type { Explained, Session } from '../../harness/conformance/mapping/session.ts';
+import type { Model } from '../../harness/conformance/model.ts';
+import {
+  type Checks,
+  checksOf,
+  type Run,
+  runOnce,
+  startRun,
+} from '../../harness/conformance/replay/run.ts';
+import { orThrown } from '../../harness/conformance/replay/step-checker.ts';
+import { enabledEvents } from '../../harness/simulation/enabled.ts';
+import type { Event } from '../../harness/simulation/event.ts';
+import type { World } from '../../harness/simulation/world.ts';
+import type { FindingKind, Script } from './data.ts';
+
+/** A model in one scope and setting, bound to its specification. */
+export interface Bound {
+  readonly model: Model;
+  readonly session: Session;
+}
+
+/** A finding, with the index of its step. */
+export interface Located {
+  readonly index: number;
+  readonly kind: FindingKind;
+  readonly found: Finding;
+}
+
+export interface Observed {
+  readonly run: Run;
+  /** In the order of their steps. Each property occurs once. */
+  readonly findings: readonly Located[];
+}
+
+/** Only the checks of what clients saw. */
+export function clientChecks(model: Model): Checks {
+  return { ...checksOf(model), steps: false, invariants: false, nodes: false, monitors: [] };
+}
+
+export function observe(bound: Bound, { events, settles = false }: Script): Observed {
+  const { model, session } = bound;
+  const play = (checks: Checks): Run => runOnce(session, checks, events, settles, 'scripted');
+  const strict = play(checksOf(model));
+  const first = findingOf(strict);
+  if (first === undefined) return { run: strict, findings: [] };
+  if (first.kind === 'clients') return { run: strict, findings: [first] };
+  const run = play(clientChecks(model));
+  const ofCode =
+    first.kind === 'code' ? strict : play({ ...checksOf(model), steps: false, invariants: false });
+  const all = [first, ...invariantsIn(bound, run, first.index), findingOf(ofCode), findingOf(run)];
+  const byClass = new Map<string, Located>();
+  for (const each of all)
+    if (each !== undefined && !byClass.has(each.found.class)) byClass.set(each.found.class, each);
+  const explained = run.steps.map((step, i) => strict.explained[i] ?? explainedOf(session, step));
+  return {
+    run: { ...run, explained },
+    findings: [...byClass.values()].sort((a, b) => a.index - b.index),
+  };
+}
+
+const kinds: Readonly<Record<Finding['kind'], FindingKind>> = {
+  step: 'specification',
+  initial: 'specification',
+  invariant: 'invariant',
+  property: 'code',
+  exception: 'code',
+  scenario: 'code',
+  consistency: 'clients',
+  condition: 'clients',
+  settled: 'clients',
+};
+
+function findingOf({ found, steps }: Run): Located | undefined {
+  if (found === undefined) return undefined;
+  // Faulty code may reach a state that the mapping or the specification cannot read.
+  const isUnmapped = found.kind === 'exception' && found.thrower !== 'implementation';
+  const kind = isUnmapped ? 'specification' : kinds[found.kind];
+  return { index: Math.max(0, steps.length - 1), kind, found };
+}
+
+function explainedOf(session: Session, step: Run['steps'][number]): Explained {
+  let answer: Explained = { kind: 'stutter' };
+  orThrown(() => {
+    if (!session.infers) answer = session.explains(step);
+    return undefined;
+  });
+  return answer;
+}
+
+/** The first violated invariant of each state from this step on, in every mapped module. */
+function invariantsIn({ model, session }: Bound, { steps }: Run, from: number): readonly Located[] {
+  const located = new Map<string, Located>();
+  for (const each of [session, ...furtherSessions(session, model)]) {
+    if (each.infers) continue;
+    for (const [offset, { after }] of steps.slice(from).entries()) {
+      orThrown(() => {
+        const state = each.stateOf(after);
+        const name = each.violatedInvariant(state);
+        if (name === undefined || located.has(name)) return undefined;
+        const found = violatedInvariant(each.spec, name, state);
+        located.set(name, { index: from + offset, kind: 'invariant', found });
+        return undefined;
+      });
+    }
+  }
+  return [...located.values()];
+}
+
+const severities: Readonly<Record<FindingKind, number>> = {
+  clients: 4,
+  invariant: 3,
+  code: 2,
+  specification: 0,
+};
+
+/** From this severity on, a finding names a property or something that a client saw. */
+export const namedSeverity = 2;
+
+/**
+ * How much a finding says about harm: 0 for a refused step, and 1 for a type invariant or an exception. A wrong final
+ * state says less than an invariant, which names the step at which things went wrong.
+ */
+export function severityOf({ kind, found }: Located): number {
+  if (found.name === 'TypeOK' || found.kind === 'exception') return Math.min(1, severities[kind]);
+  return found.kind === 'settled' ? namedSeverity : severities[kind];
+}
+
+/** The earliest of the most severe findings. */
+export function worstOf(findings: readonly Located[]): Located | undefined {
+  return [...findings].sort((a, b) => severityOf(b) - severityOf(a))[0];
+}
+
+/** A run of the correct code that follows a run of faulty code as closely as it can. */
+export interface Counterpart {
+  readonly run: Run;
+  /** For each step of the faulty run, the correct code's world at that point. */
+  readonly worlds: readonly World[];
+}
+
+export function counterpartOf(
+  { model, session }: Bound,
+  faulty: Run,
+  settles = false,
+): Counterpart {
+  const open = startRun(session, clientChecks(model));
+  const worlds = faulty.steps.slice(0, faulty.chosen).map(({ event }) => {
+    const isTaken = open.found !== undefined || open.take(event, 'scripted');
+    const similar = isTaken ? undefined : similarEvent(open.world, event);
+    if (similar !== undefined) open.take(similar, 'scripted');
+    return open.world;
+  });
+  const run = open.finish(settles);
+  const later = faulty.steps.slice(faulty.chosen).map((_, index, all) => {
+    const step = index === all.length - 1 ? undefined : run.steps[run.chosen + index];
+    return step?.after ?? run.world;
+  });
+  return { run, worlds: [...worlds, ...later] };
+}
+
+/** The same event for a message of the same type and route, whose content differs. */
+function similarEvent(world: World, event: Event): Event | undefined {
+  if (!('message' in event)) return undefined;
+  const { type, source, dest } = event.message;
+  const deliverable = enabledEvents(world).flatMap((each) =>
+    'message' in each ? each.message : [],
+  );
+  const message = [...world.network.inFlight, ...deliverable].find(
+    (each) => each.type === type && each.source === source && each.dest === dest,
+  );
+  return message && { ...event, message };
+}
+
+/** Observes faulty code beside the correct code. A failure of clients that both have is not the bug's doing. */
+export function observeBeside(
+  faulty: Bound,
+  correct: Bound,
+  script: Script,
+): Observed & { readonly counterpart: Counterpart } {
+  const { run, findings } = observe(faulty, script);
+  const counterpart = counterpartOf(correct, run, script.settles);
+  const shared = counterpart.run.found?.class;
+  return { run, counterpart, findings: findings.filter(({ found }) => found.class !== shared) };
+}

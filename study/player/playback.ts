@@ -1,0 +1,112 @@
+/**
+ * What the stepper shows: a timeline, and a frame for each of its stops. Frames are plain data, so a run of the code
+ * and a counterexample of the model checker look alike, and a worker can send either.
+ */
+import type { Widget } from '../../harness/conformance/lesson.ts';
+import type { ChangeRow } from './changes.ts';
+import type { ChangedFunction, FindingKind, Passage, TaggedFunction } from './data.ts';
+import type { Diagram } from './diagram.ts';
+import type { Sequence } from './sequence.ts';
+import type { StateTable } from './state-tables.ts';
+import type { Words } from './words.ts';
+
+export interface Pair {
+  /** `DecideCommit(rm4)` */
+  readonly action: string;
+  readonly spec: Passage | undefined;
+  readonly code: TaggedFunction | undefined;
+}
+
+export interface Verdict {
+  readonly kind: FindingKind;
+  /** The kind of failure, as a sentence. */
+  readonly title: string;
+  readonly words: Words;
+  /** Further lines, such as the operations that contradict each other. */
+  readonly details?: string;
+  readonly at?: FalsePlace;
+}
+
+export interface FalsePlace {
+  readonly file: string;
+  readonly line: number;
+  readonly endLine: number;
+  /** The definition that the action calls, and in which it is false. */
+  readonly within?: string;
+}
+
+/** A property, and whether it has held so far. */
+export interface Lamp {
+  readonly name: string;
+  readonly words: string;
+  readonly isBroken: boolean;
+}
+
+/** A widget of the model's picture. A series has its values at all stops so far. */
+export type Drawing =
+  | Exclude<Widget, { kind: 'series' }>
+  | {
+      readonly kind: 'series';
+      readonly title: string;
+      readonly points: Readonly<Record<string, readonly number[]>>;
+      /** The number of stops in the whole run. */
+      readonly length: number;
+    };
+
+export interface ClientOperation {
+  readonly client: string;
+  readonly operation: string;
+  /** Empty while the operation is open. */
+  readonly outcome: string;
+}
+
+/** The state of a system as its picture, and as its clients have seen it. */
+export interface View {
+  readonly picture: readonly Drawing[];
+  readonly clients: readonly ClientOperation[];
+}
+
+export interface Frame extends View {
+  readonly sentence: Words;
+  readonly occasion?: Words | undefined;
+  /** The README's note on this step. */
+  readonly caption?: string | undefined;
+  /** The actions of the step, each with its function. Empty for a stuttering step. */
+  readonly pairs: readonly Pair[];
+  /** The function that ran in a stuttering step. */
+  readonly alone?: TaggedFunction | undefined;
+  readonly changes: readonly ChangeRow[];
+  /** Set for a counterexample, in which no code runs. */
+  readonly isSpecificationOnly?: true;
+  readonly tables: readonly StateTable[];
+  /** The picture at the previous stop. Cells that differ are lit. */
+  readonly previous: readonly Drawing[];
+  readonly lamps: readonly Lamp[];
+  /** The findings since the previous stop. */
+  readonly verdicts: readonly Verdict[];
+  /** What a planted bug has changed in the code. */
+  readonly planted: readonly ChangedFunction[];
+  /** The unchanged code after the same events, from the first finding on, and how the specification's state differs from it. */
+  readonly correct?: (View & { readonly differences: readonly Words[] }) | undefined;
+}
+
+export interface Playback {
+  readonly timeline: Diagram | Sequence;
+  readonly length: number;
+  /** For a liveness counterexample: the stop that follows the last one. */
+  readonly loop?: number | undefined;
+  frame(stop: number): Frame;
+}
+
+/** A playback as plain data. */
+export interface Recording extends Pick<Playback, 'timeline' | 'loop'> {
+  readonly frames: readonly Frame[];
+}
+
+export function recordingOf({ timeline, length, frame }: Playback): Recording {
+  return { timeline, frames: Array.from({ length }, (_, stop) => frame(stop)) };
+}
+
+export function playbackOf({ frames, ...rest }: Recording): Playback {
+  return { ...rest, length: frames.length, frame: (stop) => frames[stop] as Frame };
+}

@@ -1,0 +1,105 @@
+/** A study site that is built once, and a browser that opens its pages from disk. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import puppeteer, { type Browser, type Page } from 'puppeteer-core';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { readDataScript } from '../../study/data-script.ts';
+import type { Bug } from '../../study/player/data.ts';
+import { lockstep } from '../cli/command.ts';
+import { isWhole } from '../effort.ts';
+import { chromium as installed } from './chromium.ts';
+
+const chromium = isWhole ? installed : undefined;
+export const isSkipped = chromium === undefined;
+export const skipNote = isWhole && isSkipped ? ' (skipped: there is no Chromium here)' : '';
+
+/** Each protocol takes some seconds. */
+const writingMillisMax = 2_400_000;
+
+export type Site = ReturnType<typeof siteOf>;
+
+/** `SITE` names a folder that is kept, so that a second run builds only what has changed. */
+export function siteOf(protocols: readonly string[]) {
+  const folder = process.env.SITE ?? mkdtempSync(join(tmpdir(), 'lockstep-study-'));
+  const errors: string[] = [];
+  let browser: Browser;
+  beforeAll(async () => {
+    if (chromium === undefined) return;
+    const written = await lockstep(['site', ...protocols, '--out', folder], process.cwd());
+    expect(written).toMatchObject({ status: 0 });
+    // As root, as in a container, Chromium runs without its sandbox only; the pages are our own.
+    browser = await puppeteer.launch({
+      executablePath: chromium,
+      args: ['--no-sandbox'],
+      protocolTimeout: 300_000,
+    });
+  }, writingMillisMax);
+  afterAll(async () => {
+    await browser?.close();
+    if (process.env.SITE === undefined) rmSync(folder, { recursive: true, force: true });
+  });
+  return {
+    folder,
+    protocols,
+    /** Returns the errors since the last call. */
+    takeErrors: () => errors.splice(0),
+    bugsOf: (name: string) =>
+      readDataScript(readFileSync(join(folder, `${name}.bugs.js`), 'utf8')) as readonly Bug[],
+    /** `address` is a URL, or a file of the site with its fragment. */
+    async open(address: string, { hasScripts = true } = {}): Promise<Page> {
+      const page = await browser.newPage();
+      page.setDefaultTimeout(90_000);
+      page.on('pageerror', (error) => errors.push(`${page.url()}: ${String(error)}`));
+      page.on('request', (request) => {
+        if (!/^(file|data|blob):/.test(request.url())) errors.push(`${request.url()} is external`);
+      });
+      await page.setViewport({ width: 1400, height: 900 });
+      await page.setJavaScriptEnabled(hasScripts);
+      await page.goto(new URL(address, `${pathToFileURL(folder).href}/`).href);
+      if (hasScripts) await page.waitForSelector('body[data-shows], body:not([data-protocol])');
+      return page;
+    },
+  };
+}
+
+/** Goes where a link leads, and waits until it is shown. */
+export async function follow(page: Page, hash: string): Promise<void> {
+  await page.evaluate((wanted) => {
+    if (location.hash === wanted) return;
+    delete document.body.dataset.shows;
+    location.hash = wanted;
+  }, hash);
+  await page.waitForSelector('body[data-shows]');
+}
+
+export const textOf = (page: Page, selector: string) =>
+  page.$eval(selector, (element) => element.textContent ?? '');
+
+export const textsOf = (page: Page, selector: string) =>
+  page.$$eval(selector, (all) => all.map((element) => element.textContent ?? ''));
+
+export const attributesOf = (page: Page, selector: string, name: string) =>
+  page.$$eval(selector, (all, wanted) => all.map((each) => each.getAttribute(wanted) ?? ''), name);
+
+/** Clicks, and waits until the run that results is shown. */
+export async function clickFor(page: Page, selector: string): Promise<void> {
+  await page.$eval(selector, (element) => {
+    delete document.body.dataset.shows;
+    element.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  });
+  await page.waitForSelector('body[data-shows]');
+}
+
+/** Scrolls to each figure of the lesson, and waits until it is live. */
+export async function startFigures(page: Page): Promise<void> {
+  for (const figure of await page.$$('figure.run, figure.chart')) {
+    await figure.scrollIntoView();
+    await page.waitForFunction(
+      (each) => each.matches('[data-unmatched], [aria-busy=false]'),
+      { polling: 20 },
+      figure,
+    );
+  }
+}

@@ -1,0 +1,151 @@
+/** The parts of the study site that need no browser. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import { loadCompiler } from '../../harness/conformance/mutants/patch.ts';
+import { grammarFiles } from '../../harness/files.ts';
+import { check } from '../../harness/tla/check.ts';
+import { loadSpec } from '../../harness/tla/engine.ts';
+import { memoryResolver } from '../../harness/tla/resolver.ts';
+import { loadGrammar } from '../../harness/tla/syntax/grammar.ts';
+import { compileModules } from '../../study/collect/compiled-modules.ts';
+import { renderMarkdown } from '../../study/page/markdown.ts';
+import { codeMarkup } from '../../study/page/text.ts';
+import { tlaGuide } from '../../study/page/tla-guide.ts';
+import { changesIn } from '../../study/player/changes.ts';
+import { otherSideOf, readPatches } from '../../study/player/edits.ts';
+import { readSequence } from '../../study/player/sequence.ts';
+import { plainText } from '../../study/player/words.ts';
+
+const around = {
+  folder: 'specs/lock',
+  pages: new Set(['lock', 'raft']),
+  texts: new Map([['impl/lock/lock.ts', '']]),
+  configs: [{ name: 'MCLockBrokenLate.cfg', path: '', root: '' }],
+};
+const render = (text: string) => renderMarkdown(`# Lock\n\nLead.\n\n${text}`, around).body.text;
+
+describe('a README', () => {
+  test.each([
+    '<script>alert(1)</script>',
+    'a <img src=x onerror=alert(1)> b',
+    '[a](javascript:alert(1))',
+    '![a](https://example.com/a.png)',
+    '| <script> |\n|---|\n| `<script>` |',
+    '```mermaid\nsequenceDiagram\n  a->>b: <script>\n```',
+  ])('stays text: %j', (text) => {
+    expect(render(text)).not.toMatch(/<script|<img|href=/);
+  });
+
+  test.each([
+    ['[a](../../impl/lock/lock.ts)', '#file=impl%2Flock%2Flock.ts'],
+    ['[a](../raft/README.md#limits)', 'raft.html#s-limits'],
+    ['[a](../raft)', 'raft.html'],
+    ['`...BrokenLate`', '#check=MCLockBrokenLate.cfg'],
+    ['[a](../paxos)', undefined],
+    ['[a](../../.env)', undefined],
+  ])('links %s to %s', (text, href) => {
+    expect(/href="([^"]*)"/.exec(render(text))?.[1]).toBe(href);
+  });
+
+  test('gets a Run button for a command that is split over lines', () => {
+    const text =
+      '```sh\nnpx lockstep check MCLock.tla \\\n  --config configs/MCLockBrokenLate.cfg\n```';
+    expect(render(text)).toContain('data-configs="MCLockBrokenLate.cfg"');
+  });
+
+  test('has diagrams with lanes, lost messages and notes', () => {
+    const text = 'sequenceDiagram\n participant n_b as b\n a--xn_b: Put\n Note over n_b,a: x#59; y';
+    expect(readSequence(text)).toMatchObject({
+      lanes: ['b', 'a'],
+      rows: [
+        { kind: 'lost', from: 1, to: 0, text: 'Put', stop: 0 },
+        { kind: 'note', from: 0, to: 1, text: 'x; y', stop: 1 },
+      ],
+    });
+    expect(readSequence('flowchart LR')).toBeUndefined();
+  });
+});
+
+describe('"How to read TLA+"', () => {
+  beforeAll(() => loadGrammar(grammarFiles));
+  const module = [...tlaGuide.matchAll(/```tla\n([^`]*)```/g)].map(([, text]) => text).join('\n');
+  const load = (text: string) => {
+    const config =
+      'SPECIFICATION Spec CONSTANT Client = {a, b} INVARIANT MutualExclusionInv PROPERTY NoStarvationProp';
+    return loadSpec({
+      resolver: memoryResolver({ 'Lock.tla': text }),
+      specPath: 'Lock.tla',
+      config: { text: config, file: 'Lock.cfg' },
+    });
+  };
+
+  test('has a correct module, which fails in four steps without its guard', () => {
+    expect(check(load(module).specification).verdict).toBe('ok');
+    const { violation, trace } = check(
+      load(module.replace('  /\\ holders = {}\n  /\\ phase', '  /\\ phase')).specification,
+    );
+    expect([violation?.name, trace.length - 1]).toEqual(['MutualExclusionInv', 4]);
+  });
+
+  test('explains each operator, and no part of a longer word', () => {
+    const tips = (text: string) =>
+      [...codeMarkup(text, 'tla').text.matchAll(/title="[^"]*">([^<]*)/g)].map(
+        ([, symbol]) => symbol,
+      );
+    expect(tips("INDEX' = S \\ T \\cup U \\infinity ~> x")).toEqual([
+      '&#39;',
+      '\\',
+      '\\cup',
+      '~&gt;',
+    ]);
+  });
+
+  test('changes are shown as leaves', () => {
+    const spec = load(module);
+    const state = (value: unknown) => spec.toState({ phase: value, holders: new Set() });
+    const [before, after] = [
+      { sagas: [{ asked: 2, log: [1] }] },
+      { sagas: [{ asked: 3, log: [1, 7] }] },
+    ].map(state);
+    const [row] = changesIn({ variables: spec.variables, before, after }, new Map());
+    expect(row?.spec.map(plainText).sort()).toEqual([
+      'phase.sagas[1].asked 2 → 3',
+      'phase.sagas[1].log + 7',
+    ]);
+  });
+});
+
+describe('edits', () => {
+  const texts = new Map([
+    ['A.tla', 'Init == TRUE\nTake(c) ==\n  /\\ TRUE'],
+    ['a.ts', '/** @spec A!Take */\nfunction take() {\n}\nfunction other() {\n}'],
+  ]);
+
+  test('an action leads to its function, and back', () => {
+    expect(otherSideOf({ file: 'A.tla', line: 3 }, texts)).toEqual({ file: 'a.ts', line: 1 });
+    expect(otherSideOf({ file: 'a.ts', line: 2 }, texts)).toEqual({ file: 'A.tla', line: 2 });
+    expect(otherSideOf({ file: 'a.ts', line: 4 }, texts)).toBeUndefined();
+  });
+
+  const patch = { file: 'a.ts', from: 0, to: 1, text: '' };
+  test.each([
+    [{}],
+    [[null]],
+    [[{ ...patch, to: 999 }]],
+    [[{ ...patch, file: 'b.ts' }]],
+    [[patch, patch]],
+  ])('a link with invalid patches is refused: %j', (json) => {
+    expect(readPatches([patch], texts)).toEqual([patch]);
+    expect(readPatches(json, texts)).toBeUndefined();
+  });
+});
+
+test('what only `run` and `soak` import stays out of the page', async () => {
+  const files: Record<string, string> = {
+    'model.ts': `import { mapping } from './mapping.ts'; import { run } from './run.ts'; import { big } from './soak.ts';
+      export const other = { run: 7 }; export const model = { mapping, run, soak: { protocol: big } };`,
+    'mapping.ts': 'export const mapping = {};',
+  };
+  const modules = await compileModules('model.ts', (file) => files[file], await loadCompiler());
+  expect([...modules.keys()]).toEqual(['model.ts', 'mapping.ts']);
+  expect(modules.get('model.ts')).toContain('{ run: 7 }');
+});

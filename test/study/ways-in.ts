@@ -1,0 +1,104 @@
+/** The front page, the search and the pages that are tested by name. site.test.ts runs it. */
+import { statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lockstep } from '../cli/command.ts';
+import { attributesOf, follow, type Site, startFigures, textOf, textsOf } from './open-site.ts';
+
+export function testWaysIn(site: Site): void {
+  const has = (name: string) => site.protocols.includes(name);
+
+  test('has every protocol under its chapter, and leads from each to the next', async () => {
+    const page = await site.open('index.html');
+    const links = await attributesOf(page, '.chapter .cards a', 'href');
+    expect([...links].sort()).toEqual(site.protocols.map((name) => `${name}.html`).sort());
+    await page.setViewport({ width: 420, height: 900 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
+    await page.goto(new URL(links[0] ?? '', page.url()).href);
+    expect(await attributesOf(page, '[rel=next]', 'href')).toEqual(links.slice(1, 2));
+    await page.close();
+  });
+
+  test.for([
+    ['DNS', 'dns-resolution'],
+    ['backoff', 'retry-budget'],
+    ['sharding', 'range-partitioning'],
+    ['10.1', 'raft'],
+    ['DecideCommit', 'two-phase-commit'],
+  ])('finds its page for %s', async ([query = '', name = ''], context) => {
+    if (!has(name)) context.skip();
+    const page = await site.open('tla.html');
+    await page.type('#search', query);
+    await page.waitForSelector(`#found[data-query="${query}"]`);
+    const links = await attributesOf(page, '#found a', 'href');
+    expect(links.slice(0, 3).map((link) => link.replace(/\.html.*/, ''))).toContain(name);
+    await page.close();
+  });
+
+  test.runIf(has('raft'))(
+    "shows Raft's figure 8 in 20 captioned steps, with three logs on a phone's screen",
+    async () => {
+      const page = await site.open('raft.html');
+      await page.setViewport({ width: 420, height: 800 });
+      await startFigures(page);
+      const steps = await page.$eval('figure[data-bug*="earlier term"]', (figure) => {
+        const count = Number(figure.querySelector('input')?.max);
+        return Array.from({ length: count }, () => {
+          const { top = 0 } = figure.querySelector('.bar')?.getBoundingClientRect() ?? {};
+          const logs = [...(figure.querySelector('.log')?.querySelectorAll('tbody tr') ?? [])];
+          const step = {
+            logs: logs.filter((row) => row.getBoundingClientRect().bottom - top < innerHeight)
+              .length,
+            isCaptioned: figure.querySelector('.event') !== null,
+            broken: [...figure.querySelectorAll('.broken')]
+              .map(({ textContent }) => textContent)
+              .join(),
+          };
+          figure.querySelector<HTMLElement>('[data-do=forth]')?.click();
+          return step;
+        });
+      });
+      expect(steps.length).toBeLessThanOrEqual(20);
+      expect(steps.filter(({ logs, isCaptioned }) => logs !== 3 || !isCaptioned)).toEqual([]);
+      expect([steps[0]?.broken, steps.at(-1)?.broken]).toEqual(['', expect.stringMatching(/Inv/)]);
+      await page.close();
+    },
+  );
+
+  test.runIf(has('retry-budget'))('computes a chart again when its slider moves', async () => {
+    const page = await site.open('retry-budget.html');
+    await page.evaluate(() => document.querySelector('figure.chart')?.scrollIntoView());
+    const plots = await page.waitForSelector('figure.chart[aria-busy=false] .plots');
+    const before = await plots?.evaluate(({ innerHTML }) => innerHTML);
+    await page.focus('figure.chart input');
+    await page.keyboard.press('Home');
+    await page.waitForFunction((each, old) => each?.innerHTML !== old, {}, plots, before);
+    expect(await textsOf(page, 'figure.chart .verdict')).toEqual([]);
+    await page.close();
+  });
+
+  test.runIf(has('dynamo-store'))(
+    'names the steps of a counterexample that the engine labels Next',
+    async () => {
+      const page = await site.open('dynamo-store.html');
+      const config = site.bugsOf('dynamo-store').find(({ spec }) => spec)?.spec?.config;
+      await follow(page, `#check=${config}`);
+      await page.waitForSelector('#search-result[data-verdict=violation]');
+      expect(await textOf(page, '#search-result .sequence')).not.toMatch(/\bNext\b/);
+      await page.close();
+    },
+  );
+
+  test('builds again only the scripts that are out of date', async () => {
+    const [data = '', bugs = ''] = ['js', 'bugs.js'].map((ending) =>
+      join(site.folder, `two-phase-commit.${ending}`),
+    );
+    const before = statSync(bugs).mtimeMs;
+    writeFileSync(data, '// another key\n');
+    expect(
+      await lockstep(['study', 'two-phase-commit', '--out', site.folder], process.cwd()),
+    ).toMatchObject({ status: 0 });
+    expect(statSync(bugs).mtimeMs).toBe(before);
+    expect(statSync(data).size).toBeGreaterThan(10_000);
+  });
+}

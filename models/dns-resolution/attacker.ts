@@ -39,7 +39,25 @@ const poison = [address(victim, 'outside'), toItself(victimsZone), toItself(atta
 /** The names whose responses are attacks of their own. */
 export const traps = ['glue', 'ping', '1.deep', 'many', 'aside', 'circle'].map((x) => `${x}.evil`);
 
+/**
+ * The hosts of a cycle of so many zones, each of which is delegated without glue to the host in the next one.
+ * With an `exit`, each zone has a second server, whose address is in the referral.
+ */
+export function cycleOf(length: number, kind: 'closed' | 'exit' = 'closed'): readonly string[] {
+  return Array.from({ length }, (_, at) => `ns.${at}.${length}.${kind}.evil`);
+}
+
+/** The referral for a name in a zone of `cycleOf`. */
+function referralInCycle(name: string): readonly DnsRecord[] | undefined {
+  const [zone, at, length, kind] = /(\d+)\.(\d+)\.(closed|exit)\.evil$/.exec(name) ?? [];
+  if (zone === undefined) return undefined;
+  const next = ns(zone, `ns.${(Number(at) + 1) % Number(length)}.${length}.${kind}.evil`);
+  return kind === 'exit' ? [next, record(zone, { type: 'server', value: 'ns' })] : [next];
+}
+
 function responseTo(name: string): { records: readonly DnsRecord[]; glue?: readonly DnsRecord[] } {
+  const referral = referralInCycle(name);
+  if (referral !== undefined) return { records: referral };
   if (name === 'circle.evil') return { records: [toItself(attackersZone), ...poison] };
   if (name === 'glue.evil')
     return { records: [ns(name, 'ns.example')], glue: [address('ns.example', attacker)] };

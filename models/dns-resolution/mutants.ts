@@ -168,6 +168,20 @@ export const mutants: readonly Mutant[] = [
     shownBy: nested,
   },
   {
+    name: 'the check for a cycle of delegations is not transitive',
+    source: 'Moura et al., TsuNAME, IMC 2021',
+    harm: 'Three lookups wait for each other for ever, so a client gets neither an answer nor SERVFAIL.',
+    code: [
+      patch(
+        resolver,
+        'waitsFor',
+        'waitsFor(state, keyOfQuestion({ name: lookup.server.name }), to)',
+        'keyOfQuestion({ name: lookup.server.name }) === to',
+      ),
+    ],
+    shownBy: 'two lookups enter cycles of one to six delegations without glue, and fail',
+  },
+  {
     name: 'a secondary serves an incomplete transfer',
     source: 'RFC 1995, section 4',
     harm: 'A secondary answers NXDOMAIN for names that it has not received yet.',

@@ -23,7 +23,23 @@ function chainOf(state: Resolver, lookup: Lookup | undefined, left = 40): readon
   return [lookup, ...chainOf(state, isRegistered ? next : undefined, left - 1)];
 }
 
+/** Whether the lookup comes back to itself through the lookups of server addresses. */
+function waitsForItself({ lookups }: Resolver, first: Lookup): boolean {
+  let lookup: Lookup | undefined = first;
+  for (let left = lookups.size; left > 0; left--) {
+    if (lookup === undefined || lookup.query !== undefined) return false;
+    lookup = lookups.get(`A ${lookup.server.name}`);
+    if (lookup === first) return true;
+  }
+  return false;
+}
+
 export const invariants = [
+  nodeInvariant<Resolver>(
+    'no lookups wait for each other in a cycle',
+    isResolver,
+    (state) => !all(state).some((lookup) => waitsForItself(state, lookup)),
+  ),
   nodeInvariant<Resolver>(
     'a cached delegation has all servers of its zone',
     isResolver,
@@ -97,6 +113,24 @@ export const stepProperties = [
         cache.entries.get(`NS ${lookup?.zone}`),
       );
       return is === undefined || is.position === was?.position;
+    },
+  ),
+  stepProperty<Resolver>(
+    'a referral that gives the address of a server does not end a lookup',
+    (step) => received(step, 'Answer') !== undefined,
+    (step) => {
+      const answer = received(step, 'Answer');
+      if (answer === undefined) return true;
+      const { records } = answer;
+      const key = keyOfQuestion(answer);
+      const lookup = step.before.lookups.get(key);
+      const zone = records.find(({ content }) => content.type === 'server')?.name;
+      if (lookup === undefined || zone === undefined) return true;
+      const isReferral =
+        zone.length > lookup.zone.length &&
+        `.${answer.name}`.endsWith(`.${zone}`) &&
+        records.every(({ name }) => name === zone);
+      return !isReferral || step.after.lookups.has(key);
     },
   ),
   stepProperty<Resolver>('a reply has at most eight records', atResolver, (step) =>
@@ -196,8 +230,10 @@ export const stepProperties = [
       if (hasFailed && !failures.includes(was.server.name)) return false;
       if (hasFailed && was.untried.length > 0 && lookup.untried.length >= was.untried.length)
         return false;
-      const rank = failures.indexOf(lookup.server.name);
-      return lookup.untried.every(({ name }) => failures.indexOf(name) >= rank);
+      // The lookup of the server's address begins after the server was chosen, and may record failures in the same step.
+      const known = lookup.query === undefined ? step.before.failures : failures;
+      const rank = known.indexOf(lookup.server.name);
+      return lookup.untried.every(({ name }) => known.indexOf(name) >= rank);
     }),
   ),
   stepProperty<Resolver>(

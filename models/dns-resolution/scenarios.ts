@@ -13,6 +13,7 @@ import {
 } from 'lockstep/model';
 import type { DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
 import { messageReaders } from '../lib/step-io.ts';
+import { cycleOf } from './attacker.ts';
 import { fixed } from './setup.ts';
 import { address, alias, guesses, publish, resolve } from './workload.ts';
 
@@ -52,6 +53,15 @@ function chain(length: number): Moves {
   );
   return calls(...changes, resolve('alice', '0.shop'));
 }
+
+/** Two stubs enter a cycle at once, at opposite hosts. So a long cycle closes before either reaches the limit of depth. */
+function enterCycle(length: number): Moves {
+  const hosts = cycleOf(length);
+  const requests = [resolve('alice', hosts[0]), resolve('bob', hosts[length >> 1])];
+  return [...requests, ...arrive('Resolve', 'Resolve'), deliver];
+}
+
+const cycleLengths = [1, 2, 3, 4, 5, 6];
 
 export const scenarios: readonly Scenario[] = [
   scenario('a lookup follows a referral, and the next one hits the cache')
@@ -102,6 +112,14 @@ export const scenarios: readonly Scenario[] = [
     .play(calls(resolve('alice', '1.deep.evil'), resolve('bob', 'ping.evil')))
     .expect(results, 'alice: fail, bob: fail')
     .expect(serversAsked, 'root liar liar liar liar liar root liar'),
+  scenario('two lookups enter cycles of one to six delegations without glue, and fail')
+    .from('Moura et al., TsuNAME, IMC 2021')
+    .play(cycleLengths.flatMap(enterCycle))
+    .expect(results, cycleLengths.map(() => 'alice: fail, bob: fail').join(', ')),
+  scenario('a lookup leaves a cycle of delegations through a second server')
+    .from('RFC 1034, section 5.3.3')
+    .play(calls(resolve('alice', cycleOf(3, 'exit')[0])))
+    .expect(serversAsked, 'root liar liar liar ns'),
   scenario('the attacker supplies glue for a host of another zone')
     .from('RFC 2181, section 5.4.1')
     .play(calls(resolve('alice', 'glue.evil')))

@@ -2,12 +2,12 @@
 import { callsOf, defineSettings, type RefineScopeDefinition, similarNames } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
-import { withAttacker } from './attacker.ts';
+import { cycleOf, withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { transferMapping } from './further-mappings.ts';
 import { fixed, hostnames, withAttackersZone, zonesOf } from './setup.ts';
 import { timedOf } from './timed.ts';
-import { address, anything, each, none, publish, resolve } from './workload.ts';
+import { address, anything, each, none, publish, resolve, withCycle } from './workload.ts';
 
 export const settings = defineSettings({
   draw: (fc) =>
@@ -31,8 +31,18 @@ export const settings = defineSettings({
       batchMax: fc.constantFrom(1, 2, 64),
       secondTicks: fc.constantFrom(10, 7),
       labels: similarNames(fc, 3),
+      // The hosts of a cycle of delegations without glue. Half of the settings have none, which leaves room for other lookups.
+      cycle: fc.oneof(
+        fc.constant<readonly string[]>([]),
+        fc
+          .tuple(fc.constantFrom(3, 2, 4, 1), fc.constantFrom('closed' as const, 'exit' as const))
+          .map(([length, kind]) => cycleOf(length, kind)),
+      ),
     }),
-  scope({ servers: { roots, zone, isNamed }, seconds, soa, labels, ...sizes }) {
+  scope({ servers: { roots, zone, isNamed }, seconds: drawn, soa, labels, cycle = [], ...sizes }) {
+    // The exit of a cycle is lame, and the tries of nested lookups multiply: 3 tries at 4 levels take more events than a run has to settle.
+    const hasExit = cycle.some((host) => host.endsWith('.exit.evil'));
+    const seconds = hasExit ? { ...drawn, triesMax: 1 } : drawn;
     const setting: Setting = {
       ...fixed,
       ...seconds,
@@ -47,7 +57,7 @@ export const settings = defineSettings({
     const names = zone.map((server) => setting.hostnames.get(server) ?? server);
     return {
       protocol: withAttacker(dnsResolution(setting)),
-      workload: anything(12, 'ns.example', labels),
+      workload: withCycle(cycle, anything(12, 'ns.example', labels)),
       condition: boundedStaleness(setting),
       timed: timedOf(setting),
       constants: {
@@ -64,7 +74,7 @@ export const settings = defineSettings({
       },
     };
   },
-  histories: 64,
+  histories: 96,
 });
 
 /** A record changes while it is looked up, cached, and served stale. */

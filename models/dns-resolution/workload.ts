@@ -16,7 +16,7 @@ import {
   recordTypes,
 } from '../../impl/dns-resolution/message.ts';
 import { attacker, type Forgery, traps, victim } from './attacker.ts';
-import { followed, resolverOf, typedName } from './setup.ts';
+import { fixed, followed, resolverOf, typedName } from './setup.ts';
 
 type Call = Extract<Event, { type: 'call' }>;
 
@@ -55,6 +55,17 @@ export function anything(callsMax: number, host = 'web', labels: readonly string
     ...giveUpAfter(world, giveUpEvents),
     // One guess in three worlds leaves room for the other events.
     ...(world.time % 3 === 0 ? guesses(world) : []),
+  ];
+}
+
+/** The first two lookups of a stub may enter a cycle of delegations: at any of its hosts, or at another name. */
+export function withCycle(hosts: readonly string[], workload: (world: World) => readonly Event[]) {
+  const names = hosts.flatMap((host, at) => (at === 0 ? [host, `www.${host}`] : [host]));
+  return (world: World): readonly Event[] => [
+    ...workload(world),
+    ...freeClients(world, 2)
+      .filter((client) => fixed.stubs.includes(client))
+      .flatMap((stub) => names.map((name) => resolve(stub, name))),
   ];
 }
 

@@ -184,6 +184,26 @@ function purgeProperties({ shield, capacity, pops }: CdnSettings): readonly Step
   ];
 }
 
+/** No state of the overlay excuses an edge from this. */
+function edgeAvailability({ pops }: CdnSettings): StepProperty {
+  const edges = pops.flat();
+  return stepProperty<Edge>(
+    'an edge answers a request or lets it wait for a fill, even without a route',
+    (step) => edges.includes(step.node) && arrival(step, 'Request') !== undefined,
+    (step) => {
+      const request = arrival(step, 'Request') as MessageOf<'Request'>;
+      const client = request.source;
+      const isAnswered = sent(step, 'Response').some(
+        ({ dest, id }) => dest === client && id === request.id,
+      );
+      const isWaiting = [...step.after.cache.open.values()].some(({ askers }) =>
+        askers.some(({ node, id }) => node === client && id === request.id),
+      );
+      return isAnswered || isWaiting || `${step.node} ignores the request of ${client}`;
+    },
+  );
+}
+
 /** The timed properties derive the backoff from this count. */
 const backoffCount = stepProperty<Shield>(
   "an edge's backoff grows with each retransmission, and ends when its cursor moves",
@@ -202,6 +222,7 @@ export function stepPropertiesOf(settings: CdnSettings): readonly StepProperty[]
     ...clientProperties(settings),
     ...overlayProperties(settings),
     ...purgeProperties(settings),
+    edgeAvailability(settings),
     backoffCount,
   ];
 }

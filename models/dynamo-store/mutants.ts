@@ -286,5 +286,6 @@ export const mutants: readonly Mutant[] = [
     source: 'a Merkle tree that prunes nothing',
     harm: 'Repair traffic competes with the requests of clients.',
     code: [patch(antiEntropy, 'compare', 'differing.flatMap(', 'nodes.flatMap(')],
+    shownBy: 'n1 and n2 have each missed something, and one exchange brings both up to date',
   },
 ];

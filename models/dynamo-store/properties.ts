@@ -12,7 +12,12 @@ import {
 import type { Client } from '../../impl/dynamo-store/client.ts';
 import { type Entry, seenIn } from '../../impl/dynamo-store/entry.ts';
 import { hasSortKey } from '../../impl/dynamo-store/items.ts';
-import { emptyTree, type MerkleTree, withLeafEntry } from '../../impl/dynamo-store/merkle.ts';
+import {
+  emptyTree,
+  hashAt,
+  type MerkleTree,
+  withLeafEntry,
+} from '../../impl/dynamo-store/merkle.ts';
 import { type Message, type MessageOf, ticks } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
 import { keepsAny } from '../../impl/dynamo-store/spare.ts';
@@ -97,6 +102,12 @@ function receiverOf(step: NodeStep<NodeState>): Replica {
   return rangesIn(step.after).get(range) as Replica;
 }
 
+/** The paths of the tree nodes whose children or entries a message carries. */
+function subtreesIn(message: Message): readonly string[] {
+  if (message.type === 'Leaf') return [message.path];
+  return message.type === 'Compare' ? message.nodes.map(({ path }) => path.slice(0, -1)) : [];
+}
+
 export const stepProperties = [
   stepProperty<NodeState>(
     'after a leaf has arrived, sending it again would change no hash',
@@ -107,6 +118,19 @@ export const stepProperties = [
         ([key, { context }]) => !isWithin(context, valueAt(tree.entries, key)?.context ?? floor),
       );
       return missed === undefined || `the context of ${missed[0]} was not merged`;
+    },
+  ),
+  stepProperty<NodeState>(
+    'a comparison sends nothing from a subtree whose hashes are equal',
+    (step) => messageOf(step)?.type === 'Compare',
+    (step) => {
+      const { tree } = receiverOf(step);
+      const opened = new Set(sentBy(step.effects).flatMap(subtreesIn));
+      // The hash of the root also covers the floor, so only the nodes below it are checked.
+      const equal = (messageOf(step) as MessageOf<'Compare'>).nodes.filter(
+        ({ path, hash }) => path !== '' && opened.has(path) && hashAt(tree, path) === hash,
+      );
+      return equal.length === 0 || `it descends into ${equal.length} equal subtrees`;
     },
   ),
   // MerkleSoundInv of MerkleSync.tla, for all keys.

@@ -74,12 +74,14 @@ export const mutants: readonly Mutant[] = [
     source: 'a delayed update',
     harm: 'New connections go to a backend that was removed.',
     code: [patch(file('balancer'), 'learnPool', '<= balancer', '=== balancer')],
+    shownBy: 'a delayed pool does not bring a removed backend back',
   },
   {
     name: 'a balancer forgets the pool when it restarts',
     source: 'static stability',
     harm: 'While the controller is down, new connections go to the backends of the first pool.',
     code: [patch(file('balancer'), 'learnPool', '[persist(pool)]', '[]')],
+    shownBy: 'a balancer that restarts while the controller is down still avoids a removed backend',
   },
   {
     name: 'the port of a half-open connection is not reserved',

@@ -1,9 +1,11 @@
 /** Scenarios of the layer 4 balancer. Alice's first connection hashes to l1 and b1, and to b3 once that is active. */
 import {
   arrive,
+  crash,
   type FinishedRun,
   loseAll,
   type Moves,
+  overtake,
   reboot,
   type Scenario,
   scenario,
@@ -25,6 +27,8 @@ const flow = work(
 const ask = (data: string): Moves => [send('alice', 'c', data), flow];
 const opened: Moves = [loseAll, ...ask('one')];
 const moveToL2 = timer('router', 'hold l1');
+/** Properties that span several steps are checked only on a clock. */
+const onClock: Moves = [{ type: 'startClock' }, loseAll];
 
 /** The backend that served each call, and the number of extra hops. */
 function served({ world }: FinishedRun): string {
@@ -83,4 +87,13 @@ export const scenarios: readonly Scenario[] = [
     .play(opened, set('b3', 'active'), set('b2', 'draining'), set('b1', 'draining'))
     .play(set('b2', 'active'), flow, ask('two'))
     .expect(served, 'b1, b1', '0 chained'),
+  scenario('a delayed pool does not bring a removed backend back')
+    .from('a delayed update')
+    .play(onClock, set('b3', 'active'), set('b3', 'removed'))
+    .play(overtake('Pool l1'), arrive('Pool l1'), loseAll, ask('one'))
+    .expect(served, 'b1', '0 chained'),
+  scenario('a balancer that restarts while the controller is down still avoids a removed backend')
+    .from('static stability')
+    .play(onClock, set('b1', 'removed'), flow, crash('controller'), reboot('l1'), ask('one'))
+    .expect(served, 'b2', '0 chained'),
 ];

@@ -1,12 +1,13 @@
-/** Every duration of the settings is exact: what it times happens neither earlier nor later. */
+/** Properties that span several steps. Every duration of the settings is exact, and a removed backend gets no packets. */
 import type { TimedProperty, TimedStep } from 'lockstep/model';
 import type { Balancer } from '../../impl/l4-load-balancer/balancer.ts';
 import type { Client } from '../../impl/l4-load-balancer/client.ts';
 import type { Controller } from '../../impl/l4-load-balancer/controller.ts';
-import { flowOf, type Message } from '../../impl/l4-load-balancer/message.ts';
+import { flowOf, type Message, type Pool } from '../../impl/l4-load-balancer/message.ts';
 import type { Settings } from '../../impl/l4-load-balancer/options.ts';
 import type { Router } from '../../impl/l4-load-balancer/router.ts';
 import { exactTimeout } from '../lib/exact-timeout.ts';
+import { observing } from '../lib/observing.ts';
 import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent, received } = messageReaders<Message>();
@@ -15,6 +16,26 @@ const missing = (before: Iterable<string>, after: Iterable<string>): readonly st
   const kept = new Set(after);
   return [...before].filter((key) => !kept.has(key));
 };
+
+/** The newest pool that a balancer has ever had counts, also after a restart or a delayed update. */
+function avoidsRemovedBackends({ balancers }: Settings): TimedProperty {
+  return observing('a balancer sends nothing to a backend that it has learned is removed', () => {
+    const newest = new Map<string, Pool>();
+    return (step) => {
+      const { node } = step;
+      if (!balancers.includes(node)) return undefined;
+      const pool = (step.after as Balancer | undefined)?.pool;
+      if (pool && pool.generation > (newest.get(node)?.generation ?? 0)) newest.set(node, pool);
+      const known = newest.get(node);
+      const [packet] = sent(step, 'Encapsulated');
+      if (known === undefined || packet === undefined) return undefined;
+      return (
+        known.members.some(({ backend }) => backend === packet.dest) ||
+        `${node} forwards to ${packet.dest}, although it has had pool ${known.generation} without it`
+      );
+    };
+  });
+}
 
 export function timedOf(settings: Settings): readonly TimedProperty[] {
   const { balancers, backends } = settings;
@@ -34,6 +55,7 @@ export function timedOf(settings: Settings): readonly TimedProperty[] {
     step.event.type !== 'input' &&
     sent(step, 'Inbound').some(({ packet }) => packet.kind !== 'Fin');
   return [
+    avoidsRemovedBackends(settings),
     exactTimeout('a balancer announces and polls after announceTicks', {
       ticks: settings.announceTicks,
       opens: announces,

@@ -111,7 +111,7 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(program, 'isDue', 'forwarded === hist.size', 'forwarded >= 0'),
     ],
-    shownBy: 2,
+    shownBy: 1,
     spec: brokenSpec('MCChainReplicationBrokenHandOverTooSoon.cfg', 'AckedDurableInv'),
   },
   {

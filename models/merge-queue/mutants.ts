@@ -101,7 +101,7 @@ export const mutants: readonly Mutant[] = [
     source: 'At-least-once webhooks',
     harm: 'One flaky failure ejects a good change.',
     code: [patch(file('builds'), 'report', 'result.run !== runOf(candidate)', 'false')],
-    shownBy: 26,
+    shownBy: 27,
   },
   {
     name: 'a run that timed out stays with its runner',

@@ -135,7 +135,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a lost wake-up',
     harm: 'Every event waits for the next keep-alive of a relay.',
     code: [patch('impl/outbox-inbox/capture.ts', 'stream', '[...state.tailing]', '[]')],
-    shownBy: 'refine',
+    shownBy: 34,
   },
   {
     name: 'the warehouse never compacts its records',

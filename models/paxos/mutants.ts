@@ -47,7 +47,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a promise that phase 2 does not check',
     harm: 'Two conflicting writes both succeed, and one is lost.',
     code: [patch(acceptor, 'accept', 'if (isBelow(ballot, promised)) return undefined;', '')],
-    shownBy: "Alice's proposal comes late, and an acceptor that has joined Bob's ballot refuses it",
+    shownBy: 'Alice and Bob outbid each other, until one of them is left alone',
     spec: brokenSpec('MCCasPaxosBrokenBelow.cfg', 'ChainInv'),
   },
   {
@@ -184,7 +184,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Howard, Malkhi and Spiegelman 2016',
     harm: 'With unequal quorums, an acknowledged write is lost.',
     code: [patch(client, 'countAcceptance', 'setting.acceptQuorum', 'setting.prepareQuorum')],
-    shownBy: 28,
+    shownBy: 52,
   },
   {
     name: 'a client waits after a refusal, and retries with a round that is stale by then',
@@ -198,7 +198,8 @@ export const mutants: readonly Mutant[] = [
     source: 'Rystsov, CASPaxos, 2018, section 3.1',
     harm: 'With one slow acceptor, every read of an absent key leaks a register.',
     code: [patch(removal, 'track', '-removalsMax', '-1')],
-    shownBy: 16,
+    shownBy:
+      'a removal of long ago comes late, and a deleted register still refuses an old proposal',
   },
   {
     name: 'an acceptor does not report that it holds nothing for a register',

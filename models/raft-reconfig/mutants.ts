@@ -77,7 +77,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro 2014, figure 4.2',
     harm: 'Old and new voters elect a leader each, and one loses its writes.',
     code: [patch(configuration, 'isQuorumOf', '!isJoint(configuration) ||', 'true ||')],
-    shownBy: joint,
+    shownBy: 1,
     spec: brokenSpec('MCRaftReconfigBrokenNewMajority.cfg', 'ElectionSafetyInv'),
   },
   {
@@ -107,7 +107,7 @@ export const mutants: readonly Mutant[] = [
         'isQuorum(server, holders) || (!server.configuration.voters.includes(self) && 2 * holders.length > server.configuration.voters.length)',
       ),
     ],
-    shownBy: 'a leader removes itself, and hands over without an election timeout',
+    shownBy: 'a removed leader steps down if its successor does not take over',
     spec: brokenSpec('MCRaftReconfigBrokenCountsSelf.cfg', 'LeaderCompletenessInv'),
   },
   {

@@ -107,7 +107,7 @@ export const mutants: readonly Mutant[] = [
     source: 'W3C Trace Context, trace-id',
     harm: 'The requests of all uninitialized callers form one trace.',
     code: [patch(file('trace-context'), 'parseTraceparent', '/^0+$/.test(traceId) ||', '')],
-    shownBy: names.unsampled,
+    shownBy: names.zeros,
   },
   {
     name: 'any acknowledgement releases the batch in flight',

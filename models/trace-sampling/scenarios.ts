@@ -10,6 +10,7 @@ import {
   timer,
   work,
 } from 'lockstep/model';
+import { servedIn } from './condition.ts';
 import { headerProblem, skewProblem } from './edge-cases.ts';
 import { forkService, ownedByFirst } from './exhaustive.ts';
 import { traceparentOf, workOf } from './requests.ts';
@@ -19,6 +20,7 @@ export const names = {
   error: 'an error behind the queue keeps the whole trace',
   boring: 'a trace without an error is dropped whole',
   unsampled: 'no service records a trace that the caller has not sampled',
+  zeros: 'two requests with a trace ID of zeros each begin a trace of their own',
   late: 'a late span follows the decision for its trace',
   lateError: 'an error that comes after the decision is dropped with its trace',
   leaves: 'a collector leaves in the middle of a trace, and still gets all of it',
@@ -27,13 +29,19 @@ export const names = {
 };
 
 /** The gateway calls s1 (span 2), which calls s2 (span 5) and queues a job for s3 (span 7). */
-function request(failing: number, flags = '01') {
-  const headers = [traceparentOf(ownedByFirst, flags)];
+function request(failing: number, flags = '01', traceId = ownedByFirst) {
+  const headers = [traceparentOf(traceId, flags)];
   return call('alice', {
     type: 'request',
     headers,
     work: workOf({ tree: [1, 2, 5, 7], serviceOf: forkService, failing }),
   });
+}
+
+const uninitialized = request(0, '01', '0'.repeat(32));
+
+function traceCount({ world }: FinishedRun): string {
+  return `${new Set(servedIn(world.history).map(({ traceId }) => traceId)).size} traces`;
 }
 
 /** Everything happens but the queued job. */
@@ -67,6 +75,13 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .expect(stored, 'nothing')
     .check(headerProblem),
+  scenario(names.zeros)
+    .from('W3C Trace Context, trace-id')
+    .play(uninitialized)
+    .settle()
+    .play(uninitialized)
+    .settle()
+    .expect(traceCount, '2 traces'),
   scenario(names.late)
     .from('opentelemetry-collector-contrib, issue 14760')
     .play(request(5), decision)

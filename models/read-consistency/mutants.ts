@@ -90,7 +90,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Gray and Cheriton 1989',
     harm: 'A restarted follower elects a leader during the lease.',
     code: [patch(promises, 'keepingPromises', 'step.state.raft.isNew ?', 'true ?')],
-    shownBy: 'a follower restarts, and keeps a promise that it may have given',
+    shownBy: 'both followers restart during a lease, and elect no other leader',
   },
   {
     name: 'a leader takes a lease again after a transfer has timed out',

@@ -109,6 +109,15 @@ const leaseReads: readonly Scenario[] = [
     .play(started, done(read('bob', 'lease')), cutOff('r1', 'bob'), reboot('r3'), all)
     .play(timeIsOver('promise', 'r2'), timer('r2', 'election'), all)
     .check(leaders('r1')),
+  scenario('both followers restart during a lease, and elect no other leader')
+    .from('Gray and Cheriton 1989: after a crash, wait for the longest lease')
+    // Only a run on a clock requires lease reads to be fresh.
+    .play({ type: 'startClock', delay: 2 }, started)
+    .play(done(put('alice', 'old'), read('bob', 'lease')), cutOff('r1', 'bob'))
+    .play(reboot('r2'), reboot('r3'), all, elect('r2'), all)
+    .play(done(put('alice', 'new', 'x', 'r2'), read('bob', 'lease')))
+    .expect(summary, 'alice put ok, bob lease old, alice put open, bob lease old')
+    .check(leaders('r1')),
   scenario("a leader's clock stands still, and its lease read misses a write")
     .from(`${ongaro}.1: a lease needs bounded clock drift`)
     .play(started, done(put('alice', 'old'), read('bob', 'lease')), cutOff('r1', 'bob'), failover)

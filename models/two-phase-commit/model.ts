@@ -15,6 +15,7 @@ import { mutants } from './mutants.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
+import { asksEachPeer } from './timed.ts';
 import { decision, replayedBounds, settledAs, workload } from './workload.ts';
 
 function transactionOf(
@@ -142,6 +143,7 @@ export const model = defineModel({
       Refuse: 'the same for a participant that is never asked for its vote',
     },
   },
+  timed: [asksEachPeer],
   soak,
   object: decision,
   evidence: {

@@ -299,5 +299,6 @@ export const mutants: readonly Mutant[] = [
         'advisers.indexOf(node)',
       ),
     ],
+    shownBy: 'the coordinator stays down, and in time a participant asks the peer that has aborted',
   },
 ];

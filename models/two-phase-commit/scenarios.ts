@@ -6,11 +6,13 @@
 import {
   type Event,
   type FinishedRun,
+  type Move,
   type RunCheck,
   reboot,
   type Scenario,
   scenario,
   timer,
+  work,
 } from 'lockstep/model';
 import type { LogRecord } from '../../impl/two-phase-commit/transaction.ts';
 
@@ -43,6 +45,12 @@ const lost: Event = {
 };
 const ackOf = (source: string) => ({ type: 'Ack', source, dest: 'tm' });
 const rms = ['rm1', 'rm2', 'rm3'];
+
+const elapse = (ticks: number): Event => ({ type: 'elapse', ticks });
+const timersOfRm1: Move = ({ nodes }) =>
+  [...(nodes.get('rm1')?.timers.keys() ?? [])].map((name) => timer('rm1', name));
+/** rm1 asks whichever node is next, if it is still in doubt. */
+const nextInquiry = [elapse(30), timersOfRm1, work(...rms)];
 
 /** A message that comes twice. */
 const twice = (type: string, source: string, dest: string): readonly Event[] => [
@@ -188,6 +196,13 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('rm2', 'tm'), ask('rm2', 'rm1'), deliver('Inquiry', 'rm2', 'rm1'))
     .play(deliver('Commit', 'rm1', 'rm2'))
     .check((run) => ending('committed,committed,prepared', run)),
+  scenario('the coordinator stays down, and in time a participant asks the peer that has aborted')
+    .from('Bernstein, Hadzilacos and Goodman 1987, section 7.4')
+    .play({ type: 'startClock', delay: 2 }, commit, prepare('rm1'), { type: 'crash', node: 'tm' })
+    .play({ type: 'input', node: 'rm2', input: { type: 'refuse' } })
+    .play({ type: 'input', node: 'client', input: { type: 'give up' } }, timer('rm1', 'vote'))
+    .play(nextInquiry, nextInquiry, nextInquiry, nextInquiry, nextInquiry)
+    .check((run) => ending('aborted,aborted,working', run)),
   scenario('everybody crashes after the commit point, and acknowledgements are lost')
     .from(
       'Mohan et al. 1986, section 3: a node that recovers prepared inquires, and one that recovers committed announces it',

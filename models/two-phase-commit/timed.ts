@@ -21,7 +21,21 @@ function firstAddressees({ phase, transaction, votes, acks }: Coordinator): read
   return nodes.filter((node) => !votes.has(node) && !acks.has(node));
 }
 
+/** One round of inquiries goes to the coordinator and to each peer. */
+export const asksEachPeer = within<Participant>(
+  'a cooperative participant in doubt asks each peer within one round of inquiries',
+  {
+    pending: ({ phase, self, transaction }) =>
+      phase === 'prepared' &&
+      transaction.cooperative &&
+      transaction.participants.filter((rm) => rm !== self),
+    closes: ({ effects }) => addressees(effects, 'Inquiry'),
+    ticks: ({ transaction }) => 30 * transaction.participants.length,
+  },
+);
+
 export const timed = [
+  asksEachPeer,
   within<Coordinator>('the coordinator asks for a missing vote every 10 ticks', {
     appliesTo: isCoordinator,
     pending: ({ phase, transaction, votes }) =>

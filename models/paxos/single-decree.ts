@@ -11,13 +11,14 @@ import {
   type RefineScopeDefinition,
   type SequentialObject,
   type SettingScope,
+  sameData,
   stepProperty,
   usualFaults,
   type World,
   within,
 } from 'lockstep/model';
 import { singleDecreePaxos } from '../../impl/paxos/paxos.ts';
-import type { Message } from '../../impl/paxos/single-decree/message.ts';
+import type { AcceptorRecord, Message } from '../../impl/paxos/single-decree/message.ts';
 import type { Propose, Proposer } from '../../impl/paxos/single-decree/proposer.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
@@ -55,6 +56,19 @@ const answersAreChosen: Condition = {
   },
 };
 
+const promisesReportVotes = stepProperty(
+  'a promise reports the last vote of its acceptor, even after a restart',
+  (step) => sent(step, 'Promise').length > 0,
+  (step) => {
+    const records = step.world.nodes.get(step.node)?.records as readonly AcceptorRecord[];
+    const vote = records.findLast(({ accepted }) => accepted !== null)?.accepted ?? null;
+    return (
+      sent(step, 'Promise').every(({ last }) => sameData(last, vote)) ||
+      `${step.node} does not report its vote in ballot ${vote?.ballot}`
+    );
+  },
+);
+
 const proposals =
   (callsMax: number, values: (world: World) => readonly string[]) =>
   (world: World): readonly Event[] =>
@@ -87,6 +101,7 @@ export function singleDecreeScope(setting: SingleDecreeSetting): SettingScope {
     condition: answersAreChosen,
     invariants: [],
     stepProperties: [
+      promisesReportVotes,
       stepProperty<Proposer>(
         'a new ballot belongs to its proposer, and is above every ballot that has refused it',
         (step) => isProposer(step.before),

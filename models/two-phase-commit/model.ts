@@ -122,6 +122,8 @@ export const model = defineModel({
     options: { network: 'copies' },
     workload: workload(replayed, replayedBounds),
     faults: usualFaults,
+    // In the fixed scope only a scenario runs on a clock. The settings have a share of their own.
+    clock: { share: 0 },
     crashesMax: 8,
     histories: 70,
     eventsMax: 200,

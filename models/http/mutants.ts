@@ -110,7 +110,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(origin, 'serveRequest', '!resource.methods', "method === 'HEAD' || !resource.methods"),
     ],
-    shownBy: 3,
+    shownBy: 4,
   },
   {
     name: 'a PUT that lists several ETags is retried',

@@ -97,7 +97,7 @@ export const mutants: readonly Mutant[] = [
         "...last.records, ...(connection.early === 'ignored' && !isTaken ? seal({ ...connection, writes: firstOf(application.client) }, [{ type: 'data', bytes: connection.resumption }], suite).records : [])]",
       ),
     ],
-    shownBy: 'two servers are sent the same early data, and Alice does not send it a third time',
+    shownBy: 'the shop crashes and forgets its tickets, and shows its certificate again',
     spec: brokenSpec('MCTlsHandshakeBrokenResent.cfg', 'EarlyAtMostOnceInv'),
   },
   {
@@ -150,7 +150,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Acer et al., Where the Wild Warnings Are, CCS 2017: clocks that are slow',
     harm: 'Clients with a slow clock cannot connect.',
     code: [patch(certificates, 'chosen', 'from + skewDays <= today', 'from <= today')],
-    shownBy: 'refine',
+    shownBy: 'the shop has a new certificate, and clients with a slow clock can still connect',
     spec: brokenSpec('MCTlsRotationBrokenAtOnce.cfg', 'RotationNeverGapsInv'),
   },
   {

@@ -183,3 +183,10 @@ export function differentOutcome(
   }
   return undefined;
 }
+
+/** Whether clients end up with anything else than the correct code gives them, an open call included. */
+export function clientsDiverge({ faulty, correct, specOf }: Versions, script: Script): boolean {
+  const [bad, good] = [boundFor(faulty, script, specOf), boundFor(correct, script, specOf)];
+  const { run, counterpart } = observeBeside(bad, good, script);
+  return JSON.stringify(clientsIn(run.world)) !== JSON.stringify(clientsIn(counterpart.run.world));
+}

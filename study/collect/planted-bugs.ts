@@ -21,7 +21,13 @@ import { patchBetween } from '../player/patches.ts';
 import { slugsOf } from '../player/words.ts';
 import { compileModules } from './compiled-modules.ts';
 import { shownByHint, shownBySearch } from './failing-runs.ts';
-import { differentOutcome, type Harmful, harmfulRun, type Versions } from './harmful-runs.ts';
+import {
+  clientsDiverge,
+  differentOutcome,
+  type Harmful,
+  harmfulRun,
+  type Versions,
+} from './harmful-runs.ts';
 import { withLineFeeds } from './sources.ts';
 
 export async function collectBugs(model: Model, home: Home): Promise<readonly Bug[]> {
@@ -84,7 +90,7 @@ function play(mutant: Mutant, versions: Versions): Pick<Bug, 'script' | 'ending'
     const better = shown?.by ?? (ending?.kind === 'soak' ? 'soak' : undefined);
     return {
       ...(ending && { ending }),
-      ...(script && (harmful || ending?.kind === 'outcome') && { script }),
+      ...(script && (harmful || clientsDiverge(versions, script)) && { script }),
       ...(given !== undefined && !hinted && { staleHint: { given, ...(better && { better }) } }),
     };
   } catch (error) {

@@ -102,7 +102,9 @@ function messageScore(row: SequenceRow, lanes: readonly string[], step: Applied)
   );
   const end = row.kind === 'lost' ? 'drop' : 'deliver';
   const ended = event.type === end && 'message' in event ? matchOf(event.message) : 0;
-  return Math.max(3 * ended, (row.kind === 'message' ? 2 : 3) * sent);
+  // A forged message is an input of the node that receives it.
+  const isForged = event.type === 'input' && [lanes[row.from], lanes[row.to]].includes(step.node);
+  return Math.max(isForged ? 1.5 : 0, 3 * ended, (row.kind === 'message' ? 2 : 3) * sent);
 }
 
 const eventWords: Readonly<Partial<Record<Applied['event']['type'], RegExp>>> = {

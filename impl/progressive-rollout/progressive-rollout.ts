@@ -22,7 +22,7 @@ export interface RolloutOptions extends RolloutSetting {
   readonly application: Application;
 }
 
-/** The earlier name of `RolloutOptions`. */
+/** The earlier name of `RolloutOptions`. @public */
 export type Parties = RolloutOptions;
 
 export function progressiveRollout(options: RolloutOptions): Protocol<RolloutProgram> {

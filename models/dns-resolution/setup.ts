@@ -2,7 +2,6 @@
 import type { NodeId, World } from 'lockstep/model';
 import { type Setting, settingOf } from '../../impl/dns-resolution/options.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
-import type { Authoritative } from '../../impl/dns-resolution/zone.ts';
 import { attacker, attackersZone } from './attacker.ts';
 
 /** The root, and three zones with the same servers. */
@@ -55,15 +54,6 @@ export function stateOf<State>({ nodes }: World, node: NodeId): State | undefine
 }
 
 export const resolverOf = (world: World) => stateOf<Resolver>(world, 'resolver');
-
-export function settingIn({ protocol }: World): Setting {
-  const program = protocol.program('root');
-  const setting =
-    settings.get(program) ?? (program.start('root', [], new Map()).state as Authoritative).setting;
-  settings.set(program, setting);
-  return setting;
-}
-const settings = new WeakMap<object, Setting>();
 
 /** The servers of the deepest zone that contains the name, compared label by label. */
 export function authoritiesOf(name: string, zones: Setting['zones']): readonly NodeId[] {

@@ -18,6 +18,7 @@ import { enabledEvents } from '../../harness/simulation/enabled.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { FindingKind, Script } from './data.ts';
+import { withLocalNumbers } from './local-numbers.ts';
 
 /** A model in one scope and setting, bound to its specification. */
 export interface Bound {
@@ -43,8 +44,10 @@ export function clientChecks(model: Model): Checks {
   return { ...checksOf(model), steps: false, invariants: false, nodes: false, monitors: [] };
 }
 
-export function observe(bound: Bound, { events, settles = false }: Script): Observed {
+export function observe(bound: Bound, script: Script): Observed {
   const { model, session } = bound;
+  const { settles = false } = script;
+  const events = withLocalNumbers(session.initial, script.events);
   const play = (checks: Checks): Run => runOnce(session, checks, events, settles, 'scripted');
   const strict = play(checksOf(model));
   const first = findingOf(strict);

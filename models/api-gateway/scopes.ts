@@ -13,7 +13,7 @@ import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
 import type { Message, Operation, TokenKind } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
-import { withoutEffects } from '../lib/manual-timers.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import {
   clusterOf,
   drawSetting,

@@ -10,7 +10,7 @@ import type {
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { ticks } from '../../impl/http-cache/message.ts';
 import { listen as httpCache } from '../http-cache/listen.ts';
-import { withScaledTimers } from '../lib/scaled-timers.ts';
+import { withScaledTimers } from '../lib/rewritten-effects.ts';
 
 /** The nodes of a real cluster, with or without the listener. */
 export const cluster = {

@@ -13,7 +13,7 @@ import { type CdnSettings, serversOf, type Tuning } from '../../impl/cdn/options
 import type { Shield } from '../../impl/cdn/shield.ts';
 import { ticks, type Written } from '../../impl/http-cache/message.ts';
 import { timerParts } from '../../impl/lib/timer-name.ts';
-import { withoutEffects } from '../lib/manual-timers.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { firstPage, type Kind } from './pages.ts';
 import { invariantsOf, stepPropertiesOf } from './properties.ts';
 import { timedOf } from './timed.ts';
@@ -96,7 +96,8 @@ export function finite(setup: Setup): Protocol {
       node,
       withoutEffects(
         protocol.program(node),
-        (effect, state, now) => effect.kind === 'setTimer' && isOver(effect.timer, state, now),
+        (effect, state, now) =>
+          effect.kind === 'setTimer' && isOver(effect.timer, state, now.monotonic),
       ),
     ]),
   );

@@ -9,7 +9,7 @@ import {
 import type { Clock } from '../../impl/clock-sync/clock.ts';
 import { clockSync } from '../../impl/clock-sync/clock-sync.ts';
 import type { ClockSettings } from '../../impl/clock-sync/options.ts';
-import { withoutEffects } from '../lib/manual-timers.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { timedOf } from './timed.ts';
 
 export const clients = ['alice', 'bob'];
@@ -51,7 +51,7 @@ export function finite(settings: ClockSettings): Protocol {
   const protocol = clockSync({ ...settings, clients });
   const client = withoutEffects(
     protocol.program(watched),
-    ({ kind }, { samples, slew }: Clock, monotonic) =>
+    ({ kind }, { samples, slew }: Clock, { monotonic }) =>
       kind === 'setTimer' &&
       monotonic >= pollsMax * settings.pollTicks &&
       slew !== null &&

@@ -8,8 +8,8 @@ import {
   type World,
 } from 'lockstep/model';
 import { byRendezvous } from '../../impl/lib/hash/placements.ts';
-import { withoutEffects } from '../lib/manual-timers.ts';
 import { withStoppedClocks } from '../lib/raft-group.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { type Cluster, cellsOf, clusterOf, fixed, isWorker, protocolFor } from './cluster.ts';
 import { shardingMapping } from './sharding-mapping.ts';
 import { contentOf, directoryIn, routesIn } from './views.ts';

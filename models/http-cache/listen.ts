@@ -21,7 +21,7 @@ import {
   sendAttempt,
   startSingleAttempt,
 } from '../../impl/lib/client/single-attempt.ts';
-import { withScaledTimers } from '../lib/scaled-timers.ts';
+import { withScaledTimers } from '../lib/rewritten-effects.ts';
 import { site, userNames } from './pages.ts';
 
 const [origin, proxy] = ['origin', 'proxy'];

@@ -1,7 +1,7 @@
 /** HTTP caching: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, ok, type Protocol } from 'lockstep/model';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
-import { withoutTimers } from '../lib/without-timers.ts';
+import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { invariants } from './cache-properties.ts';
 import { boundedStaleness } from './condition.ts';
 import { stepPropertiesOf } from './configured.ts';

@@ -2,7 +2,7 @@
 import { defineModel, ok, type WorldOptions } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
-import { withoutTimers } from '../lib/without-timers.ts';
+import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';

@@ -10,7 +10,8 @@ import {
   usualFaults,
 } from 'lockstep/model';
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
-import { withManualTimers, withoutEffects } from '../lib/manual-timers.ts';
+import { withManualTimers } from '../lib/manual-timers.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';

@@ -2,30 +2,10 @@
  * Timers as inputs, for exhaustive scopes of protocols that read the clock. Without a simulated clock, a timer that fires advances
  * only its own node's time. With these wrappers no timer is set, so all clocks advance together, by `elapse` events alone.
  */
-import type { Effect, Event, NodeId, Protocol, Step } from 'lockstep/model';
+import type { Effect, Event, NodeId, Protocol } from 'lockstep/model';
+import { withoutEffects } from './rewritten-effects.ts';
 
 type AnyProgram = ReturnType<Protocol['program']>;
-
-/** The program without the effects that `isDropped` selects. `state` is the state after the step. */
-export function withoutEffects(
-  program: AnyProgram,
-  isDropped: (effect: Effect, state: never, monotonic: number) => boolean,
-): AnyProgram {
-  const filtered =
-    (handler: (...all: unknown[]) => Step<unknown> | undefined) =>
-    (...all: unknown[]) => {
-      const step = handler(...all);
-      if (step === undefined) return undefined;
-      const { monotonic = 0 } = (all.at(-1) ?? {}) as { monotonic?: number };
-      const effects = step.effects.filter((one) => !isDropped(one, step.state as never, monotonic));
-      return { state: step.state, effects };
-    };
-  const handlers = Object.entries(program).map(([name, handler]) => [
-    name,
-    name === 'compacted' ? handler : filtered(handler),
-  ]);
-  return Object.fromEntries(handlers);
-}
 
 /** The input that runs a node's handler for this timer. */
 export function fire(node: NodeId, timer: string): Event {

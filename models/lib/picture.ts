@@ -1,13 +1,6 @@
 /** What the pictures of the study site share: finding the nodes of a kind, and short texts for cells. */
-import {
-  type Cell,
-  crashDisk,
-  filesOf,
-  type NodeId,
-  type NodeWorld,
-  timeOf,
-  type World,
-} from 'lockstep/model';
+import type { Cell, NodeId, World } from 'lockstep/model';
+import { restartState } from './recovered-state.ts';
 
 /** A node in a picture. For one that is down, `state` is what it would restart with. */
 export interface Drawn<State> {
@@ -16,19 +9,13 @@ export interface Drawn<State> {
   readonly state: State;
 }
 
-function stateOf(world: World, name: NodeId, { up, state, records, disk }: NodeWorld): unknown {
-  if (up) return state;
-  const files = filesOf(crashDisk(disk));
-  return world.protocol.program(name).start(name, records, files, timeOf(world, name)).state;
-}
-
 /** The nodes whose state has this field. */
 export function nodesWith<State>(
   world: World,
   field: keyof State & string,
 ): readonly Drawn<State>[] {
   return [...world.nodes].flatMap(([name, node]) => {
-    const state = stateOf(world, name, node);
+    const state = node.up ? node.state : restartState(world, name);
     const isOfKind = typeof state === 'object' && state !== null && field in state;
     return isOfKind ? [{ name, up: node.up, state: state as State }] : [];
   });

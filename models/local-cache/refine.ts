@@ -13,7 +13,8 @@ import {
 import { localCache } from '../../impl/local-cache/local-cache.ts';
 import type { Message, Operation } from '../../impl/local-cache/message.ts';
 import type { CacheSettings, Tuning } from '../../impl/local-cache/options.ts';
-import { fire, withManualTimers, withoutEffects } from '../lib/manual-timers.ts';
+import { fire, withManualTimers } from '../lib/manual-timers.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { processIn, trafficOf, writesElsewhere } from './mapping.ts';
 import { database, registered, replayed, watched } from './scopes.ts';
 

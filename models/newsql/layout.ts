@@ -5,7 +5,7 @@ import { type NewSqlOptions, newsql, type Replicate } from '../../impl/newsql/ne
 import type { Shard } from '../../impl/newsql/options.ts';
 import type { ShardState } from '../../impl/newsql/shard-state.ts';
 import { embeddedServer, type Hosted, replicaOf } from '../../impl/raft/embedded-server.ts';
-import { withoutEffects } from '../lib/manual-timers.ts';
+import { withoutEffects } from '../lib/rewritten-effects.ts';
 import { observedClient, observedHost } from './history-variables.ts';
 
 export interface Layout {
@@ -64,7 +64,7 @@ export const restTicks = 300;
 const restingRaft: Replicate = (machine, host, options) => {
   const program = embeddedServer(machine, host, options);
   if (options.servers.length > 1) return program;
-  return withoutEffects(program, (effect, { host: leader }: Server, monotonic) => {
+  return withoutEffects(program, (effect, { host: leader }: Server, { monotonic }) => {
     if (effect.kind !== 'setTimer') return false;
     if (effect.timer === 'heartbeat' || effect.timer === 'quorum') return true;
     return effect.timer === 'poll' && monotonic >= restTicks && Boolean(leader?.clock.slew);

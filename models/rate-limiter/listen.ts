@@ -2,7 +2,7 @@
 import type { HttpRoute, ListenScope, NodeId } from 'lockstep/model';
 import type { Answer, Setting, Take } from '../../impl/rate-limiter/message.ts';
 import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
-import { withScaledTimers } from '../lib/scaled-timers.ts';
+import { withScaledTimers } from '../lib/rewritten-effects.ts';
 
 /** The limiters count in quarters of a second. This is their tick in those of the runtime. */
 const tickOf = (tickMillis: number): number => Math.ceil(250 / tickMillis);

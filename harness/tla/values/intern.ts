@@ -32,7 +32,12 @@ export class Vocabulary {
   readonly modelValues = new Map<string, ModelValue>();
   /** With typed model values, a value may be comparable with one element of a set but not with the next. */
   hasTypedModelValues = false;
-  size = 0;
+  /** The strings and model values by their `order`. */
+  readonly names: (Str | ModelValue)[] = [];
+  /** Called before a name is added. A speculative evaluation throws here, because the order of names is observable. */
+  beforeNewName: (() => void) | undefined = undefined;
+  /** Whether an action has branched over a lazy set whose order changed when it was counted or compared. */
+  hasWalkedSettledSet = false;
   /** All interned composites by id. Id 0 is unused; 1 and 2 are the codes of FALSE and TRUE, so they are skipped. */
   readonly byId: (Composite | number | undefined)[] = [undefined, undefined, undefined];
   /** Open addressing with two numbers per slot: an id (0 if empty) and its value's hash. */

@@ -7,7 +7,7 @@ import { Func, ModelValue, Rec, SetValue, Shape, Str, Tag, Tuple, type Value } f
 export function str(text: string): Str {
   let value = vocabulary.strings.get(text);
   if (value === undefined) {
-    value = intern(new Str(text, vocabulary.size++)) as Str;
+    value = newName(new Str(text, vocabulary.names.length));
     vocabulary.strings.set(text, value);
   }
   return value;
@@ -17,11 +17,17 @@ export function str(text: string): Str {
 export function modelValue(name: string): ModelValue {
   let value = vocabulary.modelValues.get(name);
   if (value === undefined) {
-    value = intern(new ModelValue(name, vocabulary.size++)) as ModelValue;
+    value = newName(new ModelValue(name, vocabulary.names.length));
     if (value.type !== undefined) vocabulary.hasTypedModelValues = true;
     vocabulary.modelValues.set(name, value);
   }
   return value;
+}
+
+function newName<Name extends Str | ModelValue>(name: Name): Name {
+  vocabulary.beforeNewName?.();
+  vocabulary.names.push(name);
+  return intern(name) as Name;
 }
 
 /** The model value of this name if the specification has one. */

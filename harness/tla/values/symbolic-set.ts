@@ -4,6 +4,7 @@
  * enumerated if all parts are finite, or the finite ones bound the result.
  */
 import { EvaluationError } from '../diagnostic.ts';
+import { vocabulary } from './intern.ts';
 import { DescribedSet } from './lazy-base.ts';
 import { Subset } from './lazy-set.ts';
 import { makeSet } from './make.ts';
@@ -38,7 +39,10 @@ export abstract class Symbolic extends DescribedSet {
   /** Generates the elements of a finite set part by part, with any repetitions. */
   protected abstract parts(): Iterable<Value>;
   override walk(): Iterable<Value> {
-    if (this.settled) return this.elements();
+    if (this.settled) {
+      vocabulary.hasWalkedSettledSet = true;
+      return this.elements();
+    }
     if (!this.isFinite()) throw new EvaluationError(this.refuse());
     return this.parts();
   }

@@ -10,9 +10,9 @@ import {
   withExpectation,
 } from '../harness/conformance/expectation.ts';
 import type { CheckResult } from '../harness/conformance/result.ts';
-import { checkFile } from './check/check-file.ts';
 import { ineffectiveFlags } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';
+import { checkFileOrTool } from './check/check-tool.ts';
 import { countsOf, updateExpected } from './check/update-expected.ts';
 import { watch } from './check/watch.ts';
 import { CommandError } from './command/command-error.ts';
@@ -55,7 +55,7 @@ export async function check(
   if (file !== undefined) {
     const { update, ...others } = options;
     refuseIgnored({ update }, [], 'for a .tla file: expected counts are stored in a model');
-    return checkFile(file, others);
+    return checkFileOrTool(file, others);
   }
   const { deadlock, workers: _, tlc, ...typed } = options;
   refuseIgnored(

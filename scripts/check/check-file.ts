@@ -22,18 +22,25 @@ import type { CheckOptions } from './check-options.ts';
 import { behaviourWriter, lineWriter, refuseOutputs, writeFiles } from './check-outputs.ts';
 import { judgeTraceFile } from './check-trace.ts';
 import { pluscalRemarks } from './pluscal-remarks.ts';
+import type { ToolReport } from './tool-report.ts';
 
-export async function checkFile(spec: string, options: CheckOptions): Promise<number> {
+/** `tool`: replaces the ordinary report. */
+export async function checkFile(
+  spec: string,
+  options: CheckOptions,
+  tool?: ToolReport,
+): Promise<number> {
   const text = readSpecText(spec);
   refuseOutputs(options);
   await loadGrammar(grammarFiles);
   const { input, adjusted, remarks, isEmpty } = inputOf(spec, options);
   if (options.loadTrace !== undefined) return judgeTraceFile(input, options.loadTrace, options);
-  const line = progressUnless(options.json, `check ${input.config.file}`);
+  const line = progressUnless(tool !== undefined || options.json, `check ${input.config.file}`);
   const run = await runFile(input, {
     ...engineOptions(options),
     ...behavioursOf(options),
-    host: { ...filesWith(options), print: printerOf(options) },
+    host: { ...filesWith(options), print: printerOf(options, tool) },
+    observer: tool,
     onProgress: line.update,
     interruptible: true,
   });
@@ -42,6 +49,7 @@ export async function checkFile(spec: string, options: CheckOptions): Promise<nu
   const pluscal = pluscalOf(run, { file: shortPath(spec), text }, isEmpty);
   const all = [...remarks, ...late, ...pluscal];
   const result = withRefused(resultOf(run, { remarks: all, isEmpty }, options), refused);
+  if (tool !== undefined) return tool.finish(run, result);
   // TLC 1.7.4 reads neither Toolbox models nor CONFIG sections.
   const isForTlc = !/\.(launch|tla)( |$)/.test(input.config.file);
   const larger = isForTlc ? largerModels(spec, options) : undefined;
@@ -72,8 +80,9 @@ function pluscalOf(
 }
 
 /** Where PrintT writes to. */
-function printerOf({ json, tlc }: CheckOptions): (text: string) => void {
+function printerOf({ json, tlc }: CheckOptions, tool?: ToolReport): (text: string) => void {
   if (tlc?.userFile !== undefined) return lineWriter(tlc.userFile);
+  if (tool !== undefined) return tool.print;
   return json === true ? () => undefined : (text) => print(plain(text));
 }
 
@@ -89,7 +98,7 @@ function resultOf(
   if (!('diagnostics' in run)) {
     const names = run.specification.variables.map(({ name }) => name);
     const { remarks: found = [], ...judged } = outcomeJson(names, run.outcome);
-    const counted = tlc?.onlyCounts === true && judged.verdict === 'vacuous';
+    const counted = tlc?.onlyCounts === true && run.outcome.coverage?.isVacuous === true;
     const result = counted ? { ...judged, verdict: 'ok' as const, exitCode: exitCodes.ok } : judged;
     const all = tlc?.noWarnings === true ? [] : [...remarks, ...found];
     return {

@@ -78,10 +78,14 @@ function extraOf({ name, format = '', value = '' }: TypedFlag): Part | undefined
 }
 
 /** Converts TLC's flags to arguments of `check`, and to extras where no option exists. */
-export function forCheck({ words, flags }: Read): {
+export function forCheck(read: Read): {
   readonly words: readonly string[];
   readonly extras: TlcExtras | undefined;
 } {
+  // `--tool` is another spelling of `-tool`.
+  const words = read.words.filter((word) => word !== '--tool');
+  const flags: readonly TypedFlag[] =
+    words.length < read.words.length ? [...read.flags, { name: '-tool' }] : read.flags;
   if (flags.length === 0) return { words, extras: undefined };
   const simulates = words.includes('--simulate') || flags.some(({ name }) => name === '-simulate');
   const own: string[] = [...seedOf(flags)];

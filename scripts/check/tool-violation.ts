@@ -1,0 +1,150 @@
+/**
+ * Writes a counterexample in TLC's `-tool` format. The error message starts with TLC's sentence and
+ * continues with the engine's explanation. One message for each state follows.
+ */
+import type { CheckOutcome, Counterexample } from '../../harness/tla/check.ts';
+import { variableOrder } from '../../harness/tla/explore/variable-order.ts';
+import type { Violation } from '../../harness/tla/explore/violation.ts';
+import { withHost } from '../../harness/tla/modules/host.ts';
+import { describeOutcome, place } from '../../harness/tla/report.ts';
+import type { Definition } from '../../harness/tla/semantics/ir.ts';
+import { resolveOverride } from '../../harness/tla/semantics/override.ts';
+import type { Specification } from '../../harness/tla/specification.ts';
+import type { Span } from '../../harness/tla/syntax/ast.ts';
+import { labelTrace, type TraceState } from '../../harness/tla/trace/label.ts';
+import { codeOf } from '../../harness/tla/values/intern.ts';
+import { show, showPretty } from '../../harness/tla/values/print.ts';
+import { Tag, type Value } from '../../harness/tla/values/value.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import {
+  identifier,
+  linkedLocation,
+  moduleLocation,
+  printMessage,
+  type toolCodes,
+} from './tool-format.ts';
+
+/** A finished check. `labels`: the definitions that name its steps. */
+export interface Checked {
+  readonly spec: Specification;
+  readonly outcome: CheckOutcome;
+  readonly labels: readonly Definition[];
+}
+
+export function printViolations(checked: Checked): void {
+  const { outcome } = checked;
+  const { violation, counterexamples } = outcome;
+  if (violation === undefined) return;
+  for (const found of counterexamples ?? [{ ...outcome, violation }]) {
+    const [code, headline] = headlineOf(checked, found);
+    const text = [headline, ...explanationOf(checked, found.violation)].join('\n');
+    printMessage(code, text, 'error');
+    const isInitial = code === 'invariantViolatedInitially' || code === 'propertyViolatedInitially';
+    if (!isInitial && found.trace.length > 0) printTrace(checked, found);
+  }
+}
+
+function headlineOf(
+  { spec, outcome }: Checked,
+  { violation, trace }: Counterexample,
+): readonly [code: keyof typeof toolCodes, text: string] {
+  const { kind, name, message, span, error } = violation;
+  const initial = trace.length === 1 ? trace[0] : undefined;
+  const byInitial = initial && `is violated by the initial state:\n${stateText(spec, initial)}`;
+  if (kind === 'assumption' && error !== undefined) return ['assumptionEvaluationFailed', message];
+  if (outcome.exitCode === exitCodes.invariantEvaluation && error !== undefined)
+    return ['invariantEvaluationFailed', `Evaluating an invariant failed.\n${message}`];
+  if (kind === 'assert') return ['assertionFailed', message];
+  if (error !== undefined) return ['general', message];
+  switch (kind) {
+    case 'invariant':
+      return byInitial === undefined
+        ? ['invariantViolated', `Invariant ${name} is violated.`]
+        : ['invariantViolatedInitially', `Invariant ${name} ${byInitial}`];
+    case 'initial':
+      return ['propertyViolatedInitially', `Property ${name} ${byInitial ?? 'is violated.'}`];
+    case 'action':
+      return ['actionPropertyViolated', `Action property ${name} is violated.`];
+    case 'deadlock':
+      return ['deadlock', 'Deadlock reached.'];
+    case 'liveness':
+      return ['temporalPropertyViolated', `Temporal properties were violated.\n${message}`];
+    case 'assumption':
+      return ['assumptionFalse', `Assumption ${span ? moduleLocation(span) : name} is false.`];
+    default:
+      return ['general', message];
+  }
+}
+
+/** The lines that the ordinary report has below the message, with locations that become links. */
+function explanationOf({ spec, outcome }: Checked, violation: Violation): readonly string[] {
+  const { span, falsehood, error, disabled = [] } = violation;
+  const counterexamples = [{ violation: { ...violation, message: '' }, trace: [] }];
+  const lines = describeOutcome(spec, { ...outcome, counterexamples })
+    .split('\n')
+    .slice(1);
+  if (lines.length === 0) return span === undefined ? [] : [`     at  ${linkedLocation(span)}`];
+  const located = [falsehood, error, ...(error?.frames ?? []), ...disabled.map((d) => d.guard)];
+  const spans = located.flatMap((each) => each?.span ?? []);
+  return lines.map((line) => {
+    const named = spans.find((each) => `${line} `.includes(` ${place(each)} `));
+    return named === undefined ? line : line.replace(place(named), linkedLocation(named));
+  });
+}
+
+function printTrace(checked: Checked, { trace, loop }: Counterexample): void {
+  const { spec } = checked;
+  if (loop === undefined)
+    printMessage('behaviorSoFar', 'The behavior up to this point is:', 'error');
+  else
+    printMessage(
+      'counterExample',
+      'The following behavior constitutes a counter-example:',
+      'error',
+    );
+  for (const [i, step] of trace.entries()) {
+    const label = i === 0 ? '<Initial predicate>' : actionLabel(checked, step);
+    printMessage('state', `${i + 1}: ${label}\n${stateText(spec, step)}\n`, 'state');
+  }
+  if (loop === undefined) return;
+  const rows = trace.slice(loop).map(({ state }) => Int32Array.from(state, codeOf));
+  const [first, last] = [rows[0], rows.at(-1)] as [Int32Array, Int32Array];
+  if (rows.every((row) => row.every((code, i) => code === first[i]))) {
+    printMessage('stuttering', `${trace.length + 1}: Stuttering`, 'state');
+    return;
+  }
+  // The outcome does not name the step that closes the loop, so that step is taken once more.
+  const [, back] = withHost({ print: () => undefined }, () => labelTrace(spec, [last, first]));
+  const label = actionLabel(checked, back as TraceState);
+  printMessage('backToState', `${loop + 1}: Back to state: ${label}\n`, 'state');
+}
+
+/** `<Send(1, "a") line 3, col 9 to line 5, col 20 of module M>`. */
+function actionLabel(checked: Checked, { action, args }: TraceState): string {
+  const call = args.length === 0 ? '' : `(${args.map(show).join(', ')})`;
+  return `<${identifier(action)}${call} ${moduleLocation(actionSpan(checked, action))}>`;
+}
+
+/** The action's body. If the name does not identify one, the next-state relation. */
+function actionSpan({ spec, labels }: Checked, action: string): Span {
+  const [first, ...others] = labels
+    .filter(({ name }) => name === action)
+    .map((label) => {
+      const definition = resolveOverride(label);
+      return 'value' in definition ? label.span : definition.body().span;
+    });
+  if (first !== undefined && others.every((other) => place(other) === place(first))) return first;
+  return (spec.next as NonNullable<Specification['next']>).span;
+}
+
+/** The variables in TLC's order, or the fields of the ALIAS. */
+function stateText(spec: Specification, { state, alias }: TraceState): string {
+  const fields =
+    typeof alias === 'object' && alias.tag === Tag.record
+      ? alias.shape.names.map(({ text }, i) => [text, alias.values[i]] as const)
+      : variableOrder(spec).map((i) => [spec.variables[i]?.name, state[i]] as const);
+  const bullet = fields.length === 1 ? '' : '/\\ ';
+  return fields
+    .map(([name, value]) => `${bullet}${name} = ${showPretty(value as Value)}`)
+    .join('\n');
+}

@@ -1,4 +1,5 @@
 /** Writes the statistics of a search in TLC's `-tool` format: initial states, progress and coverage. */
+import { IncompleteError } from '../../harness/tla/diagnostic.ts';
 import type { SearchProgress, SearchResult } from '../../harness/tla/explore/breadth-first.ts';
 import type { Definition } from '../../harness/tla/semantics/ir.ts';
 import { definitionLevel } from '../../harness/tla/semantics/levels.ts';
@@ -46,19 +47,22 @@ export interface CoverageRow {
 /** The row of the initial predicate, followed by those of the actions. */
 export function coverageRows(
   { init, next }: Specification,
-  { generated, initialStates, taken, fresh }: SearchResult,
+  { generated, initialStates, taken, fresh, violations }: SearchResult,
   labels: readonly Definition[],
 ): readonly CoverageRow[] {
   if (init === undefined || next === undefined) return [];
   const steps = (i: number) => ({ distinct: fresh[i] ?? 0, generated: taken[i] ?? 0 });
   const isAction = (label: Definition): boolean => definitionLevel(label) >= 2;
   const [initial, ...further] = labels.filter((label) => !isAction(label));
+  // A successor with an unassigned variable counts as generated, but for no action.
+  const last = violations.at(-1)?.violation;
+  const incomplete = last?.kind === 'evaluation' && last.error instanceof IncompleteError ? 1 : 0;
   const unnamed = steps(labels.length);
   return [
     {
       ...(initial && further.length === 0 ? nameOf(initial) : { name: 'Init', span: init.span }),
       distinct: initialStates,
-      generated: taken.reduce((rest, each) => rest - each, generated),
+      generated: taken.reduce((rest, each) => rest - each, generated - incomplete),
     },
     ...labels.flatMap((label, i) => (isAction(label) ? [{ ...nameOf(label), ...steps(i) }] : [])),
     ...(unnamed.generated === 0 ? [] : [{ name: 'Next', span: next.span, ...unnamed }]),

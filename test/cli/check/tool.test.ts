@@ -38,6 +38,7 @@ write(
   'Prints == floor = 0 => PrintT("@!@!@ENDMSG 2193 @!@!@")',
   'Shown == [height |-> 3 * floor]',
   "Unfair == Spec /\\ WF_floor(floor' = 9 /\\ way' = way)",
+  "Partial == floor' = 1",
 );
 
 function read(output: string) {
@@ -80,6 +81,11 @@ test('a successful check has the phases, coverage and counts', async () => {
     /^Progress\(4\) at \d{4}-\d\d-\d\d \d\d:\d\d:\d\d: 5 states generated, 4 distinct states found, 0 states left on queue\.$/,
   );
   expect(texts(2186)[0]).toMatch(/^Finished in \d+ms at \(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\)$/);
+});
+
+test('an incomplete successor does not count as an initial state', async () => {
+  const { texts } = await check('INIT Init NEXT Partial', '-coverage', '1');
+  expect(texts(2773)[0]).toMatch(/: 1:1$/);
 });
 
 test('a violation has its states, and an explanation with a location', async () => {

@@ -38,15 +38,12 @@ export function compileBuiltin(expr: Extract<Expr, { kind: 'builtin' }>, context
       return `!member(${both()})`;
     case '\\subseteq':
       return `subsetEq(${both()})`;
-    case '\\cup': {
-      const added = b.kind === 'set' && b.items.length === 1 ? b.items[0] : undefined;
-      if (added === undefined || isHoistable(b)) return `union(${both()})`;
-      return `withElement(${left()}, ${builder.expr(added, context)})`;
-    }
+    case '\\cup':
+      return compileAlgebra('union', 'withElement', [a, b], context);
     case '\\cap':
       return `intersect(${both()})`;
     case '\\':
-      return `difference(${both()})`;
+      return compileAlgebra('difference', 'withoutElement', [a, b], context);
     case 'UNION':
       // A set inside a set gets enumerated, but UNION needs its operands in their lazy form.
       if (a.kind === 'map') return `bigUnionOf(${listOf(a, context)})`;
@@ -75,9 +72,24 @@ export function compileBuiltin(expr: Extract<Expr, { kind: 'builtin' }>, context
   }
 }
 
+/** Calls `ofElement` if the right operand is written `{x}`, so that this set need not be built, and otherwise `ofSets`. */
+function compileAlgebra(
+  ofSets: string,
+  ofElement: string,
+  [a, b]: readonly [Expr, Expr],
+  context: Context,
+): string {
+  // Inside an instance's ENABLED, the set can stand for a variable.
+  const isSingleton = b.kind === 'set' && b.items.length === 1 && context.owner === undefined;
+  const element = isSingleton && !isHoistable(b) ? b.items[0] : undefined;
+  const left = context.builder.expr(a, context);
+  return `${element === undefined ? ofSets : ofElement}(${left}, ${context.builder.expr(element ?? b, context)})`;
+}
+
 function compileEquality(a: Expr, b: Expr, context: Context): string {
   const left = context.builder.expr(a, context);
   const right = context.builder.expr(b, context);
+  if (right === 'emptySet' || right === 'emptyTuple') return `isEmpty(${left}, ${right})`;
   const isText = b.kind === 'value' && typeof b.value === 'object' && b.value.tag === Tag.str;
   return `${isText ? 'isString' : 'equal'}(${left}, ${right})`;
 }

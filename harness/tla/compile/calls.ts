@@ -8,9 +8,10 @@ import {
   localArgument,
   makeLocal,
 } from '../semantics/ir.ts';
+import { definitionLevel } from '../semantics/levels.ts';
 import { resolveOverride } from '../semantics/override.ts';
 import type { Span } from '../syntax/ast.ts';
-import { lazyParameters } from './analysis.ts';
+import { isPure, lazyParameters } from './analysis.ts';
 import {
   bind,
   block,
@@ -60,8 +61,18 @@ export function compileCall(
     mustInline(definition) || (!definition.recursive && givesPriming(args, context));
   if (isInPlace) return inlineCall(definition, args, context);
   const lazy = lazyParameters(definition);
-  const passed = args.map((argument, i) => passArgument(argument, lazy[i] ?? false, context));
+  const keepsState = lazy.includes(true) && !changesRegisters(definition, args);
+  const passed = args.map((argument, i) =>
+    passArgument(argument, lazy[i] ?? false, context, keepsState),
+  );
   return `${builder.definition(definition, context)}(${passed.join(', ')})`;
+}
+
+/** Whether the call may evaluate an argument in another state, as a composition of actions does. */
+function changesRegisters(definition: Definition, args: readonly Argument[]): boolean {
+  return (
+    args.some(isOperatorArgument) || definitionLevel(definition) > 1 || !isPure(definition.body())
+  );
 }
 
 /** Built-in operators that the generated code calls directly, so that V8 can inline them. */

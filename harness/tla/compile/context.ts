@@ -135,6 +135,8 @@ export interface Recursions {
 /** The parts of the code generator that call each other; one object for each program. */
 export interface Builder {
   readonly variables: readonly Variable[];
+  /** False with coverage, which counts every evaluation. */
+  readonly memoizes: boolean;
   /** A JavaScript expression for the value; statements it needs go to `context.out`. */
   expr(expr: Expr, context: Context): string;
   /** Like `expr`, but checked to be a boolean. `what` names the operand in the error message. */

@@ -59,6 +59,8 @@ export class Definitions {
       }
     }
     if (parameters.length > 0 || level > 0 || isOwned || callsTlcGet(body)) {
+      // peek.ts reads this variable of any constant. It stays undefined for one that is not cached.
+      if (parameters.length === 0) this.assembly.functions.push(`var ${name}_kept;`);
       this.assembly.functions.push(
         `function ${name}(${parameters.join(', ')}) {`,
         ...context.out,

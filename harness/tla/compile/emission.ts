@@ -55,9 +55,7 @@ export class Emission {
     const row = ['label', written.length, ...written.map((i) => `${i}, T[${i}]`)].join(', ');
     this.assembly.functions.push(
       `function ${name}(label${isMemoized ? ', record' : ''}) {`,
-      ...(copied.length > copiesMax
-        ? ['copyCodes(S, T);']
-        : copied.map((i) => `T[${i}] = S[${i}];`)),
+      ...(copied.length > copiesMax ? ['copyState();'] : copied.map((i) => `T[${i}] = S[${i}];`)),
       ...written.map((i) => `T[${i}] = stateCode(p${i});`),
       isMemoized ? `if (record !== undefined) record.push(${row});` : '',
       'stale = false;',

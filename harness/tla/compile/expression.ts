@@ -15,6 +15,7 @@ import { compileLet } from './let.ts';
 import { compileCase, compileIf, compileJunction } from './logic.ts';
 import { chooseFrom, existsOrForAll, filterOf, functionLiteral, mapOf } from './loops.ts';
 import { readLocal, readVariable } from './names.ts';
+import { outlined } from './outlining.ts';
 import { compileExcept, compileRecord } from './records.ts';
 import { angled, boxed } from './steps.ts';
 
@@ -24,10 +25,10 @@ export function compileExpr(expr: Expr, context: Context): string {
   // Inside an instance's ENABLED, a constant expression can stand for a variable.
   if (context.owner === undefined && !isEmpty && isHoistable(expr))
     return context.builder.hoist(expr);
-  return compileOpen(expr, context);
+  return outlined(expr, context) ?? compileOpen(expr, context);
 }
 
-/** Like `compileExpr`, but never hoists the expression itself. This compiles the body of a hoisted constant. */
+/** Like `compileExpr`, but never hoists or outlines the expression itself. This compiles the body of a definition. */
 export function compileOpen(expr: Expr, context: Context): string {
   const { builder } = context;
   const own = context.reading === 'next' ? builder.ownVariable(expr, context) : undefined;

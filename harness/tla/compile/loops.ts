@@ -158,6 +158,16 @@ function isLarge(set: Expr): boolean {
   );
 }
 
+/** Whether the expression constructs a set or function by a loop, and not lazily. */
+export function isEagerConstructor(expr: Expr): boolean {
+  if (expr.kind === 'filter') return !isLarge(expr.binding.set);
+  return expr.kind === 'map' || (expr.kind === 'function' && !isLazyFunction(expr));
+}
+
+function isLazyFunction({ self, bindings }: Extract<Expr, { kind: 'function' }>): boolean {
+  return self !== undefined || bindings.some((binding) => isInfinite(binding.set));
+}
+
 export function filterOf(expr: Extract<Expr, { kind: 'filter' }>, context: Context): string {
   const { builder, out } = context;
   const { binding } = expr;
@@ -205,11 +215,9 @@ export function functionLiteral(
   context: Context,
 ): string {
   const { builder, out } = context;
-  const sets = expr.bindings.map((binding) => builder.expr(binding.set, context));
+  const whole = builder.expr(domainOf(expr), context);
+  if (!isLazyFunction(expr)) return eagerFunction(expr, whole, context);
   const item = builder.fresh('x');
-  const whole = sets.length === 1 ? (sets[0] as string) : `product([${sets.join(', ')}])`;
-  const lazy = expr.self !== undefined || expr.bindings.some((binding) => isInfinite(binding.set));
-  if (!lazy) return eagerFunction(expr, whole, context);
   const self = builder.fresh('x');
   let inner = block(context);
   if (expr.self !== undefined) inner = bindJs(inner, expr.self, self);
@@ -219,6 +227,12 @@ export function functionLiteral(
     `const ${self} = new Rule(asDomain(${whole}), (${item}) => { ${inner.out.join('\n')} return ${js}; });`,
   );
   return self;
+}
+
+/** The domain of a function constructor as one expression, so that a constant product is hoisted. */
+function domainOf({ bindings, span }: Extract<Expr, { kind: 'function' }>): Expr {
+  const items = bindings.map(({ set }) => set);
+  return items.length === 1 ? (items[0] as Expr) : { kind: 'product', items, span };
 }
 
 /**

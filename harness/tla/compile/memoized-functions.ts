@@ -120,7 +120,7 @@ export function memoizedPredicate(
   ];
 }
 
-/** A part of an action. Its steps are memoized as a row, which `Emission` writes and `takeStep` reads. */
+/** A part of an action. Its steps are memoized as a row, which `Emission` writes and `replay` reads. */
 export function memoizedAction(
   part: Part,
   memo: MemoCode,

@@ -36,6 +36,7 @@ function readMeaning(meaning: Meaning, context: Context): string {
   }
 }
 
-function force(js: string): string {
+/** Reads a variable that holds a value or a thunk. */
+export function force(js: string): string {
   return `(typeof ${js} === 'function' ? (${js} = ${js}()) : ${js})`;
 }

@@ -3,6 +3,8 @@ import { type Argument, type Expr, isOperatorArgument, type Local } from '../sem
 import { isCheap, isHoistable } from './analysis.ts';
 import { bind, block, type Context, isReadAlike, type Meaning, meaningOf } from './context.ts';
 import { levelHere, named } from './level-here.ts';
+import { force } from './names.ts';
+import { peek } from './peek.ts';
 
 /** Binds parameters by name: each argument keeps its own context, and is computed at most once in each state. */
 export function bindArguments(
@@ -71,7 +73,13 @@ export function thunk(js: string, out: readonly string[]): string {
     : `() => { ${out.join('\n')} return ${js}; }`;
 }
 
-export function passArgument(argument: Argument, lazy: boolean, context: Context): string {
+/** `keepsState` is set if the callee is known not to change the registers, so that variables may be read early (peek.ts). */
+export function passArgument(
+  argument: Argument,
+  lazy: boolean,
+  context: Context,
+  keepsState = false,
+): string {
   if (isOperatorArgument(argument) || !lazy) return context.builder.argument(argument, context);
   // An unassigned variable is an error only if it is used.
   if (isCheap(argument))
@@ -80,15 +88,25 @@ export function passArgument(argument: Argument, lazy: boolean, context: Context
       .replace(/(?<=^|^\(p\d+ \?\? )unassigned\(\d+, sn\)/, 'lazily(() => $&)');
   if (argument.kind === 'local') {
     const meaning = behind(argument.local, context);
-    // A hoisted constant is evaluated on first use.
-    if (meaning.kind === 'js' && meaning.js.endsWith('()')) return `lazily(() => ${meaning.js})`;
-    if (meaning.kind === 'js' || meaning.kind === 'lazy') return meaning.js;
+    if (meaning.kind === 'lazy') return sharedThunk(meaning.js);
+    // A hoisted constant is evaluated on first use, so it needs a thunk.
+    if (meaning.kind === 'js' && !meaning.js.endsWith('()')) return meaning.js;
     if (meaning.kind === 'named' && isCheap(meaning.expr))
       return context.builder.expr(argument, context);
   }
   const inner = block(context);
   const js = context.builder.expr(argument, inner);
-  return `lazily(${thunk(js, inner.out)})`;
+  const delayed = `lazily(${thunk(js, inner.out)})`;
+  const early = peek(argument, context, keepsState);
+  return early === undefined ? delayed : `(${early} ?? ${delayed})`;
+}
+
+/**
+ * A lazy name as an argument. A parameter's thunk caches its value. The thunk of a LET (`v_1`) does not, so the callee
+ * must force the variable itself, or the value would be computed twice.
+ */
+function sharedThunk(js: string): string {
+  return js.startsWith('v_') ? `(typeof ${js} === 'function' ? () => ${force(js)} : ${js})` : js;
 }
 
 /** A parameter of an operator that is called through JavaScript: a value, or a function that computes it on first use. */

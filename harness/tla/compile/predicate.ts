@@ -1,5 +1,7 @@
 /** Compiles a formula conjunct by conjunct. Each is memoized by the variables that it reads, unless it reads them all. */
 import type { Expr } from '../semantics/ir.ts';
+import { definitionLevel } from '../semantics/levels.ts';
+import { resolveOverride } from '../semantics/override.ts';
 import { isPure } from './analysis.ts';
 import type { Assembly } from './assembly.ts';
 import { conjunctsOf } from './conjuncts.ts';
@@ -9,6 +11,15 @@ import { memoIn } from './memo.ts';
 import { memoizedPredicate } from './memoized-functions.ts';
 import { readsOf } from './reads.ts';
 
+/** The body of a named state predicate. As a definition it would have a second memo with the same key. */
+function unfolded(conjunct: Expr): Expr {
+  if (conjunct.kind !== 'call' || conjunct.args.length > 0) return conjunct;
+  const definition = resolveOverride(conjunct.definition);
+  if ('value' in definition || definition.native !== undefined || definition.recursive)
+    return conjunct;
+  return definitionLevel(definition) === 1 ? definition.body() : conjunct;
+}
+
 /** `start` is a context without bindings. */
 export function compilePredicate(
   expr: Expr,
@@ -17,7 +28,7 @@ export function compilePredicate(
   assembly: Assembly,
 ): void {
   const { reading } = start;
-  const conjuncts = conjunctsOf(expr);
+  const conjuncts = conjunctsOf(expr).map(unfolded);
   const what = conjuncts.length === 1 ? 'the formula' : 'a conjunct';
   const names = conjuncts.map((conjunct) => {
     const context: Context = { ...start, out: [] };

@@ -88,6 +88,10 @@ class ProgramBuilder implements Builder {
     return this.assembly.variables;
   }
 
+  get memoizes(): boolean {
+    return !this.assembly.coverage;
+  }
+
   counters(guard: Expr): { asked: string; held: string } | undefined {
     if (!this.assembly.coverage) return undefined;
     // A formula is compiled several times when paths split. The copies share their counters.
@@ -315,8 +319,16 @@ class ProgramBuilder implements Builder {
       '// The registers of the next state are not those of the codes in T: it was taken from a memo.',
       'var stale = false;',
       'function settle() { loadNext(T, 0); }',
+      `function copyState() { ${this.assembly.variables.map((_, i) => `T[${i}] = S[${i}];`).join(' ')} }`,
+      '// Each step of a memoized row: the label, the number of assigned variables, and the index and code of each.',
       'function replay(row) {',
-      'for (let at = 0; at < row.length;) { const label = row[at]; at = takeStep(row, at, S, T); stale = true; Q.sink(label); }',
+      'for (let at = 0; at < row.length;) {',
+      'const label = row[at], end = at + 2 + 2 * row[at + 1];',
+      'copyState();',
+      'for (at += 2; at < end; at += 2) T[row[at]] = row[at + 1];',
+      'stale = true;',
+      'Q.sink(label);',
+      '}',
       '}',
       'const FOUND = { found: true };',
       'const NOTHING = [];',

@@ -22,35 +22,45 @@ export function compileRecord(
 
 export function compileExcept(expr: Extract<Expr, { kind: 'except' }>, context: Context): string {
   let js = context.builder.expr(expr.base, context);
-  const last = expr.updates.at(-1);
   for (const update of expr.updates) {
-    const name = context.builder.fresh('t');
     // The whole path is evaluated first, so an error in it is raised even if nothing is updated.
     const keys = update.path.map((step) => exceptKey(step, context));
-    const build = (index: number, base: string, outer: Context): string => {
-      const step = update.path[index];
-      if (step === undefined)
-        return outer.builder.expr(update.value, bindJs(outer, update.at, base));
-      const old = context.builder.fresh('o');
-      const inner = block(outer);
-      const next = build(index + 1, old, inner);
-      const body = updateOf(old, inner.out, next);
-      const passes = index === 0 && update !== last ? ', true' : '';
-      return `${step.kind === 'field' ? 'exceptField' : 'except'}(${base}, ${keys[index]}, ${body}${passes})`;
-    };
-    const next = build(0, js, context);
-    context.out.push(`const ${name} = ${next};`);
-    js = name;
+    js = compileUpdate(js, keys, update, context);
   }
   return js;
 }
 
-/** A constant, or a name that holds its value already: reading it early costs nothing and cannot fail. */
-const isEvaluated = /^([kqvx]_?\d+|\d+|true|false|emptySet|emptyTuple)$/;
-
-function updateOf(old: string, out: readonly string[], js: string): string {
-  if (out.length > 0) return `(${old}) => { ${out.join('\n')} return ${js}; }`;
-  return isEvaluated.test(js) ? js : `(${old}) => ${js}`;
+/** One update of `base` along the remaining keys of its path. The value is evaluated only if there is an image to replace. */
+function compileUpdate(
+  base: string,
+  keys: readonly string[],
+  update: ExceptUpdate,
+  context: Context,
+): string {
+  const { builder } = context;
+  const [key, ...rest] = keys;
+  if (key === undefined) return builder.expr(update.value, bindJs(context, update.at, base));
+  const [f, x, at, old] = ['t', 'x', 'i', 'o'].map((prefix) => builder.fresh(prefix)) as [
+    string,
+    string,
+    string,
+    string,
+  ];
+  const inner = block(context);
+  const image = compileUpdate(old, rest, update, inner);
+  // Pushed as one line, so that the line count of a branch (branches.ts) grows with its formula and not with this code.
+  context.out.push(
+    [
+      `let ${f} = ${base};`,
+      `const ${x} = ${key}, ${at} = positionToUpdate(${f}, ${x});`,
+      `if (${at} >= 0) {`,
+      `const ${old} = imageToUpdate(${f}, ${x}, ${at});`,
+      ...inner.out,
+      `${f} = replaceImage(${f}, ${x}, ${at}, ${image});`,
+      '}',
+    ].join('\n'),
+  );
+  return f;
 }
 
 function exceptKey(step: ExceptUpdate['path'][number], context: Context): string {

@@ -1,13 +1,21 @@
 /** The runtime functions that generated code calls, under their names there. */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from '../values/equality.ts';
-import { applyFunction, domainOf, except, exceptField, fieldOf } from '../values/functions.ts';
+import {
+  applyFunction,
+  domainOf,
+  fieldOf,
+  imageToUpdate,
+  positionToUpdate,
+  replaceImage,
+} from '../values/functions.ts';
 import { codeOf, intern, valueOfCode } from '../values/intern.ts';
 import { Rule } from '../values/lazy-base.ts';
 import { Interval } from '../values/lazy-set.ts';
 import {
   emptySet,
   emptyTuple,
+  internAll,
   makeFunction,
   makeSet,
   makeTuple,
@@ -39,6 +47,7 @@ import {
   powerset,
   product,
   recordSet,
+  remove,
   subsetEq,
   union,
 } from '../values/sets.ts';
@@ -57,8 +66,10 @@ import {
   type Shape,
   type Str,
   Tag,
+  type Tuple,
   type Value,
 } from '../values/value.ts';
+import { peekDifference, peekField, peekHead, peekImage, peekSum } from './peek-runtime.ts';
 
 function asBoolean(value: Value, what: string): boolean {
   if (typeof value === 'boolean') return value;
@@ -82,6 +93,12 @@ function isString(value: Value, text: Str): boolean {
   );
 }
 
+/** `value = {}` or `value = <<>>`. */
+function isEmpty(value: Value, empty: SetValue | Tuple): boolean {
+  if (typeof value !== 'object' || value.tag !== empty.tag) return equal(value, empty);
+  return value.items.length === 0;
+}
+
 function raise(message: string): never {
   throw new EvaluationError(message);
 }
@@ -99,11 +116,18 @@ function lazily(compute: () => Value): () => Value {
   };
 }
 
-/** Prepares a constant for caching: finite data is interned, and lazy sets and functions stay as they are. */
+/** The last key given to a lazy constant. Keys are even and negative, which no code of a value is. */
+let lastKey = 0;
+
+/** Prepares a constant for caching: finite data is interned, and a lazy set or function gets a key for memos. */
 function keep(value: Value): Value {
-  if (typeof value === 'object' && (value.tag === Tag.lazySet || value.tag === Tag.lazyFunction))
-    return value;
-  return intern(value);
+  if (typeof value !== 'object' || (value.tag !== Tag.lazySet && value.tag !== Tag.lazyFunction))
+    return intern(value);
+  if (value.key === 0) {
+    lastKey -= 2;
+    value.key = lastKey;
+  }
+  return value;
 }
 
 /** The components of a tuple that a pattern `<<x, y>>` takes apart. */
@@ -122,7 +146,8 @@ function keyOf(value: Value | (() => Value), memo: { room: number }): number {
   // Not computed yet, and perhaps never needed.
   if (typeof value === 'function') return 0;
   if (value.id !== 0) return value.id << 1;
-  if (memo.room <= 0 || value.tag === Tag.lazySet || value.tag === Tag.lazyFunction) return 0;
+  if (value.tag === Tag.lazySet || value.tag === Tag.lazyFunction) return value.key;
+  if (memo.room <= 0) return 0;
   const code = codeOf(value);
   // It got an id only if no equal value was interned before.
   if (value.id !== 0) memo.room -= itemsOf(value);
@@ -141,14 +166,21 @@ function isMemoizable(value: Value): boolean {
 }
 
 function makeShaped(shape: Shape, values: Value[]): Rec {
-  for (let i = 0; i < values.length; i++) values[i] = intern(values[i] as Value);
-  return new Rec(shape, values);
+  return new Rec(shape, internAll(values));
 }
 
 /** `S \cup {x}`, the most frequent union of all. */
 function withElement(set: Value, element: Value): Value {
   if (typeof set === 'object' && set.tag === Tag.set) return insert(set, intern(element));
   return union(set, makeSet([element]));
+}
+
+/** `S \ {x}`. */
+function withoutElement(set: Value, element: Value): Value {
+  if (typeof set === 'object' && set.tag === Tag.set) return remove(set, intern(element));
+  if (set instanceof Interval && set.forced !== undefined)
+    return remove(set.forced, intern(element));
+  return difference(set, makeSet([element]));
 }
 
 /** The subset of `set` with these elements, in its order. They are already sorted unless the set is lazy. */
@@ -175,7 +207,11 @@ function walked(set: Value): readonly Value[] {
 /** The domain of a function that is evaluated eagerly. */
 function domainSet(set: Value): SetValue {
   const domain = asDomain(set);
-  return domain.tag === Tag.set ? domain : domain.force();
+  if (domain.tag === Tag.set) return domain;
+  if (domain instanceof Interval) return domain.force();
+  // The function needs its domain interned, and a constant domain is then interned only once.
+  domain.forced = intern(domain.force()) as SetValue;
+  return domain.forced;
 }
 
 /** The lazy fallback for a function with an undefined image. */
@@ -191,21 +227,6 @@ function asDomain(set: Value): SetValue | LazySet {
   );
 }
 
-function copyCodes(from: Int32Array, to: Int32Array): void {
-  for (let i = 0; i < from.length; i++) to[i] = from[i] as number;
-}
-
-/**
- * Replays a memoized step. At `at`, the row has the label, the number of assigned variables, and the index and code of
- * each. Returns the offset of the next step.
- */
-function takeStep(row: readonly number[], at: number, from: Int32Array, to: Int32Array): number {
-  copyCodes(from, to);
-  const end = at + 2 + 2 * (row[at + 1] as number);
-  for (let i = at + 2; i < end; i += 2) to[row[i] as number] = row[i + 1] as number;
-  return end;
-}
-
 export const runtime = {
   add,
   applyFunction,
@@ -215,7 +236,6 @@ export const runtime = {
   bigUnion,
   bigUnionOf,
   codeOf,
-  copyCodes,
   difference,
   domainOf,
   domainSet,
@@ -224,16 +244,16 @@ export const runtime = {
   emptySet,
   emptyTuple,
   equal,
-  except,
-  exceptField,
   fieldOf,
   filterLazily,
   functionSet,
   greater,
   greaterEqual,
+  imageToUpdate,
   intern,
   intersect,
   interval,
+  isEmpty,
   isMemoizable,
   isString,
   keep,
@@ -248,11 +268,18 @@ export const runtime = {
   makeTuple,
   member,
   multiply,
+  peekDifference,
+  peekField,
+  peekHead,
+  peekImage,
+  peekSum,
+  positionToUpdate,
   powerset,
   product,
   raise,
   refuseMore,
   recordSet,
+  replaceImage,
   runThrough,
   staysRule,
   stateCode,
@@ -261,10 +288,10 @@ export const runtime = {
   subsetOf,
   subtract,
   takeApart,
-  takeStep,
   union,
   valueOfCode,
   walk,
   walked,
   withElement,
+  withoutElement,
 };

@@ -2,8 +2,9 @@
 import { OperatorError } from '../diagnostic.ts';
 import { asSequence } from '../values/functions.ts';
 import { seqSet } from '../values/infinite-set.ts';
-import { intern } from '../values/intern.ts';
+import { cachedResult, cacheResult, canonical, codeOf, intern } from '../values/intern.ts';
 import { emptyTuple, str } from '../values/make.ts';
+import { Operation } from '../values/operation-cache.ts';
 import { show } from '../values/print.ts';
 import { appended } from '../values/update.ts';
 import { Tag, Tuple, type Value } from '../values/value.ts';
@@ -17,6 +18,10 @@ import {
   unary,
   wrongArgument,
 } from './native.ts';
+
+function isTuple(value: Value): value is Tuple {
+  return typeof value === 'object' && value.tag === Tag.tuple;
+}
 
 function textOf(value: Value): string | undefined {
   return typeof value === 'object' && value.tag === Tag.str ? value.text : undefined;
@@ -49,11 +54,13 @@ export function sequenceLike(like: Value, items: readonly Value[]): Value {
 }
 
 function length(s: Value): number {
+  if (isTuple(s)) return s.items.length;
   return textOf(s)?.length ?? sequenceItems(s, 'Len').length;
 }
 
 /** `s \\o t`, of two sequences or two strings. */
 export function concatenate(s: Value, t: Value): Value {
+  if (isTuple(s) && isTuple(t)) return joined(s, t);
   const text = textOf(s);
   if (text !== undefined) {
     const rest = textOf(t);
@@ -75,11 +82,32 @@ export function concatenate(s: Value, t: Value): Value {
       `Evaluating an expression of the form t \\o s when s is not a sequence:\n${show(t)}`,
     );
   }
+  return joined(left, right);
+}
+
+function joined(left: Tuple, right: Tuple): Tuple {
   if (left.items.length === 0) return right;
-  return right.items.length === 0 ? left : new Tuple(left.items.concat(right.items));
+  if (right.items.length === 0) return left;
+  if (left.items.length === 1 && right.id !== 0) return withFirst(left.items[0] as Value, right);
+  if (right.items.length === 1) return withLast(left, right.items[0] as Value);
+  return new Tuple([...left.items, ...right.items]);
+}
+
+/** `<<x>> \o s`, which is how PlusCal pushes a stack frame. */
+function withFirst(x: Value, s: Tuple): Tuple {
+  const code = codeOf(x);
+  const known = cachedResult(s, Operation.prepend, code) as Tuple | undefined;
+  return known ?? cacheResult(s, Operation.prepend, code, canonical(new Tuple([x, ...s.items])));
+}
+
+function withLast(s: Tuple, x: Value): Tuple {
+  const code = codeOf(x);
+  const known = cachedResult(s, Operation.append, code) as Tuple | undefined;
+  return known ?? cacheResult(s, Operation.append, code, appended(s, x));
 }
 
 export function append(s: Value, x: Value): Value {
+  if (isTuple(s)) return withLast(s, intern(x));
   const [text, end] = [textOf(s), textOf(x)];
   if (text !== undefined && end !== undefined) return str(text + end);
   const sequence = asSequence(s);
@@ -88,10 +116,11 @@ export function append(s: Value, x: Value): Value {
       `Evaluating an expression of the form Append(v, s) when s is not a sequence:\n${show(s)}`,
     );
   }
-  return appended(sequence, intern(x));
+  return withLast(sequence, intern(x));
 }
 
 function head(s: Value): Value {
+  if (isTuple(s) && s.items.length > 0) return s.items[0] as Value;
   const text = textOf(s);
   const first = text !== undefined ? firstOf(text) : sequenceItems(s, 'Head')[0];
   if (first === undefined)
@@ -104,6 +133,10 @@ function firstOf(text: string): Value | undefined {
 }
 
 function tail(s: Value): Value {
+  if (isTuple(s) && s.id !== 0 && s.items.length > 0) {
+    const known = cachedResult(s, Operation.tail, 0);
+    return known ?? cacheResult(s, Operation.tail, 0, canonical(sequenceOf(s.items.slice(1))));
+  }
   const text = textOf(s);
   const items = text === undefined ? sequenceItems(s, 'Tail') : undefined;
   if ((text ?? items)?.length === 0) {

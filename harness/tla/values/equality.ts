@@ -6,10 +6,13 @@ import { mismatch } from './mismatch.ts';
 import { show } from './print.ts';
 import {
   argumentAt,
+  type Func,
   type FunctionValue,
   imagesOf,
   isFunction,
   type ModelValue,
+  type Rec,
+  type SetValue,
   type Str,
   Tag,
   type Tuple,
@@ -19,6 +22,10 @@ import {
 /** `a = b`. Throws where TLC cannot tell, such as `1 = "a"`. Interns nothing: elements of composites are interned already. */
 export function equal(a: Value, b: Value): boolean {
   if (a === b) return true;
+  return typeof a === 'number' && typeof b === 'number' ? false : equalInContent(a, b);
+}
+
+function equalInContent(a: Value, b: Value): boolean {
   if (typeof a !== 'object' || typeof b !== 'object') return differ(a, b);
   if (a.id !== 0 && b.id !== 0 && a.tag !== Tag.lazySet) return differ(a, b);
   const x = enumerated(a);
@@ -33,15 +40,36 @@ export function assertComparable(a: Value, b: Value): void {
 
 /** For two unequal values: returns FALSE, or throws if their types are incomparable. */
 function differ(a: Value, b: Value): false {
+  if (typeof a !== 'object' || typeof b !== 'object')
+    return typeof a === 'number' && typeof b === 'number' ? false : differInType(a, b);
+  const { tag } = a;
+  if (tag !== b.tag) return differInType(a, b);
+  switch (tag) {
+    case Tag.str:
+      return false;
+    case Tag.model:
+      return a.type === (b as ModelValue).type ? false : differModelValues(a, b);
+    case Tag.set:
+    case Tag.tuple:
+      return differItems(a.items, (b as SetValue | Tuple).items);
+    case Tag.record:
+      return a.shape === (b as Rec).shape ? differItems(a.values, (b as Rec).values) : false;
+    case Tag.func:
+      if (a.domain === (b as Func).domain) return differItems(a.values, (b as Func).values);
+      return differFunctions(a, b as Func);
+    default:
+      return differInType(a, b);
+  }
+}
+
+function differInType(a: Value, b: Value): false {
   if (typeof a !== 'object' || typeof b !== 'object') {
     if (typeof a === typeof b) return false;
     if (isModelValue(a) || isModelValue(b)) return differModelValues(a, b);
     throw new EvaluationError(mismatch('check equality of', a, b));
   }
-  if (a.tag === Tag.str && b.tag === Tag.str) return false;
   if (a.tag === Tag.tuple && b.tag === Tag.str) return differFromText(a, b);
   if (a.tag === Tag.model || b.tag === Tag.model) return differModelValues(a, b);
-  if (a.tag === Tag.set && b.tag === Tag.set) return differItems(a.items, b.items);
   if (isFunction(a) && isFunction(b)) return differFunctions(a, b);
   if (
     a.tag === Tag.lazySet &&
@@ -97,7 +125,6 @@ function differFunctions(a: FunctionValue, b: FunctionValue): false {
   const imagesA = imagesOf(a);
   const imagesB = imagesOf(b);
   if (imagesA.length !== imagesB.length) return false;
-  if (a.tag === Tag.record && b.tag === Tag.record && a.shape !== b.shape) return false;
   for (let i = 0; i < imagesA.length; i++) {
     const x = argumentAt(a, i);
     const y = argumentAt(b, i);

@@ -4,7 +4,7 @@
  * arguments takes one tuple.
  */
 import { EvaluationError } from '../diagnostic.ts';
-import { intern, lookup } from './intern.ts';
+import { cachedResult, cacheResult, codeOf, intern, lookup, valueOfCode } from './intern.ts';
 import { lookAt, Rule } from './lazy-base.ts';
 import { Interval } from './lazy-set.ts';
 import { emptySet, emptyTuple, makeFunction, makeTuple, sortedSet } from './make.ts';
@@ -14,8 +14,8 @@ import { quote, show } from './print.ts';
 import { product } from './sets.ts';
 import { withImage } from './update.ts';
 import {
-  type Func,
   type FunctionValue,
+  imagesOf,
   kindOf,
   type LazyFunction,
   type LazySet,
@@ -27,8 +27,19 @@ import {
   type Value,
 } from './value.ts';
 
-/** `f[x]`. */
+/** `f[x]`. The common cases come first, in a function small enough to be inlined. */
 export function applyFunction(f: Value, x: Value): Value {
+  if (typeof f === 'object') {
+    if (typeof x === 'object') {
+      if (f.tag === Tag.func && f.domain.items[x.place] === x) return f.values[x.place] as Value;
+    } else if (f.tag === Tag.tuple && typeof x === 'number') {
+      return f.items[x - 1] ?? searchAndApply(f, x);
+    }
+  }
+  return searchAndApply(f, x);
+}
+
+function searchAndApply(f: Value, x: Value): Value {
   if (typeof f === 'object') {
     switch (f.tag) {
       case Tag.tuple: {
@@ -90,10 +101,16 @@ function kindWithArticle(value: Value): string {
 
 /** `r.name`. */
 export function fieldOf(r: Value, name: Str): Value {
+  if (typeof r === 'object' && r.tag === Tag.record) {
+    const { names } = r.shape;
+    for (let i = 0; i < names.length; i++) if (names[i] === name) return r.values[i] as Value;
+  }
+  return fieldOfOther(r, name);
+}
+
+function fieldOfOther(r: Value, name: Str): Value {
   if (typeof r === 'object') {
     if (r.tag === Tag.record) {
-      const { names } = r.shape;
-      for (let i = 0; i < names.length; i++) if (names[i] === name) return r.values[i] as Value;
       throw new EvaluationError(
         `Attempted to select nonexistent field ${quote(name.text)} from the record\n${show(r)}`,
       );
@@ -134,79 +151,75 @@ export function domainOfShape(shape: Shape): SetValue {
   return shape.domain;
 }
 
-/** The new image, or a function that computes it from the old one. */
-type Update = Value | ((old: Value) => Value);
-
-function updated(update: Update, old: Value): Value {
-  return intern(typeof update === 'function' ? update(old) : update);
-}
-
 /**
  * `[f EXCEPT ![x] = ...]`, where `update` computes the new image from the old one (`@`). As in TLC, an argument outside
- * the domain leaves f unchanged, and `update` is not called. `passes` marks an intermediate result of a chain of
- * updates.
+ * the domain leaves f unchanged, and `update` is not called. Generated code calls the three steps itself.
  */
-export function except(f: Value, x: Value, update: Update, passes = false): Value {
+export function except(f: Value, x: Value, update: (old: Value) => Value): Value {
+  const position = positionToUpdate(f, x);
+  return position < 0 ? f : replaceImage(f, x, position, update(imageToUpdate(f, x, position)));
+}
+
+/** The first step of EXCEPT: the position of x in the domain of f, or -1. In a lazy function every position is 0. */
+export function positionToUpdate(f: Value, x: Value): number {
+  if (typeof f === 'object') {
+    if (typeof x === 'object') {
+      if (f.tag === Tag.func && f.domain.items[x.place] === x) return x.place;
+    } else if (f.tag === Tag.tuple && typeof x === 'number') {
+      return x > 0 && x <= f.items.length ? x - 1 : -1;
+    }
+  }
+  return searchToUpdate(f, x);
+}
+
+function searchToUpdate(f: Value, x: Value): number {
   if (typeof f === 'object') {
     switch (f.tag) {
-      case Tag.tuple: {
-        // The empty function is a function like others: whatever x is, it is not in its domain.
-        if (f.items.length === 0) {
-          lookAt(x);
-          return f;
-        }
-        if (typeof x !== 'number') {
+      case Tag.tuple:
+        if (f.items.length > 0) {
           throw new EvaluationError(
             `Attempted to apply tuple to a non-integer argument ${show(x)}.`,
           );
         }
-        const old = f.items[x - 1];
-        if (old === undefined) return f;
-        const image = updated(update, old);
-        return image === old ? f : withImage(f, x - 1, image, passes);
-      }
+        // The empty function is a function like others: whatever x is, it is not in its domain.
+        lookAt(x);
+        return -1;
       case Tag.record: {
-        if (typeof x !== 'object' || x.tag !== Tag.str) {
-          throw new EvaluationError(
-            `Attempted to apply record to a non-string argument ${show(x)}.`,
-          );
-        }
-        return exceptField(f, x, update, passes);
+        const { names } = f.shape;
+        for (let i = 0; i < names.length; i++) if (names[i] === x) return i;
+        if (typeof x === 'object' && x.tag === Tag.str) return -1;
+        throw new EvaluationError(`Attempted to apply record to a non-string argument ${show(x)}.`);
       }
-      case Tag.func:
-        return exceptFunc(f, x, update, passes);
-      case Tag.lazyFunction: {
-        if (!member(x, f.domain)) return f;
-        const argument = intern(x);
-        return f.except(argument, updated(update, f.at(argument)));
+      case Tag.func: {
+        const argument = lookup(x);
+        if (argument !== undefined) return positionIn(f.domain, argument);
+        member(x, f.domain);
+        return -1;
       }
+      case Tag.lazyFunction:
+        return member(x, f.domain) ? 0 : -1;
       default:
     }
   }
   throw new EvaluationError(`Attempted to apply EXCEPT construct to the value ${show(f)}.`);
 }
 
-function exceptFunc(f: Func, x: Value, update: Update, passes: boolean): Value {
-  const argument = lookup(x);
-  if (argument === undefined) {
-    member(x, f.domain);
-    return f;
-  }
-  const position = positionIn(f.domain, argument);
-  if (position < 0) return f;
-  const old = f.values[position] as Value;
-  const image = updated(update, old);
-  return image === old ? f : withImage(f, position, image, passes);
+/** The second step of EXCEPT: the old image, `@`. */
+export function imageToUpdate(f: Value, x: Value, position: number): Value {
+  const function_ = f as FunctionValue | LazyFunction;
+  if (function_.tag === Tag.lazyFunction) return function_.at(intern(x));
+  return imagesOf(function_)[position] as Value;
 }
 
-/** `[r EXCEPT !.name = ...]`. */
-export function exceptField(r: Value, name: Str, update: Update, passes = false): Value {
-  if (typeof r !== 'object' || r.tag !== Tag.record) return except(r, name, update, passes);
-  const position = r.shape.names.indexOf(name);
-  if (position < 0) return r;
-  const old = r.values[position] as Value;
-  const image = updated(update, old);
-  return image === old ? r : withImage(r, position, image, passes);
+/** The third step of EXCEPT: the function with the new image. */
+export function replaceImage(f: Value, x: Value, position: number, image: Value): Value {
+  const code = codeOf(image);
+  const function_ = f as FunctionValue | LazyFunction;
+  if (function_.tag === Tag.lazyFunction) return function_.except(intern(x), valueOfCode(code));
+  const known = cachedResult(function_, position, code);
+  if (known !== undefined) return known;
+  const made = withImage(function_, position, valueOfCode(code));
+  return cacheResult(function_, position, code, made);
 }
 
 /** `[x \in S |-> rule(x)]`: evaluated now for a finite S, and where it is applied for an infinite one. */

@@ -3,6 +3,7 @@
  * After that, equality is `===` and a state is a short tuple of codes (`codeOf`). A value that is only passing through
  * (the argument of Cardinality, say) is never interned. Elements of a composite are interned when it is built.
  */
+import { OperationCache } from './operation-cache.ts';
 import {
   type Composite,
   type Func,
@@ -54,6 +55,9 @@ export class Vocabulary {
   readonly intervals = new Array<LazySet | undefined>(64 * 64).fill(undefined);
   /** By id: 1 if the value is known to be finite at every depth, as values in a state must be (storable.ts). */
   finite = new Uint8Array(1 << 12);
+  readonly operations = new OperationCache();
+  /** The subsets of recently enumerated small sets, direct-mapped by the set's id (lazy-set.ts). */
+  readonly subsets = new Array<readonly SetValue[] | undefined>(1 << 8).fill(undefined);
 
   constructor() {
     for (const value of universals) {
@@ -69,7 +73,7 @@ export class Vocabulary {
  */
 export let vocabulary = new Vocabulary();
 
-let { byId, slots } = vocabulary;
+let { byId, slots, operations } = vocabulary;
 
 let mask = slots.length - 2;
 
@@ -83,6 +87,7 @@ export function useVocabulary(next: Vocabulary): void {
   vocabulary = next;
   byId = next.byId;
   slots = next.slots;
+  operations = next.operations;
   mask = slots.length - 2;
 }
 
@@ -104,9 +109,21 @@ export function mix(hash: number): number {
 
 /** Hash of an interned value; equal values have equal hashes in one process only. */
 export function hashOf(value: Value): number {
-  if (typeof value === 'number') return mix(value | 0) ^ (value / 4294967296);
+  return hashAt(value, 0);
+}
+
+/**
+ * The summand of an interned value at a position of a function. The position is mixed in and not a factor: with linear
+ * weights, the functions to a small set, such as BOOLEAN, would share very few hashes.
+ */
+export function hashAt(value: Value, position: number): number {
+  return mix(bitsOf(value) + Math.imul(position + 1, 0x9e3779b1));
+}
+
+function bitsOf(value: Value): number {
+  if (typeof value === 'object') return value.id + 0x10000000;
   if (typeof value === 'boolean') return value ? 0x3c6ef372 : 0x1b873593;
-  return mix(value.id + 0x10000000);
+  return (value | 0) === value ? value : value ^ mix(value / 4294967296);
 }
 
 function computeHash(value: Composite): number {
@@ -141,10 +158,8 @@ let identities = 0;
 
 function hashItems(items: readonly Value[], ordered: boolean): number {
   let hash = items.length;
-  for (let i = 0; i < items.length; i++) {
-    const h = hashOf(items[i] as Value);
-    hash = (hash + (ordered ? Math.imul(h, 2 * i + 3) : h)) | 0;
-  }
+  for (let i = 0; i < items.length; i++)
+    hash = (hash + hashAt(items[i] as Value, ordered ? i : 0)) | 0;
   return hash;
 }
 
@@ -181,15 +196,19 @@ export function intern(value: Value): Value {
 function internComposite(value: Composite): Value {
   if (value.tag === Tag.lazySet || value.tag === Tag.lazyFunction) {
     const listed = enumerated(value);
-    if (listed !== value) return intern(listed);
+    if (listed !== value) {
+      const interned = intern(listed);
+      if (value.tag === Tag.lazySet) value.forced = interned as SetValue;
+      return interned;
+    }
   }
   // An incremental update may have computed the hash already.
   const hash = value.hash === 0 ? computeHash(value) : value.hash;
+  value.hash = hash;
   const slot = slotOf(value, hash);
   const id = slots[slot] as number;
   if (id !== 0) return byId[id] as Composite;
   value.id = byId.length;
-  value.hash = hash;
   byId.push(value);
   slots[slot] = value.id;
   slots[slot + 1] = hash;
@@ -228,14 +247,47 @@ export function lookup(value: Value): Value | undefined {
   const listed = enumerated(value);
   if (listed.id !== 0) return listed;
   if (listed.tag === Tag.lazySet || listed.tag === Tag.lazyFunction) return undefined;
-  const id = slots[slotOf(listed, computeHash(listed))] as number;
+  if (listed.hash === 0) listed.hash = computeHash(listed);
+  const id = slots[slotOf(listed, listed.hash)] as number;
   return id === 0 ? undefined : (byId[id] as Composite);
+}
+
+/** Operations on a value are cached after this many. A value that only one state has would just evict other entries. */
+const usesMin = 24;
+
+/** The cached result of an operation on `left` and the value with the code `right`. */
+export function cachedResult(
+  left: SetValue | FunctionValue,
+  operation: number,
+  right: number,
+): Composite | undefined {
+  if (left.uses === usesMin)
+    return byId[operations.find(left.id, operation, right)] as Composite | undefined;
+  left.uses++;
+  return undefined;
+}
+
+/** Caches a result if both it and the left operand are interned, and returns it. */
+export function cacheResult<T extends Composite>(
+  left: SetValue | FunctionValue,
+  operation: number,
+  right: number,
+  result: T,
+): T {
+  if (left.uses === usesMin && left.id !== 0 && result.id !== 0)
+    operations.store(left.id, operation, right, result.id);
+  return result;
+}
+
+/** The interned value equal to an enumerated one if there is one, and otherwise the value itself. */
+export function canonical<T extends SetValue | FunctionValue>(value: T): T {
+  return (lookup(value) as T | undefined) ?? value;
 }
 
 /** A lazy set or function in its enumerated form, when it is finite; any other composite as it is. */
 export function enumerated(value: Composite): Composite {
   if (value.tag === Tag.lazySet) {
-    if (value.size() === Infinity) return value;
+    if (value.forced === undefined && value.size() === Infinity) return value;
     value.settled = true;
     return value.force();
   }

@@ -5,13 +5,29 @@ import { LazyFunction, LazySet, SetValue, type Value } from './value.ts';
 
 /** A lazy set that caches its enumeration. */
 export abstract class DescribedSet extends LazySet {
-  private forced: SetValue | undefined = undefined;
   force(): SetValue {
     if (this.forced === undefined) {
       this.refuseLarge(this.size());
       this.forced = sortedSet(Array.from(this.elements(), intern));
     }
     return this.forced;
+  }
+}
+
+/** A set caches this many members, once it has had a few hundred successful tests. */
+const foundMax = 1 << 12;
+const askedMin = 1 << 8;
+
+/** The ids of known members of a lazy set, direct-mapped. A type invariant tests the same few values in every state. */
+export class MemberCache {
+  private found: Int32Array | undefined = undefined;
+  private asked = 0;
+  has(id: number): boolean {
+    return id !== 0 && this.found?.[id & (foundMax - 1)] === id;
+  }
+  add(id: number): void {
+    if (this.found !== undefined) this.found[id & (foundMax - 1)] = id;
+    else if (++this.asked === askedMin) this.found = new Int32Array(foundMax);
   }
 }
 

@@ -5,8 +5,8 @@
  */
 import { EvaluationError } from '../diagnostic.ts';
 import { equal } from './equality.ts';
-import { intern } from './intern.ts';
-import { DescribedSet } from './lazy-base.ts';
+import { canonical, intern, vocabularyInUse } from './intern.ts';
+import { DescribedSet, MemberCache } from './lazy-base.ts';
 import { emptySet, emptyTuple, makeFunction, makeTuple, shapeOf, sortedSet } from './make.ts';
 import {
   elementsOf,
@@ -59,6 +59,13 @@ export class Interval extends DescribedSet {
   override *elements(): Iterable<Value> {
     for (let i = this.low; i <= this.high; i++) yield i;
   }
+  /** Small intervals are few and common, and the operation cache needs interned operands. */
+  override force(): SetValue {
+    if (this.forced !== undefined) return this.forced;
+    const set = super.force();
+    this.forced = this.low >= 0 && this.high < 64 ? (intern(set) as SetValue) : set;
+    return this.forced;
+  }
   size(): number {
     return this.high - this.low + 1;
   }
@@ -83,9 +90,10 @@ export class Subset extends DescribedSet {
       `Attempted to check if the non-enumerable value\n${show(value)}\nis element of\n${show(this)}`,
     );
   }
-  *elements(): Iterable<Value> {
-    const items = elementsOf(this.base);
-    for (let size = 0; size <= items.length; size++) yield* subsetsOfSize(items, size);
+  elements(): Iterable<Value> {
+    const { base } = this;
+    const isSmall = typeof base === 'object' && base.tag === Tag.set && base.items.length <= 6;
+    return isSmall && base.id !== 0 ? cachedSubsets(base) : subsetsOf(base);
   }
   size(): number {
     return 2 ** sizeOf(this.base);
@@ -100,6 +108,22 @@ export class Subset extends DescribedSet {
   override sameAs(other: LazySet): boolean {
     return other instanceof Subset && equal(this.base, other.base);
   }
+}
+
+function* subsetsOf(base: Value): Iterable<SetValue> {
+  const items = elementsOf(base);
+  for (let size = 0; size <= items.length; size++) yield* subsetsOfSize(items, size);
+}
+
+/** The subsets of a small interned set. The last of them is the set itself, which identifies the cache entry. */
+function cachedSubsets(base: SetValue): readonly SetValue[] {
+  const { subsets } = vocabularyInUse();
+  const place = base.id % subsets.length;
+  const known = subsets[place];
+  if (known !== undefined && known[known.length - 1] === base) return known;
+  const all = [...subsetsOf(base)].map(canonical);
+  subsets[place] = all;
+  return all;
 }
 
 /** All sets of `size` of these sorted items, in lexicographic order. */
@@ -155,6 +179,7 @@ function isListOf(set: Value, length: number): boolean {
 export class FunctionSet extends DescribedSet {
   readonly domain: Value;
   readonly range: Value;
+  private readonly members = new MemberCache();
   constructor(domain: Value, range: Value) {
     super();
     this.domain = domain;
@@ -167,10 +192,12 @@ export class FunctionSet extends DescribedSet {
       return equal(value.domain, this.domain) && this.has(value.force());
     }
     if (isFunction(value)) {
+      if (this.members.has(value.id)) return true;
       if (!this.isDomainOf(value)) return false;
       const images = imagesOf(value);
       for (let i = 0; i < images.length; i++)
         if (!member(images[i] as Value, this.range)) return false;
+      this.members.add(value.id);
       return true;
     }
     if (isUntypedModelValue(value)) return false;
@@ -213,17 +240,11 @@ export class FunctionSet extends DescribedSet {
   }
 }
 
-/** A record set caches this many members, once it has had a few hundred successful tests. */
-const foundMax = 1 << 12;
-const askedMin = 1 << 8;
-
 /** `[a: S, b: T]`; fields in the order of their names. */
 export class RecordSet extends DescribedSet {
   readonly shape: Shape;
   readonly sets: readonly Value[];
-  /** A direct-mapped cache of the ids of member records. */
-  private found: Int32Array | undefined = undefined;
-  private asked = 0;
+  private readonly members = new MemberCache();
   constructor(names: readonly Str[], sets: readonly Value[]) {
     super();
     const order = names.map((_, i) => i);
@@ -245,14 +266,11 @@ export class RecordSet extends DescribedSet {
       `Attempted to check if non-record\n${show(value)}\nis in the set of records:\n${this.describe()}`,
     );
   }
-  /** A type invariant tests the same few records in every state. */
   private hasFields({ id, values }: Rec): boolean {
-    const place = id & (foundMax - 1);
-    if (id !== 0 && this.found?.[place] === id) return true;
+    if (this.members.has(id)) return true;
     for (let i = 0; i < values.length; i++)
       if (!member(values[i] as Value, this.sets[i] as Value)) return false;
-    if (++this.asked === askedMin) this.found = new Int32Array(foundMax);
-    if (this.found !== undefined) this.found[place] = id;
+    this.members.add(id);
     return true;
   }
   *elements(): Iterable<Value> {
@@ -280,7 +298,9 @@ export class Product extends DescribedSet {
     if (typeof value === 'object') {
       if (value.tag === Tag.tuple) {
         if (value.items.length !== this.sets.length) return false;
-        return value.items.every((item, i) => member(item, this.sets[i] as Value));
+        for (let i = 0; i < value.items.length; i++)
+          if (!member(value.items[i] as Value, this.sets[i] as Value)) return false;
+        return true;
       }
       if (value.tag === Tag.lazyFunction) return this.has(value.force());
       // A function on integers could have been a tuple, so the result is FALSE. Any other value is an error.

@@ -45,8 +45,7 @@ export const booleanSet = universal(new SetValue([false, true]));
 export function makeSet(values: readonly Value[]): SetValue {
   if (values.length === 0) return emptySet;
   if (values.length === 1) return new SetValue([intern(values[0] as Value)]);
-  const items: Value[] = [];
-  for (let i = 0; i < values.length; i++) items.push(intern(values[i] as Value));
+  const items = internAll(values.slice());
   if (isSorted(items)) return new SetValue(items);
   return new SetValue(items.length <= insertionMax ? insertionSorted(items) : sorted(items));
 }
@@ -93,10 +92,17 @@ export function sortedSet(items: readonly Value[]): SetValue {
   return items.length === 0 ? emptySet : new SetValue(items);
 }
 
+/** Interns the values in place. */
+export function internAll(values: Value[]): Value[] {
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i] as Value;
+    if (typeof value === 'object' && value.id === 0) values[i] = intern(value);
+  }
+  return values;
+}
+
 export function makeTuple(values: Value[]): Tuple {
-  if (values.length === 0) return emptyTuple;
-  for (let i = 0; i < values.length; i++) values[i] = intern(values[i] as Value);
-  return new Tuple(values);
+  return values.length === 0 ? emptyTuple : new Tuple(internAll(values));
 }
 
 /** The shape for these distinct names; they must be in TLC's order. */
@@ -129,7 +135,7 @@ export function makeFunction(domain: SetValue, values: readonly Value[]): Tuple 
   const { items } = domain;
   const first = items[0];
   if (first === undefined) return emptyTuple;
-  const images = values.map(intern);
+  const images = internAll(values.slice());
   if (first === 1 && items[items.length - 1] === items.length) return new Tuple(images);
   // Model values sort before strings, and nothing else can be in a set with strings, so the first element decides.
   if (typeof first === 'object' && first.tag === Tag.str)

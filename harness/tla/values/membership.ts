@@ -24,16 +24,15 @@ const scanMax = 24;
 /** `x \in S`. */
 export function member(x: Value, S: Value): boolean {
   if (typeof S === 'object') {
-    if (S.tag === Tag.set) return contains(S, computed(x));
+    if (S.tag === Tag.set) return contains(S, typeof x === 'object' ? computed(x) : x);
     if (S.tag === Tag.lazySet) return S.has(x);
   }
   throw notASetFor(x, S);
 }
 
 /** A lazy function is evaluated for a comparison, even if there is nothing to compare it with. */
-function computed(x: Value): Value {
-  const isRule = typeof x === 'object' && x.tag === Tag.lazyFunction;
-  return isRule && !x.isInfinite() ? x.force() : x;
+function computed(x: Composite): Value {
+  return x.tag === Tag.lazyFunction && !x.isInfinite() ? x.force() : x;
 }
 
 function notASetFor(x: Value, S: Value): EvaluationError {
@@ -86,15 +85,22 @@ function hasRecord(items: readonly Value[], x: Rec): boolean {
 export function positionIn(set: SetValue, x: Value): number {
   const { items } = set;
   if (vocabularyInUse().hasTypedModelValues) return positionOneByOne(items, x);
-  if (items.length <= scanMax) {
-    for (let i = 0; i < items.length; i++) if (items[i] === x) return i;
-  } else {
+  const guess = typeof x === 'object' ? x.place : guessFor(x, items[0]);
+  if (guess >= 0 && guess < items.length && items[guess] === x) return guess;
+  let position = -1;
+  if (items.length <= scanMax) position = items.indexOf(x);
+  else {
     set.index ??= new Map(items.map((item, i) => [item, i]));
-    const position = set.index.get(x);
-    if (position !== undefined) return position;
+    position = set.index.get(x) ?? -1;
   }
-  assertSortable(x, items);
-  return -1;
+  if (position < 0) assertSortable(x, items);
+  else if (typeof x === 'object') x.place = position;
+  return position;
+}
+
+/** A domain of integers is usually an interval. */
+function guessFor(x: number | boolean, first: Value | undefined): number {
+  return typeof x === 'number' && typeof first === 'number' ? x - first : 0;
 }
 
 // TLC compares with each element in turn, and fails on an incomparable one. One element is enough here: the elements of
@@ -145,7 +151,7 @@ export function elementsOf(S: Value): readonly Value[] {
 export function enumerate(S: Value): Iterable<Value> {
   if (typeof S === 'object') {
     if (S.tag === Tag.set) return S.items;
-    if (S.tag === Tag.lazySet) return S.elements();
+    if (S.tag === Tag.lazySet) return S.forced?.items ?? S.elements();
   }
   throw notEnumerable(S);
 }
@@ -154,6 +160,7 @@ export function enumerate(S: Value): Iterable<Value> {
 export function runThrough(S: Value): readonly Value[] {
   if (typeof S === 'object' && S.tag === Tag.set) return S.items;
   if (typeof S !== 'object' || S.tag !== Tag.lazySet) return elementsOf(S);
+  if (S.forced !== undefined) return S.forced.items;
   const size = S.sizeMax();
   const isList = size <= enumerationMax || size === Number.POSITIVE_INFINITY;
   return isList ? S.force().items : passing(() => S.elements());
@@ -242,6 +249,11 @@ export function subsetEq(S: Value, T: Value): boolean {
     throw new EvaluationError(
       `Attempted to evaluate an expression of form S \\subseteq T, but S was not enumerable:\n${show(S)}`,
     );
+  }
+  if (S.tag === Tag.set) {
+    const { items } = S;
+    for (let i = 0; i < items.length; i++) if (!member(items[i] as Value, T)) return false;
+    return true;
   }
   for (const x of enumerate(S)) if (!member(x, T)) return false;
   return true;

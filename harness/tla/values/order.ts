@@ -43,6 +43,7 @@ function compareComposites(a: Composite, b: Composite): number {
       if (isFunction(b)) return compareFunctions(a, b);
       break;
     case Tag.func:
+      if (b.tag === Tag.func && a.domain === b.domain) return compareItems(a.values, b.values);
       if (isFunction(b)) return compareFunctions(a, b);
       break;
   }

@@ -3,7 +3,7 @@
  * returned as it is, so it keeps its identity. Everything else stays symbolic until it is enumerated.
  */
 import { EvaluationError, OperatorError } from '../diagnostic.ts';
-import { intern, vocabularyInUse } from './intern.ts';
+import { cachedResult, cacheResult, canonical, codeOf, intern, vocabularyInUse } from './intern.ts';
 import { lookAt } from './lazy-base.ts';
 import { FunctionSet, Interval, Product, RecordSet, Subset } from './lazy-set.ts';
 import { emptySet, makeSet, sortedSet } from './make.ts';
@@ -19,6 +19,7 @@ import {
   sizeOf,
   subsetEq,
 } from './membership.ts';
+import { Operation } from './operation-cache.ts';
 import { compare } from './order.ts';
 import { show } from './print.ts';
 import {
@@ -39,6 +40,10 @@ type AnySet = SetValue | LazySet;
 function isPlain(S: Value): S is SetValue | Interval {
   if (typeof S !== 'object') return false;
   return S.tag === Tag.set || (S instanceof Interval && S.size() <= enumerationMax);
+}
+
+function isEnumerated(S: Value): S is SetValue {
+  return typeof S === 'object' && S.tag === Tag.set;
 }
 
 /** `S \cup T`. */
@@ -64,17 +69,35 @@ function unionOfListed(S: SetValue, T: SetValue): SetValue {
   if (S.items.length === 0) return T;
   if (T.items.length === 1) return insert(S, T.items[0] as Value);
   if (S.items.length === 1) return insert(T, S.items[0] as Value);
+  return cached(S, Operation.union, T, mergedSets);
+}
+
+function mergedSets(S: SetValue, T: SetValue): SetValue {
   const merged = merge(S.items, T.items);
   if (merged.length === S.items.length) return S;
   return merged.length === T.items.length ? T : sortedSet(merged);
 }
 
+/** An operation on two enumerated sets, through the operation cache if both are interned. */
+function cached(
+  S: SetValue,
+  operation: number,
+  T: SetValue,
+  compute: (S: SetValue, T: SetValue) => SetValue,
+): SetValue {
+  if (S.id === 0 || T.id === 0) return compute(S, T);
+  const code = codeOf(T);
+  const known = cachedResult(S, operation, code) as SetValue | undefined;
+  return known ?? cacheResult(S, operation, code, canonical(compute(S, T)));
+}
+
 /** The set with one more element, which is interned. */
 export function insert(S: SetValue, x: Value): SetValue {
-  const { items } = S;
-  const found = search(items, x);
-  if (found >= 0) return S;
-  return inserted(S, -1 - found, x);
+  const code = codeOf(x);
+  const known = cachedResult(S, Operation.insert, code);
+  if (known !== undefined) return known as SetValue;
+  const found = search(S.items, x);
+  return cacheResult(S, Operation.insert, code, found >= 0 ? S : inserted(S, -1 - found, x));
 }
 
 function merge(a: readonly Value[], b: readonly Value[]): Value[] {
@@ -94,31 +117,58 @@ function merge(a: readonly Value[], b: readonly Value[]): Value[] {
 
 /** `S \cap T`. */
 export function intersect(S: Value, T: Value): AnySet {
-  if (isPlain(S)) return among(listed(S), T, (x) => member(x, T));
-  if (isPlain(T)) return among(listed(T), S, (x) => member(x, S));
+  if (isEnumerated(S) && isEnumerated(T)) return cached(S, Operation.intersect, T, common);
+  if (isPlain(S)) return common(listed(S), T);
+  if (isPlain(T)) return common(listed(T), S);
   return new IntersectionSet(asSet(S), asSet(T));
+}
+
+function common(S: SetValue, T: Value): SetValue {
+  return among(S, T, (x) => member(x, T));
 }
 
 /** `S \ T`. */
 export function difference(S: Value, T: Value): AnySet {
+  const single = isEnumerated(T) && T.items.length === 1 ? T.items[0] : undefined;
   if (isPlain(S)) {
     const from = listed(S);
-    if (typeof T === 'object' && T.tag === Tag.set && T.items.length === 1)
-      return withoutElement(from, T);
-    return among(from, T, (x) => !member(x, T));
+    if (single !== undefined) return remove(from, single);
+    return isEnumerated(T) ? cached(from, Operation.difference, T, others) : others(from, T);
   }
-  if (isSet(S)) return new DifferenceSet(S, asSet(T));
-  throw new EvaluationError(
-    `Attempted to enumerate S \\ T when S:\n${show(S)}\nis not enumerable.`,
-  );
+  if (!isSet(S)) {
+    throw new EvaluationError(
+      `Attempted to enumerate S \\ T when S:\n${show(S)}\nis not enumerable.`,
+    );
+  }
+  const rest = new DifferenceSet(S, asSet(T));
+  // A recursion removes one element after the other, and must not enumerate the whole chain at each level.
+  const { forced } = S as LazySet;
+  if (single !== undefined && forced !== undefined && positionOfRemoved(forced, single) >= 0)
+    rest.forced = remove(forced, single);
+  return rest;
 }
 
-/** `S \ {y}`; each element is compared with y, so that it fails where TLC fails. */
-function withoutElement(S: SetValue, single: SetValue): SetValue {
-  const { items } = S;
-  let at = -1;
-  for (let i = 0; i < items.length; i++) if (contains(single, items[i] as Value)) at = i;
-  return at < 0 ? S : without(S, at);
+function others(S: SetValue, T: Value): SetValue {
+  return among(S, T, (x) => !member(x, T));
+}
+
+/** `S \ {x}` for an interned x. */
+export function remove(S: SetValue, x: Value): SetValue {
+  const code = codeOf(x);
+  const known = cachedResult(S, Operation.remove, code);
+  if (known !== undefined) return known as SetValue;
+  let at = positionOfRemoved(S, x);
+  if (at < 0) {
+    // Each element is compared with x, so that it fails where TLC fails.
+    const single = sortedSet([x]);
+    for (let i = 0; i < S.items.length; i++) if (contains(single, S.items[i] as Value)) at = i;
+  }
+  return cacheResult(S, Operation.remove, code, at < 0 ? S : without(S, at));
+}
+
+/** The position of x, or -1 if removing it might fail. An element is comparable with all others, unless they are typed. */
+function positionOfRemoved(S: SetValue, x: Value): number {
+  return vocabularyInUse().hasTypedModelValues ? -1 : S.items.indexOf(x);
 }
 
 /** The elements of S for which `keeps`, a test against T, holds. If S is empty, an undefined lazy function T still fails. */

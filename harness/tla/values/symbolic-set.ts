@@ -30,7 +30,8 @@ export abstract class Symbolic extends DescribedSet {
   protected abstract run(): Iterable<Value>;
   protected abstract refuse(): string;
   elements(): Iterable<Value> {
-    if (this.listed !== undefined) return this.listed;
+    const known = this.forced?.items ?? this.listed;
+    if (known !== undefined) return known;
     if (!this.isFinite()) throw new EvaluationError(this.refuse());
     if (this.sizeMax() > enumerationMax) return this.run();
     this.listed = [...this.run()];
@@ -47,6 +48,7 @@ export abstract class Symbolic extends DescribedSet {
     return this.parts();
   }
   size(): number {
+    if (this.forced !== undefined) return this.forced.items.length;
     if (this.count === undefined) {
       if (!this.isFinite()) return Number.POSITIVE_INFINITY;
       let count = 0;

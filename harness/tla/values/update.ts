@@ -1,32 +1,22 @@
 /**
  * Single-point updates of interned values: EXCEPT, `S \cup {x}`, `S \ {x}` and Append. The new hash is the old one with
  * one summand changed. Most results are already interned, because a specification moves between few values, and are
- * then found without allocating or rehashing.
+ * then found without allocating or rehashing. Callers try the operation cache first, which is faster still.
  */
-import { candidate, hashOf, saltOf } from './intern.ts';
+import { candidate, hashAt, hashOf, saltOf } from './intern.ts';
 import { sortedSet } from './make.ts';
 import { Func, type FunctionValue, Rec, SetValue, Tag, Tuple, type Value } from './value.ts';
 
-/** The function with one image replaced by an interned value. An intermediate result (`passes`) skips the intern table. */
-export function withImage<F extends FunctionValue>(
-  f: F,
-  position: number,
-  image: Value,
-  passes: boolean,
-): F;
-export function withImage(
-  f: FunctionValue,
-  position: number,
-  image: Value,
-  passes: boolean,
-): FunctionValue {
+/** The function with one image replaced by an interned value. */
+export function withImage(f: FunctionValue, position: number, image: Value): FunctionValue {
   const old = f.tag === Tag.tuple ? f.items : f.values;
+  if (old[position] === image) return f;
   let hash = 0;
   if (f.hash !== 0) {
     const salt = saltOf(f);
-    const change = hashOf(image) - hashOf(old[position] as Value);
-    hash = (((f.hash ^ salt) + Math.imul(change, 2 * position + 3)) | 0) ^ salt;
-    const found = passes ? undefined : candidate(hash);
+    const change = hashAt(image, position) - hashAt(old[position] as Value, position);
+    hash = (((f.hash ^ salt) + change) | 0) ^ salt;
+    const found = candidate(hash);
     if (found !== undefined && isLike(found, f)) {
       const values = found.tag === Tag.tuple ? found.items : found.values;
       if (differsAt(values, old, position, image)) return found;
@@ -67,7 +57,7 @@ export function appended(sequence: Tuple, x: Value): Tuple {
   let hash = 0;
   if (sequence.hash !== 0) {
     const salt = saltOf(sequence);
-    const more = Math.imul(hashOf(x), 2 * items.length + 3) + 1;
+    const more = hashAt(x, items.length) + 1;
     hash = (((sequence.hash ^ salt) + more) | 0) ^ salt;
     const found = candidate(hash);
     if (
@@ -104,8 +94,9 @@ export function inserted(S: SetValue, at: number, x: Value): SetValue {
       return found;
   }
   const grown = items.slice();
-  if (at === items.length) grown.push(x);
-  else grown.splice(at, 0, x);
+  grown.push(x);
+  for (let i = items.length; i > at; i--) grown[i] = items[i - 1] as Value;
+  grown[at] = x;
   const made = new SetValue(grown);
   made.hash = hash;
   return made;
@@ -123,8 +114,8 @@ export function without(S: SetValue, at: number): SetValue {
     if (found !== undefined && found.tag === Tag.set && isLonger(items, found.items, at, x))
       return found;
   }
-  const left = items.slice();
-  left.splice(at, 1);
+  const left = items.slice(1);
+  for (let i = 0; i < at; i++) left[i] = items[i] as Value;
   const made = sortedSet(left);
   if (made.id === 0) made.hash = hash;
   return made;

@@ -4,6 +4,9 @@
  * Canonical forms: a function whose domain is 1..n is a Tuple, one whose domain is a non-empty set of strings is a
  * Record; the empty function is the empty Tuple. Sets are sorted in TLC's order, so that enumeration, CHOOSE and
  * printing agree with TLC. Intervals, SUBSET, [S -> T], Nat and their like are LazySets and are enumerated when needed.
+ *
+ * A composite's `place` is the position at which it was last found in a function's domain. It is only a guess for the
+ * next search. `uses` counts the first operations on it, to decide whether their results are worth caching.
  */
 import { EvaluationError } from '../diagnostic.ts';
 
@@ -27,6 +30,7 @@ export class Str {
   readonly tag = Tag.str;
   id = 0;
   hash = 0;
+  place = 0;
   readonly text: string;
   readonly order: number;
   constructor(text: string, order: number) {
@@ -40,6 +44,7 @@ export class ModelValue {
   readonly tag = Tag.model;
   id = 0;
   hash = 0;
+  place = 0;
   readonly name: string;
   readonly type: string | undefined;
   readonly order: number;
@@ -55,6 +60,8 @@ export class SetValue {
   readonly tag = Tag.set;
   id = 0;
   hash = 0;
+  place = 0;
+  uses = 0;
   readonly items: readonly Value[];
   /** Position of each item; built when a set is large and asked often. */
   index: Map<Value, number> | undefined = undefined;
@@ -68,6 +75,8 @@ export class Tuple {
   readonly tag = Tag.tuple;
   id = 0;
   hash = 0;
+  place = 0;
+  uses = 0;
   readonly items: readonly Value[];
   constructor(items: readonly Value[]) {
     this.items = items;
@@ -90,6 +99,8 @@ export class Rec {
   readonly tag = Tag.record;
   id = 0;
   hash = 0;
+  place = 0;
+  uses = 0;
   readonly shape: Shape;
   readonly values: readonly Value[];
   constructor(shape: Shape, values: readonly Value[]) {
@@ -103,6 +114,8 @@ export class Func {
   readonly tag = Tag.func;
   id = 0;
   hash = 0;
+  place = 0;
+  uses = 0;
   readonly domain: SetValue;
   readonly values: readonly Value[];
   constructor(domain: SetValue, values: readonly Value[]) {
@@ -116,10 +129,15 @@ export abstract class LazySet {
   readonly tag = Tag.lazySet;
   id = 0;
   hash = 0;
+  place = 0;
   /** Infinite sets of the same family, such as Nat and Int, are known to differ if they are not the same. */
   readonly family: string | undefined = undefined;
   /** Set once the set has been counted or compared. From then on TLC stores it enumerated, and iterates without repetitions. */
   settled = false;
+  /** The result of `force`, once it has been computed. */
+  forced: SetValue | undefined = undefined;
+  /** Nonzero for a constant of a program: it stands for the set in memo keys. */
+  key = 0;
   abstract has(value: Value): boolean;
   /** Elements, distinct, in TLC's order, which for every kind of set in TLC 2.19 is the sorted order. Throws if infinite. */
   abstract elements(): Iterable<Value>;
@@ -171,6 +189,9 @@ export abstract class LazyFunction {
   readonly tag = Tag.lazyFunction;
   id = 0;
   hash = 0;
+  place = 0;
+  /** As in LazySet. */
+  key = 0;
   readonly domain: SetValue | LazySet;
   constructor(domain: SetValue | LazySet) {
     this.domain = domain;

@@ -6,7 +6,6 @@ import {
   applyFunction,
   domainOf,
   except,
-  exceptField,
   fieldOf,
   functionOfMany,
   makeFunctionFrom,
@@ -115,8 +114,8 @@ describe('a function', () => {
     expect(except(f, 1, () => 1)).toBe(f);
     expect(except(f, 7, () => 1)).toBe(f);
     const r = makeRecord([str('a')], [1]);
-    expect(exceptField(r, str('b'), () => 1)).toBe(r);
-    expect(exceptField(r, str('a'), () => 1)).toBe(r);
+    expect(except(r, str('b'), () => 1)).toBe(r);
+    expect(except(r, str('a'), () => 1)).toBe(r);
   });
 });
 

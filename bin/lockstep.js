@@ -11,10 +11,14 @@ import { setFlagsFromString } from 'node:v8';
 import { loadPackaged } from './program.js';
 import { commandFlags } from './v8-flags.js';
 
-const [, , command = '', target = ''] = process.argv;
+const [, , word = '', target = ''] = process.argv;
+
+// A thread of `check --workers` runs the same code as `check`, and shares its code cache.
+const isThread = word === 'search-thread';
+const command = isThread ? 'check' : word;
 
 // `check` of a .tla file needs neither the models nor the other commands, so its bundle is a quarter of the size.
-const program = command === 'check' && target.endsWith('.tla') ? 'check' : 'lockstep';
+const program = isThread || (command === 'check' && target.endsWith('.tla')) ? 'check' : 'lockstep';
 
 for (const flag of commandFlags) setFlagsFromString(flag);
 

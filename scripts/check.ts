@@ -10,7 +10,7 @@ import {
   withExpectation,
 } from '../harness/conformance/expectation.ts';
 import type { CheckResult } from '../harness/conformance/result.ts';
-import { ineffectiveFlags } from './check/check-input.ts';
+import { ineffectiveFlags, workerCount } from './check/check-input.ts';
 import type { CheckOptions } from './check/check-options.ts';
 import { checkFileOrTool } from './check/check-tool.ts';
 import { countsOf, updateExpected } from './check/update-expected.ts';
@@ -148,10 +148,14 @@ async function foldersOf(
   throw new CommandError(exitCodes.noInput, `there is no folder with ${argument}`);
 }
 
-async function checkOne(target: Target, { json }: CheckOptions): Promise<CheckResult> {
+async function checkOne(target: Target, { json, workers }: CheckOptions): Promise<CheckResult> {
   const { spec, config, expected } = target;
   const line = progressUnless(json, `check ${shortPath(config)}`);
-  const result = await runEngine(spec, config, { onProgress: line.update, interruptible: true });
+  const result = await runEngine(spec, config, {
+    onProgress: line.update,
+    interruptible: true,
+    workers: workerCount(workers),
+  });
   line.clear();
   return withExpectation(result, expected);
 }

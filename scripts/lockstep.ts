@@ -23,6 +23,7 @@ import {
 import {
   addModelChecking,
   addRepl,
+  addSearchThread,
   addTranslate,
   type TlcWords,
 } from './definitions/specifications.ts';
@@ -113,6 +114,7 @@ function commands(json: boolean, tlc: TlcWords): Command {
   addModelChecking(program, tlc);
   addTranslate(program, tlc);
   addRepl(program);
+  addSearchThread(program);
   startGroup(program, 'Check a history', 'judge history.edn --object register');
   addJudge(program);
   startGroup(program, 'Run a cluster', 'run raft');

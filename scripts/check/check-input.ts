@@ -4,6 +4,7 @@
  * `Spec`, its `Init` and `Next`, or only its assumptions.
  */
 import { statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { basename, resolve } from 'node:path';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { loadSpecification } from '../../harness/tla/specification.ts';
@@ -74,14 +75,12 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
  * Remarks on flags that are accepted only for compatibility: `-fpmem and -metadir have no effect
  * here`.
  */
-export function ineffectiveFlags({ workers, tlc }: CheckOptions): readonly string[] {
-  const threads =
-    workers === undefined ? [] : ['--workers has no effect: the search is single-threaded'];
+export function ineffectiveFlags({ tlc }: CheckOptions): readonly string[] {
   const idle = tlc?.idle ?? [];
-  if (idle.length === 0) return threads;
+  if (idle.length === 0) return [];
   const last = idle.slice(-2).join(' and ');
   const all = [...idle.slice(0, -2), last].join(', ');
-  return [...threads, `${all} ${idle.length === 1 ? 'has' : 'have'} no effect here`];
+  return [`${all} ${idle.length === 1 ? 'has' : 'have'} no effect here`];
 }
 
 function ineffectiveLibraries({ library = [] }: CheckOptions): readonly string[] {
@@ -150,6 +149,13 @@ function refuseMissing(
   );
 }
 
+/** More workers than cores would only repeat each other's work. */
+export function workerCount(text = '1'): number {
+  if (/^auto$/i.test(text)) return availableParallelism();
+  if (/^\d+$/.test(text)) return Math.min(Number(text), availableParallelism());
+  throw new CommandError(exitCodes.usage, "--workers takes a whole number, or 'auto'");
+}
+
 export function engineOptions(options: CheckOptions): EngineOptions {
   const mode =
     options.simulate === true ? 'simulate' : options.dfs === true ? 'depthFirst' : 'breadthFirst';
@@ -165,6 +171,7 @@ export function engineOptions(options: CheckOptions): EngineOptions {
       ...(depth === undefined ? {} : { depth }),
     },
     seed: seed ?? 0,
+    workers: workerCount(options.workers),
     keepGoing: options.continue === true,
     unsound: options.unsound === true,
     coverage: options.coverage === true,

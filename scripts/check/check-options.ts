@@ -11,7 +11,7 @@ export interface CheckOptions {
   readonly library?: readonly string[];
   /** `--no-deadlock` makes it false; otherwise the configuration decides. */
   readonly deadlock?: boolean;
-  /** Accepted and ignored. */
+  /** A number or `auto`. It also applies to a protocol. */
   readonly workers?: string;
   readonly states?: number;
   readonly depth?: number;

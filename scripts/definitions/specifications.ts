@@ -85,6 +85,14 @@ export function addRepl(program: Command): void {
     });
 }
 
+/** Internal: a thread of engine/search-threads.ts. */
+export function addSearchThread(program: Command): void {
+  program.command('search-thread', { hidden: true }).action(async () => {
+    const { searchThread } = await import('../engine/search-thread.ts');
+    await searchThread();
+  });
+}
+
 /** Adds the options of `check` that apply to a .tla file. */
 function withModes(command: Command): Command {
   return command
@@ -92,7 +100,8 @@ function withModes(command: Command): Command {
     .option('--inv <expression>', 'an invariant: a name or an expression (repeatable)', repeated)
     .option('--library <folder>', 'another folder to search for modules (repeatable)', repeated)
     .option('--no-deadlock', 'do not check for deadlock (TLC: -deadlock)')
-    .option('--workers <n>', 'accepted for compatibility with TLC; the search is single-threaded')
+    .option('--workers <n>', "search with n threads, or with all cores for 'auto' (default: 1)")
+    .option('--tool', "write TLC's -tool messages, for VS Code")
     .option('--states <n>', 'stop after n distinct states', natural)
     .option('--depth <n>', 'stop at this depth', natural)
     .option('--seconds <n>', 'stop after n seconds', natural)

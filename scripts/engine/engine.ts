@@ -30,9 +30,12 @@ import { withModule, withoutDeadlock } from './adjusted-config.ts';
 import { readConfig } from './config-section.ts';
 import { before, interrupted, tooLate, untilInterrupted } from './deadline.ts';
 import { memory } from './memory.ts';
+import { withThreads } from './search-threads.ts';
 import { specFiles } from './spec-files.ts';
 
-export interface EngineOptions extends Omit<CheckOptions, 'onProgress'> {
+export interface EngineOptions extends Omit<CheckOptions, 'onProgress' | 'threads'> {
+  /** The number of threads that search. Default: 1. */
+  readonly workers?: number | undefined;
   readonly onProgress?: OnProgress;
   /** Folders with modules, besides the specification's own. */
   readonly libraries?: readonly string[];
@@ -108,7 +111,10 @@ export function runTexts(files: SpecificationFiles, options: EngineOptions): Eng
   const start = performance.now();
   const host = { ...engineHost, ...options.host };
   try {
-    const specification = loadSpecification(files);
+    const { workers = 1 } = options;
+    const parallel = workers > 1 ? withThreads(files, { workers }) : undefined;
+    const threads = parallel && { threads: parallel.threads };
+    const specification = loadSpecification(parallel?.files ?? files);
     const onProgress = ({ distinct, generated, depth, queue }: SearchProgress): void => {
       Object.assign(reached, { distinct, generated, depth });
       const detail = `${count(distinct)} distinct, depth ${depth}, ${count(queue)} queued`;
@@ -117,7 +123,7 @@ export function runTexts(files: SpecificationFiles, options: EngineOptions): Eng
     const { secondsMax } = options;
     const guarded = options.interruptible === true ? untilInterrupted : before;
     const found = guarded(secondsMax === undefined ? undefined : secondsMax + graceSeconds, () =>
-      check(specification, { memory, ...options, host, onProgress }),
+      check(specification, { memory, ...options, ...threads, host, onProgress }),
     );
     if (found !== tooLate && found !== interrupted) return { specification, outcome: found };
     leaveBrokenStream();

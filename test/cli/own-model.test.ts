@@ -259,11 +259,8 @@ test('a plain object where a function over model values belongs is named, and th
 test.runIf(isWhole)('a flag that changes nothing for a protocol is said there, too', async () => {
   await own.create('tally');
   const words = ['check', 'tally', '--workers', '4', '-fpmem', '.5'];
-  const said = [
-    '--workers has no effect: the search is single-threaded',
-    '-fpmem has no effect here',
-  ];
-  expect((await own.run(...words)).stdout.split('\n').slice(0, 2)).toEqual(said);
+  const said = ['-fpmem has no effect here'];
+  expect((await own.run(...words)).stdout.split('\n').slice(0, 1)).toEqual(said);
   expect(JSON.parse((await own.run(...words, '--json')).stdout)).toMatchObject({ remarks: said });
 });
 

@@ -6,7 +6,7 @@
 import type { Program } from '../compile/program.ts';
 import { type EvaluationError, evaluationFailure, IncompleteError } from '../diagnostic.ts';
 import type { FoundSteps } from './found-steps.ts';
-import { type Limits, limitBehind, limitsOf, overLimit } from './limits.ts';
+import { type Limits, limitBehind, limitsOf, OverLimit, overLimit } from './limits.ts';
 import { IntList, type StateTable } from './state-table.ts';
 
 /** The indices of a program's entries. State predicates read the next-state registers. */
@@ -125,165 +125,220 @@ export function searchBreadthFirst(
   resources: SearchResources,
   options: SearchOptions,
 ): SearchResult {
-  const { program } = plan;
-  const { table, clock, steps, onExpanded, isOver = () => false } = resources;
-  const parents = new IntList();
-  const taken = new Array<number>(program.labels.length + 1).fill(0);
-  const fresh = new Array<number>(taken.length).fill(0);
-  const start = clock();
-  const violations: FoundViolation[] = [];
-  const { invariants, constraints, actionConstraints, actionProperties } = plan;
-  const { failing } = predicatesOf(program);
-  let phase: Phase = 'initial';
-  let generated = 0;
-  let successors = 0;
-  let parent = -1;
-  let dequeued = 0;
-  let depth = 0;
-  let initialStates = 0;
-  let slot = 0;
-  /** The first row of the next level. */
-  let levelEnd = Number.POSITIVE_INFINITY;
+  const search = new BreadthFirstSearch(plan, resources, options);
+  return search.run(() => search.expand(Number.POSITIVE_INFINITY));
+}
 
-  const report = (violation: SearchViolation, withTarget: boolean): void => {
-    if (options.keepGoing !== true) throw new Stop(violation, withTarget);
-    if (violations.length < violationsMax) violations.push(found(violation, withTarget));
+/** The state of one search. A parallel search takes the same steps, with successors that other threads computed. */
+export class BreadthFirstSearch {
+  readonly taken: number[];
+  generated = 0;
+  /** The row that is being expanded. Between two states, the next one. */
+  parent = -1;
+  depth = 0;
+  /** The first row of the next level. */
+  levelEnd = Number.POSITIVE_INFINITY;
+  private readonly plan: SearchPlan;
+  private readonly resources: SearchResources;
+  private readonly table: StateTable;
+  private readonly options: SearchOptions;
+  private readonly parents = new IntList();
+  private readonly fresh: number[];
+  private readonly violations: FoundViolation[] = [];
+  private readonly failing: ReturnType<typeof predicatesOf>['failing'];
+  private readonly checkLimits: ReturnType<typeof limitsOf>;
+  private readonly milliseconds: () => number;
+  private phase: Phase = 'initial';
+  private dequeued = 0;
+  private initialStates = 0;
+
+  constructor(plan: SearchPlan, resources: SearchResources, options: SearchOptions) {
+    this.plan = plan;
+    this.resources = resources;
+    this.table = resources.table;
+    this.options = options;
+    this.taken = new Array<number>(plan.program.labels.length + 1).fill(0);
+    this.fresh = [...this.taken];
+    this.failing = predicatesOf(plan.program).failing;
+    const start = resources.clock();
+    this.milliseconds = () => resources.clock() - start;
+    this.checkLimits = limitsOf(options, () => this.bytes(), this.milliseconds);
+    resources.watch?.(() => this.progress());
+  }
+
+  /** Generates the initial states, calls `expandAll` for the rest, and turns what either throws into the result. */
+  run(expandAll: () => void): SearchResult {
+    const { plan, table } = this;
+    try {
+      plan.program.sink = () => this.accept(-1);
+      (plan.program.entries[plan.initial] as () => void)();
+      this.phase = 'step';
+      this.levelEnd = table.size;
+      this.initialStates = table.size;
+      this.depth = table.size > 0 ? 1 : 0;
+      this.parent = 0;
+      expandAll();
+      return this.finish(undefined);
+    } catch (error) {
+      if (error instanceof Stop)
+        return this.finish(undefined, this.found(error.violation, error.withTarget));
+      const reached = limitBehind(error);
+      return this.finish(reached, reached === undefined ? this.failure(error) : undefined);
+    }
+  }
+
+  isDone(): boolean {
+    return this.parent >= this.table.size || this.resources.isOver?.() === true;
+  }
+
+  /** Expands the rows before `end`, including those that it adds. */
+  expand(end: number): void {
+    const { table } = this;
+    const { program, next, checkDeadlock } = this.plan;
+    const { steps, onExpanded } = this.resources;
+    const run = program.entries[next] as () => void;
+    program.sink = this.onStep;
+    for (; this.parent < end && !this.isDone(); this.parent++) {
+      this.beforeState();
+      if (this.parent % stride === 0) this.poll();
+      program.load(table.chunkOf(this.parent), table.offsetOf(this.parent));
+      this.dequeued = this.parent + 1;
+      steps?.begin();
+      const before = this.generated;
+      run();
+      onExpanded?.();
+      if (this.generated === before && checkDeadlock) this.report({ kind: 'deadlock' }, false);
+    }
+  }
+
+  /** Starts a new level if the next row is in one. Throws OverLimit at the limits on depth and states. */
+  beforeState(): void {
+    const { depthMax, statesMax } = this.options;
+    if (this.parent === this.levelEnd) {
+      this.levelEnd = this.table.size;
+      if (depthMax !== undefined && this.depth >= depthMax)
+        throw new OverLimit(`the depth limit of ${depthMax} was reached`);
+      this.depth++;
+    }
+    if (statesMax !== undefined && this.table.size > statesMax)
+      throw new OverLimit(`the limit of ${statesMax} states was reached`);
+  }
+
+  /** Reports the progress. Throws OverLimit at the limits on time and memory. */
+  poll(): void {
+    const reached = overLimit(this.bytes(), this.options, this.milliseconds());
+    if (reached !== undefined) throw new OverLimit(reached);
+    this.options.onProgress?.(this.progress());
+  }
+
+  /** Records how the table's newest row was reached. `slot` is the index of the step's label in `taken`. */
+  discover(parent: number, slot: number): void {
+    this.parents.push(parent);
+    if (slot >= 0) this.fresh[slot] = (this.fresh[slot] as number) + 1;
+  }
+
+  /** Records that the rows before `end` were expanded elsewhere. */
+  skipTo(end: number): void {
+    this.parent = end;
+    this.dequeued = end;
+  }
+
+  private readonly onStep = (label: number): void => {
+    const slot = label < 0 ? this.taken.length - 1 : label;
+    this.taken[slot] = (this.taken[slot] as number) + 1;
+    this.accept(slot);
   };
-  const found = (violation: SearchViolation, withTarget: boolean): FoundViolation => {
-    return {
-      violation,
-      trace: traceTo(table, parents, parent, withTarget ? program.next.slice() : undefined),
-    };
-  };
-  const bytes = (): number => table.bytes + parents.bytes + (steps?.bytes ?? 0);
-  const checkLimits = limitsOf(options, bytes, () => clock() - start);
-  const accept = (step: boolean): void => {
-    checkLimits(++generated);
-    const outerPhase = phase;
-    phase = 'constraint';
+
+  /** Handles the state in the program's `next`. `slot` is -1 for an initial state. */
+  private accept(slot: number): void {
+    const { plan, table, failing } = this;
+    const { invariants, constraints, actionConstraints, actionProperties } = plan;
+    const isStep = slot >= 0;
+    this.checkLimits(++this.generated);
+    const outerPhase = this.phase;
+    this.phase = 'constraint';
     const inModel =
       (constraints.length === 0 || failing(constraints) === undefined) &&
-      (!step || actionConstraints.length === 0 || failing(actionConstraints) === undefined);
-    const isNew = !inModel || table.add(program.next);
-    if (steps !== undefined && step && inModel) steps.add(table.row);
-    if (inModel && isNew) {
-      parents.push(parent);
-      if (step) fresh[slot] = (fresh[slot] as number) + 1;
-    }
+      (!isStep || actionConstraints.length === 0 || failing(actionConstraints) === undefined);
+    const isNew = !inModel || table.add(plan.program.next);
+    if (isStep && inModel) this.resources.steps?.add(table.row);
+    if (inModel && isNew) this.discover(this.parent, slot);
     if (isNew && invariants.length > 0) {
-      phase = inModel ? 'invariant' : 'outside';
+      this.phase = inModel ? 'invariant' : 'outside';
       const broken = failing(invariants);
-      if (broken !== undefined) report({ kind: 'invariant', name: broken.name }, true);
+      if (broken !== undefined) this.report({ kind: 'invariant', name: broken.name }, true);
     }
-    if (!step) {
-      phase = 'property';
+    if (!isStep) {
+      this.phase = 'property';
       const broken = failing(plan.initialProperties);
-      if (broken !== undefined) report({ kind: 'initialProperty', name: broken.name }, true);
+      if (broken !== undefined) this.report({ kind: 'initialProperty', name: broken.name }, true);
     } else if (actionProperties.length > 0) {
-      phase = 'property';
+      this.phase = 'property';
       const broken = failing(actionProperties);
-      if (broken !== undefined) report({ kind: 'actionProperty', name: broken.name }, true);
+      if (broken !== undefined) this.report({ kind: 'actionProperty', name: broken.name }, true);
     }
-    phase = outerPhase;
-  };
-  const finish = (limit: string | undefined, last?: FoundViolation): SearchResult => {
-    if (last !== undefined) violations.push(last);
-    return {
-      distinct: table.size,
-      generated,
-      // TLC reports the level of the last state found.
-      depth: Math.max(
-        (last !== undefined || isOver()) && table.size > levelEnd ? depth + 1 : depth,
-        1,
-      ),
-      limit,
-      violation: violations[0]?.violation,
-      trace: violations[0]?.trace ?? [],
-      violations,
-      queue: Math.max(0, table.size - Math.max(parent, 0)),
-      table,
-      initialStates,
-      taken,
-      fresh,
-      bytes: bytes(),
-    };
-  };
-  const progress = (): SearchProgress => {
+    this.phase = outerPhase;
+  }
+
+  private report(violation: SearchViolation, withTarget: boolean): void {
+    if (this.options.keepGoing !== true) throw new Stop(violation, withTarget);
+    if (this.violations.length < violationsMax)
+      this.violations.push(this.found(violation, withTarget));
+  }
+
+  private found(violation: SearchViolation, withTarget: boolean): FoundViolation {
+    const target = withTarget ? this.plan.program.next.slice() : undefined;
+    return { violation, trace: traceTo(this.table, this.parents, this.parent, target) };
+  }
+
+  private failure(thrown: unknown): FoundViolation {
+    const error = evaluationFailure(thrown);
+    const { phase } = this;
+    const atStart = this.parent < 0;
+    // TLC counts the state before it notices that a variable is unassigned.
+    if (error instanceof IncompleteError && !atStart) this.generated++;
+    const target = this.plan.program.next.slice();
+    const withTarget = !['initial', 'step', 'constraint'].includes(phase);
+    return this.found({ kind: 'evaluation', error, phase, atStart, target }, withTarget);
+  }
+
+  private bytes(): number {
+    return this.table.bytes + this.parents.bytes + (this.resources.steps?.bytes ?? 0);
+  }
+
+  private progress(): SearchProgress {
+    const { table, generated, depth } = this;
     return {
       distinct: table.size,
       generated,
       depth,
-      diameter: table.size > levelEnd ? depth + 1 : depth,
+      diameter: table.size > this.levelEnd ? depth + 1 : depth,
       // The state being expanded has already left the queue.
-      queue: table.size - dequeued,
-      seconds: (clock() - start) / 1000,
+      queue: table.size - this.dequeued,
+      seconds: this.milliseconds() / 1000,
     };
-  };
-  resources.watch?.(progress);
+  }
 
-  try {
-    program.sink = () => accept(false);
-    (program.entries[plan.initial] as () => void)();
-    program.sink = (label) => {
-      successors++;
-      slot = label < 0 ? taken.length - 1 : label;
-      taken[slot] = (taken[slot] as number) + 1;
-      accept(true);
+  private finish(limit: string | undefined, last?: FoundViolation): SearchResult {
+    const { table, violations, depth } = this;
+    if (last !== undefined) violations.push(last);
+    const isCut = last !== undefined || this.resources.isOver?.() === true;
+    return {
+      distinct: table.size,
+      generated: this.generated,
+      // TLC reports the level of the last state found.
+      depth: Math.max(isCut && table.size > this.levelEnd ? depth + 1 : depth, 1),
+      limit,
+      violation: violations[0]?.violation,
+      trace: violations[0]?.trace ?? [],
+      violations,
+      queue: Math.max(0, table.size - Math.max(this.parent, 0)),
+      table,
+      initialStates: this.initialStates,
+      taken: this.taken,
+      fresh: this.fresh,
+      bytes: this.bytes(),
     };
-    const next = program.entries[plan.next] as () => void;
-    phase = 'step';
-    levelEnd = table.size;
-    initialStates = table.size;
-    depth = table.size > 0 ? 1 : 0;
-    for (parent = 0; parent < table.size && !isOver(); parent++) {
-      if (parent === levelEnd) {
-        depth++;
-        levelEnd = table.size;
-        if (options.depthMax !== undefined && depth > options.depthMax) {
-          depth--;
-          return finish(`the depth limit of ${options.depthMax} was reached`);
-        }
-      }
-      if (options.statesMax !== undefined && table.size > options.statesMax)
-        return finish(`the limit of ${options.statesMax} states was reached`);
-      if (parent % stride === 0) {
-        const reached = overLimit(bytes(), options, clock() - start);
-        if (reached !== undefined) return finish(reached);
-        options.onProgress?.(progress());
-      }
-      program.load(table.chunkOf(parent), table.offsetOf(parent));
-      dequeued++;
-      steps?.begin();
-      successors = 0;
-      next();
-      onExpanded?.();
-      if (successors === 0 && plan.checkDeadlock) report({ kind: 'deadlock' }, false);
-    }
-    return finish(undefined);
-  } catch (error) {
-    if (error instanceof Stop) return finish(undefined, found(error.violation, error.withTarget));
-    const reached = limitBehind(error);
-    if (reached !== undefined) return finish(reached);
-    const failure = evaluationFailure(error);
-    const atStart = parent < 0;
-    // TLC counts the state before it notices that a variable is unassigned.
-    if (failure instanceof IncompleteError && !atStart) generated++;
-    // The closures above change `phase`, which TypeScript's narrowing does not see.
-    const failedIn = phase as Phase;
-    const withTarget = !['initial', 'step', 'constraint'].includes(failedIn);
-    return finish(
-      undefined,
-      found(
-        {
-          kind: 'evaluation',
-          error: failure,
-          phase: failedIn,
-          atStart,
-          target: program.next.slice(),
-        },
-        withTarget,
-      ),
-    );
   }
 }
 

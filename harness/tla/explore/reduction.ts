@@ -7,37 +7,38 @@ import { callsTlcGet } from '../compile/analysis.ts';
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram } from '../compile/program.ts';
 import type { Specification } from '../specification.ts';
-import { codeOf } from '../values/intern.ts';
+import { codeOf, valueOfCode } from '../values/intern.ts';
+import { compare } from '../values/order.ts';
 import type { Value } from '../values/value.ts';
 import { groupOf, permutationsOf, symmetricSets } from './permutation.ts';
-import { smallestImage } from './smallest-image.ts';
+import { type Rank, smallestImage } from './smallest-image.ts';
 import { sortedImage } from './sorted-image.ts';
 import { IntList, StateTable } from './state-table.ts';
 import { variableOrder } from './variable-order.ts';
 
 /** The codes by which a state is compared. The array may be one that the next call overwrites. */
-export type Key = (codes: Int32Array) => Int32Array;
+type Key = (codes: Int32Array) => Int32Array;
 
 /** The size of the cache of recent unreduced states, which saves recomputing their keys. */
 const recentMax = 1 << 16;
 
 /** A state table that identifies states by their keys. */
-export class ReducedTable extends StateTable {
+class ReducedTable extends StateTable {
+  override readonly isReduced = true;
   private readonly keys: StateTable;
   private readonly key: Key;
   /** States whose keys are already stored. Most generated states have been generated before. */
   private recent: StateTable;
   /** The representative row of each recent state. */
   private recentRows = new IntList();
-  /** False if the key depends on more than the state, as with TLCGet("level") in a VIEW. */
   private readonly isKeyStable: boolean;
 
-  constructor(width: number, keyWidth: number, key: Key, isKeyStable = true) {
+  constructor(width: number, { key, keyWidth, isStable }: Reduction) {
     super(width);
     this.keys = new StateTable(keyWidth);
     this.key = key;
     this.recent = new StateTable(width);
-    this.isKeyStable = isKeyStable;
+    this.isKeyStable = isStable;
   }
 
   override get bytes(): number {
@@ -71,30 +72,46 @@ export class ReducedTable extends StateTable {
   }
 }
 
+/** How VIEW and SYMMETRY identify the states of a specification. */
+export interface Reduction {
+  readonly key: Key;
+  readonly keyWidth: number;
+  /** False if the key depends on more than the state, as with TLCGet("level") in a VIEW. */
+  readonly isStable: boolean;
+}
+
 /** The state table for a specification's search. Throws EvaluationError if SYMMETRY is not a set of permutations. */
 export function tableFor(spec: Specification): StateTable {
   const width = spec.variables.length;
-  const orbit = spec.symmetry === undefined ? undefined : orbitOf(spec);
+  const reduction = reductionOf(spec, (a, b) => a - b);
+  return reduction === undefined ? new StateTable(width) : new ReducedTable(width, reduction);
+}
+
+/** `rank` chooses among the images of a state. Throws EvaluationError if SYMMETRY is not a set of permutations. */
+export function reductionOf(spec: Specification, rank: Rank): Reduction | undefined {
+  const orbit = spec.symmetry === undefined ? undefined : orbitOf(spec, rank);
   if (spec.view === undefined)
-    return orbit === undefined ? new StateTable(width) : new ReducedTable(width, width, orbit);
+    return orbit && { key: orbit, keyWidth: spec.variables.length, isStable: true };
   const view = viewOf(spec);
   const key: Key = orbit === undefined ? view : (codes) => view(orbit(codes));
-  return new ReducedTable(width, 1, key, !callsTlcGet(spec.view.expr));
+  return { key, keyWidth: 1, isStable: !callsTlcGet(spec.view.expr) };
 }
 
 /**
  * The canonical representative of a state's orbit. Only a VIEW can observe which one is chosen, so with a VIEW it is
  * TLC's choice.
  */
-function orbitOf(spec: Specification): Key | undefined {
-  const width = spec.variables.length;
+function orbitOf(spec: Specification, rank: Rank): Key | undefined {
   const permutations = permutationsOf(spec);
   if (permutations.length === 0) return undefined;
-  if (spec.view !== undefined)
-    return smallestImage(groupOf(permutations), width, variableOrder(spec));
+  if (spec.view !== undefined) {
+    const byValue: Rank = (a, b) => compare(valueOfCode(a), valueOfCode(b));
+    return smallestImage(groupOf(permutations), variableOrder(spec), byValue);
+  }
   const sets = symmetricSets(permutations);
-  if (sets === undefined) return smallestImage(groupOf(permutations), width);
-  return sortedImage(sets, width);
+  if (sets === undefined)
+    return smallestImage(groupOf(permutations), [...spec.variables.keys()], rank);
+  return sortedImage(sets, spec.variables.length, rank);
 }
 
 function viewOf(spec: Specification): Key {

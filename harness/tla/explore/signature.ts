@@ -1,8 +1,8 @@
 /**
  * Hashes the role of each model value in a value, independently of the model values' names: permuting the value
- * permutes the hashes in the same way. Equal hashes prove nothing.
+ * permutes the hashes in the same way. Equal hashes prove nothing. They do not depend on codes, so all threads agree.
  */
-import { codeOf, valueOfCode } from '../values/intern.ts';
+import { codeOf, hashOf, valueOfCode } from '../values/intern.ts';
 import {
   argumentAt,
   type FunctionValue,
@@ -39,19 +39,19 @@ export class Signatures {
   private of(code: number): number {
     let at = this.known.get(code);
     if (at === 0) {
-      at = this.compute(valueOfCode(code), code);
+      at = this.compute(valueOfCode(code));
       this.known.set(code, at);
     }
     return at;
   }
 
-  private compute(value: Value, code: number): number {
-    if (typeof value !== 'object') return this.filled(mixed(code));
+  private compute(value: Value): number {
+    if (typeof value !== 'object') return this.filled(hashOf(value));
     switch (value.tag) {
       case Tag.str:
-        return this.filled(mixed(code));
+        return this.filled(mixed(value.order + 1));
       case Tag.model:
-        return this.ofModel(value, code);
+        return this.ofModel(value);
       case Tag.tuple:
       case Tag.record:
       case Tag.func:
@@ -72,9 +72,9 @@ export class Signatures {
     return at;
   }
 
-  private ofModel(value: ModelValue, code: number): number {
+  private ofModel(value: ModelValue): number {
     const own = this.index.get(value);
-    if (own === undefined) return this.filled(mixed(code));
+    if (own === undefined) return this.filled(mixed(value.order + 1));
     // The other model values get a hash of the set that this one belongs to.
     const other = mixed(-1 - this.sets.findIndex((set) => set.includes(value)));
     const at = this.numbers.size;

@@ -1,7 +1,8 @@
 /**
  * Random simulation. Each behaviour starts in a random initial state and takes random successors until it reaches the
  * depth limit, a deadlock or a state outside the constraints. Each chosen state is checked. No states are stored, so a
- * run without a violation proves nothing, and its verdict is `unknown`. The same seed gives the same behaviours.
+ * run without a violation proves nothing, and its verdict is `unknown`. A behaviour depends only on the seed and
+ * its number, so workers can try different ones.
  */
 import { evaluationFailure } from '../diagnostic.ts';
 import { seededRandom } from '../modules/host.ts';
@@ -11,11 +12,12 @@ import {
   predicatesOf,
   type SearchOptions,
   type SearchPlan,
+  type SearchProgress,
   type SearchResources,
   type SearchResult,
   type SearchViolation,
 } from './breadth-first.ts';
-import { limitBehind, limitsOf, overLimit } from './limits.ts';
+import { limitBehind, limitsOf, OverLimit, overLimit } from './limits.ts';
 
 export interface SimulationOptions {
   /** The number of behaviours. Default: 1000. */
@@ -36,100 +38,142 @@ export interface SimulationStatistics {
   readonly longest: number;
 }
 
-interface Options extends SearchOptions, SimulationOptions {
+export interface SimulationSettings extends SearchOptions, SimulationOptions {
   readonly seed: number;
+}
+
+export interface Simulated {
+  readonly found: SearchResult;
+  readonly statistics: SimulationStatistics;
+}
+
+/** The counts of some behaviours. `taken` is indexed by label, and its last entry counts steps without a name. */
+export interface Tally {
+  generated: number;
+  states: number;
+  longest: number;
+  readonly taken: number[];
 }
 
 export function simulate(
   plan: SearchPlan,
   resources: SearchResources,
-  options: Options,
-): { found: SearchResult; statistics: SimulationStatistics } {
-  return new Simulation(plan, resources, options).run();
+  options: SimulationSettings,
+): Simulated {
+  const simulation = new Simulation(plan, resources, options);
+  return simulation.run(() => simulation.tryUntil(simulation.tracesMax));
 }
 
-class Simulation {
+export class Simulation {
+  readonly tally: Tally;
+  readonly initial: Choices;
+  readonly tracesMax: number;
+  /** The number of behaviours begun. */
+  traces = 0;
+  /** The number of states in the current behaviour. */
+  length = 0;
   private readonly plan: SearchPlan;
   private readonly resources: SearchResources;
-  private readonly options: Options;
-  private readonly random: () => number;
-  private readonly taken: number[];
+  private readonly options: SimulationSettings;
   private readonly violations: FoundViolation[] = [];
   private readonly failing: ReturnType<typeof predicatesOf>['failing'];
-  private readonly initial: Choices;
+  private readonly checkLimits: ReturnType<typeof limitsOf>;
+  private readonly milliseconds: () => number;
   /** The successors of the current state. The buffer is reused. */
   private readonly successors: Choices;
   /** The behaviour so far, row after row. */
   private readonly rows: Int32Array;
-  private length = 0;
+  private random: () => number = () => 0;
   private phase: Phase = 'initial';
-  private generated = 0;
-  private checkLimits: ReturnType<typeof limitsOf> = () => undefined;
-  private states = 0;
-  private traces = 0;
-  private longest = 0;
 
-  constructor(plan: SearchPlan, resources: SearchResources, options: Options) {
+  /** `initial`: the initial states, if another simulation of the same program collects them. */
+  constructor(
+    plan: SearchPlan,
+    resources: SearchResources,
+    options: SimulationSettings,
+    initial = new Choices(plan.program.next.length),
+  ) {
     this.plan = plan;
     this.resources = resources;
     this.options = options;
-    this.random = seededRandom(options.seed);
-    this.taken = new Array<number>(plan.program.labels.length + 1).fill(0);
+    this.tracesMax = options.traces ?? 1000;
+    const taken = new Array<number>(plan.program.labels.length + 1).fill(0);
+    this.tally = { generated: 0, states: 0, longest: 0, taken };
     this.failing = predicatesOf(plan.program).failing;
     const width = plan.program.next.length;
-    this.initial = new Choices(width);
+    this.initial = initial;
     this.successors = new Choices(width);
     this.rows = new Int32Array(this.depthMax * width);
+    const start = resources.clock();
+    this.milliseconds = () => resources.clock() - start;
+    const bytes = (): number => this.initial.bytes + this.successors.bytes;
+    this.checkLimits = limitsOf(options, bytes, this.milliseconds);
+    resources.watch?.(() => this.progress());
   }
 
   private get depthMax(): number {
     return this.options.depth ?? 100;
   }
 
-  run(): { found: SearchResult; statistics: SimulationStatistics } {
-    const { clock, watch, isOver = () => false } = this.resources;
-    const start = clock();
-    const seconds = (): number => (clock() - start) / 1000;
-    const progress = () => ({
+  /** Collects the initial states, calls `tryAll` for the behaviours, and turns what either throws into the result. */
+  run(tryAll: () => void): Simulated {
+    let limit: string | undefined;
+    try {
+      this.collectInitial();
+      tryAll();
+    } catch (error) {
+      limit = limitBehind(error);
+      if (limit === undefined) this.fail(error);
+    }
+    const seconds = this.milliseconds() / 1000;
+    const { states, longest } = this.tally;
+    const statistics = {
+      seed: this.options.seed,
+      traces: this.traces,
+      states,
+      statesPerSecond: seconds > 0 ? Math.round(states / seconds) : 0,
+      meanLength: this.traces === 0 ? 0 : states / this.traces,
+      longest,
+    };
+    return { found: this.result(limit), statistics };
+  }
+
+  collectInitial(): void {
+    this.collect(this.plan.initial, this.initial);
+  }
+
+  isDone(): boolean {
+    if (this.violations.length > 0 && this.options.keepGoing !== true) return true;
+    if (this.initial.size === 0 || this.traces >= this.tracesMax) return true;
+    return this.resources.isOver?.() === true;
+  }
+
+  /** Tries the behaviours before number `end`. */
+  tryUntil(end: number): void {
+    while (this.traces < end && !this.isDone()) {
+      this.behaviour(this.traces++);
+      this.options.onTrace?.(this.trace());
+      this.poll(this.traces % 16 === 0);
+    }
+  }
+
+  /** Throws OverLimit at the limits on time and memory. */
+  poll(reportsProgress: boolean): void {
+    if (reportsProgress) this.options.onProgress?.(this.progress());
+    const reached = overLimit(0, this.options, this.milliseconds());
+    if (reached !== undefined) throw new OverLimit(reached);
+  }
+
+  private progress(): SearchProgress {
+    return {
       distinct: 0,
-      generated: this.generated,
+      generated: this.tally.generated,
       depth: this.length,
       // In a simulation TLC's diameter is the number of behaviours so far.
       diameter: this.traces,
       queue: 0,
-      seconds: seconds(),
-    });
-    watch?.(progress);
-    const tracesMax = this.options.traces ?? 1000;
-    const bytes = () => this.initial.bytes + this.successors.bytes;
-    this.checkLimits = limitsOf(this.options, bytes, () => clock() - start);
-    let limit = '';
-    try {
-      this.collect(this.plan.initial, this.initial);
-      while (this.initial.size > 0 && this.traces < tracesMax && limit === '' && !isOver()) {
-        this.traces++;
-        const goesOn = this.behaviour();
-        this.longest = Math.max(this.longest, this.length);
-        this.options.onTrace?.(this.trace());
-        if (!goesOn && this.options.keepGoing !== true) break;
-        if (this.traces % 16 === 0) this.options.onProgress?.(progress());
-        limit = overLimit(0, this.options, clock() - start) ?? '';
-      }
-    } catch (error) {
-      const reached = limitBehind(error);
-      if (reached !== undefined) limit = reached;
-      else this.fail(error);
-    }
-    const elapsed = seconds();
-    const statistics = {
-      seed: this.options.seed,
-      traces: this.traces,
-      states: this.states,
-      statesPerSecond: elapsed > 0 ? Math.round(this.states / elapsed) : 0,
-      meanLength: this.traces === 0 ? 0 : this.states / this.traces,
-      longest: this.longest,
+      seconds: this.milliseconds() / 1000,
     };
-    return { found: this.result(limit), statistics };
   }
 
   private fail(error: unknown): void {
@@ -143,27 +187,35 @@ class Simulation {
     this.violations.push({ violation, trace: this.trace() });
   }
 
-  private result(limit: string): SearchResult {
+  private result(limit: string | undefined): SearchResult {
     return {
       distinct: 0,
-      generated: this.generated,
-      depth: this.longest,
-      limit: limit === '' ? `${this.traces} random behaviours were tried` : limit,
+      generated: this.tally.generated,
+      depth: this.tally.longest,
+      limit: limit ?? `${this.traces} random behaviours were tried`,
       violation: this.violations[0]?.violation,
       trace: this.violations[0]?.trace ?? [],
       violations: this.violations,
       queue: 0,
       table: this.resources.table,
       initialStates: 0,
-      taken: this.taken,
+      taken: this.tally.taken,
       fresh: [],
       bytes: 0,
     };
   }
 
-  /** One behaviour; false if it ended in a violation. */
-  private behaviour(): boolean {
+  /** Tries the behaviour with this number, from 0. Returns false if it ended in a violation. */
+  behaviour(number: number): boolean {
+    this.random = seededRandom(this.options.seed, number * this.depthMax);
+    const isClean = this.walk();
+    this.tally.longest = Math.max(this.tally.longest, this.length);
+    return isClean;
+  }
+
+  private walk(): boolean {
     const { plan, depthMax, successors } = this;
+    const { taken } = this.tally;
     this.length = 0;
     this.take(this.initial);
     let goesOn = this.visit();
@@ -177,8 +229,8 @@ class Simulation {
         return false;
       }
       const label = this.take(successors);
-      const slot = label < 0 ? this.taken.length - 1 : label;
-      this.taken[slot] = (this.taken[slot] as number) + 1;
+      const slot = label < 0 ? taken.length - 1 : label;
+      taken[slot] = (taken[slot] as number) + 1;
       goesOn = this.visit();
     }
     return goesOn !== 'violation';
@@ -208,7 +260,7 @@ class Simulation {
     const { program } = this.plan;
     into.size = 0;
     program.sink = (label) => {
-      this.checkLimits(++this.generated);
+      this.checkLimits(++this.tally.generated);
       into.push(program.next, label);
     };
     (program.entries[entry] as () => void)();
@@ -218,7 +270,7 @@ class Simulation {
   private visit(): 'on' | 'end' | 'violation' {
     const { plan, failing } = this;
     const isFirst = this.length === 1;
-    this.states++;
+    this.tally.states++;
     plan.program.loadNext(this.rows, this.offset);
     this.phase = 'invariant';
     const broken = failing(plan.invariants);

@@ -7,13 +7,15 @@
 import type { ModelValue } from '../values/value.ts';
 import { Images, type Permutation } from './permutation.ts';
 import { Signatures } from './signature.ts';
+import type { Rank } from './smallest-image.ts';
 
 /** The array is overwritten by the next call. */
 export function sortedImage(
   sets: readonly (readonly ModelValue[])[],
   width: number,
+  rank: Rank,
 ): (codes: Int32Array) => Int32Array {
-  const search = new SortedImage(sets, width);
+  const search = new SortedImage(sets, width, rank);
   return (codes) => search.of(codes);
 }
 
@@ -26,10 +28,12 @@ class SortedImage {
   private readonly order: number[];
   private readonly permutations = new Map<number | string, Images>();
   private readonly exchanges = new Map<number, Images>();
+  private readonly rank: Rank;
   private best: Int32Array;
   private image: Int32Array;
 
-  constructor(sets: readonly (readonly ModelValue[])[], width: number) {
+  constructor(sets: readonly (readonly ModelValue[])[], width: number, rank: Rank) {
+    this.rank = rank;
     this.members = sets.flat();
     let count = 0;
     this.sets = sets.map((set) => set.map(() => count++));
@@ -126,7 +130,8 @@ class SortedImage {
     let comparison = isFirst ? -1 : 0;
     for (let i = 0; i < codes.length; i++) {
       image[i] = permutation.of(codes[i] as number);
-      if (comparison === 0) comparison = (image[i] as number) - (best[i] as number);
+      if (comparison === 0 && image[i] !== best[i])
+        comparison = this.rank(image[i] as number, best[i] as number);
       if (comparison > 0) return;
     }
     if (comparison === 0) return;

@@ -6,12 +6,16 @@
 const chunkBits = 14;
 const chunkSize = 1 << chunkBits;
 const chunkMask = chunkSize - 1;
+const hashMask = 0x7fffffff;
 
 export class StateTable {
   readonly width: number;
-  private readonly chunks: Int32Array[] = [];
-  private slots = new Int32Array(1 << 12).fill(-1);
-  private mask = this.slots.length - 1;
+  /** Whether states are identified by a VIEW or SYMMETRY. */
+  readonly isReduced: boolean = false;
+  protected readonly chunks: Int32Array[] = [];
+  /** -1, or a row in the bits of `mask` with more bits of its hash above them, which saves most comparisons of rows. */
+  protected slots: Int32Array = this.allocate(1 << 12).fill(-1);
+  protected mask = this.slots.length - 1;
   private count = 0;
   /** The row of the last state passed to `add`, whether or not it was new. */
   row = -1;
@@ -41,36 +45,46 @@ export class StateTable {
 
   /** The row of these codes, or -1. */
   find(codes: Int32Array): number {
-    let slot = this.hash(codes, 0) & this.mask;
-    for (;;) {
-      const row = this.slots[slot] as number;
-      if (row < 0 || this.equals(row, codes)) return row;
-      slot = (slot + 1) & this.mask;
+    return this.findBefore(codes, this.count);
+  }
+
+  /**
+   * The row of these codes, or -1 if it is not before `end`. Later rows are not read, so another thread may be adding
+   * them. They cannot hide an earlier row, because linear probing placed that one first.
+   */
+  findBefore(codes: Int32Array, end: number): number {
+    const { slots, mask } = this;
+    const hash = hashRow(codes, 0, this.width) & hashMask;
+    for (let slot = hash & mask; ; slot = (slot + 1) & mask) {
+      const entry = slots[slot] as number;
+      const row = entry & mask;
+      if (entry < 0 || row >= end) return -1;
+      if (((entry ^ hash) & ~mask) === 0 && this.equals(row, codes)) return row;
     }
   }
 
   /** True if these codes are new; they then are row `size - 1`. */
   add(codes: Int32Array): boolean {
-    let slot = this.hash(codes, 0) & this.mask;
-    for (;;) {
-      const row = this.slots[slot] as number;
-      if (row < 0) break;
-      if (this.equals(row, codes)) {
-        this.row = row;
+    const { slots, mask } = this;
+    const hash = hashRow(codes, 0, this.width) & hashMask;
+    let slot = hash & mask;
+    for (let entry = slots[slot] as number; entry >= 0; entry = slots[slot] as number) {
+      if (((entry ^ hash) & ~mask) === 0 && this.equals(entry & mask, codes)) {
+        this.row = entry & mask;
         return false;
       }
-      slot = (slot + 1) & this.mask;
+      slot = (slot + 1) & mask;
     }
     this.row = this.append(codes);
-    this.slots[slot] = this.row;
-    if (this.count * 2 > this.slots.length) this.grow();
+    slots[slot] = (hash & ~mask) | this.row;
+    if (this.count * 2 > slots.length) this.grow();
     return true;
   }
 
   /** Stores a row without checking for duplicates, and returns its number. */
   protected append(codes: Int32Array): number {
     const row = this.count++;
-    if ((row & chunkMask) === 0) this.chunks.push(new Int32Array(chunkSize * this.width));
+    if ((row & chunkMask) === 0) this.chunks.push(this.allocate(chunkSize * this.width));
     const chunk = this.chunkOf(row);
     const offset = this.offsetOf(row);
     for (let i = 0; i < this.width; i++) chunk[offset + i] = codes[i] as number;
@@ -84,25 +98,32 @@ export class StateTable {
     return true;
   }
 
-  private hash(codes: Int32Array, offset: number): number {
-    let hash = 0x9e3779b9 | 0;
-    for (let i = 0; i < this.width; i++) {
-      hash = Math.imul(hash ^ (codes[offset + i] as number), 0x21f0aaad);
-      hash ^= hash >>> 15;
-    }
-    hash = Math.imul(hash ^ (hash >>> 16), 0x735a2d97);
-    return hash ^ (hash >>> 15);
+  protected allocate(length: number): Int32Array {
+    return new Int32Array(length);
   }
 
   private grow(): void {
-    this.slots = new Int32Array(this.slots.length * 2).fill(-1);
-    this.mask = this.slots.length - 1;
+    const slots = this.allocate(this.slots.length * 2).fill(-1);
+    const mask = slots.length - 1;
     for (let row = 0; row < this.count; row++) {
-      let slot = this.hash(this.chunkOf(row), this.offsetOf(row)) & this.mask;
-      while ((this.slots[slot] as number) >= 0) slot = (slot + 1) & this.mask;
-      this.slots[slot] = row;
+      const hash = hashRow(this.chunkOf(row), this.offsetOf(row), this.width) & hashMask;
+      let slot = hash & mask;
+      while ((slots[slot] as number) >= 0) slot = (slot + 1) & mask;
+      slots[slot] = (hash & ~mask) | row;
     }
+    this.slots = slots;
+    this.mask = mask;
   }
+}
+
+export function hashRow(codes: Int32Array, offset: number, width: number): number {
+  let hash = 0x9e3779b9 | 0;
+  for (let i = 0; i < width; i++) {
+    hash = Math.imul(hash ^ (codes[offset + i] as number), 0x21f0aaad);
+    hash ^= hash >>> 15;
+  }
+  hash = Math.imul(hash ^ (hash >>> 16), 0x735a2d97);
+  return hash ^ (hash >>> 15);
 }
 
 /** A list of integers that grows without being copied often. */

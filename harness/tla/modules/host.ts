@@ -34,9 +34,12 @@ export interface Host {
   environment?(): Readonly<Record<string, string>>;
 }
 
-/** A generator with the given seed (mulberry32): enough to choose elements, and the same on every machine. */
-export function seededRandom(seed: number): () => number {
-  let state = seed | 0;
+/**
+ * A generator with the given seed (mulberry32): enough to choose elements, and the same on every machine. It starts
+ * after the first `skipped` numbers.
+ */
+export function seededRandom(seed: number, skipped = 0): () => number {
+  let state = ((seed | 0) + Math.imul(skipped, 0x6d2b79f5)) | 0;
   return () => {
     state = (state + 0x6d2b79f5) | 0;
     let t = Math.imul(state ^ (state >>> 15), 1 | state);

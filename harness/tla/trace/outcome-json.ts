@@ -85,6 +85,7 @@ export function outcomeJson(variables: readonly string[], outcome: CheckOutcome)
     ...(outcome.remarks === undefined ? {} : { remarks: outcome.remarks }),
     ...(outcome.coverage === undefined ? {} : { coverage: coverageJson(outcome.coverage) }),
     ...(outcome.simulation === undefined ? {} : { simulation: outcome.simulation }),
+    ...(outcome.parallel === undefined ? {} : { parallel: outcome.parallel }),
     ...(outcome.counterexamples === undefined
       ? {}
       : {

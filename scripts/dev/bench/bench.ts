@@ -24,7 +24,7 @@ import { benchReading } from './reading.ts';
 import { measureSoaks } from './soak.ts';
 import { measureStores } from './store.ts';
 import { median } from './timed.ts';
-import { measureTla, type TlaRow, tlaModels } from './tla.ts';
+import { measureTla, type TlaRow, type TlaTimes, tlaModels } from './tla.ts';
 
 interface Options {
   readonly runs: number;
@@ -57,29 +57,56 @@ const asked = scriptCommand('bench', 'measure time and memory')
 const names = asked.args;
 const options = asked.opts<Options>();
 
+const timeTitles = ['s', 'MB', 'TLC s', 'ratio'];
 const columns = [
   { title: 'model' },
-  ...['distinct', 'generated', 'depth', 'seconds', 'states/s', 'peak MB', 'TLC s', 'ratio'].map(
-    (title) => ({ title, align: 'right' as const }),
-  ),
+  ...[
+    'distinct',
+    'generated',
+    ...timeTitles.map((title) => `one: ${title}`),
+    ...timeTitles.map((title) => `all: ${title}`),
+    'speedup',
+    'serial',
+  ].map((title) => ({ title, align: 'right' as const })),
   { title: '' },
 ];
 
 function cells(row: TlaRow): string[] {
-  const optional = (value: number | undefined, digits: number): string =>
-    value === undefined ? '-' : value.toFixed(digits);
+  const times = ({ seconds, peakBytes, tlcSeconds, ratio }: TlaTimes): string[] => [
+    seconds.toFixed(2),
+    peakBytes === undefined ? '-' : (peakBytes / 2 ** 20).toFixed(0),
+    tlcSeconds?.toFixed(2) ?? '-',
+    ratio?.toFixed(1) ?? '-',
+  ];
   return [
     row.model,
     count(row.distinct),
     count(row.generated),
-    count(row.depth),
-    row.seconds.toFixed(2),
-    count(Math.round(row.generated / row.seconds)),
-    optional(row.peakBytes === undefined ? undefined : row.peakBytes / 2 ** 20, 0),
-    optional(row.tlcSeconds, 2),
-    optional(row.ratio, 1),
+    ...times(row.one),
+    ...times(row.all),
+    row.speedup.toFixed(2),
+    `${Math.round(100 * row.serialShare)} %`,
     row.wrong ?? '',
   ];
+}
+
+/** A search must take this long with one worker to count in the summary of speedups. */
+const longSeconds = 5;
+
+function printSummary(rows: readonly TlaRow[]): void {
+  const long = rows.filter(({ one }) => one.seconds > longSeconds);
+  for (const [title, numbers] of Object.entries({
+    'ratio, one worker': rows.flatMap(({ one }) => one.ratio ?? []),
+    'ratio, all cores': rows.flatMap(({ all }) => all.ratio ?? []),
+    speedup: rows.map(({ speedup }) => speedup),
+    [`speedup above ${longSeconds} s`]: long.map(({ speedup }) => speedup),
+    [`serial share above ${longSeconds} s`]: long.map(({ serialShare }) => serialShare),
+    [`predicted speedup on 8 cores above ${longSeconds} s`]: long.map(({ predicted }) => predicted),
+  })) {
+    if (numbers.length === 0) continue;
+    const [middle, least] = [median(numbers), Math.min(...numbers)].map((each) => each.toFixed(2));
+    print(`${title}: median ${middle}, smallest ${least}, of ${numbers.length} models`);
+  }
 }
 
 async function tlc(): Promise<{ java: string; jar: string } | undefined> {
@@ -99,12 +126,7 @@ async function benchTla(selected: (name: string) => boolean): Promise<void> {
     print(cells(row).join('  '));
   }
   print(`\n${table(columns, rows.map(cells))}`);
-  const ratios = rows.flatMap(({ ratio }) => ratio ?? []);
-  const summary =
-    ratios.length === 0
-      ? ''
-      : `Median ratio ${median(ratios).toFixed(1)}, smallest ${Math.min(...ratios).toFixed(1)}, of ${ratios.length} models.`;
-  print(summary);
+  printSummary(rows);
   if (options.write) writeTable(rows);
   if (rows.some(({ wrong }) => wrong !== undefined)) process.exitCode = 4;
 }

@@ -1,26 +1,36 @@
 /**
  * Benchmarks the engine on bench/tla and the protocols' large configurations. With a jar, TLC and
- * the engine alternate, with one worker each, and ratios are taken per pair because machine speed
- * drifts. Both times are for whole processes. Counts that differ from TLC's are an error.
+ * the engine alternate, with one worker and with all cores, and ratios are taken per pair because
+ * machine speed drifts. Times are for whole processes. Counts that differ from TLC's are an error.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { WorkerStatistics } from '../../../harness/tla/parallel/threads.ts';
 import { count } from '../../command/output.ts';
 import { root, rootModule } from '../../repository.ts';
 import { runTlc, type TlcOptions } from '../../tlc/run.ts';
-import { median, type Timed, timedNode } from './timed.ts';
+import { median, timedNode } from './timed.ts';
 
-export interface TlaRow {
-  readonly model: string;
-  readonly distinct: number;
-  readonly generated: number;
-  readonly depth: number;
+/** Medians over the runs with one number of workers. */
+export interface TlaTimes {
   readonly seconds: number;
   readonly peakBytes: number | undefined;
   readonly tlcSeconds: number | undefined;
-  /** The median ratio of TLC's time to the engine's. */
+  /** TLC's time divided by the engine's. */
   readonly ratio: number | undefined;
-  /** Set if the counts differ from TLC's, or the engine did not finish. */
+}
+
+export interface TlaRow extends Counts {
+  readonly model: string;
+  readonly one: TlaTimes;
+  readonly all: TlaTimes;
+  /** The time with one worker divided by the time with all cores. */
+  readonly speedup: number;
+  /** The time that more workers cannot shorten, as a share of the time with one worker. */
+  readonly serialShare: number;
+  /** The speedup that Amdahl's law predicts for 8 cores, if the parallel work stays the same in sum. */
+  readonly predicted: number;
+  /** Set if the counts differ between runs or from TLC's, or the engine did not finish. */
   readonly wrong: string | undefined;
 }
 
@@ -51,53 +61,87 @@ interface Counts {
   readonly depth: number;
 }
 
+interface Run extends Counts, TlaTimes {
+  readonly parallel: WorkerStatistics | undefined;
+  readonly wrong: string | undefined;
+}
+
+type Tlc = Pick<TlcOptions, 'java' | 'jar'>;
+
 /** `tlc`: the paths of Java and the jar, if TLC is to run. */
 export async function measureTla(
   { name, config }: TlaModel,
   runs: number,
-  tlc: Pick<TlcOptions, 'java' | 'jar'> | undefined,
+  tlc: Tlc | undefined,
 ): Promise<TlaRow> {
-  const spec = rootModule(config);
-  const ours: Timed[] = [];
-  const theirs: number[] = [];
-  const ratios: number[] = [];
-  let counts: Counts = { distinct: 0, generated: 0, depth: 0 };
-  let wrong: string | undefined;
-  for (let run = 0; run < runs; run++) {
-    const args = ['bin/lockstep.js', 'check', spec, '--config', config, '--json'];
-    const timed = await timedNode(args, root);
-    ours.push(timed);
-    if (timed.exitCode !== 0) wrong = `exit code ${timed.exitCode}`;
-    counts = countsIn(timed.output);
-    if (tlc === undefined) continue;
-    const reference = await runTlc({ ...tlc, spec, config });
-    theirs.push(reference.seconds);
-    ratios.push(reference.seconds / timed.seconds);
-    wrong ??= difference(counts, reference);
-  }
-  const peaks = ours.flatMap(({ peakBytes }) => peakBytes ?? []);
+  const pairs: { readonly one: Run; readonly all: Run }[] = [];
+  for (let run = 0; run < runs; run++)
+    pairs.push({ one: await measure(config, '1', tlc), all: await measure(config, 'auto', tlc) });
+  const { distinct, generated, depth } = (pairs[0] as (typeof pairs)[number]).one;
+  const serialOf = ({ seconds, parallel }: Run): number =>
+    seconds - (parallel?.parallelSeconds ?? 0);
+  const sharedOf = ({ parallel }: Run): number =>
+    parallel === undefined ? 0 : parallel.workers * parallel.parallelSeconds;
   return {
     model: name,
-    ...counts,
-    seconds: median(ours.map(({ seconds }) => seconds)),
-    peakBytes: peaks.length === 0 ? undefined : median(peaks),
-    tlcSeconds: theirs.length === 0 ? undefined : median(theirs),
-    ratio: ratios.length === 0 ? undefined : median(ratios),
-    wrong,
+    distinct,
+    generated,
+    depth,
+    one: timesOf(pairs.map(({ one }) => one)),
+    all: timesOf(pairs.map(({ all }) => all)),
+    speedup: median(pairs.map(({ one, all }) => one.seconds / all.seconds)),
+    serialShare: median(pairs.map(({ one, all }) => Math.min(1, serialOf(all) / one.seconds))),
+    predicted: median(
+      pairs.map(({ one, all }) => one.seconds / (serialOf(all) + sharedOf(all) / 8)),
+    ),
+    wrong: pairs
+      .flatMap(({ one, all }) => [one.wrong, all.wrong, difference(one, all, 'with all cores')])
+      .find((text) => text !== undefined),
   };
 }
 
-function countsIn(output: string): Counts {
-  const found: unknown = output === '' ? {} : JSON.parse(output);
-  const { results } = found as { results?: readonly Counts[] };
-  const { distinct = 0, generated = 0, depth = 0 } = results?.[0] ?? (found as Partial<Counts>);
-  return { distinct, generated, depth };
+async function measure(config: string, workers: string, tlc: Tlc | undefined): Promise<Run> {
+  const spec = rootModule(config);
+  const args = ['check', spec, '--config', config, '--workers', workers, '--json'];
+  const { seconds, peakBytes, exitCode, output } = await timedNode(
+    ['bin/lockstep.js', ...args],
+    root,
+  );
+  const found = (output === '' ? {} : JSON.parse(output)) as Partial<Run>;
+  const { distinct = 0, generated = 0, depth = 0, parallel } = found;
+  const counts = { distinct, generated, depth };
+  const reference = tlc && (await runTlc({ ...tlc, spec, config, flags: ['-workers', workers] }));
+  // With several workers, TLC's depth depends on their timing.
+  const expected = reference && { ...reference, ...(workers === '1' ? {} : { depth }) };
+  return {
+    ...counts,
+    seconds,
+    peakBytes,
+    parallel,
+    tlcSeconds: reference?.seconds,
+    ratio: reference && reference.seconds / seconds,
+    wrong:
+      exitCode === 0 ? expected && difference(counts, expected, 'in TLC') : `exit code ${exitCode}`,
+  };
 }
 
-function difference(ours: Counts, theirs: Counts): string | undefined {
+function timesOf(runs: readonly Run[]): TlaTimes {
+  const medianOf = (key: keyof TlaTimes): number | undefined => {
+    const numbers = runs.flatMap((run) => run[key] ?? []);
+    return numbers.length === 0 ? undefined : median(numbers);
+  };
+  return {
+    seconds: medianOf('seconds') as number,
+    peakBytes: medianOf('peakBytes'),
+    tlcSeconds: medianOf('tlcSeconds'),
+    ratio: medianOf('ratio'),
+  };
+}
+
+function difference(ours: Counts, theirs: Counts, where: string): string | undefined {
   const different = (['distinct', 'generated', 'depth'] as const).filter(
     (key) => ours[key] !== theirs[key],
   );
   if (different.length === 0) return undefined;
-  return different.map((key) => `${key} ${count(theirs[key])} in TLC`).join(', ');
+  return different.map((key) => `${key} ${count(theirs[key])} ${where}`).join(', ');
 }

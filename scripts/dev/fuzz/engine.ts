@@ -1,22 +1,32 @@
 /** Runs the engine on the same requests as TLC. */
+import { isDeepStrictEqual } from 'node:util';
 import { check } from '../../../harness/tla/check.ts';
 import { compileProgram } from '../../../harness/tla/compile/program.ts';
 import { DiagnosticError, EvaluationError } from '../../../harness/tla/diagnostic.ts';
 import { memoryResolver } from '../../../harness/tla/resolver.ts';
-import { loadSpecification, type Specification } from '../../../harness/tla/specification.ts';
+import {
+  loadSpecification,
+  type Specification,
+  type SpecificationFiles,
+} from '../../../harness/tla/specification.ts';
 import { useVocabulary } from '../../../harness/tla/values/intern.ts';
 import { show } from '../../../harness/tla/values/print.ts';
 import type { Value } from '../../../harness/tla/values/value.ts';
 import type { Answer, Files } from './tlc.ts';
+import { observe } from './workers.ts';
 
-export function load({ module, spec, config }: Files): Specification | DiagnosticError {
+export function inMemory({ module, spec, config }: Files): SpecificationFiles {
   const path = `${module}.tla`;
+  return {
+    resolver: memoryResolver({ [path]: spec }),
+    specPath: path,
+    config: { text: config, file: `${module}.cfg` },
+  };
+}
+
+export function load(files: Files): Specification | DiagnosticError {
   try {
-    return loadSpecification({
-      resolver: memoryResolver({ [path]: spec }),
-      specPath: path,
-      config: { text: config, file: `${module}.cfg` },
-    });
+    return loadSpecification(inMemory(files));
   } catch (error) {
     if (error instanceof DiagnosticError) return error;
     throw error;
@@ -56,6 +66,19 @@ export interface Run {
   readonly isInitial?: boolean;
 }
 
+const limits = { statesMax: 20_000, secondsMax: 20 };
+
+/** Like `run`, but with an exit code that TLC never has if several workers give another result than one. */
+export function runWithWorkers(files: Files): Run {
+  const alone = run(files);
+  if (load(files) instanceof DiagnosticError) return alone;
+  const [one, several] = [undefined, 2].map(
+    (size) => observe(inMemory(files), limits, size).result,
+  );
+  if (isDeepStrictEqual(one, several)) return alone;
+  return { ...alone, exit: -1, text: `with several workers: ${JSON.stringify(several)}` };
+}
+
 export function run(files: Files): Run {
   const spec = load(files);
   if (spec instanceof DiagnosticError) {
@@ -70,7 +93,7 @@ export function run(files: Files): Run {
       text: spec.message,
     };
   }
-  const outcome = check(spec, { statesMax: 20_000, secondsMax: 20 });
+  const outcome = check(spec, limits);
   const { exitCode, distinct, generated, depth, violation, trace } = outcome;
   const text = [
     violation?.message ?? outcome.verdict,

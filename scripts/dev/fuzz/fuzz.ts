@@ -1,6 +1,7 @@
 /**
  * The engine against the official TLC: expressions are compared by value or by failing, modules by verdict, counts, depth
- * and trace. A case on which they differ is shrunk and printed. Not part of the test suite: it needs a JDK and the jar.
+ * and trace. Modules also run with several workers. A case on which they differ is shrunk and printed. Not part of
+ * the test suite: it needs a JDK and the jar.
  *
  *   npm run fuzz:tla -- --expressions 20000 --modules 1000 --seed 7 --jar tla2tools.jar
  *
@@ -14,7 +15,7 @@ import { natural } from '../../command/option-values.ts';
 import { scriptCommand } from '../../command/script-command.ts';
 import { type Tape, tapes } from './choices.ts';
 import { notComputed } from './compare.ts';
-import { type Run, run } from './engine.ts';
+import { type Run, runWithWorkers } from './engine.ts';
 import { expressionOf } from './expressions.ts';
 import { judge, verdictOn } from './judge.ts';
 import { moduleOf } from './modules.ts';
@@ -145,8 +146,9 @@ async function runBoth(
   // Sometimes there are too many states, because an ill-typed value grows with each step.
   if (theirs === undefined) return { kind: 'no answer in time' };
   const kind = typeof theirs === 'string' ? 'refused' : kindOfExit(theirs.exit);
-  const ours = run(files);
+  const ours = runWithWorkers(files);
   const found = difference(theirs, ours);
+  if (ours.exit < 0) return { kind, different: ours.text };
   if (found === undefined) return { kind };
   const known = found.known ?? ((await isOursIfForced(tlc, tape, ours)) ? notComputed : undefined);
   if (known !== undefined) return { kind, known };

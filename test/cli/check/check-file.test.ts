@@ -68,12 +68,11 @@ describe('a module without a .cfg and without constants is checked as it stands'
   });
 });
 
-test('--no-deadlock switches the search for deadlocks off; --workers says that it changes nothing', async () => {
-  expect(await json('Free', { deadlock: false, workers: '4' })).toMatchObject({
+test('--no-deadlock switches the search for deadlocks off', async () => {
+  expect(await json('Free', { deadlock: false })).toMatchObject({
     verdict: 'ok',
     exitCode: 0,
     distinct: 3,
-    remarks: [expect.anything(), '--workers has no effect: the search is single-threaded'],
   });
 });
 

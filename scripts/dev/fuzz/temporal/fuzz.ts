@@ -13,7 +13,7 @@ import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 import { natural } from '../../../command/option-values.ts';
 import { scriptCommand } from '../../../command/script-command.ts';
 import { type Tape, tapes } from '../choices.ts';
-import { type Run, run } from '../engine.ts';
+import { type Run, run, runWithWorkers } from '../engine.ts';
 import { readTlc } from '../runs.ts';
 import { findJar, NoAnswer, Tlc } from '../tlc.ts';
 import { filesOf } from './as-text.ts';
@@ -55,8 +55,9 @@ async function judge(tlc: Tlc, tape: Tape): Promise<Verdict> {
   const theirs = readTlc(answer.exit, answer.output);
   const refusal = refusals.find(([, text]) => text.test(theirs.text));
   if (refusal !== undefined) return { kind: refusal[0] };
-  const verdict = compare(theirs, run(files));
-  if (verdict.difference === undefined) return verdict;
+  const ours = runWithWorkers(files);
+  const verdict = compare(theirs, ours);
+  if (verdict.difference === undefined || ours.exit < 0) return verdict;
   // A known difference: the engine agrees with TLC on the formulas as TLC interprets them.
   const asRead = compare(theirs, run(filesOf(asTlcReads(systemOf(tape)))));
   return asRead.difference === undefined

@@ -8,7 +8,12 @@ import {
 } from '../../../../harness/tla/explore/permutation.ts';
 import { smallestImage } from '../../../../harness/tla/explore/smallest-image.ts';
 import { sortedImage } from '../../../../harness/tla/explore/sorted-image.ts';
-import { codeOf, useVocabulary, Vocabulary } from '../../../../harness/tla/values/intern.ts';
+import {
+  codeOf,
+  useVocabulary,
+  Vocabulary,
+  valueOfCode,
+} from '../../../../harness/tla/values/intern.ts';
 import {
   makeFunction,
   makeRecord,
@@ -17,6 +22,7 @@ import {
   modelValue,
   str,
 } from '../../../../harness/tla/values/make.ts';
+import { compare } from '../../../../harness/tla/values/order.ts';
 import type { ModelValue, Value } from '../../../../harness/tla/values/value.ts';
 
 useVocabulary(new Vocabulary());
@@ -69,7 +75,9 @@ const imageOf = (state: Int32Array, each: Permutation): Int32Array => {
 };
 
 describe('the sorted image', () => {
-  const sorted = sortedImage([nodes, items], 3);
+  const byCode = (a: number, b: number) => a - b;
+  const byValue = (a: number, b: number) => compare(valueOfCode(a), valueOfCode(b));
+  const sorted = sortedImage([nodes, items], 3, byCode);
 
   it('is the same for all images of a state, and one of them', () => {
     expect(group).toHaveLength(47);
@@ -85,8 +93,8 @@ describe('the sorted image', () => {
   });
 
   it('tells apart what the smallest of all images tells apart', () => {
-    const smallest = smallestImage(group, 3);
-    const ofValues = smallestImage(group, 3, [2, 0, 1]);
+    const smallest = smallestImage(group, [0, 1, 2], byCode);
+    const ofValues = smallestImage(group, [2, 0, 1], byValue);
     fc.assert(
       fc.property(fc.array(states, { minLength: 8, maxLength: 8 }), (some) => {
         for (const one of some)

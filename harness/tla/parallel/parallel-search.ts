@@ -1,0 +1,105 @@
+/** Runs a breadth-first search or a simulation on several workers, with the same result as on one. */
+import {
+  BreadthFirstSearch,
+  type SearchOptions,
+  type SearchPlan,
+  type SearchResources,
+  type SearchResult,
+} from '../explore/breadth-first.ts';
+import { type Simulated, Simulation, type SimulationSettings } from '../explore/simulation.ts';
+import { mayCallTlcGet } from '../run-host.ts';
+import type { Specification } from '../specification.ts';
+import type { Evaluator } from './batch.ts';
+import { BehaviourJob, behaviourEvaluator } from './behaviours.ts';
+import { Expansion, ExpansionJob } from './expansion.ts';
+import { WorkerPool } from './pool.ts';
+import { type Job, Scheduler } from './scheduler.ts';
+import { SharedStates } from './shared-states.ts';
+import type { Threads, WorkerStatistics } from './threads.ts';
+import { growingMemory } from './value-store.ts';
+
+interface Request {
+  readonly mode?: string;
+  readonly coverage?: boolean;
+  readonly onBehaviour?: unknown;
+}
+
+/** Why the search cannot use further workers, if that is known before it starts. */
+export function whySequential(spec: Specification, request: Request): string | undefined {
+  if (request.mode === 'depthFirst') return 'a depth-first search is sequential';
+  if (request.coverage === true) return 'coverage counts every evaluation';
+  if (spec.possible.length > 0) return '_POSSIBLE observes every state';
+  if (request.mode === 'simulate')
+    return request.onBehaviour === undefined ? undefined : 'every behaviour is written';
+  if (spec.liveness.length === 0) return undefined;
+  if (spec.symmetry !== undefined || spec.view !== undefined)
+    return 'temporal properties are combined with SYMMETRY or VIEW';
+  return mayCallTlcGet(spec) ? 'temporal properties are combined with TLCGet' : undefined;
+}
+
+export function fallbackRemark(reason: string): string {
+  return `the search fell back to one worker, because ${reason}`;
+}
+
+export class ParallelSearch {
+  statistics: WorkerStatistics | undefined;
+  /** Set if workers left or were stopped. */
+  remark: string | undefined;
+  private readonly threads: Threads;
+
+  constructor(threads: Threads) {
+    this.threads = threads;
+  }
+
+  /** The table for `search`. Throws EvaluationError if SYMMETRY is not a set of permutations. */
+  tableFor(spec: Specification): SharedStates {
+    return new SharedStates(spec, growingMemory(), true);
+  }
+
+  readonly search = (
+    plan: SearchPlan,
+    resources: SearchResources,
+    options: SearchOptions,
+  ): SearchResult => {
+    const { steps, clock } = resources;
+    const states = resources.table as SharedStates;
+    const withSteps = steps !== undefined;
+    const search = new BreadthFirstSearch(plan, resources, options);
+    const job = new ExpansionJob(search, states, steps, options.statesMax);
+    const evaluator = new Expansion(plan, states, withSteps, () => states.size);
+    const task = { mode: 'breadthFirst', memory: states.memory, withSteps } as const;
+    const pool = new WorkerPool(this.threads, task, states);
+    return search.run(() => this.schedule(job, evaluator, pool, clock));
+  };
+
+  readonly simulate = (
+    plan: SearchPlan,
+    resources: SearchResources,
+    settings: SimulationSettings,
+  ): Simulated => {
+    const { table, clock } = resources;
+    const { seed, depth } = settings;
+    const simulation = new Simulation(plan, resources, settings);
+    const scratch = new Simulation(plan, { table, clock }, settings, simulation.initial);
+    const pool = new WorkerPool(this.threads, { mode: 'simulate', seed, depth });
+    const job = new BehaviourJob(simulation);
+    return simulation.run(() => this.schedule(job, behaviourEvaluator(scratch), pool, clock));
+  };
+
+  private schedule(job: Job, evaluator: Evaluator, pool: WorkerPool, clock: () => number): void {
+    const scheduler = new Scheduler(job, evaluator, pool, clock);
+    try {
+      scheduler.run();
+    } finally {
+      const { delegated, parallelMilliseconds, fallback } = scheduler;
+      this.statistics = {
+        workers: this.threads.workers,
+        delegated: delegated / Math.max(1, job.position),
+        parallelSeconds: parallelMilliseconds / 1000,
+      };
+      if (fallback !== undefined) this.remark = fallbackRemark(fallback);
+      else if (pool.failure !== undefined)
+        this.remark = `a worker left the search, because ${pool.failure}`;
+    }
+  }
+}

@@ -152,6 +152,9 @@ describe('modes', () => {
     const all = run(walk, free);
     const deep = run(walk, free, {}, { mode: 'depthFirst', depthMax: 1000 });
     expect([deep.verdict, deep.distinct]).toEqual(['ok', all.distinct]);
+    const covered = run(walk, free, {}, { mode: 'depthFirst', depthMax: 1000, coverage: true });
+    const fresh = covered.coverage?.actions.reduce((sum, action) => sum + action.fresh, 0);
+    expect(fresh).toBe(deep.distinct - 1);
     const shallow = run(walk, free, {}, { mode: 'depthFirst', depthMax: 3 });
     expect([shallow.verdict, shallow.exitCode, shallow.limit]).toEqual([
       'unknown',

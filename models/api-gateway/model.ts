@@ -6,6 +6,7 @@ import type { Instance } from '../../impl/api-gateway/service.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
 import { clusterOf, registered, replayed, skewMax } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
+import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -111,6 +112,7 @@ export const model = defineModel({
     untaken: {},
     effectiveFaults: { loss: 3, crash: 3, 'clock jump': 3 },
   },
+  lesson,
   scenarios,
   mutants,
   equivalents: {},

@@ -5,6 +5,7 @@ import { defaultTuning } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import { purgeBarrier } from './condition.ts';
 import { equivalents } from './equivalents.ts';
+import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -97,6 +98,7 @@ export const model = defineModel({
     untaken: {},
     effectiveFaults: { loss: 10, duplication: 3, reordering: 5, partition: 3, crash: 10 },
   },
+  lesson,
   scenarios,
   mutants,
   equivalents,

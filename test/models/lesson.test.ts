@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { bind } from '../../harness/conformance/mapping/session.ts';
 import { scenarioRuns } from '../../harness/conformance/replay/play-scenario.ts';
+import { allHistories } from '../../harness/conformance/replay/replay.ts';
 import { checksOf } from '../../harness/conformance/replay/run.ts';
 import { loadFor } from '../../harness/home.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
@@ -10,14 +11,21 @@ import { locateModel } from '../../scripts/models/located-model.ts';
 import { isWhole } from '../effort.ts';
 import { selectedProtocols } from '../selected-protocols.ts';
 
+/** Random histories bring the faults and settings that no scenario has. */
+const histories = 2;
+
 describe.runIf(isWhole).each(selectedProtocols)('%s', (name) => {
-  test('its picture draws the worlds of its scenarios and scopes, and changes', async (context) => {
+  test('its picture draws the worlds of its scenarios, scopes and settings, and changes', async () => {
     const model = await locateModel(name);
     const { picture } = model.lesson ?? {};
-    if (picture === undefined) return context.skip();
+    if (picture === undefined) throw new Error('every bundled protocol needs `lesson.picture`');
     const spec = await loadFor(model.home, model.replay.config);
-    const runs = scenarioRuns(bind(spec, model.mapping, model.replay), checksOf(model), model);
-    const worlds = [...runs].flatMap(({ steps }) => steps.map(({ after }) => after));
+    const session = bind(spec, model.mapping, model.replay);
+    const runs = [
+      ...scenarioRuns(session, checksOf(model), model),
+      ...[...allHistories(model, session, { histories })].map(({ run }) => run),
+    ];
+    const worlds = runs.flatMap(({ steps }) => steps.map(({ after }) => after));
     worlds.push(createWorld(model.refine.protocol, model.refine.options));
     const drawn = new Set(worlds.map((world) => JSON.stringify(picture(world))));
     expect(drawn.size).toBeGreaterThan(3);

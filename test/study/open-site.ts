@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { chromium as installed } from '../../scripts/dev/chromium.ts';
 import { readDataScript } from '../../study/data-script.ts';
 import type { Bug } from '../../study/player/data.ts';
 import { lockstep } from '../cli/command.ts';
 import { isWhole } from '../effort.ts';
-import { chromium as installed } from './chromium.ts';
 
 const chromium = isWhole ? installed : undefined;
 export const isSkipped = chromium === undefined;

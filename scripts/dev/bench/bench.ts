@@ -23,6 +23,7 @@ import { measureQuickCheck } from './quick-mutants.ts';
 import { benchReading } from './reading.ts';
 import { measureSoaks } from './soak.ts';
 import { measureStores } from './store.ts';
+import { benchStudy } from './study.ts';
 import { median } from './timed.ts';
 import { measureTla, type TlaRow, type TlaTimes, tlaModels } from './tla.ts';
 
@@ -282,6 +283,9 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
     if (selected('concurrent')) await benchConcurrent(options.runs);
   },
   soak: benchSoak,
+  study: async (selected) => {
+    if (selected('study')) await benchStudy(options.runs);
+  },
   quick: async (selected) => {
     if (!selected('quick')) return;
     const named = names.filter((name) => protocolNames().includes(name));

@@ -20,6 +20,7 @@ import { command, count, print, printJson } from './command/output.ts';
 import { type ProgressLine, progressUnless } from './command/progress.ts';
 import { allModels, type LocatedModel, locateModel } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
+import { guarantees } from './readme/guarantees.ts';
 import { readText, root, shortPath, writeText } from './repository.ts';
 import { partPool } from './verify/part-pool.ts';
 
@@ -108,6 +109,7 @@ function writeAllPages(models: readonly LocatedModel[], folder: string): readonl
   const pages = writePages(models, {
     version,
     guarantees: textOf(join(root, 'docs', 'guarantees.md')),
+    guaranteeOf: ({ word }) => guarantees.get(word),
     write: (file, text) => writeInto(folder, file, text),
     wordOf: ({ word }) => command(word),
   });

@@ -36,6 +36,8 @@ export interface SiteOptions<M extends StudyModel> {
   readonly version: string;
   /** The table of the bundled protocols' guarantees, as Markdown. */
   readonly guarantees: string | undefined;
+  /** The model's guarantee in one line, if it has one. */
+  readonly guaranteeOf: (model: M) => string | undefined;
   readonly write: (file: string, text: string) => void;
   /** The model's argument in a command line. */
   readonly wordOf: (model: M) => string;
@@ -51,7 +53,7 @@ export interface WrittenPage<M> {
 /** Writes all pages, and returns those of the protocols, in the order of the models. */
 export function writePages<M extends StudyModel>(
   models: readonly M[],
-  { version, guarantees, write, wordOf }: SiteOptions<M>,
+  { version, guarantees, guaranteeOf, write, wordOf }: SiteOptions<M>,
 ): readonly WrittenPage<M>[] {
   const taken = new Set([
     'index',
@@ -69,7 +71,8 @@ export function writePages<M extends StudyModel>(
     taken.add(name);
     const sources = sourcesOf(model, model.home);
     const { title, promise } = readmeParts(sources.readme, model.name);
-    const entry: Entry = { name, title, promise, topic: model.topic, book: model.book ?? [] };
+    const { topic, book = [] } = model;
+    const entry: Entry = { name, title, promise, guarantee: guaranteeOf(model), topic, book };
     return { model, sources, entry };
   });
   const entries = inBookOrder(protocols.map(({ entry }) => entry));

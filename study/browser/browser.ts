@@ -30,8 +30,10 @@ async function follow(): Promise<void> {
   const isOther = one(`#view-${view}`).hidden;
   if (isOther && !one('#view-lesson').hidden) lessonScroll = scrollY;
   for (const each of all('main > *')) each.hidden = each.id !== `view-${view}`;
+  // A planted bug is played in the Explore view, but the reader has come from the list.
+  const current = address.bug === undefined ? view : 'bugs';
   for (const tab of all<HTMLAnchorElement>('.tabs a'))
-    tab.ariaCurrent = tab.hash === `#view=${view}` ? 'page' : null;
+    tab.ariaCurrent = tab.hash === `#view=${current}` ? 'page' : null;
   if (isOther) scrollTo(0, view === 'lesson' ? lessonScroll : 0);
   if (hash.startsWith('#s-')) document.getElementById(hash.slice(1))?.scrollIntoView();
   const controller =

@@ -5,7 +5,7 @@ import { figureOf } from '../player/figure.ts';
 import type { Play } from '../player/player.ts';
 import { writeAddress } from './address.ts';
 import { showChecks } from './checks.ts';
-import { all, fill, one } from './dom.ts';
+import { all, fill, onClick, one } from './dom.ts';
 import { protocolBugs, protocolData, protocolPlayer } from './protocol.ts';
 import { Stepper } from './stepper.ts';
 import { startWorker } from './worker.ts';
@@ -15,12 +15,17 @@ export function startLesson(): void {
     (entries) => {
       for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
         observer.unobserve(target);
-        void (target.matches('.run') ? startRun : startChart)(target as HTMLElement);
+        void (target.matches('.run') ? started : startChart)(target as HTMLElement);
       }
     },
     { rootMargin: '600px' },
   );
   for (const figure of all('figure.run, figure.chart')) observer.observe(figure);
+  onClick(one('.opening'), 'watch', async (kind) => {
+    const figure = one(`figure.run[data-${kind}]`);
+    figure?.scrollIntoView({ behavior: 'smooth' });
+    (figure && (await started(figure)))?.playFromStart();
+  });
   for (const figure of all('figure.command')) {
     const button = one<HTMLButtonElement>('button', figure);
     const configs = figure.dataset.configs?.split(' ') ?? [];
@@ -30,7 +35,15 @@ export function startLesson(): void {
   }
 }
 
-async function startRun(figure: HTMLElement): Promise<void> {
+const steppers = new Map<HTMLElement, Promise<Stepper | undefined>>();
+
+function started(figure: HTMLElement): Promise<Stepper | undefined> {
+  const stepper = steppers.get(figure) ?? startRun(figure);
+  steppers.set(figure, stepper);
+  return stepper;
+}
+
+async function startRun(figure: HTMLElement): Promise<Stepper | undefined> {
   const player = await protocolPlayer();
   const { scenario, bug: mutant, sequence = '' } = figure.dataset;
   const bug =
@@ -41,7 +54,7 @@ async function startRun(figure: HTMLElement): Promise<void> {
   if (play === undefined || play.run.steps.length === 0) {
     figure.className = 'still';
     figure.dataset.unmatched = JSON.stringify(['the run has no steps']);
-    return;
+    return undefined;
   }
   const playback = figureOf(JSON.parse(sequence), play, bug?.harm);
   const link = one<HTMLAnchorElement>('figcaption a', figure);
@@ -53,8 +66,10 @@ async function startRun(figure: HTMLElement): Promise<void> {
       });
   };
   link.hidden = false;
-  new Stepper(one('.stepper', figure), { onMove }).show(playback);
+  const stepper = new Stepper(one('.stepper', figure), { onMove });
+  stepper.show(playback);
   figure.dataset.unmatched = JSON.stringify(playback.unmatched);
+  return stepper;
 }
 
 async function startChart(figure: HTMLElement): Promise<void> {

@@ -8,7 +8,8 @@ import { loadPart, once } from './scripts.ts';
 const resultsMax = 8;
 
 /** Section numbers such as 10.1 stay whole. */
-const tokenize = (text: string): string[] => text.match(/\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu) ?? [];
+const wordPattern = /\d+(?:\.\d+)+|[\p{L}\p{N}]+/gu;
+const tokenize = (text: string): string[] => text.match(wordPattern) ?? [];
 
 /** So that "sharding" finds "shard" and "shards". */
 const processTerm = (term: string): string =>
@@ -22,6 +23,8 @@ const index = once(async () => {
     processTerm,
     searchOptions: {
       boost: { about: 8, heading: 2 },
+      // Prose explains a term better than a list of definitions does.
+      boostDocument: (id) => (String(id).includes('#file=') ? 0.3 : 1),
       combineWith: 'AND',
       prefix: (term) => !/\d/.test(term),
     },
@@ -43,10 +46,20 @@ function byPage(results: readonly SearchResult[]): readonly SearchResult[] {
   return [...pages.values()].sort((a, b) => b.score - a.score).slice(0, resultsMax);
 }
 
+const contextMax = 28;
+
+/** The excerpt begins shortly before the first match, which is marked. */
 function resultView({ id, page, heading, text, terms }: SearchResult): Markup {
-  const sentences: readonly string[] = text.split(/(?<=\.) /);
-  const fitting = sentences.find((each) => terms.some((term) => each.toLowerCase().includes(term)));
-  return markup`<li><a href="${id}"><b>${page}</b> <small>${heading}</small><span>${fitting ?? sentences[0]}</span></a></li>`;
+  const words: readonly RegExpExecArray[] = [...text.matchAll(wordPattern)];
+  const { 0: word = '', index = 0 } =
+    words.find(([each]) => terms.includes(processTerm(each))) ?? {};
+  const before: string = text
+    .slice(0, index)
+    .split(/(?<=\.) /)
+    .at(-1);
+  const lead = before.length > contextMax ? before.slice(-contextMax).replace(/^\S*/, '…') : before;
+  const rest = text.slice(index + word.length, index + 200);
+  return markup`<li><a href="${id}"><b>${page}</b> <small>${heading}</small><span>${lead}<mark>${word}</mark>${rest}</span></a></li>`;
 }
 
 const [field, list, form] = [one<HTMLInputElement>('#search'), one('#found'), one('form.search')];

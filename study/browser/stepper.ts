@@ -120,6 +120,12 @@ export class Stepper {
     one('[data-do=play]', this.#root).textContent = 'Play';
   }
 
+  playFromStart(): void {
+    this.#jump(0);
+    one('[data-do=play]', this.#root).textContent = 'Pause';
+    this.#advanceLater();
+  }
+
   #toggle(): void {
     if (this.#timer !== undefined) return this.pause();
     one('[data-do=play]', this.#root).textContent = 'Pause';
@@ -135,6 +141,10 @@ export class Stepper {
     if (timer !== this.#timer) return;
     if ((isOver && !isFirst) || this.#root.offsetParent === null) return this.pause();
     this.go(isOver ? 0 : this.#stop + 1);
+    this.#advanceLater();
+  }
+
+  #advanceLater(): void {
     const speed = Number(one<HTMLSelectElement>('.bar select', this.#root).value);
     const delay = (stopMilliseconds + characterMilliseconds * this.#captionLength) / speed;
     this.#timer = setTimeout(() => void this.#advance(false), delay);

@@ -60,6 +60,7 @@ export interface Entry {
   readonly title: string;
   /** The README's first paragraph. `**` marks bold text. */
   readonly promise: string;
+  readonly guarantee?: string | undefined;
   readonly topic: string | undefined;
   /** The sections of the book that it covers. */
   readonly book: readonly string[];

@@ -69,12 +69,14 @@ function inSentence(title: string): string {
 
 const summaryMin = 60;
 
-/** The README's first sentence, and the second too if the first is short. */
+/** The README's first sentence, and the second too if the first is short. It often states the problem. */
 function summaryOf(promise: string): string {
   const [first = '', second = ''] = promise.replaceAll('**', '').split(/(?<=[.!?]) (?=[A-Z`])/);
   return first.length < summaryMin ? `${first} ${second}` : first;
 }
 
-function cardView({ name, title, promise }: Entry, sections: readonly string[]): Markup {
-  return markup`<li><a href="${name}.html"><h4>${title}<small>${rangeOf(sections)}</small></h4><p>${proseMarkup(summaryOf(promise))}</p></a></li>`;
+function cardView({ name, title, promise, guarantee }: Entry, sections: readonly string[]): Markup {
+  return markup`<li><a href="${name}.html"><h4>${title}<small>${rangeOf(sections)}</small></h4><p>${proseMarkup(summaryOf(promise))}</p>${
+    guarantee && markup`<p class="guarantee"><small>Guarantee</small> ${proseMarkup(guarantee)}</p>`
+  }</a></li>`;
 }

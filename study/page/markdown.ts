@@ -84,16 +84,23 @@ function anchorOf(title: string): string {
     .replaceAll(' ', '-');
 }
 
+const citation = /^(Sources?:|Book sections? )/;
+
 function blocks(all: readonly Token[], around: Surroundings): Markup {
   const tokens = all.filter(({ type }) => type !== 'space') as MarkedToken[];
   return markup`${tokens.map((token, index) => {
+    // Citations are set in small type, so that the first run comes sooner.
+    const isCitation =
+      citation.test(token.raw) ||
+      (token.type === 'list' && /^Sources:\s*$/.test(tokens[index - 1]?.raw ?? ''));
+    const kind = isCitation && markup` class="sources"`;
     switch (token.type) {
       case 'heading': {
         const depth = Math.max(2, token.depth);
         return markup`<h${depth} id="s-${anchorOf(token.text)}">${inline(token.tokens, around)}</h${depth}>`;
       }
       case 'paragraph':
-        return markup`<p>${inline(token.tokens, around)}</p>`;
+        return markup`<p${kind}>${inline(token.tokens, around)}</p>`;
       case 'code':
         return codeBlock(token, markerOf(tokens[index - 1]), around);
       case 'blockquote':
@@ -102,7 +109,7 @@ function blocks(all: readonly Token[], around: Surroundings): Markup {
         const items = token.items.map((item) => markup`<li>${blocks(item.tokens, around)}</li>`);
         return token.ordered
           ? markup`<ol start="${token.start}">${items}</ol>`
-          : markup`<ul>${items}</ul>`;
+          : markup`<ul${kind}>${items}</ul>`;
       }
       case 'table':
         return tableView(token, around);

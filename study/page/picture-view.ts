@@ -49,10 +49,12 @@ function widgetView(drawing: Drawing, isNew: IsNew): Markup {
       return drawing.roots.length === 0 ? nothing : treeView(drawing.roots);
     case 'series':
       return seriesView(drawing);
+    case 'error':
+      return markup`<p class="verdict">${drawing.message}</p>`;
   }
 }
 
-const nothing = markup`<p class="none">nothing yet</p>`;
+const nothing = markup`<p class="none">none</p>`;
 
 /** Consecutive numbers and letters get different colours. */
 export function colourOf(group: Cell['group']): string {
@@ -75,6 +77,7 @@ const entriesMax = 40;
 
 function logView(log: Of<'log'>, isNew: IsNew): Markup {
   const used = log.rows.filter(({ cells }) => cells.length > 0);
+  if (used.length === 0) return queueView({ ...log, kind: 'queue' }, isNew);
   const end = Math.max(2, ...used.map(({ cells, first = 1 }) => first + cells.length));
   const from = Math.max(end - entriesMax, Math.min(end - 1, ...used.map(({ first = 1 }) => first)));
   const indices = Array.from({ length: end - from }, (_, i) => from + i);
@@ -133,6 +136,8 @@ function windowView({ rows }: Of<'window'>): Markup {
   })}${bounds.length > 0 && markup`<tr><td></td><td><div class="axis"><span>${low}</span><span>${high}</span></div></td></tr>`}</tbody></table>`;
 }
 
+const namedPointsMax = 12;
+
 function ringView({ points, keys }: Of<'ring'>): Markup {
   const at = (turn: number, radius: number): readonly [string, string] => [
     (radius * Math.sin(2 * Math.PI * turn)).toFixed(1),
@@ -147,9 +152,13 @@ function ringView({ points, keys }: Of<'ring'>): Markup {
     (radius: number, textRadius: number, size: number) =>
     (each: Cell & { readonly at: number }) => {
       const [[x, y], [left, top]] = [at(each.at, radius), at(each.at, textRadius)];
-      return markup`<g class="${each.tone}" style="--c:${colourOf(each.group)}"><circle cx="${x}" cy="${y}" r="${size}"/><text x="${left}" y="${top}" dy="4">${each.text}</text></g>`;
+      return markup`<g class="${each.tone}" style="--c:${colourOf(each.group)}"><circle cx="${x}" cy="${y}" r="${size}"/>${textRadius > 0 && markup`<text x="${left}" y="${top}" dy="4">${each.text}</text>`}</g>`;
     };
-  return markup`<svg viewBox="-135 -115 270 230" role="img" aria-label="${sorted.map(({ text }) => text).join(', ')}"><circle class="rim" r="80"/>${arcs}${sorted.map(mark(80, 101, 5.5))}${keys.map(mark(66, 50, 3))}</svg>`;
+  // The names of many points would overlap, so a legend gives their colours instead.
+  const isCrowded = points.length > namedPointsMax;
+  const owners = [...new Map(points.map(({ text, group }) => [text, group]))].sort();
+  const legend = markup`<p class="legend">${owners.map(([text, group]) => markup`<span style="--c:${colourOf(group)}">${text}</span>`)}</p>`;
+  return markup`<svg viewBox="${isCrowded ? '-135 -90 270 180' : '-135 -115 270 230'}" role="img" aria-label="${sorted.map(({ text }) => text).join(', ')}"><circle class="rim" r="80"/>${arcs}${sorted.map(isCrowded ? mark(80, 0, 4) : mark(80, 101, 5.5))}${keys.map(mark(66, 50, 3))}</svg>${isCrowded && legend}`;
 }
 
 function treeView(nodes: readonly TreeNode[]): Markup {

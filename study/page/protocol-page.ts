@@ -73,7 +73,10 @@ function lessonView({ lesson, model: { mutants } }: ProtocolPage): Markup {
   const lead =
     lesson.lead ??
     markup`This protocol has no README yet. <a href="#view=explore">Explore its runs</a>.`;
-  return markup`<p class="lead">${lead}</p><aside>${risks}${contents}</aside>${lesson.body}`;
+  const watch = (kind: string, words: string, names: readonly string[]) =>
+    names.length > 0 &&
+    markup`<button type="button"${kind === 'scenario' && markup` class="primary"`} data-watch="${kind}">▶ ${words}</button>`;
+  return markup`<div class="opening"><p class="lead">${lead}</p><p class="ways">${watch('scenario', 'Watch it work', lesson.scenarios)}${watch('bug', 'Watch it fail', lesson.bugs)}</p></div><aside>${risks}${contents}</aside>${lesson.body}`;
 }
 
 const exploreView = markup`<div class="tools"><label class="choice">Run <select id="runs"></select></label><label><input type="checkbox" id="detail"> All steps</label><button type="button" id="share">Copy link</button><button type="button" id="replay">Copy command</button><button type="button" data-do="keys" aria-label="Keys">?</button></div>

@@ -3,10 +3,14 @@ import { type Markup, markup } from '../../harness/conformance/report/markup.ts'
 import type { Sequence, SequenceRow } from '../player/sequence.ts';
 
 export function sequenceView({ lanes, rows }: Sequence): Markup {
-  const width = lanes.length * (Math.max(0, ...lanes.map(({ length }) => length)) + 1);
+  // Neighbouring names must fit side by side on a phone, where all lanes share about 19 letters.
+  const room = Math.min(7, 19 / lanes.length);
+  const isSlanted = lanes.some(
+    (name, i) => (name.length + (lanes[i + 1]?.length ?? 0)) / 2 + 0.5 > room,
+  );
   return markup`<div class="sequence${lanes.length === 0 && ' numbered'}" style="--lanes:${lanes.length}">${
     lanes.length > 0 &&
-    markup`<div class="names${width > 24 && ' slanted'}">${lanes.map((name) => markup`<b><span>${name}</span></b>`)}</div>`
+    markup`<div class="names${isSlanted && ' slanted'}">${lanes.map((name) => markup`<b><span>${name}</span></b>`)}</div>`
   }<ol class="scroll">${rows.map((row) => rowView(row, lanes))}</ol></div>`;
 }
 
@@ -24,7 +28,9 @@ function rowView(
   ];
   const words = isMessage
     ? markup`<code>${text}</code><span class="sr"> from ${lanes[from]} to ${lanes[to]}</span>${kind === 'lost' && markup` <small>lost</small>`}`
-    : captionMarkup(text);
+    : lanes.length === 0
+      ? text
+      : captionMarkup(text);
   return markup`<li class="${classes.filter(Boolean).join(' ')}" data-stop="${stop}" style="--left:${left};--right:${right}"><span class="lanes"><i></i></span><span>${words}</span></li>`;
 }
 

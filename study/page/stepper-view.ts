@@ -36,15 +36,11 @@ export function frameParts(frame: Frame): Readonly<Record<string, Markup | undef
 function sentenceView({ caption, sentence, occasion }: Frame): Markup {
   const event = markup`${wordsMarkup(sentence)}${occasion && markup` <span class="occasion">${wordsMarkup(occasion)}</span>`}`;
   if (caption === undefined) return markup`<p class="now">${event}</p>`;
-  // The action's name stands in the timeline, and the explanation is what the reader needs here.
-  const [, explanation] =
-    /^(?:timer [^:]+|\w+(?:\([^:]*\))?(?: NOT ALLOWED)?): (.{12,})$/.exec(caption) ?? [];
-  const text = explanation && !/^[A-Z]\w+\(/.test(explanation) ? explanation : caption;
-  return markup`<p class="now">${captionMarkup(text)}</p><p class="event">${event}</p>`;
+  return markup`<p class="now">${captionMarkup(caption)}</p><p class="event">${event}</p>`;
 }
 
 export function verdictView({ kind, title, words, details }: Verdict): Markup {
-  return markup`<div class="verdict ${kind}"><b>${title}</b> ${wordsMarkup(words)}${details && markup`<pre tabindex="0">${details}</pre>`}</div>`;
+  return markup`<div class="verdict" data-kind="${kind}"><b>${title}</b> ${wordsMarkup(words)}${details && markup`<pre tabindex="0">${details}</pre>`}</div>`;
 }
 
 function lampsView(lamps: readonly Lamp[]): Markup {
@@ -57,7 +53,7 @@ function lampsView(lamps: readonly Lamp[]): Markup {
 function worldView(frame: Frame): Markup {
   const { correct, previous } = frame;
   const side = ({ picture, clients }: View, before: View['picture'], other?: View) =>
-    markup`${pictureView(picture, before)}${clientsView(clients, other?.clients)}`;
+    markup`<div class="widgets">${pictureView(picture, before)}${clientsView(clients, other?.clients)}</div>`;
   if (correct === undefined) return side(frame, previous);
   const { differences } = correct;
   return markup`<div class="beside"><section><h4 class="with">With the bug</h4>${side(frame, previous, correct)}</section><section><h4 class="without">Without it, after the same events</h4>${side(correct, [], frame)}</section></div>${
@@ -83,7 +79,7 @@ function clientsView(
     .filter(({ index, differs }) => differs || index >= all.length - operationsMax)
     .slice(-2 * operationsMax);
   if (rows.length === 0) return undefined;
-  return markup`<section class="widget"><h5>What clients see</h5><ul class="clients">${rows.map(
+  return markup`<section class="widget calls"><h5>What clients see</h5><ul class="clients">${rows.map(
     ({ client, operation, outcome, differs }) =>
       markup`<li${differs && markup` class="lit"`}><b>${client}</b><span>${valueMarkup(operation)} → ${outcome === '' ? markup`<i>waiting</i>` : valueMarkup(outcome)}</span></li>`,
   )}</ul></section>`;

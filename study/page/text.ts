@@ -18,9 +18,13 @@ export function wordsMarkup(words: Words): Markup {
 const foldedFrom = 110;
 
 export function valueMarkup(text: string): Markup {
+  // Browsers would break this operator at its hyphen.
+  const parts = text
+    .split(/(\|->)/)
+    .map((part) => (part === '|->' ? markup`<b>${part}</b>` : part));
   return text.length < foldedFrom
-    ? markup`<code class="value">${text}</code>`
-    : markup`<code class="value long" tabindex="0">${text}</code>`;
+    ? markup`<code class="value">${parts}</code>`
+    : markup`<code class="value long" tabindex="0">${parts}</code>`;
 }
 
 /** `**strong**` and backquotes, as the READMEs have them. */

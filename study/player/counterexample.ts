@@ -30,7 +30,7 @@ export function counterexampleOf(data: ProtocolData, spec: Spec, found: Countere
     const code = data.functions.find((each) => each.action === action);
     return {
       sentence: [strong(titles[index] ?? '')],
-      occasion: index === loop ? ['the loop begins here'] : undefined,
+      occasion: index === loop && !isLast ? ['the loop begins here'] : undefined,
       pairs: passage === undefined ? [] : [{ action: titles[index] ?? '', spec: passage, code }],
       changes: changesIn(change, variables),
       isSpecificationOnly: true,

@@ -4,7 +4,6 @@ import type { Arrow } from '../../harness/conformance/report/scene.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import type { State } from '../../harness/tla/spec.ts';
 import { type Phase, phasesOf } from './lanes.ts';
-import { isFault } from './options.ts';
 import type { Play } from './player.ts';
 import { sentenceOf } from './sentences.ts';
 import { plainText } from './words.ts';
@@ -17,7 +16,7 @@ export interface Lane {
 export interface Row {
   readonly node: string;
   readonly sentence: string;
-  readonly isFault: boolean;
+  readonly type: Applied['event']['type'];
   /** A check fails here. */
   readonly isBad: boolean;
 }
@@ -87,7 +86,7 @@ export function diagramOf(
     rows: steps.map((step, row) => ({
       node: step.node,
       sentence: plainText(sentenceOf(step)),
-      isFault: isFault(step.event),
+      type: step.event.type,
       isBad: findings.some(({ index }) => index === stops[row]),
     })),
     arrows,

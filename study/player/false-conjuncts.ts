@@ -20,13 +20,18 @@ export function refusal(falsehood: Falsehood, action: string): Words {
   // A guard's name is more informative than its expansion.
   if (named !== undefined && !text.includes("'")) {
     const args =
-      named.args === undefined || named.args.length === 0 ? '' : `(${named.args.join(', ')})`;
+      named.args === undefined || named.args.length === 0
+        ? ''
+        : `(${named.args.map(whole).join(', ')})`;
     return [value(`${named.name}${args}`), ' is false'];
   }
   const { left } = falsehood;
   if (left === undefined || left.text === text) return [value(text), ' is false'];
   return [value(text), ', but it is ', value(show(left.value))];
 }
+
+/** The engine cuts a long argument short. Half a value explains nothing, so it is left out. */
+const whole = (argument: string): string => (argument.endsWith('...') ? '…' : argument);
 
 /**
  * For a step that the code took: the value that the specification requires, and the value in the

@@ -1,13 +1,13 @@
 /** Turns a run of the code into a playback. Only its stops are shown: the steps that matter, or those that a README names. */
+import type { Widget } from '../../harness/conformance/lesson.ts';
 import { abstractionOf } from '../../harness/conformance/mapping/dictionary.ts';
-import type { Explained, Session } from '../../harness/conformance/mapping/session.ts';
+import type { Session } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import type { Applied } from '../../harness/simulation/apply.ts';
 import { showValue } from '../../harness/simulation/describe.ts';
 import { keyOf } from '../../harness/simulation/key.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { State } from '../../harness/tla/spec.ts';
-import { callText } from './call-text.ts';
 import { changesIn } from './changes.ts';
 import { causeOf, diagramOf } from './diagram.ts';
 import { isFault } from './options.ts';
@@ -16,6 +16,7 @@ import type { ClientOperation, Drawing, Frame, Playback } from './playback.ts';
 import type { Play } from './player.ts';
 import { occasionOf, sentenceOf } from './sentences.ts';
 import { stateTables } from './state-tables.ts';
+import { actionsAt } from './step-actions.ts';
 import { lampsAt, verdictOf } from './verdicts.ts';
 import { showAsked } from './words.ts';
 
@@ -25,8 +26,8 @@ import { showAsked } from './words.ts';
  */
 export function keySteps({ run, findings }: Play): readonly number[] {
   const moves = (index: number): boolean => (run.explained[index]?.kind ?? 'stutter') !== 'stutter';
-  const isVisible = ({ event, effects }: Applied): boolean =>
-    isFault(event) ||
+  const isVisible = ({ event, effects, before }: Applied): boolean =>
+    (isFault(event) && !isUndeliverable(event, before)) ||
     /^(call|input|restart|heal)$/.test(event.type) ||
     effects.some(({ kind }) => kind === 'send' || kind === 'complete');
   const all = [...run.steps.keys()];
@@ -36,6 +37,11 @@ export function keySteps({ run, findings }: Play): readonly number[] {
     (i) => failing.has(i) || moves(i) || (i >= first && isVisible(run.steps[i] as Applied)),
   );
   return key.length === 0 ? all : key;
+}
+
+/** A message to a node that is down is lost in any case. */
+function isUndeliverable(event: Applied['event'], { nodes }: World): boolean {
+  return event.type === 'drop' && nodes.get(event.message.dest)?.up === false;
 }
 
 /** `stops` are indices of steps, in order. */
@@ -58,10 +64,12 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
   const pictureAt = pictures(
     model,
     stops.map((index) => worldAt(play, index)),
+    play.change !== undefined,
   );
   const correctAt = pictures(
     counterpart?.model ?? model,
     stops.map((index) => counterpart?.worlds[index] ?? run.initial),
+    false,
   );
   return (stop) => {
     const index = stops[stop] ?? 0;
@@ -74,13 +82,13 @@ export function framesOf(play: Play, stops: readonly number[]): (stop: number) =
       after,
     });
     const ran = play.functionsOf(step);
-    const actions = actionsOf(run.explained[index]);
+    const actions = actionsAt(play, index);
     const distinct = actions.filter(
       ({ name }, i) => actions.findIndex((each) => each.name === name) === i,
     );
-    const pairs = distinct.map(({ name, text }) => ({
+    const pairs = distinct.map(({ name, text, spec }) => ({
       action: text,
-      spec: passageOf(session.spec, name, texts),
+      spec: passageOf(spec, name, texts),
       // An interrupted or refused step may have left no mark.
       code: [...data.functions, ...ran].findLast(({ action }) => action === name),
     }));
@@ -129,35 +137,21 @@ export function stateOf(session: Session, world: World): State | undefined {
   }
 }
 
-/** The actions of a step. For a refused step, only the action that failed. */
-export function actionsOf(
-  answer: Explained | undefined,
-): readonly { readonly name: string; readonly text: string }[] {
-  if (answer === undefined || answer.kind === 'stutter') return [];
-  const actions =
-    answer.kind === 'forbidden'
-      ? answer.actions.slice(answer.failing, answer.failing + 1)
-      : answer.actions;
-  const named = actions.map(({ name, open, args }) => ({
-    name,
-    text: callText(name, open ?? args),
-  }));
-  return named.filter(({ text }, i) => named.findIndex((each) => each.text === text) === i);
-}
-
-/** The model's picture at each stop, drawn on first use. */
+/** The model's picture at each stop, drawn on first use. Changed code may break its assumptions, and then has none. */
 function pictures(
   { lesson }: Model,
   worlds: readonly World[],
+  isChanged: boolean,
 ): (stop: number) => readonly Drawing[] {
-  type Widgets = ReturnType<NonNullable<NonNullable<Model['lesson']>['picture']>>;
+  type Widgets = readonly (Widget | Extract<Drawing, { kind: 'error' }>)[];
   const drawn: Widgets[] = [];
   const widgetsAt = (stop: number): Widgets => {
     const world = worlds[stop];
     try {
       drawn[stop] ??= (world && lesson?.picture?.(world)) ?? [];
-    } catch {
-      drawn[stop] = []; // Faulty code has broken an assumption of the picture.
+    } catch (error) {
+      const title = "The model's picture throws an exception.";
+      drawn[stop] = isChanged ? [] : [{ kind: 'error', title, message: String(error) }];
     }
     return drawn[stop];
   };
@@ -179,7 +173,9 @@ export function clientsIn({ history }: World): readonly ClientOperation[] {
   return history.map(({ process: client, operation, outcome }) => {
     const known = { client, operation: showAsked(operation) };
     if (outcome === undefined) return { ...known, outcome: '' };
-    if (outcome.type === 'ok') return { ...known, outcome: showValue(outcome.output ?? 'ok') };
+    // Many writes return null too, but only for a read is that an answer.
+    const nothing = /^(get|read|lookup)/.test(known.operation) ? null : 'ok';
+    if (outcome.type === 'ok') return { ...known, outcome: showValue(outcome.output ?? nothing) };
     return {
       ...known,
       outcome: `${outcome.type === 'fail' ? 'failed' : 'unknown'}: ${outcome.reason}`,

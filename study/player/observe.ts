@@ -87,7 +87,8 @@ function findingOf({ found, steps }: Run): Located | undefined {
   return { index: Math.max(0, steps.length - 1), kind, found };
 }
 
-function explainedOf(session: Session, step: Run['steps'][number]): Explained {
+/** A step that the session cannot explain alone counts as a stuttering step. */
+export function explainedOf(session: Session, step: Run['steps'][number]): Explained {
   let answer: Explained = { kind: 'stutter' };
   orThrown(() => {
     if (!session.infers) answer = session.explains(step);

@@ -45,6 +45,7 @@ export interface Lamp {
 /** A widget of the model's picture. A series has its values at all stops so far. */
 export type Drawing =
   | Exclude<Widget, { kind: 'series' }>
+  | { readonly kind: 'error'; readonly title: string; readonly message: string }
   | {
       readonly kind: 'series';
       readonly title: string;

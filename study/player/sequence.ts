@@ -23,7 +23,8 @@ const participant = /^(?:participant|actor) (\S+)(?: as (.+))?$/;
 const note = /^Note (?:over|left of|right of) ([^:,]+)(?:,([^:]+))?:(.*)$/i;
 const message = /^(\S+?)\s*(--?(?:>>|>|x|\)))[+-]?\s*([^:\s]+)\s*:(.*)$/;
 
-/** With this many notes, a diagram stops only at its notes. */
+/** A diagram that would have more stops, and has enough notes, stops only at its notes. */
+const stopsMax = 16;
 const notesMin = 4;
 
 /** Undefined for any other kind of Mermaid diagram. */
@@ -52,12 +53,17 @@ export function readSequence(text: string): Sequence | undefined {
     const kind = arrow.endsWith('x') ? 'lost' : arrow.endsWith(')') ? 'delayed' : 'message';
     return { kind, from: laneOf(source), to: laneOf(dest), text: decoded(label) };
   });
-  const hasNotes = rows.filter(({ kind }) => kind === 'note').length >= notesMin;
-  let stop = 0;
-  const numbered = rows.map((row) => {
-    const isStop = row.kind === 'note' || (!hasNotes && row.kind !== 'label');
-    return { ...row, stop: isStop ? stop++ : stop };
+  // A message and the note on its arrival are one stop.
+  const isEvent = rows.map(({ kind, to }, index) => {
+    const next = rows[index + 1];
+    const isNoted = kind === 'message' && next?.kind === 'note' && next.from === to;
+    return kind !== 'label' && !isNoted;
   });
+  const isNote = rows.map(({ kind }) => kind === 'note');
+  const countOf = (all: readonly boolean[]): number => all.filter(Boolean).length;
+  const isStop = countOf(isEvent) > stopsMax && countOf(isNote) >= notesMin ? isNote : isEvent;
+  let stop = 0;
+  const numbered = rows.map((row, index) => ({ ...row, stop: isStop[index] ? stop++ : stop }));
   return { kind: 'sequence', lanes: [...names.values()], rows: numbered };
 }
 

@@ -1,9 +1,11 @@
 /** What is the same on every page of the study site, tested on that of two-phase commit. site.test.ts runs it. */
-import { readFileSync, renameSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { dataScript, readDataScript } from '../../study/data-script.ts';
+import type { ProtocolData } from '../../study/player/data.ts';
 import { attributesOf, clickFor, follow, type Site, textOf, textsOf } from './open-site.ts';
 
 const packed = (data: unknown) => deflateRawSync(JSON.stringify(data)).toString('base64url');
@@ -41,6 +43,32 @@ function testLesson(site: Site, page: () => Page): void {
     expect(await textOf(plain, '.lead')).toMatch(/commit/);
     expect((await plain.$$('figure.run .sequence li')).length).toBeGreaterThan(10);
     await plain.close();
+  });
+
+  test('plays its first bug from a button below the first paragraph', async () => {
+    const own = await site.open('two-phase-commit.html');
+    await own.click('[data-watch=bug]');
+    await own.waitForFunction(() =>
+      document.querySelector('figure[data-bug] .count')?.textContent?.startsWith('2/'),
+    );
+    await own.close();
+  });
+
+  test('reports a picture that throws for the correct code', async () => {
+    const file = join(site.folder, 'two-phase-commit.js');
+    const script = readFileSync(file, 'utf8');
+    const data = readDataScript(script) as ProtocolData;
+    const broken = '\nexports.lesson.picture = () => { throw new Error("no canvas"); };';
+    const modules = data.modules.map(([path, text]) => [
+      path,
+      path.endsWith('/lesson.ts') ? text + broken : text,
+    ]);
+    writeFileSync(file, dataScript('data', '', { ...data, modules }));
+    const own = await site
+      .open('two-phase-commit.html#view=explore')
+      .finally(() => writeFileSync(file, script));
+    expect(await textOf(own, '#stage .widget.error')).toMatch(/no canvas/);
+    await own.close();
   });
 
   test('waits for a data script that is still being built', async () => {

@@ -10,6 +10,7 @@ import { compileModules } from '../../study/collect/compiled-modules.ts';
 import { renderMarkdown } from '../../study/page/markdown.ts';
 import { codeMarkup } from '../../study/page/text.ts';
 import { tlaGuide } from '../../study/page/tla-guide.ts';
+import { alignmentOf, type StepFacts } from '../../study/player/alignment.ts';
 import { changesIn } from '../../study/player/changes.ts';
 import { otherSideOf, readPatches } from '../../study/player/edits.ts';
 import { readSequence } from '../../study/player/sequence.ts';
@@ -62,6 +63,48 @@ describe('a README', () => {
       ],
     });
     expect(readSequence('flowchart LR')).toBeUndefined();
+  });
+});
+
+describe('a row of a diagram', () => {
+  const message = { type: 'Put', source: 'a', dest: 'b' };
+  const run: readonly StepFacts[] = [
+    {
+      node: 'a',
+      event: { type: 'call', node: 'a', operation: 'put' },
+      effects: [{ kind: 'send', message }],
+      actions: [{ name: 'Ask', text: 'Ask(a, 1)' }],
+      isRefused: false,
+    },
+    {
+      node: 'b',
+      event: { type: 'deliver', message },
+      effects: [],
+      actions: [{ name: 'Store', text: 'Store(b)' }],
+      isRefused: true,
+    },
+  ];
+  const sequenceOf = (rows: string) => readSequence(`sequenceDiagram\n${rows}`)!;
+  const align = (rows: string) =>
+    alignmentOf(sequenceOf(rows), run, new Set(['Ask', 'Store', 'Evict']));
+  const fitting = 'Note over a: Ask(a): it asks\na->>b: Put x\nNote over b: Store NOT ALLOWED';
+
+  test('is aligned with its step, and a message shares a stop with the note on its arrival', () => {
+    expect(align(fitting)).toEqual({ steps: [0, 1, 1], unmatched: [] });
+    expect(sequenceOf(fitting).rows.map(({ stop }) => stop)).toEqual([0, 1, 1]);
+  });
+
+  test.each([
+    ['an action that is not taken', 'Note over b: Evict: it makes room'],
+    ["another node's action", 'Note over a: Store: it stores'],
+    ['other arguments', 'Note over a: Ask(a, 2): it asks'],
+    ['a refusal of an allowed step', 'Note over a: Ask NOT ALLOWED'],
+    ['a node that does nothing', 'Note over c: it waits'],
+    ['another type of message', 'a->>b: PutAll'],
+    ['the other direction', 'b->>a: Put'],
+    ['the wrong order', 'Note over b: Store\nNote over a: Ask'],
+  ])('does not match with %s', (_, rows) => {
+    expect(align(rows).unmatched).toHaveLength(1);
   });
 });
 

@@ -18,13 +18,14 @@ import { testWaysIn } from './ways-in.ts';
 
 const site = siteOf([...new Set([...selectedProtocols, 'two-phase-commit'])]);
 
-/** What must never be on screen: a wrapped line of TLA+, a value without its middle, or a message for a test's author. */
+/** What must never be on screen: a wrapped line of TLA+, a value without its middle, a picture that throws, or a message for a test's author. */
 const blemishesOf = (page: Page) =>
   page.evaluate(() => {
     const shown = (selector: string) =>
       [...document.querySelectorAll<HTMLElement>(selector)].filter((each) => each.offsetParent);
     return [
       ...shown('.tla .line').filter((line) => line.offsetHeight > 30),
+      ...shown('.widget.error'),
       ...shown('.value').filter(({ textContent }) => /\S … \S/.test(textContent ?? '')),
       ...shown('.verdict, .banner ol p:not(.harm)').filter(({ textContent }) =>
         /cannot happen|is not enabled|\[object /.test(textContent ?? ''),

@@ -12,6 +12,7 @@ export function testWaysIn(site: Site): void {
     const page = await site.open('index.html');
     const links = await attributesOf(page, '.chapter .cards a', 'href');
     expect([...links].sort()).toEqual(site.protocols.map((name) => `${name}.html`).sort());
+    expect(await page.$$('.chapter .guarantee')).toHaveLength(links.length);
     await page.setViewport({ width: 420, height: 900 });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(420);
     await page.goto(new URL(links[0] ?? '', page.url()).href);
@@ -32,6 +33,7 @@ export function testWaysIn(site: Site): void {
     await page.waitForSelector(`#found[data-query="${query}"]`);
     const links = await attributesOf(page, '#found a', 'href');
     expect(links.slice(0, 3).map((link) => link.replace(/\.html.*/, ''))).toContain(name);
+    if (query === 'DecideCommit') expect(await textOf(page, '#found mark')).toBe(query);
     await page.close();
   });
 
@@ -64,6 +66,14 @@ export function testWaysIn(site: Site): void {
       await page.close();
     },
   );
+
+  test.runIf(has('tcp'))("shows the actions of a model's further specifications", async () => {
+    const page = await site.open('tcp.html#view=explore');
+    expect(await textsOf(page, '#stage .where')).toContainEqual(
+      expect.stringMatching(/^TcpConnection/),
+    );
+    await page.close();
+  });
 
   test.runIf(has('retry-budget'))('computes a chart again when its slider moves', async () => {
     const page = await site.open('retry-budget.html');

@@ -4,7 +4,7 @@ import { filterStyle } from './overview.ts';
 import { theme } from './theme.ts';
 
 export const pageStyle = new Markup(`${theme.text}
-header, main { max-width: 84rem; margin: 0 auto; padding: 1.25rem 1.5rem; }
+header, main { max-width: 87rem; margin: 0 auto; padding: 1.25rem 1.5rem; }
 header p, small { color: var(--soft); font-weight: 400; }
 h1 { font-size: 2.2rem; margin: 0; } h2 { font-size: 1.3rem; margin: 0 0 .5rem; } h3 { font-size: 1.02rem; margin: 1.6rem 0 .5rem; }
 h4 { margin: 0 0 .25rem; font-size: .85rem; color: var(--soft); font-weight: 600; }
@@ -14,7 +14,7 @@ table { border-collapse: collapse; width: 100%; } th { text-align: left; font-we
 td, th { padding: .3rem .8rem .3rem 0; border-bottom: 1px solid var(--line); vertical-align: top; }
 thead th { color: var(--soft); font-size: .85rem; } .number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
 .names { color: var(--soft); } .scroll { overflow-x: auto; }
-.tall { max-height: 44rem; overflow: auto; border: 1px solid var(--line); border-radius: 8px; padding: .5rem; background: var(--paper); }
+.tall { width: fit-content; max-width: 100%; margin-bottom: .75rem; max-height: 44rem; overflow: auto; border: 1px solid var(--line); border-radius: 12px; } .tall > svg { display: block; }
 .badge { font-size: .8rem; font-weight: 700; padding: .12rem .6rem; border-radius: 999px; vertical-align: middle; }
 .ok { color: var(--ok); background: var(--ok-fill); } .violation { color: var(--faults); background: var(--faults-fill); }
 .unknown { color: var(--unknown); background: var(--unknown-fill); } .vacuous { color: var(--vacuous); background: var(--vacuous-fill); }
@@ -28,7 +28,7 @@ tr.never th, tr.never td { color: var(--vacuous); } .short { color: var(--vacuou
 .again code { background: var(--faults-fill); padding: .15rem .5rem; border-radius: 5px; }
 pre, .text { overflow-x: auto; padding: .9rem; border: 1px solid var(--line); border-radius: 8px; line-height: 1.45; background: var(--paper); }
 iframe { width: 100%; height: 32rem; border: 1px solid var(--line); border-radius: 8px; margin-top: .75rem; }
-.overview td:nth-child(-n + 3) { white-space: nowrap; } .failure h3, .again { overflow-wrap: anywhere; }
+.overview :is(td, th):nth-last-child(2) { padding-left: 1rem; } .overview td:nth-child(-n + 3) { white-space: nowrap; } .failure h3, .again { overflow-wrap: anywhere; }
 @media (max-width: 40rem) { header, main { padding: .9rem; } section, .failure { padding: .8rem; } pre, .text { padding: .6rem; font-size: .72rem; }
   .scroll > table { min-width: 44rem; } .bars th, .bars td.number { white-space: normal; } .bars td.number { width: 45%; } }
 summary { cursor: pointer; color: var(--soft); } details { margin: .4rem 0; }

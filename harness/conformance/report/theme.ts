@@ -38,15 +38,26 @@ const colours: Readonly<Record<string, readonly [string, string]>> = {
   'tone-7': ['#8a6538', '#c29f76'],
 };
 
-const declared = (theme: 0 | 1): string =>
-  Object.entries(colours)
-    .map(([name, values]) => `--${name}:${values[theme]}`)
-    .join(';');
+const fonts: Readonly<Record<string, string>> = {
+  mono: '"JetBrains Mono", ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace',
+  sans: 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, sans-serif',
+};
 
-export const theme = new Markup(`:root { color-scheme: light dark; ${declared(0)};
-  --mono: "JetBrains Mono", ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace;
-  --sans: Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", Arial, sans-serif; }
-@media (prefers-color-scheme: dark) { :root { ${declared(1)} } }
+/** Declares the variables for a selector: all of them, or those that `rules` use. */
+export function variablesFor(selector: string, rules?: string): string {
+  const declared = (all: readonly (readonly [string, string])[]): string =>
+    all
+      .filter(([name]) => rules?.includes(`var(--${name})`) ?? true)
+      .map(([name, value]) => `--${name}:${value}`)
+      .join(';');
+  const inTheme = (theme: 0 | 1): string =>
+    declared(Object.entries(colours).map(([name, values]) => [name, values[theme]]));
+  return `${selector} { ${inTheme(0)};${declared(Object.entries(fonts))} }
+@media (prefers-color-scheme: dark) { ${selector} { ${inTheme(1)} } }`;
+}
+
+export const theme = new Markup(`${variablesFor(':root')}
+:root { color-scheme: light dark; }
 * { box-sizing: border-box; } [hidden] { display: none !important; }
 body { margin: 0; background: var(--paper); color: var(--ink); font: 15px/1.5 var(--sans); -webkit-text-size-adjust: 100%; }
 a { color: var(--link); text-decoration-thickness: 1px; text-underline-offset: 3px; }

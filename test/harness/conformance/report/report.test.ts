@@ -151,12 +151,12 @@ describe('the rendered output', () => {
       { ...letter, sent: 1, ended: 3 },
     ];
     const { text } = spaceTime({ ...scene, arrows });
-    const places = [...text.matchAll(/class="label" x="([^"]+)" y="([^"]+)"/g)];
-    const at = places.map(([, x, y]) => ({ x: Number(x), y: Number(y) }));
-    expect(at).toHaveLength(3);
-    for (const [i, one] of at.entries())
-      for (const { x, y } of at.slice(0, i))
-        expect(Math.abs(y - one.y) >= 8 || Math.abs(x - one.x) >= 20).toBe(true);
+    const heights = [...text.matchAll(/class="label" x="[^"]+" y="([^"]+)"/g)].map(([, y]) =>
+      Number(y),
+    );
+    expect(heights).toHaveLength(2);
+    expect(Math.abs(heights[0]! - heights[1]!)).toBeGreaterThan(12);
+    expect(text).toContain(`<title>Ack from ${dest} to ${source}`);
   });
 
   it('ends a lost message between two lanes', () => {
@@ -167,15 +167,29 @@ describe('the rendered output', () => {
     const arrows = [...nodes, 'nobody'].map(
       (dest) => ({ ...lost, dest }) as Scene['arrows'][number],
     );
-    const scene: Scene = { nodes, steps: [step!, drop], arrows, down: [], cut: [], calls: [] };
+    const scene: Scene = {
+      nodes,
+      steps: [{ ...step!, node: 'a' }, drop],
+      arrows,
+      down: [],
+      cut: [],
+      calls: [],
+    };
     const { text } = spaceTime(scene);
     const places = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, x]) => Number(x));
-    const lanes = places(/class="lane" x1="(\d+)"/g);
-    const ends = places(/class="lost" x="(\d+)"/g);
+    const lanes = places(/class="lane" x1="([\d.]+)%"/g);
+    const ends = places(/class="cross" x="([\d.]+)%"/g);
     expect([lanes.length, ends.length]).toEqual([6, 7]);
     for (const end of ends)
-      for (const lane of lanes) expect(Math.abs(end - lane)).toBeGreaterThan(40);
-    expect(places(/class="event [^"]*" cx="(\d+)"/g)).toHaveLength(1);
+      for (const lane of lanes) expect(Math.abs(end - lane)).toBeGreaterThan(100 / 6 / 3);
+    expect(places(/<circle[^>]* cx="([\d.]+)%"/g)).toHaveLength(1);
+  });
+
+  it('has a diagram that declares every variable of its style, since it is also a file of its own', () => {
+    const { text } = spaceTime(sceneOf(failed));
+    const used = new Set([...text.matchAll(/var\((--[\w-]+)\)/g)].map(([, name]) => name));
+    expect(used.size).toBeGreaterThan(5);
+    expect([...used].filter((name) => !text.includes(`${name}:`))).toEqual([]);
   });
 
   it('begins with a table that leads to each protocol and filters it, by topic', () => {

@@ -243,8 +243,10 @@ function testEditor(page: () => Page): void {
     await page().waitForFunction(
       () => document.querySelector('#results b')?.textContent === 'Scenarios',
     );
+    expect(page().workers()).not.toHaveLength(0);
     await page().click('#results button');
     expect(await textOf(page(), '#results')).toMatch(/Stopped/);
+    await expect.poll(() => page().workers().length, { timeout: 30_000 }).toBe(0);
   });
 
   test.each([
@@ -286,6 +288,14 @@ function testExercises(site: Site, page: () => Page): void {
       answers.push(await textOf(page(), `[data-exercise="${index}"] .feedback`));
     }
     expect(answers.filter((text) => text === 'Right.')).toHaveLength(1);
+    // The accepted choice belongs to the bug that the question is about.
+    const [question, right] = await Promise.all(
+      ['> p', '.right'].map((part) => textOf(page(), `[data-exercise="${index}"] ${part}`)),
+    );
+    const bug = site
+      .bugsOf('two-phase-commit')
+      .find(({ name, harm }) => question?.includes((kind === 'find' && harm) || name));
+    expect(right).toContain(kind === 'find' ? bug?.code?.functions[0]?.name : bug?.spec?.killedBy);
     expect(await solved(kind)).toBe(1);
   });
 

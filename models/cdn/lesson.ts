@@ -27,10 +27,8 @@ function copiesOf(world: World): Widget {
   const uris = all.filter((uri, index) => index === 0 || writes.some((one) => one.uri === uri));
   const versionsOf = (uri: string) =>
     writes.filter((one) => one.uri === uri).map(({ body }) => body?.split(' ')[0]);
-  const cellOf = (version: number): Cell => ({
-    text: version === 0 ? 'no page' : `version ${version}`,
-    group: 1,
-  });
+  // A page exists before its first write.
+  const cellOf = (count: number): Cell => ({ text: `version ${count + 1}`, group: 1 });
   const source: Row = {
     label: origin,
     note: world.nodes.get(origin)?.up ? '' : 'down',

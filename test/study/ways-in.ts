@@ -70,7 +70,7 @@ export function testWaysIn(site: Site): void {
   test.runIf(has('tcp'))("shows the actions of a model's further specifications", async () => {
     const page = await site.open('tcp.html#view=explore');
     expect(await textsOf(page, '#stage .where')).toContainEqual(
-      expect.stringMatching(/^TcpConnection/),
+      expect.stringMatching(/^TcpStates/),
     );
     await page.close();
   });

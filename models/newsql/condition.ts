@@ -2,6 +2,7 @@
 import {
   type Condition,
   openOperations,
+  played,
   type RecordedOperation,
   type TransactionalHistory,
   type World,
@@ -11,6 +12,8 @@ import type { Operation } from '../../impl/newsql/newsql.ts';
 import { rowsAt } from '../../impl/newsql/versions.ts';
 import { judgeAt, transactionsOf } from '../lib/transactions/judge.ts';
 import { type Leading, layoutOf, leadersIn } from './layout.ts';
+import { untilAnswered } from './moves.ts';
+import { everything, transaction } from './workload.ts';
 
 /** A stale read may be ordered before anything, so it counts as a process of its own that was invoked at the very start. */
 function withStaleReadsFirst(world: World): World {
@@ -53,14 +56,35 @@ export function leftOver({ node, leader, state }: Leading): string | undefined {
   return name && `${node} still has entries in ${name}`;
 }
 
-/** Every call is answered, no transaction is left, and a last read of everything fits the history. */
-export function settled(world: World): string | undefined {
-  const [open] = openOperations(world);
+/** A client reads everything. That also wakes a quiescent group whose leader is down. Timeouts need a clock to fire in order. */
+function afterFinalRead(world: World): World {
+  if (world.clock === undefined) return world;
+  const run = played(world, [
+    transaction('bob', everything),
+    untilAnswered('bob', { offsets: [0, 0] }),
+  ]);
+  if (typeof run === 'string') throw new Error(run);
+  return run.world;
+}
+
+/** A deposed leader that is quiescent may not have heard of its successor yet. */
+function newestLeaders(world: World): readonly Leading[] {
+  const all = leadersIn(world).toSorted((a, b) => b.leader.clock.epoch - a.leader.clock.epoch);
+  return layoutOf(world).options.shards.flatMap(
+    ({ servers }) => all.find(({ node }) => servers.includes(node)) ?? [],
+  );
+}
+
+/** Every call is answered, no transaction is left, and a final read and the stored rows fit the history. */
+export function settled(before: World): string | undefined {
+  const [open] = openOperations(before);
   if (open !== undefined) return `${open.process} waits for an answer`;
-  const leaders = leadersIn(world);
-  if (leaders.length !== layoutOf(world).options.shards.length) return 'a shard has no leader';
-  const left = leaders.map(leftOver).find((problem) => problem !== undefined);
+  const left = leadersIn(before).map(leftOver).find(Boolean);
   if (left !== undefined) return `${left}: EveryTransactionEndsProp`;
+  const world = afterFinalRead(before);
+  if (openOperations(world).length > 0) return 'the final read is not answered';
+  const leaders = newestLeaders(world);
+  if (leaders.length < layoutOf(world).options.shards.length) return 'a shard has no leader';
   const newest = { reads: [{ from: '', to: '~' }], timestamp: Number.POSITIVE_INFINITY };
   const rows = leaders.flatMap(({ state }) => rowsAt(state.versions, newest, 1e9) ?? []);
   const result = judgeAt('strict-serializable', historyOf(world, new Map(rows)));

@@ -18,6 +18,7 @@ export type Note =
       readonly note: 'entry';
       readonly index: number;
       readonly command: Command;
+      /** The time of a commit. It is 0 for other entries, where it would only multiply the states of refinement. */
       readonly at: number;
       readonly closed: number;
       readonly prepared: readonly (readonly [Tx, timestamp: number])[];
@@ -68,7 +69,8 @@ export function observedHost(host: ShardHost): ShardHost {
       const prepared = [...state.prepared].map(([tx, { timestamp }]) => [tx, timestamp] as const);
       const ended = [...state.ended].map(([client, { number }]) => [client, number] as const);
       const after = { closed: state.closed, prepared, ended };
-      return noted(own, step, [{ note: 'entry', index, command, at: replica.now.wall, ...after }]);
+      const at = command.type === 'commit' ? replica.now.wall : 0;
+      return noted(own, step, [{ note: 'entry', index, command, at, ...after }]);
     },
   };
 }

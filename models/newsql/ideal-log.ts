@@ -23,6 +23,8 @@ type Handler = (
   replica: Replica<ShardState>,
 ) => ReturnType<ShardHost['receive']>;
 
+const noLeaders: Leader['leaders'] = new Map();
+
 export const idealLog: Replicate = (machine, host) => {
   const applied = (server: Ideal, command: Parameters<typeof machine.apply>[1]) => {
     const index = server.applied + 1;
@@ -35,7 +37,8 @@ export const idealLog: Replicate = (machine, host) => {
     const [handlers, effects] = [[handler], [] as Effect[]];
     for (const next of handlers) {
       const step = next(server.host, { ...server, leadingTerm: 0, leader: server.self, now });
-      if (step !== undefined) server = { ...server, host: step.state };
+      // With one server for each shard, the presumed leaders would only multiply the states.
+      if (step?.state) server = { ...server, host: { ...step.state, leaders: noLeaders } };
       for (const effect of step?.effects ?? []) {
         if (effect.kind === 'propose') {
           const { server: after, event } = applied(server, effect.command);

@@ -4,9 +4,9 @@ import type { Leader } from '../../impl/newsql/leader.ts';
 import { type NewSqlOptions, newsql, type Replicate } from '../../impl/newsql/newsql.ts';
 import type { Shard } from '../../impl/newsql/options.ts';
 import type { ShardState } from '../../impl/newsql/shard-state.ts';
-import { embeddedServer, type Hosted, replicaOf } from '../../impl/raft/embedded-server.ts';
-import { withoutEffects } from '../lib/rewritten-effects.ts';
+import { type Hosted, replicaOf } from '../../impl/raft/embedded-server.ts';
 import { observedClient, observedHost } from './history-variables.ts';
+import { quiescingRaft } from './quiescence.ts';
 
 export interface Layout {
   readonly options: NewSqlOptions & { readonly [Name in Duration]: number };
@@ -58,21 +58,8 @@ export function layoutOf({ protocol }: Pick<World, 'protocol'>): Layout {
   return layouts.get(protocol) ?? replayed;
 }
 
-/** After this time a synchronized leader without followers sets no periodic timer, so that its history comes to rest. */
-export const restTicks = 300;
-
-const restingRaft: Replicate = (machine, host, options) => {
-  const program = embeddedServer(machine, host, options);
-  if (options.servers.length > 1) return program;
-  return withoutEffects(program, (effect, { host: leader }: Server, { monotonic }) => {
-    if (effect.kind !== 'setTimer') return false;
-    if (effect.timer === 'heartbeat' || effect.timer === 'quorum') return true;
-    return effect.timer === 'poll' && monotonic >= restTicks && Boolean(leader?.clock.slew);
-  });
-};
-
 /** The protocol with the history variables that the mapping reads. */
-export function observed(layout: Layout, replicate: Replicate = restingRaft): Protocol {
+export function observed(layout: Layout, replicate: Replicate = quiescingRaft): Protocol {
   const protocol = newsql(layout.options, (machine, host, options) =>
     replicate(machine, observedHost(host), options),
   );

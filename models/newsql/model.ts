@@ -2,20 +2,13 @@
 import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
 import { settled, strictlySerializable } from './condition.ts';
-import {
-  isServer,
-  type Layout,
-  observed,
-  registered,
-  replayed,
-  restTicks,
-  shardsOf,
-} from './layout.ts';
+import { isServer, type Layout, observed, registered, replayed, shardsOf } from './layout.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariantsOf, isClient, stepProperties } from './properties.ts';
-import { conflict, leaderChange, reader, twoShards } from './refinement.ts';
+import { restTicks } from './quiescence.ts';
+import { furtherScopes, twoShards } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
 import { settings, survivedBy } from './settings.ts';
 import { soak } from './soak.ts';
@@ -69,7 +62,7 @@ export const model = defineModel({
     settled,
   },
   refine: twoShards,
-  refineAlso: [leaderChange, reader, conflict],
+  refineAlso: furtherScopes,
   run: {
     protocol: realCluster,
     workload: (world) => calls(world, Number.POSITIVE_INFINITY),

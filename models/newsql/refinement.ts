@@ -1,6 +1,11 @@
-/** The scopes of exhaustive refinement. Each has one or two transactions, FIFO links, and one step of time. */
-import { callsOf, type Event, isFree, timeOf, type World } from 'lockstep/model';
+/**
+ * The scopes of exhaustive refinement, against specs/newsql/MCNewSqlRefine.tla. Each has one or two transactions. Messages are
+ * lost, duplicated and reordered, callers give up, and leaders time out.
+ */
+import { callsOf, type Event, giveUp, isFree, timeOf, type World } from 'lockstep/model';
+import type { Client } from '../../impl/newsql/client.ts';
 import { commitWaitTimer } from '../../impl/newsql/coordinator.ts';
+import type { Replicate } from '../../impl/newsql/newsql.ts';
 import { fire, withManualTimers } from '../lib/manual-timers.ts';
 import { idealLog } from './ideal-log.ts';
 import { type Layout, leadersIn, observed, registered, replayed, shardsOf } from './layout.ts';
@@ -8,7 +13,34 @@ import { read, transaction, write } from './workload.ts';
 
 type Call = ReturnType<typeof transaction>;
 
+/** Time advances once, by more than a commit wait and a timeout. */
 const laterTicks = 10;
+
+/** Every admission has a new grant, so the copies of a Read that come after the second admission are lost. */
+const boundedLog: Replicate = (machine, host, options) => {
+  const receive: typeof host.receive = (leader, message, replica) => {
+    const isNew = message.type === 'Read' && !leader?.transactions.has(message.tx);
+    return isNew && (leader?.admitted ?? 0) >= 2
+      ? undefined
+      : host.receive(leader, message, replica);
+  };
+  return idealLog(machine, { ...host, receive }, options);
+};
+
+function timers(world: World): readonly Event[] {
+  return leadersIn(world).flatMap(({ node, leader: { transactions, coordinations } }) => [
+    ...(transactions.size + coordinations.size > 0 ? [fire(node, 'resend')] : []),
+    ...[...coordinations.keys()].map((tx) => fire(node, `${commitWaitTimer} ${tx}`)),
+  ]);
+}
+
+/** A caller may give up on a transaction that writes. */
+function timeouts({ nodes, protocol }: World): readonly Event[] {
+  return protocol.clients.flatMap((node) => {
+    const open = (nodes.get(node)?.state as Client | undefined)?.open;
+    return open?.accesses.some(({ type }) => type === 'write') ? [giveUp(node)] : [];
+  });
+}
 
 function scope(config: string, calls: readonly Call[]) {
   const layout: Layout = {
@@ -20,34 +52,31 @@ function scope(config: string, calls: readonly Call[]) {
       clients: calls.map(({ node }) => node),
       clock: { timeServers: ['t1'], errorTicks: 0 },
       attemptsMax: 1,
+      timeoutTicks: laterTicks / 2,
     },
   };
   const workload = (world: World): readonly Event[] => {
-    const waits = leadersIn(world).flatMap(({ node, leader }) =>
-      [...leader.coordinations.keys()].map((tx) => fire(node, `${commitWaitTimer} ${tx}`)),
-    );
     const isEarly = timeOf(world, 't1').wall < laterTicks;
     return [
       ...calls.filter(({ node }) => callsOf(world, node) === 0 && isFree(world, node)),
-      ...(isEarly ? [{ type: 'elapse', ticks: laterTicks } as const] : waits),
+      ...(isEarly ? [{ type: 'elapse', ticks: laterTicks } as const] : []),
+      ...timers(world),
+      ...timeouts(world),
     ];
   };
-  const protocol = registered(withManualTimers(observed(layout, idealLog)), layout);
-  const link = () => ({ order: 'fifo', lossy: false, duplicating: false }) as const;
-  const options = { network: 'set', link } as const;
+  const protocol = registered(withManualTimers(observed(layout, boundedLog)), layout);
+  const options = { network: 'set' } as const;
   return { config, protocol, workload, options, faults: [], crashesMax: 0, worldsMax: 20_000 };
 }
 
+/** What remains depends on the past of a state, which a guard cannot see. */
 const reasons = {
-  Abort: 'the code aborts only after a conflict or a timeout, and no timeout fires here',
-  Release: 'the code releases read locks only after a conflict or a timeout',
-  ChangeLeader: 'no leader crashes here',
-  Prepare: 'the client asks no shard to prepare before it has read at all of them',
-  Read: 'a client with one attempt does not read again after it was wounded',
+  Abort:
+    'the other transaction had its write lock before this one could lose a read lock, so this client has not read yet',
   Commit:
-    'the code takes the timestamp that its clock and the votes give, unless a conflict has aborted the transaction',
-  Close: 'the code closes only the timestamp of a read that waits',
-  SnapshotRead: "the code reads at its clock's latest, and not at any later timestamp",
+    'this state arises only if the last vote came after time had advanced, so now().latest is beyond this timestamp',
+  Close:
+    'the read already waits at an earlier timestamp, which a copy of its request does not change',
 };
 
 /** How many edges of each action the code does not take. */
@@ -59,31 +88,43 @@ function waived(counts: Partial<Record<keyof typeof reasons, number>>) {
   return Object.fromEntries(entries);
 }
 
-export const twoShards = {
-  ...scope('MCNewSqlRefine.cfg', [transaction('a', read('y'), write('x', 'a'), write('y', 'a'))]),
-  waived: waived({ Prepare: 3, Abort: 15, Release: 6, ChangeLeader: 6 }),
-};
+const transfer = transaction('a', read('y'), write('x', 'a'), write('y', 'a'));
 
-export const leaderChange = {
-  ...scope('MCNewSqlRefineLeader.cfg', [transaction('a', write('x', 'a'), write('y', 'a'))]),
-  faults: ['crash'] as const,
-  crashesMax: 1,
-  crashable: ['a1', 'b1'],
-  waived: waived({ Abort: 12 }),
-};
+export const twoShards = scope('MCNewSqlRefine.cfg', [transfer]);
 
-export const reader = {
-  ...scope('MCNewSqlRefineReader.cfg', [
-    transaction('a', write('x', 'a')),
-    transaction('b', read('x')),
-  ]),
-  waived: waived({ Abort: 54, Close: 79, Commit: 6, SnapshotRead: 13 }),
-};
-
-export const conflict = {
-  ...scope('MCNewSqlRefineConflict.cfg', [
-    transaction('a', read('x'), write('x', 'a')),
-    transaction('b', read('x'), write('x', 'b')),
-  ]),
-  waived: waived({ Abort: 89, Release: 25, ChangeLeader: 25, Commit: 2, Read: 1 }),
-};
+export const furtherScopes = [
+  {
+    ...scope('MCNewSqlRefineLeader.cfg', [transfer]),
+    faults: ['crash'] as const,
+    crashesMax: 1,
+    crashable: ['a1', 'b1'],
+  },
+  {
+    ...scope('MCNewSqlRefineReader.cfg', [
+      transaction('a', write('x', 'a')),
+      transaction('b', read('x')),
+    ]),
+    waived: waived({ Close: 1 }),
+  },
+  {
+    ...scope('MCNewSqlRefineConflict.cfg', [
+      transaction('a', read('x'), write('x', 'a')),
+      transaction('b', read('x'), write('x', 'b')),
+    ]),
+    waived: waived({ Abort: 2, Commit: 4 }),
+  },
+  {
+    ...scope('MCNewSqlRefineConflictLarge.cfg', [
+      transaction('a', read('y'), write('y', 'a')),
+      transaction('b', write('x', 'b'), write('y', 'b')),
+    ]),
+    waived: waived({ Abort: 3, Commit: 5 }),
+  },
+  {
+    ...scope('MCNewSqlRefineReaderLarge.cfg', [
+      transaction('a', write('x', 'a'), write('y', 'a')),
+      transaction('b', read('x'), read('y')),
+    ]),
+    waived: waived({ Close: 2, Commit: 4 }),
+  },
+];

@@ -1,7 +1,8 @@
 /** The clusters that random histories draw. A shard with one replica needs few events for an entry, so it gets to more commits. */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
-import { type Layout, observed, replayed, restTicks, shardsOf } from './layout.ts';
+import { type Layout, observed, replayed, shardsOf } from './layout.ts';
 import { invariantsOf } from './properties.ts';
+import { restTicks } from './quiescence.ts';
 import { timedOf } from './timed.ts';
 
 export const drawLimits = (fc: FastCheck) => ({
@@ -55,16 +56,17 @@ export function survivedBy({ options }: Layout): readonly (readonly string[])[] 
 }
 
 export const settings = defineSettings({
-  histories: 16,
+  histories: 37,
   draw: (fc) =>
     fc.record({
       ...drawLimits(fc),
       replicas: fc.constantFrom([1, 1], [1, 1], [1, 1, 1], [1, 1, 1], [1], [1, 3], [3, 1]),
       attemptsMax: fc.constantFrom(20, 2),
+      // The small limit admits about three rows, so only the largest reads fail.
+      rowsBytesMax: fc.constantFrom(1 << 22, 1 << 22, 1 << 22, 150),
     }),
   scope(drawn) {
-    // One shard has no two-phase commit to explore, so it gets a limit that admits only one short row.
-    const layout = layoutFor(drawn.replicas.length > 1 ? drawn : { ...drawn, rowsBytesMax: 60 });
+    const layout = layoutFor(drawn);
     return {
       protocol: observed(layout),
       invariants: invariantsOf(layout),

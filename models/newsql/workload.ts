@@ -60,12 +60,12 @@ export function calls(world: World, callsMax: number): readonly Event[] {
   return all.map((operation) => ({ type: 'call', node, operation }));
 }
 
-/** A history has few events to spend, so its clients wait for the first leaders. */
+/** The first call comes at once, so that the shortest history has one. Events are few, so the others wait for a leader. */
 export function workload(world: World): readonly Event[] {
   const leaders = leadersIn(world);
-  const hasBegun = world.history.length > 0 || leaders.length > 0;
+  const mayCall = world.history.length === 0 || leaders.length > 0;
   return [
-    ...(hasBegun ? calls(world, 8) : []),
+    ...(mayCall ? calls(world, 8) : []),
     ...(world.time % 8 === 0 ? giveUpAfter(world, 120) : []),
     ...disturbances(world, leaders.filter(isCommitting)),
   ];

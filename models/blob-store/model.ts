@@ -8,7 +8,7 @@ import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
 import { invariants } from './node-properties.ts';
 import { stepProperties } from './properties.ts';
-import { indexScope, repairScope, sealScope } from './refinement.ts';
+import { failureScope, indexScope, repairScope, sealScope } from './refinement.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { settled } from './settled.ts';
@@ -59,7 +59,7 @@ export const model = defineModel({
     settled,
   },
   refine: sealScope,
-  refineAlso: [repairScope, indexScope],
+  refineAlso: [repairScope, indexScope, failureScope],
   run: {
     protocol: () =>
       blobStore({

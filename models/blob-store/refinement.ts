@@ -1,4 +1,4 @@
-/** The scopes of exhaustive refinement: two for one extent, and one for the manager's state machine. */
+/** The scopes of exhaustive refinement: three for one extent, and one for the manager's state machine. */
 import {
   callsOf,
   type Effect,
@@ -27,17 +27,30 @@ import { put } from './workload.ts';
 const close: CustodianInput = { type: 'close', extent: 1 };
 const scan: CustodianInput = { type: 'scan' };
 
-/** Messages that decide nothing in these scopes, and would only multiply their states. */
-function isIrrelevant(message: Message, reportsMax: number): boolean {
-  if (message.type === 'Report') return message.round > reportsMax;
+interface ExtentScope {
+  /** The custodian gets them in turn, once the put has its extent. */
+  readonly inputs: readonly CustodianInput[];
+  /** For each of the first surveys, the number of reports that the next input waits for. Later reports are lost. */
+  readonly reportsMin: readonly number[];
+  readonly copies?: number;
+  /** This node gets no survey until the extent is sealed, so the custodian takes it for dead. No block is then copied. */
+  readonly failed?: string;
+}
+
+/** Besides the failure, these messages decide nothing in the scopes, and would only multiply their states. */
+function isLost(message: Message, { reportsMin, failed }: ExtentScope): boolean {
+  if (message.type === 'Report') return message.round > reportsMin.length;
+  if (message.type === 'Read') return failed !== undefined;
+  if (message.type === 'Survey')
+    return message.dest === failed && message.extents.some(({ status }) => status !== 'sealed');
   return message.type === 'Refused' || (message.type === 'Block' && message.bytes === null);
 }
 
-/** No timer fires, irrelevant messages are lost, and so is the commit, which lets the extent be collected. */
-function reduced(protocol: Protocol, reportsMax: number): Protocol & { readonly isReduced: true } {
+/** No timer fires, some messages are lost, and so is the commit, which lets the extent be collected. */
+function reduced(protocol: Protocol, scope: ExtentScope): Protocol & { readonly isReduced: true } {
   const isDropped = (effect: Effect): boolean =>
     effect.kind === 'setTimer' ||
-    (effect.kind === 'send' && isIrrelevant(effect.message as Message, reportsMax));
+    (effect.kind === 'send' && isLost(effect.message as Message, scope));
   const program: Protocol['program'] = (node) => {
     const own = withoutEffects(protocol.program(node), isDropped);
     const receive: typeof own.receive = (state, message, now) =>
@@ -47,30 +60,46 @@ function reduced(protocol: Protocol, reportsMax: number): Protocol & { readonly 
   return { ...withStoppedClocks({ ...protocol, program }), isReduced: true };
 }
 
-/** One put of one block, on two replicas. Once it has its extent, the custodian gets these inputs in turn. */
-function extentScope(config: string, inputs: readonly CustodianInput[]) {
+/** One put of one block. */
+function extentScope(config: string, scope: ExtentScope) {
+  const { inputs, reportsMin, copies = 2, failed } = scope;
   const workload = (world: World): readonly Event[] => {
     if (callsOf(world, 'alice') === 0) return [put('alice', 'a')];
     const { state } = world.nodes.get('custodian') as NodeWorld;
     const { manager, reports } = state as Custodian;
-    const isWaiting = manager.open !== undefined || (manager.number === 1 && reports.size === 0);
+    const isWaiting =
+      manager.open !== undefined || reports.size < (reportsMin[manager.number - 1] ?? 0);
     if (isWaiting || extentsIn(newestStore(world)).length === 0) return [];
     return inputs
       .slice(manager.number, manager.number + 1)
       .map((given) => input('custodian', given));
   };
-  const cluster = { ...fixed, nodeCount: 2, copies: 2, deadScans: 9 };
-  const protocol = reduced(protocolFor(cluster, ['alice']), Number(inputs.includes(close)));
+  const cluster = { ...fixed, nodeCount: copies, copies, deadScans: failed === undefined ? 9 : 1 };
+  const protocol = reduced(protocolFor(cluster, ['alice']), scope);
   const options = { network: 'set' } as const;
   return { config, protocol, options, workload, faults: [], crashesMax: 0, worldsMax: 12_000 };
 }
 
 /** The append races with the seal, a short replica copies the block, and the extent is collected. */
-export const sealScope = extentScope('MCExtentStreamRefine.cfg', [close, scan, scan]);
+export const sealScope = extentScope('MCExtentStreamRefine.cfg', {
+  inputs: [close, scan, scan],
+  reportsMin: [1],
+});
+
+/** One of three replicas fails during the append. The custodian notices, seals the extent with the others, and the replica returns. */
+export const failureScope = {
+  ...extentScope('MCExtentStreamRefineThree.cfg', {
+    inputs: [scan, scan, scan],
+    reportsMin: [2, 1],
+    copies: 3,
+    failed: 'e3',
+  }),
+  worldsMax: 150_000,
+};
 
 /** A block rots, its node notices that after a crash, and repairs it. */
 export const repairScope = {
-  ...extentScope('MCExtentStreamRefineRepair.cfg', [scan]),
+  ...extentScope('MCExtentStreamRefineRepair.cfg', { inputs: [scan], reportsMin: [] }),
   faults: ['crash', 'bit rot'] as const,
   crashable: ['e1', 'e2'],
   crashesMax: 1,

@@ -85,6 +85,7 @@ export function clockScope({ driftOneIn, errorTicks }: ClockSettings) {
 }
 
 export const settings = defineSettings({
+  histories: 28,
   draw: drawSettings,
   scope(drawn) {
     const own = settingsFor(drawn);

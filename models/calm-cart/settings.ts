@@ -14,7 +14,7 @@ export function allButOne(replicas: readonly string[]): readonly (readonly strin
 export const settings = defineSettings({
   draw: (fc) =>
     fc.record({
-      replicaCount: fc.integer({ min: 2, max: 4 }),
+      replicaCount: fc.integer({ min: 2, max: 5 }),
       carts: similarNames(fc, 2, { separators: ' .' }),
       items: similarNames(fc, 3),
       updatesMax: fc.constantFrom(200, 1, 2, 11),

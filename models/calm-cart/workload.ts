@@ -15,7 +15,8 @@ import {
 } from 'lockstep/model';
 import type { Query } from '../../impl/calm-cart/message.ts';
 import type { Replica } from '../../impl/calm-cart/replica.ts';
-import { divergence } from './condition.ts';
+import { afterCalls } from '../lib/final-calls.ts';
+import { divergence, linearizableWithout } from './condition.ts';
 import { isReplica } from './properties.ts';
 import { namesOf } from './settings.ts';
 
@@ -64,6 +65,17 @@ export function oneCart(updatesMax: number): (world: World) => readonly Event[] 
   };
 }
 
+/** Every client checks out all its carts. */
+function readBack(before: World): string | undefined {
+  const checkouts = before.protocol.clients.flatMap((client) =>
+    namesOf(before).carts.map((cart) => call(client, { type: 'checkout', cart })),
+  );
+  const world = afterCalls(before, checkouts);
+  if (openOperations(world).length > 0) return 'a final checkout is not answered';
+  const result = linearizableWithout('added', 'unsealedCheckout').judge({ world, steps: [] });
+  return result.verdict === 'violation' ? `with the final checkouts, ${result.words}` : undefined;
+}
+
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
@@ -72,5 +84,5 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   if (!carts.every((each) => sameData(each, carts[0]))) return 'the replicas differ';
   if (replicas.every(({ up }) => up) && replicas.some(({ timers }) => timers.size > 0))
     return 'the gossip never ends';
-  return divergence(world, 'checkout') ?? idleTimer(run);
+  return divergence(world, 'checkout') ?? idleTimer(run) ?? readBack(world);
 }

@@ -7,6 +7,7 @@ import {
   defineSignature,
   type MappingContext,
   type RecordedOperation,
+  stutter,
   type World,
 } from 'lockstep/model';
 import type { Client } from '../../impl/cops-causal/client.ts';
@@ -67,6 +68,8 @@ export const mapping = spec.mapping({
   actions: {
     call: actionsOf,
     deliver: actionsOf,
+    // A timer only repeats messages, but a crash may interrupt its step.
+    timer: stutter,
     input: ({ node, before }) =>
       clientOf(before, node)?.open?.type === 'put' ? [['GiveUp', node]] : [],
     crash: ({ node, after }) => (after.protocol.clients.includes(node) ? [['Crash', node]] : []),

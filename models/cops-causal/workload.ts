@@ -9,9 +9,13 @@ import {
   idleTimer,
   isFree,
   openOperations,
+  sameData,
   type World,
 } from 'lockstep/model';
+import type { Output } from '../../impl/cops-causal/message.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';
+import { afterCalls } from '../lib/final-calls.ts';
+import { causal } from './condition.ts';
 import { layoutOf, shardsOf } from './settings.ts';
 
 export const put = (client: string, key: string, value: string): Event =>
@@ -72,10 +76,25 @@ export function converged(shards: readonly Shard[]): string | undefined {
     : `the data centres differ: ${[...distinct].join(' and ')}`;
 }
 
+/** Every client reads all keys. They must get the same values, in a history that is still causally consistent. */
+function readBack(before: World): string | undefined {
+  const { clients } = before.protocol;
+  const reads = clients.map((client) => getAll(client, ...layoutOf(before).keys));
+  const world = afterCalls(before, reads);
+  const results = world.history
+    .slice(before.history.length)
+    .flatMap(({ outcome }) => (outcome?.type === 'ok' ? [(outcome.output as Output).items] : []));
+  if (results.length < clients.length) return 'a final read is not answered';
+  if (!results.every((items) => sameData(items, results[0]))) return 'the final reads differ';
+  const result = causal.judge({ world, steps: [] });
+  return result.verdict === 'violation' ? `with the final reads, ${result.words}` : undefined;
+}
+
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
   if (open !== undefined) return `${open.process} waits for an answer`;
   const restless = [...world.nodes].find(([, { timers }]) => timers.size > 0);
   const shards = shardsOf(layoutOf(world)).map((shard) => world.nodes.get(shard)?.state as Shard);
-  return converged(shards) ?? (restless ? `${restless[0]} never rests` : idleTimer(run));
+  const unrest = restless ? `${restless[0]} never rests` : idleTimer(run);
+  return converged(shards) ?? unrest ?? readBack(world);
 }

@@ -3,7 +3,7 @@
  * backups. A false suspicion is safe: it promotes a replica only after enough of the in-sync set have fenced the old primary.
  */
 
-import { withEntry } from '../lib/collections/sorted-map.ts';
+import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { withElement } from '../lib/collections/sorted-set.ts';
 import { persist, send, setTimer } from '../lib/effects.ts';
 import type { NodeId, Program } from '../protocol.ts';
@@ -34,6 +34,8 @@ export interface Coordinator {
   readonly fenced: ReadonlyMap<NodeId, LogEnd>;
   /** The in-sync backups that have answered since the primary last reported that it is stalled. */
   readonly reachable: ReadonlySet<NodeId>;
+  /** The ID of each replica's first disk. */
+  readonly firstDisks: ReadonlyMap<NodeId, string>;
 }
 
 type CoordinatorStep = StepOf<Coordinator> | undefined;
@@ -64,10 +66,8 @@ export function promote(coordinator: Coordinator, message: MessageOf<'Fenced'>):
   if (message.epoch !== epoch) return undefined;
   if (!membership.inSync.includes(source)) return undefined;
   const fenced = withEntry(coordinator.fenced, source, { last, length });
-  if (fenced.size < failoverQuorum(setting, membership.inSync)) {
-    const again = [...sendAll(coordinator, 'Fence', membership.inSync), watch];
-    return { state: { ...coordinator, fenced }, effects: setting.repeatsFences ? again : [] };
-  }
+  if (fenced.size < failoverQuorum(setting, membership.inSync))
+    return { state: { ...coordinator, fenced }, effects: [] };
   let best: readonly [NodeId, LogEnd] = [source, { last, length }];
   for (const one of fenced) if (isBehind(best[1], one[1])) best = one;
   const [primary] = best;
@@ -182,7 +182,7 @@ function receivePong(
 /** No replica is in a later epoch than the coordinator, so the current primary's log covers all that the lost disk had confirmed. */
 function receiveRecover(
   coordinator: Coordinator,
-  { source: replica, recoveryId }: MessageOf<'Recover'>,
+  { source: replica, recoveryId }: MessageOf<'Recover' | 'Register'>,
 ): CoordinatorStep {
   const { self: source, primary: dest, epoch } = coordinator;
   if (dest === null) return undefined;
@@ -192,10 +192,34 @@ function receiveRecover(
   };
 }
 
-/** The last record of each kind. */
-function lastRecords(records: readonly CoordinatorRecord[]) {
+/** Only the first disk of a replica has nothing to remember. Its ID is durable before the replica may take part. */
+function receiveRegister(
+  coordinator: Coordinator,
+  message: MessageOf<'Register'>,
+): CoordinatorStep {
+  const { source: replica, recoveryId } = message;
+  const first = coordinator.firstDisks.get(replica);
+  const admit = send({
+    type: 'Admit',
+    source: coordinator.self,
+    dest: replica,
+    recoveryId,
+  } as const);
+  if (first === recoveryId) return { state: coordinator, effects: [admit] };
+  if (first !== undefined) return receiveRecover(coordinator, message);
   return {
-    failover: records.findLast((record) => record.type !== 'membership'),
+    state: { ...coordinator, firstDisks: withEntry(coordinator.firstDisks, replica, recoveryId) },
+    effects: [persist({ type: 'registered', replica, recoveryId }), admit],
+  };
+}
+
+/** The records that the state depends on. */
+function liveRecords(records: readonly CoordinatorRecord[]) {
+  return {
+    failover: records.findLast(
+      (record) => record.type === 'suspected' || record.type === 'promoted',
+    ),
+    disks: records.filter((record) => record.type === 'registered'),
     change: records.findLast((record) => record.type === 'membership'),
   };
 }
@@ -206,7 +230,7 @@ export function coordinatorProgram(
 ): Program<Coordinator, Message, CoordinatorRecord, never, Assign, PrimaryBackupEffect> {
   return {
     start(self, records) {
-      const { failover, change } = lastRecords(records);
+      const { failover, change, disks } = liveRecords(records);
       const promoted = failover?.type === 'promoted' ? failover.primary : null;
       const state: Coordinator = {
         self,
@@ -217,11 +241,14 @@ export function coordinatorProgram(
         membership: change?.membership ?? firstMembership(setting),
         fenced: new Map(),
         reachable: new Set(),
+        firstDisks: sortedMap(
+          disks.map(({ replica, recoveryId }) => [replica, recoveryId] as const),
+        ),
       };
       return { state, effects: [watch] };
     },
     compacted: (_self, records) =>
-      Object.values(lastRecords(records)).filter((record) => record !== undefined),
+      Object.values(liveRecords(records)).flatMap<CoordinatorRecord>((kept) => kept ?? []),
     receive(coordinator, message) {
       switch (message.type) {
         case 'Alive':
@@ -230,6 +257,8 @@ export function coordinatorProgram(
           return receiveStalled(coordinator, message);
         case 'Pong':
           return receivePong(coordinator, message);
+        case 'Register':
+          return receiveRegister(coordinator, message);
         case 'Recover':
           return receiveRecover(coordinator, message);
         case 'Fenced':

@@ -76,6 +76,9 @@ export type Message =
   /** The coordinator finds out whether a failover could succeed without the primary. */
   | Of<'Ping', { epoch: number }>
   | Of<'Pong', { epoch: number }>
+  /** A replica with an empty disk asks whether that is its first one. The coordinator admits it, or treats this as `Recover`. */
+  | Of<'Register', { recoveryId: string }>
+  | Of<'Admit', { recoveryId: string }>
   /** From a replica with a new disk to the coordinator, from there to the primary, and back with the whole log. */
   | Of<'Recover', { recoveryId: string }>
   | Of<'SendState', { epoch: number; replica: NodeId; recoveryId: string }>
@@ -101,11 +104,15 @@ export type ReplicaRecord =
   | { readonly type: 'adopted'; readonly membership: Membership }
   /** As a backup. */
   | ({ readonly type: 'took' } & Suffix)
-  /** The first record on a disk that replaces a lost one. */
+  /** The ID of a disk that was empty. Until a further record follows, the replica takes no part. */
+  | { readonly type: 'registering'; readonly recoveryId: string }
+  | { readonly type: 'admitted' }
+  /** The first state on a disk that replaces a lost one. */
   | ({ readonly type: 'recovered'; readonly epoch: number } & Suffix);
 
 /** The coordinator's durable records. */
 export type CoordinatorRecord =
+  | { readonly type: 'registered'; readonly replica: NodeId; readonly recoveryId: string }
   | { readonly type: 'membership'; readonly epoch: number; readonly membership: Membership }
   | { readonly type: 'suspected'; readonly epoch: number }
   | { readonly type: 'promoted'; readonly epoch: number; readonly primary: NodeId };

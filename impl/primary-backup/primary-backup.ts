@@ -41,21 +41,19 @@ export interface PrimaryBackupOptions {
   /** Whether a primary that cannot reach enough backups asks to be replaced, as with etcd's CheckQuorum; default: true. */
   readonly checksQuorum?: boolean;
   /**
-   * Whether the coordinator repeats `Fence` after every answer, and not only after a timeout. Stored event lists rely on it. It floods
-   * the network while a majority is down. Default: false.
+   * Any text that no earlier start of this replica had, such as a UUID. With it, a replica whose disk is empty asks the coordinator
+   * whether that is its first disk, and otherwise copies the primary's log before it takes part. Pass it from the cluster's first
+   * start on. Without it, an empty disk means that the cluster is new.
    */
-  readonly repeatsFences?: boolean;
-  /**
-   * For a replica that replaces a lost one: any text that no earlier disk of this replica had. With it, a replica whose disk is empty
-   * first copies the primary's log. Without it, an empty disk means that the cluster is new.
-   */
+  readonly startId?: string;
+  /** Like `startId`, for a replica that is known to replace a lost one. It works in a cluster that began without `startId` too. */
   readonly recoveryId?: string;
 }
 
 function settingOf(options: PrimaryBackupOptions): Setting {
   const { replicas, standbys = [], coordinator = 'coordinator', zones, minInSync } = options;
   const { mode = 'semi-synchronous', lagMax = Number.POSITIVE_INFINITY, logMax = 1000 } = options;
-  const { checksQuorum = true, repeatsFences = false, recoveryId } = options;
+  const { checksQuorum = true, startId, recoveryId } = options;
   const [founder] = replicas;
   if (founder === undefined) throw new TypeError('there must be a replica');
   if (minInSync !== undefined && !(mode === 'synchronous' && minInSync >= 1))
@@ -73,7 +71,7 @@ function settingOf(options: PrimaryBackupOptions): Setting {
     logMax,
     minInSync,
     checksQuorum,
-    repeatsFences,
+    startId,
     recoveryId,
   };
   const problem = assignmentProblem(replicas, setting, zones);

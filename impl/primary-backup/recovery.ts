@@ -2,19 +2,45 @@
  * A replica that replaces a lost one has forgotten its promises and its confirmed entries. It takes no part until it has the log of the
  * current primary, which covers both (Liskov and Cowling, Viewstamped Replication Revisited, 2012, section 4.3). The request goes through
  * the coordinator, which knows the latest epoch. The `recoveryId` tells the answer from one that was meant for an earlier disk.
+ *
+ * A replica cannot tell a lost disk from its first start. Unless the operator knows, it registers the disk's ID with the coordinator,
+ * which admits only the first disk of each replica without a recovery.
  */
-import { persist, send, setTimer } from '../lib/effects.ts';
+import { cancelTimer, persist, send, setTimer } from '../lib/effects.ts';
+import { andThen } from '../lib/steps.ts';
 import { joined, shortened, suffixOf } from './log.ts';
 import type { MessageOf } from './message.ts';
+import { beat } from './primary.ts';
 import type { Replica, ReplicaStep } from './replica.ts';
-import { transferTo } from './serving.ts';
+import { serve, transferTo } from './serving.ts';
 
 const retryTicks = 10;
 
 export function askForState(replica: Replica, recoveryId: string): ReplicaStep {
   const { self: source, setting } = replica;
-  const request = send({ type: 'Recover', source, dest: setting.coordinator, recoveryId });
+  const type = setting.recoveryId === undefined ? 'Register' : 'Recover';
+  const request = send({ type, source, dest: setting.coordinator, recoveryId });
   return { state: replica, effects: [request, setTimer('recover', retryTicks)] };
+}
+
+/** The ID is durable before it is sent, so a first disk is still recognised after a restart. */
+export function startEmpty(replica: Replica, recoveryId: string): ReplicaStep {
+  const { state, effects } = askForState(replica, recoveryId);
+  return { state, effects: [persist({ type: 'registering', recoveryId } as const), ...effects] };
+}
+
+/** The replica starts as in a new cluster. If epochs have passed meanwhile, it is merely slow. */
+export function receiveAdmit(
+  { recoveryId, ...replica }: Replica,
+  message: MessageOf<'Admit'>,
+): ReplicaStep | undefined {
+  if (message.recoveryId !== recoveryId) return undefined;
+  const serving = replica.self === replica.setting.founder ? serve(replica.log) : null;
+  const admitted: ReplicaStep = {
+    state: { ...replica, serving },
+    effects: [persist({ type: 'admitted' }), cancelTimer('recover')],
+  };
+  return serving === null ? admitted : andThen(admitted, beat);
 }
 
 /** A former primary must not answer: its log may lack what the lost disk had confirmed. */
@@ -45,7 +71,7 @@ export function receiveState(
     state: { ...replica, epoch, log: shortened(joined(log, suffix), setting.logMax) },
     effects: [
       persist({ type: 'recovered', epoch, ...suffix } as const),
-      { kind: 'cancelTimer', timer: 'recover' },
+      cancelTimer('recover'),
       send({
         type: 'Have',
         source: self,

@@ -10,7 +10,7 @@ import {
   receiveRequest,
 } from './primary.ts';
 import { type Compacted, compact } from './records.ts';
-import { askForState, receiveState, sendState } from './recovery.ts';
+import { askForState, receiveAdmit, receiveState, sendState, startEmpty } from './recovery.ts';
 import { type Replica, receiveAppend, receiveFence, receivePing, recover } from './replica.ts';
 import type { Setting } from './setting.ts';
 
@@ -20,12 +20,15 @@ export function replicaProgram(
   return {
     start(self, records) {
       const state = recover(self, setting, records);
-      if (state.recoveryId !== undefined) return askForState(state, state.recoveryId);
+      if (state.recoveryId !== undefined)
+        return (records.length === 0 ? startEmpty : askForState)(state, state.recoveryId);
       return state.serving === null ? { state, effects: [] } : beat(state);
     },
     receive(replica, message) {
-      if (replica.recoveryId !== undefined)
+      if (replica.recoveryId !== undefined) {
+        if (message.type === 'Admit') return receiveAdmit(replica, message);
         return message.type === 'State' ? receiveState(replica, message) : undefined;
+      }
       switch (message.type) {
         case 'Request':
           return receiveRequest(replica, message.request);
@@ -51,7 +54,10 @@ export function replicaProgram(
     },
     timeout: (replica) =>
       replica.recoveryId === undefined ? beat(replica) : askForState(replica, replica.recoveryId),
-    // An empty disk must stay empty: any record would end the recovery.
-    compacted: (self, records) => (records.length === 0 ? [] : [compact(self, setting, records)]),
+    // A compacted record would end the recovery.
+    compacted: (self, records) =>
+      records.every(({ type }) => type === 'registering')
+        ? records
+        : [compact(self, setting, records)],
   };
 }

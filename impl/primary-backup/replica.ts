@@ -19,7 +19,7 @@ export interface Replica extends Configuration {
   readonly log: Log;
   /** Set while the replica believes that it is the primary. */
   readonly serving: Serving | null;
-  /** Present until a replica with a new disk has the primary's log: see recovery.ts. */
+  /** Present until a replica with an empty disk is admitted, or has the primary's log: see recovery.ts. */
   readonly recoveryId?: string;
 }
 
@@ -32,11 +32,19 @@ export function recover(
   records: readonly (ReplicaRecord | Compacted)[],
 ): Replica {
   const { epoch, isPrimary, log } = replayRecords(self, setting, records);
-  const { recoveryId } = setting;
+  const recoveryId = recoveryIdOf(setting, records);
   const durable = { self, setting, epoch, log, ...configurationIn(setting, records) };
-  if (records.length === 0 && recoveryId !== undefined)
-    return { ...durable, serving: null, recoveryId };
+  if (recoveryId !== undefined) return { ...durable, serving: null, recoveryId };
   return { ...durable, serving: isPrimary ? serve(log) : null };
+}
+
+function recoveryIdOf(
+  { recoveryId, startId }: Setting,
+  records: readonly (ReplicaRecord | Compacted)[],
+): string | undefined {
+  const last = records.at(-1);
+  if (last === undefined) return recoveryId ?? startId;
+  return last.type === 'registering' ? last.recoveryId : undefined;
 }
 
 /**

@@ -22,8 +22,8 @@ export interface Setting {
   readonly logMax: number;
   readonly minInSync?: number | undefined;
   readonly checksQuorum: boolean;
-  readonly repeatsFences: boolean;
   readonly recoveryId?: string | undefined;
+  readonly startId?: string | undefined;
 }
 
 export function firstMembership({ replicas }: Setting): Membership {

@@ -73,6 +73,7 @@ function read(world: World, replica: NodeId, records: Records): ReplicaDisk {
   const proposals = new Map<number, Omit<Membership, 'assigned'>>();
   let version = 0;
   for (const record of records) {
+    if (record.type === 'registering' || record.type === 'admitted') continue;
     if (record.type === 'disk lost') version = 0;
     if (record.type === 'adopted') version = record.membership.version;
     if (record.type === 'proposed') proposals.set(epoch, { version, inSync: record.inSync });
@@ -106,7 +107,7 @@ export function primariesOf(world: World): readonly string[] {
   const [founder = ''] = replicasOf(world);
   const primaries = [founder];
   for (const record of coordinatorRecords(world))
-    if (record.type !== 'membership')
+    if (record.type === 'suspected' || record.type === 'promoted')
       primaries[record.epoch - 1] = record.type === 'promoted' ? record.primary : 'None';
   return primaries;
 }

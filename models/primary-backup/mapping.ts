@@ -117,6 +117,8 @@ function actionsOf(
   record: ReplicaRecord | CoordinatorRecord,
 ): readonly ActionOf<typeof spec>[] {
   if (record.type === 'proposed' || record.type === 'adopted') return [];
+  if (record.type === 'registering' || record.type === 'registered' || record.type === 'admitted')
+    return [];
   if (record.type === 'membership') {
     if (event.type === 'deliver') return [['Commit']];
     return proposedIn(before, record.epoch).length > 0 ? [['Reject']] : [];
@@ -133,9 +135,9 @@ function actionsOf(
 function actionOf(
   world: World,
   node: string,
-  record: Exclude<
+  record: Extract<
     ReplicaRecord | CoordinatorRecord,
-    { type: 'recovered' | 'proposed' | 'adopted' | 'membership' }
+    { type: 'suspected' | 'promoted' | 'heard' | 'took' | 'wrote' }
   >,
 ) {
   switch (record.type) {

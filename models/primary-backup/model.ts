@@ -15,6 +15,7 @@ import { mutants } from './mutants.ts';
 import { safeStore } from './object.ts';
 import { placementMapping, placementScope, withPlacer } from './placement-mapping.ts';
 import { diskProperties, stepProperties } from './properties.ts';
+import { withFenceCopies } from './released.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -96,14 +97,9 @@ export const model = defineModel({
   replay: {
     config: 'MCPrimaryBackupReplay.cfg',
     protocol: withPlacer(
-      primaryBackup({
-        replicas,
-        clients,
-        epochMax: 8,
-        logMax: 3,
-        numbersAtOnce: 3,
-        repeatsFences: true,
-      }),
+      withFenceCopies(
+        primaryBackup({ replicas, clients, epochMax: 8, logMax: 3, numbersAtOnce: 3 }),
+      ),
     ),
     options: { network: 'copies' },
     workload: anything(),
@@ -129,6 +125,11 @@ export const model = defineModel({
       replicationFactor: 5,
       capacity: 2,
     }),
+    {
+      ...refined,
+      config: 'MCPrimaryBackupRefineFailover.cfg',
+      protocol: small(['n1', 'n2'], { mode: 'synchronous' }),
+    },
     {
       ...refined,
       config: 'MCPrimaryBackupRefineAsynchronousLarge.cfg',
@@ -162,7 +163,12 @@ export const model = defineModel({
     // Servers beyond the third are standbys.
     protocol(count?: number) {
       const servers = nodeNames('n', count ?? 3);
-      return primaryBackup({ replicas: servers.slice(0, 3), standbys: servers.slice(3), clients });
+      return primaryBackup({
+        replicas: servers.slice(0, 3),
+        standbys: servers.slice(3),
+        clients,
+        startId: crypto.randomUUID(),
+      });
     },
     workload: load,
     status,

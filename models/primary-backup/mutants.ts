@@ -211,7 +211,29 @@ export const mutants: readonly Mutant[] = [
     name: 'a replica with a new disk takes part at once',
     source: 'Liskov and Cowling, Viewstamped Replication Revisited, 2012, section 4.3',
     harm: 'A failover counts the empty replica, and loses acknowledged writes.',
-    code: [patch(replica, 'recover', 'records.length === 0 && recoveryId !== undefined', 'false')],
+    code: [patch(replica, 'recover', 'recoveryId !== undefined', 'false')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'every empty disk is taken for the first start of its replica',
+    source: 'Kafka: KIP-903',
+    harm: 'A replica that has lost its disk unnoticed takes part, and a failover loses acknowledged writes.',
+    code: [patch(coordinator, 'receiveRegister', 'first === recoveryId', 'first !== undefined')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'the coordinator repeats its fences after every answer',
+    source:
+      "a retransmission that a reply triggers, as in the Sorcerer's Apprentice bug of TFTP (RFC 1123, section 4.2.3.1)",
+    harm: 'While a majority is down, the remaining replicas are flooded with messages.',
+    code: [
+      patch(
+        coordinator,
+        'promote',
+        'effects: [] }',
+        "effects: sendAll(coordinator, 'Fence', membership.inSync) }",
+      ),
+    ],
     shownBy: 'soak',
   },
 ];

@@ -318,6 +318,15 @@ const ofCoordinator: readonly StepProperty[] = [
     },
   ),
   stepProperty<Coordinator>(
+    'a failover repeats its fences only after a timeout',
+    // The copies that released.ts adds are not the code's.
+    (step) => sent(step, 'Fence').length > 0 && !('repeats' in step.after),
+    (step) =>
+      isTimer(step, 'watch') ||
+      step.after.epoch > step.before.epoch ||
+      received(step, 'Alive') !== undefined,
+  ),
+  stepProperty<Coordinator>(
     'a timeout during a failover fences the whole in-sync set',
     (step) => isTimer(step, 'watch') && step.after.primary === null,
     (step) => sameData(destinations(sent(step, 'Fence')), step.after.membership.inSync),
@@ -327,13 +336,15 @@ const ofCoordinator: readonly StepProperty[] = [
 /** These need a replica with a new disk. */
 const ofRecovery: readonly StepProperty[] = [
   stepProperty<Replica>(
-    'a replica with a new disk takes part only after it has received the state that it asked for',
+    'a replica with a new disk takes part only after the answer that it asked for: its admission, or the state',
     ({ node, event, before }) =>
       isServer(node) && event.type === 'deliver' && before.recoveryId !== undefined,
-    (step) =>
-      received(step, 'State')?.recoveryId === step.before.recoveryId
-        ? step.after.recoveryId === undefined && step.after.epoch === received(step, 'State')?.epoch
-        : step.effects.length === 0 && sameData(step.before, step.after),
+    (step) => {
+      const [state, { before, after }] = [received(step, 'State'), step];
+      return (state ?? received(step, 'Admit'))?.recoveryId === before.recoveryId
+        ? after.recoveryId === undefined && after.epoch === (state?.epoch ?? 1)
+        : step.effects.length === 0 && sameData(before, after);
+    },
   ),
   stepProperty<Replica>(
     'only the primary of the epoch that the coordinator named sends its state',

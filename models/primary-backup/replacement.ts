@@ -1,5 +1,5 @@
 /**
- * Replacing a replica, as an operator does it: the new one starts with an empty disk and a new `recoveryId`. The records of the
+ * A replica that returns with an empty disk, with or without an operator who knows that. The records of the
  * lost disk stay in the world, before a marker. The code never sees them, but the mapping needs them as history.
  */
 import {
@@ -22,6 +22,8 @@ export interface DiskLost {
   readonly type: 'disk lost';
 }
 
+export type Loss = 'announced' | 'unannounced';
+
 type Program = ReturnType<Protocol['program']>;
 
 const diskLost: DiskLost = { type: 'disk lost' };
@@ -29,18 +31,20 @@ const isMarker = (value: unknown): boolean => (value as DiskLost)?.type === disk
 
 export const loseDisk = (replica: NodeId): Event => input(replica, diskLost);
 
-/** The protocol, with replicas that accept `loseDisk`. */
-export function replaceable(options: PrimaryBackupOptions): Protocol {
+/** The protocol, with replicas that accept `loseDisk`. A loss is `announced` by `recoveryId`, or must be detected through `startId`. */
+export function replaceable(options: PrimaryBackupOptions, loss: Loss): Protocol {
   const protocol = primaryBackup(options);
   const servers = [...options.replicas, ...(options.standbys ?? [])];
-  const programAfter = (self: NodeId, losses: number): Program =>
-    (losses === 0 ? protocol : primaryBackup({ ...options, recoveryId: `disk ${losses}` })).program(
-      self,
-    );
+  const idsOf = (losses: number, records: readonly unknown[]) => {
+    const startId = `${records.length === 0 ? 'first' : 'later'} start of disk ${losses}`;
+    if (loss === 'unannounced') return { startId };
+    return losses === 0 ? {} : { recoveryId: `disk ${losses}` };
+  };
   const currentDisk = (records: readonly unknown[]) =>
     records.slice(records.findLastIndex(isMarker) + 1);
   const start = (self: NodeId, losses: number, records: readonly unknown[]) => {
-    const { state, effects } = programAfter(self, losses).start(self, records, new Map());
+    const own = primaryBackup({ ...options, ...idsOf(losses, records) }).program(self);
+    const { state, effects } = own.start(self, records, new Map());
     return { state: { ...state, losses }, effects };
   };
   const program = protocol.program(options.replicas[0] as NodeId);

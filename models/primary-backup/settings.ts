@@ -45,10 +45,10 @@ export const settings = defineSettings({
       logMax: fc.constantFrom(1, 2, 1000),
       asks: fc.constantFrom('one', 'everybody'),
       checksQuorum: fc.constantFrom(true, true, false),
-      losesDisks: fc.boolean(),
+      loss: fc.constantFrom(null, null, 'announced', 'unannounced'),
       keys: similarNames(fc, 2),
     }),
-  scope({ cluster, losesDisks, keys, ...options }) {
+  scope({ cluster, loss, keys, ...options }) {
     const servers = nodeNames('n', cluster.servers);
     const [replicas, standbys] = [
       servers.slice(0, cluster.replicas),
@@ -58,18 +58,21 @@ export const settings = defineSettings({
     const clients = ['alice', 'bob', 'carol'];
     const calls = anything(undefined, keys);
     // The only member of an in-sync set cannot be recovered.
-    const mayLoseDisks = losesDisks && minInSync !== 1;
+    const mayLoseDisks = loss !== null && minInSync !== 1;
     const needsAll = mode === 'synchronous' && minInSync !== 2;
     return {
-      protocol: replaceable({
-        ...cluster,
-        ...options,
-        replicas,
-        standbys,
-        clients,
-        epochMax: 8,
-        numbersAtOnce: 3,
-      }),
+      protocol: replaceable(
+        {
+          ...cluster,
+          ...options,
+          replicas,
+          standbys,
+          clients,
+          epochMax: 8,
+          numbersAtOnce: 3,
+        },
+        loss ?? 'announced',
+      ),
       workload: (world: World) => [
         ...calls(world),
         ...(mayLoseDisks ? diskLosses(world) : []),

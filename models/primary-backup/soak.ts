@@ -67,15 +67,18 @@ export const soak = defineSoak<Setting>({
       rotates: fc.boolean(),
     }),
   cluster: (setting) =>
-    replaceable({
-      replicas: serversOf(setting).slice(0, setting.replicas),
-      standbys: serversOf(setting).slice(setting.replicas),
-      clients,
-      logMax: setting.logMax,
-      mode: setting.mode,
-      lagMax: 3,
-      ...(setting.mode === 'synchronous' ? { minInSync: 2 } : {}),
-    }),
+    replaceable(
+      {
+        replicas: serversOf(setting).slice(0, setting.replicas),
+        standbys: serversOf(setting).slice(setting.replicas),
+        clients,
+        logMax: setting.logMax,
+        mode: setting.mode,
+        lagMax: 3,
+        ...(setting.mode === 'synchronous' ? { minInSync: 2 } : {}),
+      },
+      'unannounced',
+    ),
   servers: serversOf,
   delayTicks: (message) => (isSnapshot(message as Message) ? snapshotTicks : [0.5, 1]),
   load({ random, sequence }) {
@@ -131,7 +134,7 @@ export const soak = defineSoak<Setting>({
   object: ({ mode }) =>
     mode === 'asynchronous' ? { waived: 'an asynchronous failover may lose writes' } : safeStore,
   stepProperties,
-  timed: [...timed, nothingIsForgotten],
+  timed: [nothingIsForgotten, ...timed],
   checks: [
     {
       name: 'every assigned replica joins the in-sync set under load',

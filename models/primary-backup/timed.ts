@@ -20,7 +20,7 @@ function restartsDetector(step: TimedStep<Coordinator>): boolean {
   const alive = received(step, 'Alive');
   if (alive !== undefined)
     return alive.epoch === after.epoch && after.membership.inSync.includes(alive.source);
-  return before?.primary !== after.primary || sent(step, 'Fence').length > 0;
+  return before?.primary !== after.primary;
 }
 
 export const timed: readonly TimedProperty[] = [
@@ -44,7 +44,7 @@ export const timed: readonly TimedProperty[] = [
   within<Replica>(`a replica with a new disk asks for the state every ${beatTicks} ticks`, {
     appliesTo: (_, node) => isServer(node),
     pending: ({ recoveryId }) => recoveryId !== undefined,
-    closes: (step) => sent(step, 'Recover').length > 0,
+    closes: (step) => sent(step, 'Recover', 'Register').length > 0,
     ticks: beatTicks,
   }),
 ];

@@ -14,7 +14,7 @@ import { failed, type Process } from '../../impl/local-cache/process-state.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { uninterrupted } from '../lib/whole-step.ts';
 import { entriesOf } from './properties.ts';
-import { database, setupOf, watched } from './scopes.ts';
+import { type Counted, database, setupOf, watched } from './scopes.ts';
 
 const spec = defineSignature({
   module: 'LocalCache',
@@ -30,6 +30,7 @@ const spec = defineSignature({
     'requests',
     'rows',
     'crashes',
+    'notices',
   ],
   actions: {
     Hit: ['k'],
@@ -133,6 +134,7 @@ function abstraction(world: World) {
     requests,
     rows,
     crashes: world.nodes.get(watched)?.crashes,
+    notices: (process as Counted | undefined)?.notices ?? 0,
   };
 }
 

@@ -10,7 +10,7 @@ import { mutants } from './mutants.ts';
 import { invariants, stepPropertiesOf } from './properties.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
-import { link, registered, replayed, settings, setupOf } from './scopes.ts';
+import { counting, link, registered, replayed, settings, setupOf } from './scopes.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
 import { settled, workload } from './workload.ts';
@@ -46,7 +46,7 @@ export const model = defineModel({
   fairness: { retransmits: true },
   replay: {
     config: 'MCLocalCacheReplay.cfg',
-    protocol: registered(replayed),
+    protocol: counting(replayed),
     options: { network: 'copies', link },
     workload: workload(12),
     faults: [...usualFaults, 'clock jump', 'pause'],

@@ -50,6 +50,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 9111, section 4.2.3',
     harm: 'After a slow load, readers get a value that is older than the TTL.',
     code: [patch(file('reads'), 'finishLoad', 'sentAt + lifetimeOf', 'context.now + lifetimeOf')],
+    shownBy: 1,
     spec: brokenSpec('MCFreshnessBrokenArrival.cfg', 'StaleLeTtlInv'),
   },
   {
@@ -57,6 +58,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a cache stampede',
     harm: 'Keys that were loaded together miss together, and their readers queue at the database.',
     code: [patch(file('process-state'), 'lifetimeOf', '(settings.jitterTicks + 1)', '1')],
+    shownBy: 31,
     spec: brokenSpec('MCFreshnessBrokenJitter.cfg', 'ExpireApartInv'),
   },
   {
@@ -87,6 +89,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a disk cache that ignores flushes',
     harm: 'A crash loses a write that its client believed safe.',
     code: [patch(file('writes'), 'put', 'written(app, false)', 'written(app, true)')],
+    shownBy: 32,
     spec: brokenSpec('MCFreshnessBrokenDurable.cfg', 'NoLostDirtyProp'),
   },
   {
@@ -116,5 +119,6 @@ export const mutants: readonly Mutant[] = [
         '({ wall: monotonic }: Time)',
       ),
     ],
+    shownBy: 1,
   },
 ];

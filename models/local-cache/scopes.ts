@@ -10,7 +10,9 @@ import {
 } from 'lockstep/model';
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import { localCache } from '../../impl/local-cache/local-cache.ts';
+import type { Message } from '../../impl/local-cache/message.ts';
 import { type CacheSettings, policies, type Tuning } from '../../impl/local-cache/options.ts';
+import type { Process } from '../../impl/local-cache/process-state.ts';
 import { stepPropertiesOf } from './properties.ts';
 import { timedOf } from './timed.ts';
 
@@ -64,6 +66,33 @@ export function registered(
   return protocol;
 }
 
+/** A process with the history variable `notices` of the specification. */
+export type Counted = Process & { readonly notices?: number };
+
+function noticesIn(message: Message): number {
+  if (message.type === 'Invalidate') return message.keys.length;
+  return Number(message.type === 'Request' && message.operation.type === 'invalidate');
+}
+
+/** The protocol of random histories, in which the watched process counts the invalidations that reach it. */
+export function counting(setup: Setup): Protocol {
+  const protocol: Protocol = localCache(setup.settings);
+  const program = protocol.program(watched);
+  const own: typeof program = {
+    ...program,
+    receive(before: Counted, message: Message, now) {
+      const step = program.receive(before, message, now);
+      if (noticesIn(message) === 0) return step;
+      const notices = (before.notices ?? 0) + noticesIn(message);
+      return { state: { ...(step?.state ?? before), notices }, effects: step?.effects ?? [] };
+    },
+  };
+  return registered(setup, {
+    ...protocol,
+    program: (node) => (node === watched ? own : protocol.program(node)),
+  });
+}
+
 export function setupOf({ protocol }: World): Setup {
   return known.get(protocol) ?? replayed;
 }
@@ -95,7 +124,7 @@ export const settings = defineSettings({
     const own = { ...replayed.settings, ...tuning, processes };
     const keys = drawn.toSorted();
     return {
-      protocol: registered({ settings: own, keys }),
+      protocol: counting({ settings: own, keys }),
       stepProperties: stepPropertiesOf(own),
       timed: timedOf(own),
       survives: processes.map((node) => [node]),

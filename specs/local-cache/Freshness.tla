@@ -61,4 +61,10 @@ ReadYourWritesInv ==
 LruOrderInv ==
     KeysIn(cache) = SelectSeq(recency, LAMBDA k : k \in KeysOf(Range(cache)))
 
+InvalidatedCopy == INSTANCE InvalidatedCopy WITH
+    recent <- sinceNews,
+    served <- {[key |-> e.key, value |-> e.value] : e \in Servable}
+
+RefinesInvalidatedCopy == InvalidatedCopy!Spec
+
 =============================================================================

@@ -21,7 +21,7 @@ CONSTANTS
     Jitter,         \* Jitter[k]: the values of k live this much less than Ttl
     Refresh,        \* a hit in this last part of a lifetime starts a load
     Ticks,          \* the steps in which time passes
-    Optional,       \* which of "Invalidate" and "FailLoad" may happen
+    Optional,       \* a subset of {"Invalidate", "FailLoad", "Count"}
     MaxTime, MaxRequest, MaxOther, MaxCrash     \* bounds
 
 ASSUME Policy \in {"cache-aside", "write-through", "write-back"}
@@ -37,11 +37,13 @@ VARIABLES
     batch,       \* the batch in flight, as a set of at most one
     requests,    \* the loads and batches sent; an index is a request's id
     rows,        \* the rows that the database has sent
-    crashes
+    crashes,
+    notices      \* the invalidations since the last crash, if they are counted
 
 vars == <<db, committed, others, now, cache, loads, dirty, batch, requests,
-          rows, crashes>>
+          rows, crashes, notices>>
 database == <<db, committed, others, rows>>
+counters == <<crashes, notices>>
 
 Absent == 0
 Failed == -1
@@ -58,6 +60,7 @@ TypeOK ==
 Init ==
     /\ db = [k \in Key |-> Absent]
     /\ committed = 0 /\ others = 0 /\ now = 0 /\ crashes = 0
+    /\ notices = 0
     /\ cache = <<>> /\ requests = <<>>
     /\ loads = {} /\ dirty = {} /\ batch = {} /\ rows = {}
 
@@ -105,7 +108,7 @@ Hit(k) ==
                  /\ loads' = loads \cup {NewLoad(k, {})}
                  /\ requests' = Asked(k)
             ELSE UNCHANGED <<loads, requests>>
-    /\ UNCHANGED <<database, now, dirty, batch, crashes>>
+    /\ UNCHANGED <<database, now, dirty, batch, counters>>
 
 Joinable(k) == Current(k)
 
@@ -114,20 +117,20 @@ Coalesce(c, k) ==
     /\ \E l \in Joinable(k) :
          loads' = (loads \ {l}) \cup {[l EXCEPT !.waiters = @ \cup {c}]}
     /\ cache' = Without(cache, {k})
-    /\ UNCHANGED <<database, now, dirty, batch, requests, crashes>>
+    /\ UNCHANGED <<database, now, dirty, batch, requests, counters>>
 
 StartLoad(c, k) ==
     /\ ReadsCache(k) /\ Live(k) = {} /\ Joinable(k) = {} /\ HasRoom
     /\ loads' = loads \cup {NewLoad(k, {c})}
     /\ requests' = Asked(k)
     /\ cache' = Without(cache, {k})
-    /\ UNCHANGED <<database, now, dirty, batch, crashes>>
+    /\ UNCHANGED <<database, now, dirty, batch, counters>>
 
 ReadRow(id) ==
     /\ id \in DOMAIN requests /\ requests[id].type = "Load"
     /\ rows' = rows \cup {[id |-> id, value |-> db[requests[id].key]]}
     /\ UNCHANGED <<db, committed, others, now, cache, loads, dirty, batch,
-                   requests, crashes>>
+                   requests, counters>>
 
 Since(l) == l.at
 
@@ -138,7 +141,7 @@ FinishLoad(row) ==
          /\ cache' = IF l.current
                      THEN Inserted(cache, Entry(l.key, row.value, Since(l)))
                      ELSE cache
-    /\ UNCHANGED <<database, now, dirty, batch, requests, crashes>>
+    /\ UNCHANGED <<database, now, dirty, batch, requests, counters>>
 
 FailLoad(id) ==
     /\ "FailLoad" \in Optional
@@ -147,7 +150,7 @@ FailLoad(id) ==
          /\ cache' = IF l.current /\ Live(l.key) = {}
                      THEN Inserted(cache, Entry(l.key, Failed, now))
                      ELSE cache
-    /\ UNCHANGED <<database, now, dirty, batch, requests, crashes>>
+    /\ UNCHANGED <<database, now, dirty, batch, requests, counters>>
 
 \* A load that began before an invalidation or a write may bring an old row.
 Detached(keys) ==
@@ -155,11 +158,14 @@ Detached(keys) ==
 Spoiled(k) ==
     {[b EXCEPT !.spoiled = @ \cup ({k} \cap KeysOf(InBatch))] : b \in batch}
 
+\* Without the count, code that ignores an invalidation would only stutter,
+\* which every specification allows.  Random histories count; a search cannot.
 Invalidate(k) ==
     /\ "Invalidate" \in Optional
     /\ cache' = Without(cache, {k})
     /\ loads' = Detached({k})
     /\ batch' = Spoiled(k)
+    /\ notices' = IF "Count" \in Optional THEN notices + 1 ELSE notices
     /\ UNCHANGED <<database, now, dirty, requests, crashes>>
 
 (***************************************************************************)
@@ -169,14 +175,14 @@ Put(k, v) ==
     /\ dirty # {} \/ HasRoom
     /\ Cardinality(KeysOf(dirty) \cup {k}) <= DirtyMax
     /\ dirty' = {w \in dirty : w.key # k} \cup {[key |-> k, value |-> v]}
-    /\ UNCHANGED <<database, now, cache, loads, batch, requests, crashes>>
+    /\ UNCHANGED <<database, now, cache, loads, batch, requests, counters>>
 
 SendBatch ==
     /\ dirty # {} /\ batch = {}
     /\ requests' = Append(requests, [type |-> "Store", writes |-> dirty])
     /\ batch' = {[id |-> Len(requests) + 1, at |-> now, spoiled |-> {}]}
     /\ dirty' = {}
-    /\ UNCHANGED <<database, now, cache, loads, crashes>>
+    /\ UNCHANGED <<database, now, cache, loads, counters>>
 
 Commit(id) ==
     /\ id \in DOMAIN requests /\ requests[id].type = "Store" /\ id > committed
@@ -186,7 +192,7 @@ Commit(id) ==
                                THEN (CHOOSE w \in writes : w.key = k).value
                                ELSE db[k]]
     /\ UNCHANGED <<others, rows, now, cache, loads, dirty, batch, requests,
-                   crashes>>
+                   counters>>
 
 \* The entries of a batch are inserted in the order of their keys.
 RECURSIVE Filled(_, _, _)
@@ -206,7 +212,7 @@ FinishBatch ==
             IN cache' = Filled(Without(cache, KeysOf(InBatch)), kept, b.at)
     /\ loads' = Detached(KeysOf(InBatch))
     /\ batch' = {}
-    /\ UNCHANGED <<database, now, dirty, requests, crashes>>
+    /\ UNCHANGED <<database, now, dirty, requests, counters>>
 
 (***************************************************************************)
 (* The environment                                                         *)
@@ -216,17 +222,17 @@ WriteElsewhere(k, v) ==
     /\ others' = others + 1
     /\ db' = [db EXCEPT ![k] = v]
     /\ UNCHANGED <<committed, rows, now, cache, loads, dirty, batch, requests,
-                   crashes>>
+                   counters>>
 
 Elapse(ticks) ==
     /\ now + ticks <= MaxTime
     /\ now' = now + ticks
-    /\ UNCHANGED <<database, cache, loads, dirty, batch, requests, crashes>>
+    /\ UNCHANGED <<database, cache, loads, dirty, batch, requests, counters>>
 
 \* The dirty writes are lost.  A batch in flight may still be committed.
 Crash ==
     /\ crashes < MaxCrash
-    /\ crashes' = crashes + 1
+    /\ crashes' = crashes + 1 /\ notices' = 0
     /\ now' = 0 /\ cache' = <<>> /\ loads' = {} /\ dirty' = {} /\ batch' = {}
     /\ UNCHANGED <<database, requests>>
 

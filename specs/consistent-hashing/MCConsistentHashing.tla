@@ -25,6 +25,9 @@ InitWritten ==
     /\ told = {[view |-> 1, node |-> n, version |-> 1] : n \in Node \cap {C, D}}
     /\ copied = [n \in Node |-> {}]
 
+\* RefinesNewestVersion from that state on.
+RefinesWrittenVersion == [][NewestVersion!Next]_(NewestVersion!vars)
+
 \* For scopes without clients.  Nothing is written, and an old owner reports its
 \* version only in a copy that a new owner has requested.
 NeverStore(n, version) == FALSE

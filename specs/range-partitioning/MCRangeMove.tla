@@ -18,6 +18,9 @@ InitWritten ==
     /\ copies = {}
     /\ asked = {1}
 
+\* RefinesOneCopy from that state on.
+RefinesWrittenCopy == [][OneCopy!Next]_(OneCopy!vars)
+
 \* The old owner goes on answering while the map changes.
 CommitOpen ==
     /\ map[Last].to # Nobody

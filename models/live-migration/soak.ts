@@ -2,7 +2,7 @@
 import { defineSoak, type Event, nodeNames, type SoakView, within } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Migrator } from '../../impl/live-migration/migrator.ts';
-import { isClosed, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
+import { isClosed, type Phase, type PhaseName, rulesOf } from '../../impl/live-migration/phase.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
 import { migratorProperties } from './migrator-properties.ts';
 import { storeProperties } from './properties.ts';
@@ -35,7 +35,16 @@ function operator({ isLoaded, state, random, faulty, setting, phase }: SoakView)
 }
 
 const sameSizes = { waived: 'a message has one operation or one batch' };
-const noFailover = { waived: 'one store serves, and a switch needs both stores and the migrator' };
+/** A request and its answer, at worst a batch for each write, and in each period a poll of the follower. */
+const messagesMax = 2 + 4 / 2 + 2;
+
+/** A switch needs both stores and the migrator. While one is in progress, only an instance may fail for good. */
+function unlessSwitching(nodesOf: (phase: Phase) => readonly string[]) {
+  return ({ state }: SoakView): readonly string[] => {
+    const phases = ['migrator', 'x', 'y'].map((node) => (state(node) as Migrator | Store).phase);
+    return phases.some(isClosed) ? instances : nodesOf(phases[0] as Phase);
+  };
+}
 
 export const soak = defineSoak({
   // The follower takes a batch in 4 ticks, in which the instances write 3 changes on average.
@@ -49,6 +58,18 @@ export const soak = defineSoak({
   operator,
   operatorTicks: waitTicks,
   finalReads: () => keys.map((key) => ({ type: 'get', key })),
+  survives: [
+    {
+      name: 'the store that does not serve is down, or during a switch an instance',
+      kind: 'node down',
+      among: unlessSwitching((phase) => [rulesOf(phase).serves === 'x' ? 'y' : 'x']),
+    },
+    {
+      name: 'the migrator is down, or during a switch an instance',
+      kind: 'node down',
+      among: unlessSwitching(() => ['migrator']),
+    },
+  ],
   recoversFrom: [
     {
       name: 'follower isolated',
@@ -59,7 +80,7 @@ export const soak = defineSoak({
     'network outage',
     'packet loss',
   ],
-  runs: 9,
+  runs: 13,
   stepProperties: [...storeProperties, ...migratorProperties],
   timed: ({ batch }) => [
     ...timedInSoak,
@@ -83,12 +104,11 @@ export const soak = defineSoak({
     starvationTicks: waitTicks,
     // A switch that the fault has interrupted ends, and the operator may begin the next.
     recoveryTicks: 2 * waitTicks,
-    failoverTicks: noFailover,
+    failoverTicks: waitTicks,
     errorRate: 0,
-    errorRateWithFault: noFailover,
-    // A request and its answer, at worst a batch for each write, and in each period a poll of the follower.
-    messagesPerOperation: 2 + 4 / 2 + 2,
-    messagesPerOperationWithFault: noFailover,
+    errorRateWithFault: 0,
+    messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesMax,
     bytesPerOperation: sameSizes,
     bytesPerOperationWithFault: sameSizes,
     // A message takes at least half a tick: so much for each instance, and for the two streams.

@@ -11,9 +11,11 @@ import { timedOf } from './timed.ts';
 import { rollBack } from './workload.ts';
 
 const roundTrip = 2;
-/** A full queue passes `backlogMax` messages in an interval, and each relay sends its own copy. The load is below half of that. */
-const thinkTicks = [60, 70] as const;
-const phaseTicks = 500;
+/** A full queue passes `backlogMax` messages in an interval, and each relay sends its own copy. The load stays below half of that. */
+const slowdown = ({ delivery, backlogMax }: Cluster): number =>
+  delivery === 'pull' ? Math.max(1, 4 / backlogMax) : 1;
+const thinkTicks = (cluster: Cluster) => [60 * slowdown(cluster), 70 * slowdown(cluster)] as const;
+const phaseTicks = (cluster: Cluster): number => 500 * slowdown(cluster);
 
 /** An attempt finds the order locked by each other client, and one is rolled back. */
 const callTicks = ({ ticks }: Cluster): number =>
@@ -34,29 +36,24 @@ const idleRate = ({ relays, ticks }: Cluster, others = 1): number =>
 
 /** Two for the call; for each relay four to publish and three to deliver; and the idle requests while a client thinks. */
 const messagesOf = (cluster: Cluster): number =>
-  2 + 7 * cluster.relays + (idleRate(cluster) * thinkTicks[1]) / clients.length;
+  2 + 7 * cluster.relays + (idleRate(cluster) * thinkTicks(cluster)[1]) / clients.length;
 
 /** A relay whose events are not confirmed repeats a read and a publication in each interval. */
 const messagesWithFault = (cluster: Cluster): number =>
   messagesOf(cluster) +
-  (idleRate(cluster, 2 * cluster.relays + cluster.batch) * thinkTicks[1]) / clients.length;
+  (idleRate(cluster, 2 * cluster.relays + cluster.batch) * thinkTicks(cluster)[1]) / clients.length;
 
 export const soak = defineSoak<Cluster, Set<string>>({
   // The values whose first transaction was rolled back.
   memory: () => new Set(),
-  draw: (fc) =>
-    drawCluster(fc).map((cluster) => ({
-      ...cluster,
-      relays: 2,
-      backlogMax: Math.max(4, cluster.backlogMax),
-    })),
+  draw: (fc) => drawCluster(fc).map((cluster) => ({ ...cluster, relays: 2 })),
   cluster: (cluster) => protocolFor(cluster),
   load: ({ random, sequence, setting }): Change => ({
     type: 'change',
     order: random.pick(setting.orders),
     value: `v${sequence}`,
   }),
-  thinkTicks,
+  thinkTicks: ({ setting }) => thinkTicks(setting),
   operator: ({ state, memory }) =>
     [...(state<Shop>('shop')?.open ?? [])]
       .filter(([, { event }]) => event.value.endsWith('0') && !memory.has(event.value))
@@ -81,7 +78,8 @@ export const soak = defineSoak<Cluster, Set<string>>({
     {
       name: 'the warehouse catches up to within a change of each client',
       // A backlog drains at least as fast as it grew.
-      withinTicks: ({ ticks }) => phaseTicks + ticks.visibility + 2 * ticks.again,
+      withinTicks: (cluster) =>
+        phaseTicks(cluster) + cluster.ticks.visibility + 2 * cluster.ticks.again,
       holds: (view) => lag(view) <= clients.length || `it lacks ${lag(view)} changes`,
     },
     {
@@ -107,7 +105,7 @@ export const soak = defineSoak<Cluster, Set<string>>({
     },
   ],
   bounds: {
-    recoveryTicks: (cluster) => thinkTicks[1] + cluster.ticks.retry + callTicks(cluster),
+    recoveryTicks: (cluster) => thinkTicks(cluster)[1] + cluster.ticks.retry + callTicks(cluster),
     failoverTicks: callTicks,
     starvationTicks: callTicks,
     errorRate: 0,

@@ -20,7 +20,8 @@ interface Setting {
   readonly hotKeys: number;
 }
 
-const servers = nodeNames('s', 3);
+/** Three owners and the destination of a move leave one server idle. */
+const servers = nodeNames('s', 5);
 const clients = nodeNames('c', 5);
 const keys = nodeNames('k', 24);
 const [scanRows, rangesMax] = [3, 3];
@@ -70,7 +71,15 @@ function isStopAndWait({ sent, now, memory }: SoakView<Setting, { now: number; c
 const messagesPerTick = clients.length * (2 / roundTripMin) + 2 / roundTripMin + 1;
 
 const sameSizes = { waived: 'a message has one operation, one batch or one map' };
-const noFailover = { waived: 'a range has one server, and does not answer while that is away' };
+/** A request and its answer; a write's two entries, each copied and acknowledged; a refusal, and asking for the map. */
+const messagesMax = ({ batch }: Setting): number => 2 + 4 / batch + 4;
+
+const abortTicks = (setting: Setting): number => moveTicks(setting) + tellTicks;
+
+function idleServers({ state }: SoakView): readonly string[] {
+  const { ranges } = (state(service) as MapService).map;
+  return servers.filter((one) => ranges.every(({ owner, to }) => one !== owner && one !== to));
+}
 
 export const soak = defineSoak({
   draw: (fc) => fc.record({ batch: fc.constantFrom(1, 2, 4), hotKeys: fc.constantFrom(2, 6, 24) }),
@@ -82,7 +91,7 @@ export const soak = defineSoak({
       clients,
       batch: setting.batch,
       lookAfter,
-      giveUpAfter: moveTicks(setting) + tellTicks,
+      giveUpAfter: abortTicks(setting),
     }),
   load({ setting, random, sequence, last }) {
     const value = `v${sequence}`;
@@ -102,6 +111,8 @@ export const soak = defineSoak({
     client === 'c1' ? [{ type: 'scan', from: '', to: null, limit: 100 }] : [],
   condition: true,
   stepProperties: propertiesInSoak,
+  // The operator goes on moving ranges to it, and each such move is aborted.
+  survives: [{ name: 'a server without ranges is down', kind: 'node down', among: idleServers }],
   recoversFrom: [
     'node down',
     'slow node',
@@ -109,7 +120,7 @@ export const soak = defineSoak({
     { kind: 'network outage', ticks: moveTicks({ batch: 1, hotKeys: 0 }) + 2 * operatorTicks },
     'packet loss',
   ],
-  runs: 5,
+  runs: 6,
   ticks: 100,
   settleTicks: moveTicks,
   timed: (setting) => [
@@ -124,12 +135,12 @@ export const soak = defineSoak({
   bounds: {
     starvationTicks: waitTicks,
     recoveryTicks: (setting) => tellTicks + copyTicks + lookAfter + waitTicks(setting),
-    failoverTicks: noFailover,
+    // A range that is fenced for a failed destination waits for the abort.
+    failoverTicks: (setting) => abortTicks(setting) + lookAfter + waitTicks(setting),
     errorRate: 0,
-    errorRateWithFault: noFailover,
-    // A request and its answer; a write's two entries, each copied and acknowledged; a refusal, and asking for the map.
-    messagesPerOperation: ({ batch }) => 2 + 4 / batch + 4,
-    messagesPerOperationWithFault: noFailover,
+    errorRateWithFault: 0,
+    messagesPerOperation: messagesMax,
+    messagesPerOperationWithFault: messagesMax,
     bytesPerOperation: sameSizes,
     bytesPerOperationWithFault: sameSizes,
     messagesPerTickInOutage: messagesPerTick,

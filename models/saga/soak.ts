@@ -52,7 +52,8 @@ function areBooksRight({ state, world }: SoakView): boolean | string {
   return wrong[0] ?? true;
 }
 
-const noFailover = { waived: 'a trip needs the agency and each of its companies' };
+/** A command has at most 100 bytes, and the request at most that for each step. */
+const bytesMax = 100 * (messagesMax + stepsMax + 2);
 
 type Drawn = Pick<Setting, 'sagasMax' | 'compensation' | 'ticks'>;
 
@@ -70,21 +71,22 @@ export const soak = defineSoak<Drawn>({
     return { type: 'look', company, item };
   },
   giveUpTicks: waitTicks,
+  // The saga of a client that has crashed still ends, and releases its locks.
+  survives: [{ name: 'a client is down', kind: 'node down', among: clients }],
   recoversFrom: ['node down', 'one link cut', 'network outage'],
-  runs: 4,
+  runs: 5,
   timed: ({ ticks }) => timedInSoak(ticks),
   bounds: {
     starvationTicks: waitTicks,
     // The operation that the fault interrupted is retried, and ends first.
     recoveryTicks: (setting) => setting.ticks.retry + 2 * waitTicks(setting),
-    failoverTicks: noFailover,
+    failoverTicks: waitTicks,
     errorRate: 0,
-    errorRateWithFault: noFailover,
+    errorRateWithFault: 0,
     messagesPerOperation: messagesMax,
-    messagesPerOperationWithFault: noFailover,
-    // A command has at most 100 bytes, and the request at most that for each step.
-    bytesPerOperation: 100 * (messagesMax + stepsMax + 2),
-    bytesPerOperationWithFault: noFailover,
+    messagesPerOperationWithFault: messagesMax,
+    bytesPerOperation: bytesMax,
+    bytesPerOperationWithFault: bytesMax,
     // Trips that avoid the fault go on, with at most one message for each step and half tick.
     messagesPerTickInOutage: clients.length * stepsMax * 2,
     messagesPerTickAtRest: 0,

@@ -76,8 +76,8 @@ export function wantedOf(state: Orchestrator, host: NodeId): Version {
 /** The version that the host still has to be ordered to run, if any. */
 export function missingAt(state: Orchestrator, host: NodeId): Version | undefined {
   const wanted = wantedOf(state, host);
-  const told = state.plan.orders.get(host)?.version.number ?? 0;
-  return told === wanted.number ? undefined : wanted;
+  const ordered = state.plan.orders.get(host)?.version.number ?? 0;
+  return ordered === wanted.number ? undefined : wanted;
 }
 
 export function isConverged(state: Orchestrator): boolean {

@@ -51,11 +51,11 @@ export const allAgree: SoakCheck = {
   name: 'no participant is in doubt, and each has committed exactly what the client knows to be committed',
   at: 'rest',
   holds(view) {
-    const told = phasesAt(view, 'client');
+    const answers = phasesAt(view, 'client');
     for (const node of view.protocol.clients) {
       const phases = phasesAt(view, node);
-      for (const instance of new Set([...told.keys(), ...phases.keys()])) {
-        const [phase, answer] = [phases.get(instance), told.get(instance)];
+      for (const instance of new Set([...answers.keys(), ...phases.keys()])) {
+        const [phase, answer] = [phases.get(instance), answers.get(instance)];
         const isOpen = answer === 'waiting' && instance === view.memory.current;
         if (
           phase === 'prepared' ||

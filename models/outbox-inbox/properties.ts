@@ -67,8 +67,8 @@ const ofShop = (limits: Limits) => [
       const { before, after, event } = step;
       const { asker } = before.open.get(event.type === 'timer' ? event.timer : '') ?? {};
       const wanted = [...(asker ? [asker.client] : []), ...before.tailing];
-      const told = sent(step, 'Changed', 'Next').map(({ dest }) => dest);
-      return sameData(told, wanted) && after.tailing.size === 0;
+      const notified = sent(step, 'Changed', 'Next').map(({ dest }) => dest);
+      return sameData(notified, wanted) && after.tailing.size === 0;
     },
   ),
 ];

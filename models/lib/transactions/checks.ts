@@ -1,9 +1,9 @@
-/** What a run of a store of transactions came to, as text: scenarios compare it with what they expect. */
+/** The result of a run of a transactional store, as text for the expectations of scenarios. */
 import type { Effect, FinishedRun, RunCheck } from 'lockstep/model';
 import { timerParts } from '../../../impl/lib/timer-name.ts';
 
-/** The results of the clients' calls, in the order of their calls, and how much was said: `a [null], b fail gone; Begin 2 ...`. */
-function toldOf({ world, steps }: FinishedRun, uncounted: readonly string[]): string {
+/** The results of the clients' calls, in the order of their calls, and the number of each effect: `a [null], b fail gone; Begin 2 ...`. */
+function outcomesOf({ world, steps }: FinishedRun, uncounted: readonly string[]): string {
   const outcomes = world.history.map(({ process, outcome }) => {
     if (outcome === undefined) return `${process} waits`;
     if (outcome.type === 'ok') return `${process} ${JSON.stringify(outcome.output)}`;
@@ -24,12 +24,12 @@ function nameOf(effect: Effect): string | undefined {
   return effect.kind === 'setTimer' ? timerParts(effect.timer)[0] : undefined;
 }
 
-/** `keptIn`: what the store has in the end, as text. Timers in `uncounted` are left out. */
+/** `storedIn` gives the final contents of the store. Timers in `uncounted` are left out. */
 export const comingWith =
-  (keptIn: (run: FinishedRun) => string, uncounted: readonly string[] = ['retry']) =>
-  (told: string, kept: string): RunCheck =>
+  (storedIn: (run: FinishedRun) => string, uncounted: readonly string[] = ['retry']) =>
+  (outcomes: string, stored: string): RunCheck =>
   (run) => {
-    const found = `${toldOf(run, uncounted)} | ${keptIn(run)}`;
-    const wanted = `${told} | ${kept}`;
-    return found === wanted ? undefined : `it came to\n${found}\nand not to\n${wanted}`;
+    const found = `${outcomesOf(run, uncounted)} | ${storedIn(run)}`;
+    const wanted = `${outcomes} | ${stored}`;
+    return found === wanted ? undefined : `expected\n${wanted}\nbut got\n${found}`;
   };

@@ -1,6 +1,6 @@
 /**
- * What the clients of a store of transactions saw, as a history that levels of isolation are judged by. An operation is one
- * transaction, however often it was carried out; what an attempt read that was rejected nobody saw.
+ * The clients' history of a transactional store, for the isolation checker. An operation is one transaction, however often it was
+ * attempted. No client sees the reads of a rejected attempt.
  */
 import {
   type ConditionVerdict,
@@ -42,7 +42,7 @@ export function kindOf(world: World): TransactionalHistory['model'] | undefined 
   return first && (first === 'append' ? 'list-append' : 'rw-register');
 }
 
-/** What the outside knows of the store: the keys that there can be, and what it holds in the end, if it can say. */
+/** The possible keys of the store, and its final contents if they are known. */
 export interface Contents {
   readonly keys: readonly Key[];
   readonly stored: ReadonlyMap<Key, Value> | undefined;
@@ -65,7 +65,7 @@ export function transactionsOf(world: World, { keys, stored }: Contents): Transa
   return { model, transactions };
 }
 
-/** A last transaction reads everything: else no client would see what became of the last writes. */
+/** A final transaction reads everything, so that the last writes are observed too. */
 function lastRead({ time }: World, stored: Contents['stored']): readonly RecordedOperation[] {
   if (stored === undefined) return [];
   return [
@@ -79,7 +79,7 @@ function lastRead({ time }: World, stored: Contents['stored']): readonly Recorde
   ];
 }
 
-/** A predicate read says of each key of its range what it held, be it nothing. */
+/** A predicate read becomes a read of every key in its range, absent keys included. */
 function judgedAccesses(
   known: readonly Key[],
   access: Access,

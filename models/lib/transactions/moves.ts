@@ -1,4 +1,4 @@
-/** Moves of scenarios with clients and a store of transactions, in a few words. */
+/** Shorthands for the scenarios of transactional stores. */
 import type { Event, Move } from 'lockstep/model';
 import { type Access, storeName } from '../../../impl/lib/transactions/message.ts';
 
@@ -35,7 +35,7 @@ const deliver =
     return message === undefined ? [] : [{ type: 'deliver', message }];
   };
 
-/** The client's next requests, so many of them, each with its answer if there is one. */
+/** This many of the client's requests, each with its answer if there is one. */
 export const turns = (client: string, count: number): readonly Move[] =>
   Array.from({ length: count }, () => [
     deliver(client, storeName),

@@ -1,5 +1,5 @@
 /**
- * Transactions of two to four accesses, in shapes that get in each other's way: reading one key and writing the next, reading
+ * Transactions of two to four accesses, in shapes that conflict: reading one key and writing the next, reading
  * a range and writing into it, appending to two lists. In one world all of them are about lists, or all about registers.
  */
 import type { TransactionalHistory } from 'lockstep/model';
@@ -12,9 +12,9 @@ interface Writing {
   readonly ranges: readonly Range[];
   /** The client's place among all clients: each begins with another key. */
   readonly at: number;
-  /** What it writes; nobody else writes the same. */
+  /** The value that it writes, which is unique. */
   readonly value: string;
-  /** Undefined while nobody has written: then it may become either. */
+  /** Undefined before the first write, which decides it. */
   readonly kind: TransactionalHistory['model'] | undefined;
 }
 

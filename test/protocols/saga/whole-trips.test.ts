@@ -24,7 +24,7 @@ import { PlainStage } from '../../stage.ts';
 const honest = replayed;
 const seats = companyProgram(new Map([['flight', 2]]));
 
-/** The airline hears something else than what it is told. */
+/** The airline receives an altered command. */
 function withAirline(
   hear: (state: Company, message: Message) => ReturnType<CompanyProgram['receive']>,
 ) {
@@ -176,7 +176,7 @@ const isolated: Condition = {
     });
     const { verdict } = checkLinearizable(history, inOneMoment);
     if (verdict !== 'violation') return { verdict: 'ok' };
-    return { verdict, broken: inOneMoment.name, words: 'somebody has seen half a trip' };
+    return { verdict, broken: inOneMoment.name, words: 'a client has seen half a trip' };
   },
 };
 

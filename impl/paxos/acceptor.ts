@@ -146,19 +146,17 @@ function stateOf(self: NodeId, records: readonly AcceptorRecord[]): Acceptor {
   return records.reduce(withRecord, empty);
 }
 
+/** Whether the message is for an acceptor. All others are replies to a proposer. */
+export function isRequest({ type }: Message): boolean {
+  return type === 'Prepare' || type === 'Accept' || type === 'Confirm' || type === 'Remove';
+}
+
 /** From an operator: this acceptor is new. */
 export interface Format {
   readonly type: 'format';
 }
 
-export type AcceptorProgram = Program<
-  Acceptor,
-  Message,
-  AcceptorRecord,
-  never,
-  Format,
-  PaxosEffect
->;
+type AcceptorProgram = Program<Acceptor, Message, AcceptorRecord, never, Format, PaxosEffect>;
 
 export const acceptorProgram: AcceptorProgram = {
   start: (self, records) => ({ state: stateOf(self, records), effects: [] }),

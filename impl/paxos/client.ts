@@ -236,7 +236,7 @@ function receive(state: Client, message: Message): ClientStep | undefined {
   }
 }
 
-function call(state: Client, operation: Operation): ClientStep {
+export function call(state: Client, operation: Operation): ClientStep {
   const number = state.number + 1;
   const step = begin(
     { ...state, number },

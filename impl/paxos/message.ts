@@ -17,6 +17,8 @@ export interface Setting {
   readonly attemptsMax: number;
   /** The interval at which unfinished removals are retransmitted. */
   readonly removalTicks: number;
+  /** How long an empty register is unused before an acceptor collects it. */
+  readonly collectTicks: number;
 }
 
 /** A state of a register, and the ballot in which it was proposed. */

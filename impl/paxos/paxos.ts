@@ -3,8 +3,8 @@
 import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
-import { type AcceptorProgram, acceptorProgram } from './acceptor.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
+import { type CollectingProgram, collectingProgram } from './collector.ts';
 import type { Setting } from './message.ts';
 import { paxosShapes } from './shapes.ts';
 import { type SingleDecreeOptions, singleDecreePaxos } from './single-decree/single-decree.ts';
@@ -24,11 +24,14 @@ export interface PaxosOptions {
   readonly attemptsMax?: number;
   /** The interval at which a client retransmits the removal of an empty register; default 20. `Infinity` disables it. */
   readonly removalTicks?: number;
+  /** How long an empty register is unused before an acceptor collects it; default 200. `Infinity` disables that. */
+  readonly collectTicks?: number;
 }
 
 /** Throws RangeError where the options make no sense. */
-export function paxos(options: PaxosOptions): Protocol<AcceptorProgram | ClientProgram> {
+export function paxos(options: PaxosOptions): Protocol<CollectingProgram | ClientProgram> {
   const { acceptors, clients, remembered = 32, attemptsMax = 12, removalTicks = 20 } = options;
+  const { collectTicks = 200 } = options;
   const quorum = majority(acceptors.length);
   const { prepareQuorum = quorum, acceptQuorum = quorum } = options;
   const nodes = [...acceptors, ...clients];
@@ -38,6 +41,7 @@ export function paxos(options: PaxosOptions): Protocol<AcceptorProgram | ClientP
   if (!Number.isSafeInteger(attemptsMax) || attemptsMax < 1)
     throw new RangeError('attemptsMax must be a whole number, and at least 1');
   if (!(removalTicks >= 1)) throw new RangeError('removalTicks must be at least 1');
+  if (!(collectTicks >= 1)) throw new RangeError('collectTicks must be at least 1');
   checkQuorums({ prepareQuorum, acceptQuorum }, acceptors.length);
   const setting: Setting = {
     acceptors,
@@ -46,13 +50,15 @@ export function paxos(options: PaxosOptions): Protocol<AcceptorProgram | ClientP
     remembered,
     attemptsMax,
     removalTicks,
+    collectTicks,
   };
+  const ofAcceptor = collectingProgram(setting);
   const ofClient = clientProgram(setting);
-  const protocol: Protocol<AcceptorProgram | ClientProgram> = {
+  const protocol: Protocol<CollectingProgram | ClientProgram> = {
     name: 'paxos',
     nodes,
     clients,
-    program: (node) => (acceptors.includes(node) ? acceptorProgram : ofClient),
+    program: (node) => (acceptors.includes(node) ? ofAcceptor : ofClient),
   };
   return validated(protocol, paxosShapes(acceptors));
 }

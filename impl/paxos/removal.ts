@@ -26,10 +26,10 @@ interface Remover {
   readonly removals: readonly Removal[];
 }
 
-/** Bounds a client's memory while an acceptor is down. The register of a dropped removal stays until its key is used again. */
+/** Bounds a client's memory while an acceptor is down. The acceptors collect the register of a dropped removal (collector.ts). */
 const removalsMax = 256;
 /** Bounds the traffic to an acceptor that is down: only the oldest removals are retransmitted. */
-const batchMax = 16;
+export const batchMax = 16;
 
 /** Replaces the removal of this key. The timer runs exactly while the client tracks any removal. */
 function track<State extends Remover>(

@@ -1,6 +1,7 @@
 /** The model of single-decree Paxos and of the CASPaxos store: configurations, scopes and required evidence. */
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
+import { collectorInvariants, collectorSteps, collectorTimed } from './collector-properties.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -9,7 +10,7 @@ import { invariants, stepProperties, timed } from './properties.ts';
 import { removalMapping } from './removal-mapping.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { settings } from './settings.ts';
+import { noCollectors, settings } from './settings.ts';
 import { singleDecreeRefinement } from './single-decree.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
 import { soak } from './soak.ts';
@@ -19,7 +20,7 @@ import { anything, each, settled } from './workload.ts';
 const acceptors = ['a1', 'a2', 'a3'];
 const remembered = 8;
 /** Retransmitted removals would multiply the worlds, and are no steps of CasPaxos. */
-const pair = { acceptors: ['a1', 'a2'], removalTicks: Number.POSITIVE_INFINITY };
+const pair = { acceptors: ['a1', 'a2'], removalTicks: Number.POSITIVE_INFINITY, ...noCollectors };
 
 export const model = defineModel({
   name: 'paxos',
@@ -54,12 +55,18 @@ export const model = defineModel({
     { mapping: singleDecreeMapping, config: 'MCPaxosReplay.cfg' },
   ],
   fairness: { retransmits: true },
-  invariants,
-  stepProperties,
-  timed,
+  invariants: [...invariants, ...collectorInvariants],
+  stepProperties: [...stepProperties, ...collectorSteps],
+  timed: [...timed, ...collectorTimed],
   replay: {
     config: 'MCCasPaxosReplay.cfg',
-    protocol: paxos({ acceptors, clients: ['alice', 'bob', 'carol'], remembered, attemptsMax: 6 }),
+    protocol: paxos({
+      acceptors,
+      clients: ['alice', 'bob', 'carol'],
+      remembered,
+      attemptsMax: 6,
+      ...noCollectors,
+    }),
     options: { network: 'copies' },
     workload: anything(remembered),
     faults: [...usualFaults, 'disk loss'],

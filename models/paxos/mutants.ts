@@ -196,7 +196,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a client tracks only its last empty register',
     source: 'Rystsov, CASPaxos, 2018, section 3.1',
-    harm: 'With one slow acceptor, every read of an absent key leaks a register.',
+    harm: 'With one slow acceptor, every read of an absent key leaves a register for the acceptors to collect.',
     code: [patch(removal, 'track', '-removalsMax', '-1')],
     shownBy:
       'a removal of long ago comes late, and a deleted register still refuses an old proposal',
@@ -204,7 +204,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an acceptor does not report that it holds nothing for a register',
     source: 'Rystsov, CASPaxos, 2018, section 3.1',
-    harm: 'A removal overtakes the proposal for another key, whose register leaks.',
+    harm: 'A removal overtakes the proposal for another key, whose register stays in memory.',
     code: [
       patch(acceptor, 'refuse', ', ...report(state, message)', ''),
       patch(acceptor, 'confirm', "[send({ type: 'Absent', ...about })]", '[]'),
@@ -214,8 +214,15 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a removal is not retried after a lost message',
     source: 'Rystsov, CASPaxos, 2018, section 3.1',
-    harm: 'Every lost message leaks a register, until the acceptors run out of memory.',
-    code: [patch('impl/paxos/paxos.ts', 'paxos', 'removalTicks = 20', 'removalTicks = Infinity')],
+    harm: 'After a lost message, an empty register takes memory until an acceptor collects it.',
+    code: [patch(removal, 'track', "isFirst ? optionalTimer('removal', removalTicks) : []", '[]')],
+    shownBy: 'soak',
+  },
+  {
+    name: 'only clients remove empty registers',
+    source: 'Rystsov, CASPaxos, 2018, section 3.1: garbage collection is a background process',
+    harm: 'Each client that crashes or gives up leaks a register, until the acceptors run out of memory.',
+    code: [patch('impl/paxos/collector.ts', 'collect', 'periods < abandonedAge', 'true')],
     shownBy: 'soak',
   },
   {

@@ -9,7 +9,7 @@ import {
   within,
 } from 'lockstep/model';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
-import type { Acceptor } from '../../impl/paxos/acceptor.ts';
+import { type Acceptor, isRequest } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, isBelow, isSame } from '../../impl/paxos/ballot.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import type { Message, MessageOf, Proposal } from '../../impl/paxos/message.ts';
@@ -107,8 +107,10 @@ function promiseFor({ cells, removed }: Acceptor, key: string): Ballot {
   return valueAt(cells, key)?.promised ?? removed;
 }
 
-const isAcceptorStep = (step: NodeStep<Acceptor>): boolean =>
-  'cells' in step.before && received(step) !== undefined;
+function isAcceptorStep(step: NodeStep<Acceptor>): boolean {
+  const message = received(step);
+  return 'cells' in step.before && message !== undefined && isRequest(message);
+}
 
 export const invariants = [
   nodeInvariant<Client>(
@@ -186,7 +188,7 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'a refusal begins a new ballot only in phase 1, and never twice in a row',
-    (step) => received(step)?.type === 'Refused' && sends('Prepare')(step),
+    (step) => isClient(step.before) && received(step)?.type === 'Refused' && sends('Prepare')(step),
     ({ before: { attempt }, after }) =>
       attempt?.phase.type === 'preparing' &&
       attempt.cause !== 'refusal' &&
@@ -215,7 +217,7 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'only a register that was chosen to be empty is removed',
-    (step) => sends('Remove')(step) && !isRemovalTimer(step),
+    (step) => isClient(step.before) && sends('Remove')(step) && !isRemovalTimer(step),
     (step) => {
       const { attempt, removals } = step.before;
       const [{ ballot }] = sent(step, 'Remove') as [MessageOf<'Remove'>];
@@ -236,7 +238,7 @@ const ofClients = [
   ),
   stepProperty<Client>(
     'the oldest removals are retransmitted to exactly the acceptors that have not answered',
-    isRemovalTimer,
+    (step) => isClient(step.before) && isRemovalTimer(step),
     (step) =>
       step.before.removals.length > 0 &&
       sameData(

@@ -7,7 +7,7 @@ import {
   stutter,
   type World,
 } from 'lockstep/model';
-import { blockSize } from '../../impl/lib/client/request-numbers.ts';
+import { type BlockTaken, blockSize } from '../../impl/lib/client/request-numbers.ts';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { type Acceptor, acceptorProgram } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, noBallot } from '../../impl/paxos/ballot.ts';
@@ -29,6 +29,7 @@ const spec = defineSignature({
   },
 });
 type SpecAction = ActionOf<typeof spec>;
+type NodeRecord = AcceptorRecord | BlockTaken;
 
 export const removalMapping = spec.mapping({
   abstraction(world) {
@@ -55,7 +56,7 @@ export const removalMapping = spec.mapping({
 
 function delivered({ before, node, effects }: MappingContext): readonly SpecAction[] {
   const actions = effects.flatMap((effect): readonly SpecAction[] => {
-    if (effect.kind === 'persist') return written(before, node, effect.record as AcceptorRecord);
+    if (effect.kind === 'persist') return written(before, node, effect.record as NodeRecord);
     const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
     if (message?.key !== key) return [];
     const ballot = numberOf(before, message.ballot);
@@ -67,8 +68,8 @@ function delivered({ before, node, effects }: MappingContext): readonly SpecActi
   return actions[0]?.[0] === 'Announce' ? actions.slice(0, 1) : actions;
 }
 
-function written(world: World, node: NodeId, record: AcceptorRecord): readonly SpecAction[] {
-  if (record.type === 'formatted') return [];
+function written(world: World, node: NodeId, record: NodeRecord): readonly SpecAction[] {
+  if (typeof record === 'string' || record.type === 'formatted') return [];
   const ballot = numberOf(world, record.ballot);
   if (record.key !== key) return record.type === 'removal' ? [['RaiseFloor', node, ballot]] : [];
   if (record.type === 'removal') return [['Remove', node, ballot]];
@@ -78,7 +79,7 @@ function written(world: World, node: NodeId, record: AcceptorRecord): readonly S
 /** An acceptor that is down has the state that it will start with. */
 function stateOf(world: World, name: NodeId): Acceptor {
   const { state, records = [] } = (isSingleDecree(world) ? undefined : world.nodes.get(name)) ?? {};
-  const durable = records as readonly AcceptorRecord[];
+  const durable = (records as readonly NodeRecord[]).filter((record) => typeof record !== 'string');
   return (state as Acceptor | undefined) ?? acceptorProgram.start(name, durable, new Map()).state;
 }
 
@@ -86,9 +87,9 @@ function hasSpoken({ network }: World, node: NodeId): boolean {
   return network.everSent.some((message) => message.source === node && 'key' in message);
 }
 
-/** Keeps the order of ballots, for up to 4 clients with fewer than 16 restarts and 32 requests between two of them. */
-function numberOf({ protocol: { clients } }: World, { round, client, number }: Ballot): number {
+/** Keeps the order of ballots, for up to 8 nodes with fewer than 16 restarts and 32 requests between two of them. */
+function numberOf({ protocol: { nodes } }: World, { round, client, number }: Ballot): number {
   if (round === 0) return 0;
   const request = 32 * Math.floor(number / blockSize) + (number % blockSize);
-  return (4 * round + clients.indexOf(client)) * 512 + request;
+  return (8 * round + nodes.filter((node) => node < client).length) * 512 + request;
 }

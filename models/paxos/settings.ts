@@ -5,6 +5,7 @@ import {
   type NodeId,
   nodeNames,
   similarNames,
+  usualFaults,
 } from 'lockstep/model';
 import { majority } from '../../impl/lib/quorum.ts';
 import { paxos } from '../../impl/paxos/paxos.ts';
@@ -26,6 +27,9 @@ const quorums = [
 
 const clients = ['alice', 'bob', 'carol'];
 
+/** The mapping to CasPaxos numbers only the requests of clients, so histories with collectors leave its register unused. */
+export const noCollectors = { collectTicks: Number.POSITIVE_INFINITY };
+
 const casPaxos = (fc: FastCheck) =>
   fc.record({
     quorums: fc.constantFrom(...quorums),
@@ -33,6 +37,7 @@ const casPaxos = (fc: FastCheck) =>
     attemptsMax: fc.constantFrom(6, 2, 12),
     keys: similarNames(fc, 2, { stem: key }),
     removalTicks: fc.constantFrom(20, 7),
+    collectTicks: fc.constantFrom(null, null, 25),
   });
 
 const singleDecree = (fc: FastCheck) =>
@@ -53,13 +58,26 @@ export const settings = defineSettings({
       const constants = constantsOf(nodeNames('a', setting.acceptors), quorum, quorum);
       return { ...singleDecreeScope(setting), constants };
     }
-    const { quorums: sizes, keys, ...limits } = setting;
+    const { quorums: sizes, keys, collectTicks, ...limits } = setting;
     const [count, prepareQuorum, acceptQuorum] = sizes;
     const acceptors = nodeNames('a', count);
     const spare = count - Math.max(prepareQuorum, acceptQuorum);
+    const options = { acceptors, clients, prepareQuorum, acceptQuorum, ...limits };
+    const moreKeys = keys.filter((name) => name !== key).slice(0, 1);
+    const load =
+      collectTicks === null
+        ? {
+            protocol: paxos({ ...options, ...noCollectors }),
+            workload: anything(limits.remembered, moreKeys),
+          }
+        : {
+            protocol: paxos({ ...options, collectTicks }),
+            workload: anything(0, moreKeys),
+            // After a disk loss there may never be a quorum again, and the collectors would not come to rest.
+            faults: usualFaults,
+          };
     return {
-      protocol: paxos({ acceptors, clients, prepareQuorum, acceptQuorum, ...limits }),
-      workload: anything(limits.remembered, keys.filter((name) => name !== key).slice(0, 1)),
+      ...load,
       clock: { share: 0.4 },
       survives: spare > 0 ? subsets(acceptors, spare) : [],
       constants: constantsOf(acceptors, prepareQuorum, acceptQuorum),

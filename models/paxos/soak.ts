@@ -2,9 +2,8 @@
 import { defineSoak, type NodeId, nodeNames, type SoakClientView } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
-import type { Client } from '../../impl/paxos/client.ts';
 import { paxos } from '../../impl/paxos/paxos.ts';
-import { format } from './workload.ts';
+import { emptyCells, format } from './workload.ts';
 
 interface Setting {
   readonly acceptors: number;
@@ -34,32 +33,11 @@ const bytes = { header: 100, proposal: 140, request: 60 };
 const bytesMax = (setting: Setting): number =>
   messagesMax(setting) * (bytes.header + (bytes.proposal + setting.remembered * bytes.request) / 2);
 
-/** A register outlives a read only if the read has failed, or its client has crashed before the removal was complete. */
-interface Memory {
-  /** The keys for which each reader was responsible at its last call. */
-  readonly tracked: Map<NodeId, readonly string[]>;
-  readonly orphans: Set<string>;
-  readonly crashes: Map<NodeId, number>;
-}
+const collectTicks = 100;
 
-function readAbsentKey(view: SoakClientView<Setting, Memory>): Operation {
-  const { client, sequence, last, memory, state, world } = view;
-  const key = `absent ${sequence}`;
-  const crashes = world.nodes.get(client)?.crashes ?? 0;
-  const tracked = memory.tracked.get(client) ?? [];
-  if (crashes > (memory.crashes.get(client) ?? 0))
-    for (const orphan of tracked) memory.orphans.add(orphan);
-  if (last !== undefined && last.outcome?.type !== 'ok')
-    memory.orphans.add((last.operation as Operation).key);
-  const removals = state<Client>(client)?.removals ?? [];
-  memory.tracked.set(client, [...removals.map((removal) => removal.key), key]);
-  memory.crashes.set(client, crashes);
-  return { type: 'get', key };
-}
-
-function load(view: SoakClientView<Setting, Memory>): Operation | undefined {
+function load(view: SoakClientView<Setting>): Operation {
   const { client, setting, random, sequence, last } = view;
-  if (readers.includes(client)) return readAbsentKey(view);
+  if (readers.includes(client)) return { type: 'get', key: `absent ${sequence}` };
   const key = random.pick(keysOf(setting));
   const seen = last?.outcome?.type === 'ok' ? last.outcome.output : null;
   const value = `v${sequence}`;
@@ -74,8 +52,7 @@ function load(view: SoakClientView<Setting, Memory>): Operation | undefined {
 const contention =
   'under contention a register may forget a request, which then ends with info; starvationTicks bounds the effect';
 
-export const soak = defineSoak<Setting, Memory>({
-  memory: () => ({ tracked: new Map(), orphans: new Set(), crashes: new Map() }),
+export const soak = defineSoak<Setting>({
   draw: (fc) =>
     fc.record({
       acceptors: fc.constantFrom(3, 5),
@@ -89,6 +66,7 @@ export const soak = defineSoak<Setting, Memory>({
       acceptors: acceptorsOf(setting),
       clients: [...writers, ...readers],
       remembered: setting.remembered,
+      collectTicks,
     }),
   delayTicks({ source, dest }, { distance, isLate }) {
     if (source === 'a3' && isLate) return [4, 8];
@@ -105,6 +83,8 @@ export const soak = defineSoak<Setting, Memory>({
   survives: ['minority down', 'outbound partition', 'slow node'],
   recoversFrom: ['all down'],
   runs: 5,
+  // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes two more.
+  settleTicks: 4 * (collectTicks + 40) + fourTimeouts,
   bounds: {
     starvationTicks: fourTimeouts,
     // The longest timeout may have just begun.
@@ -114,8 +94,8 @@ export const soak = defineSoak<Setting, Memory>({
     messagesPerOperationWithFault: messagesMax,
     bytesPerOperation: bytesMax,
     bytesPerOperationWithFault: bytesMax,
-    // Without a quorum, each client begins at most one ballot in 10 ticks, and retries a batch of removals in 20.
-    messagesPerTickInOutage: ({ acceptors }) => 5 * acceptors * (1 / 10 + 16 / 20),
+    // Without a quorum, each client and collector begins at most one ballot in 10 ticks, and retries a batch of removals in 20.
+    messagesPerTickInOutage: ({ acceptors }) => (5 + acceptors) * acceptors * (1 / 10 + 16 / 20),
     errorRate: { waived: contention },
     errorRateWithFault: { waived: contention },
     messagesPerTickAtRest: 0,
@@ -125,13 +105,12 @@ export const soak = defineSoak<Setting, Memory>({
   },
   checks: [
     {
-      name: 'a read of an absent key leaves no register behind',
+      name: 'no empty register remains, also of a client that has crashed or given up',
       at: 'rest',
-      holds({ setting, state, memory }) {
-        const left = acceptorsOf(setting)
-          .flatMap((node) => [...(state<Acceptor>(node)?.cells.values() ?? [])])
-          .flatMap((piece) => [...piece.keys()])
-          .filter((key) => key.startsWith('absent') && !memory.orphans.has(key));
+      holds({ setting, state }) {
+        const left = acceptorsOf(setting).flatMap((node) =>
+          emptyCells(state<Acceptor>(node) as Acceptor),
+        );
         return left.length === 0 || `the acceptors hold ${left.length}, such as "${left[0]}"`;
       },
     },

@@ -12,6 +12,7 @@ import {
 } from 'lockstep/model';
 import type { Operation } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
+import type { CollectingAcceptor } from '../../impl/paxos/collector.ts';
 import { acceptorsOf, key } from './mapping.ts';
 
 export function call(node: NodeId, operation: Operation): Event {
@@ -73,10 +74,27 @@ function choices({ history }: World, register: string): readonly Operation[] {
   ];
 }
 
-/** When the faults have stopped: every call is answered, and no node waits. */
+/** The keys for which an acceptor holds a cell without a value. */
+export function emptyCells({ cells }: Acceptor): readonly string[] {
+  const all = [...cells.values()].flatMap((piece) => [...piece]);
+  return all.flatMap(([name, { accepted }]) => (accepted.register.value === null ? [name] : []));
+}
+
+/** With collectors, and all acceptors up, no empty register remains. */
+function leak(world: World): string | undefined {
+  const states = acceptorsOf(world).map((node) => world.nodes.get(node)?.state);
+  const collects = (state: unknown): state is CollectingAcceptor =>
+    Number.isFinite((state as Partial<CollectingAcceptor>)?.collector?.setting.collectTicks);
+  const [left] = states.every(collects) ? states.flatMap(emptyCells) : [];
+  return left === undefined ? undefined : `the empty register "${left}" is never removed`;
+}
+
+/** When the faults have stopped: every call is answered, no node waits, and nothing has leaked. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
-  return open === undefined ? idleTimer(run) : `${open.process} waits for an answer`;
+  return open === undefined
+    ? (leak(world) ?? idleTimer(run))
+    : `${open.process} waits for an answer`;
 }
 
 /** In a small world each client asks once. One of two deletes. */

@@ -28,6 +28,7 @@ describe('the options', () => {
     ['half an acceptor', { acceptQuorum: 2.5 }],
     ['a register that remembers nothing', { remembered: 0 }],
     ['removals that are retried without a pause', { removalTicks: 0 }],
+    ['a collection period of 0', { collectTicks: 0 }],
     ['a client that never tries', { attemptsMax: Number.NaN }],
   ])('do not take %s', (_, options) => {
     expect(() => paxos({ ...nodes, ...options })).toThrow(RangeError);

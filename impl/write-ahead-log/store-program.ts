@@ -22,7 +22,14 @@ import type { Message, WalEffect } from './message.ts';
 import { type Page, sessionOf, type Tx, type Value } from './record.ts';
 import { formatted, restart, segmentSynced } from './recovery.ts';
 import { commitReplies, serve } from './session.ts';
-import { loggedPages, pageSync, type Store, type StoreOptions, updatesOf } from './store.ts';
+import {
+  canEnd,
+  loggedPages,
+  pageSync,
+  type Store,
+  type StoreOptions,
+  updatesOf,
+} from './store.ts';
 import { abort, commit, endAbort, undo, update } from './transactions.ts';
 
 /** Transactions of a program in the store's own process, without a session. */
@@ -132,8 +139,11 @@ export const storeName: NodeId = 'store';
 function decide(options: StoreOptions, store: Store, input: StoreInput) {
   const { tx } = input;
   switch (input.type) {
-    case 'update':
-      return update(store, { options, tx, page: input.page, value: input.value });
+    case 'update': {
+      // Like a client's put, it must leave room for every open transaction to end.
+      const step = update(store, { options, tx, page: input.page, value: input.value });
+      return step && canEnd(options, step.state) ? step : undefined;
+    }
     case 'commit':
       return commit(store, { options, tx });
     case 'abort':
@@ -150,7 +160,7 @@ function retime(
 ): readonly WalEffect[] {
   const was = due(options, before).filter((timer) => timer !== fired);
   const is = due(options, after);
-  const isBehind = loggedPages(options, after).length > backlogMax;
+  const isBehind = loggedPages(after.log).length > backlogMax;
   const sets = is
     .filter((timer) => !was.includes(timer))
     .map((timer) => setTimer(timer, ticksOf(timer, isBehind)));
@@ -169,7 +179,7 @@ function due(options: StoreOptions, store: Store): readonly string[] {
   const timers = [
     'sync',
     'checkpoint',
-    ...loggedPages(options, store).map((page) => `flush ${page}`),
+    ...loggedPages(store.log).map((page) => `flush ${page}`),
     ...[...store.st.keys()].map((tx) => `undo ${tx}`),
   ];
   return timers.filter((timer) => timeout(options, store, timer) !== undefined);

@@ -122,21 +122,18 @@ export function canAppend({ log: ring, lsnMax }: StoreOptions, { mode, log }: St
  * Is there room for the ends of all that is open, if each is rolled back: an undo for each update, and an abort? Without it
  * a full log could not be cut, since open transactions need their records, and none of them could end.
  */
-export function canEnd({ log: ring }: StoreOptions, store: Store): boolean {
+export function canEnd({ log: ring, lsnMax }: StoreOptions, store: Store): boolean {
   let records = store.log.entries.length;
   for (const [tx, phase] of store.st) {
     if (phase !== 'committing') records += toUndo(store, tx).length + 1;
   }
-  return records <= capacity(ring);
+  // No frame after `lsnMax` is ever written.
+  return Math.min(records, lsnMax - store.log.start + 1) <= capacity(ring);
 }
 
-/** The pages that have a record in the log, in the order of the file. Only these can be dirty. */
-export function loggedPages({ pageIndex }: StoreOptions, { log }: Store): readonly Page[] {
-  const pages = new Set(log.entries.flatMap((record) => ('page' in record ? [record.page] : [])));
-  const position = (page: Page) => pageIndex.get(page) as number;
-  return [...pages]
-    .filter((page) => pageIndex.has(page))
-    .sort((one, other) => position(one) - position(other));
+/** The pages that have a record in the log, oldest first. Only these can be dirty. */
+export function loggedPages({ entries }: Log<LogRecord>): readonly Page[] {
+  return [...new Set(entries.flatMap((record) => ('page' in record ? [record.page] : [])))];
 }
 
 export function withPhase(st: Store['st'], tx: Tx, phase: Phase | 'idle'): Store['st'] {

@@ -181,6 +181,13 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCWriteAheadLogBrokenTrusting.cfg', 'RefinesDurableMap'),
   },
   {
+    name: 'an embedded transaction may use the log space that is reserved for rollbacks',
+    source: 'SQL Server, error 9002: the transaction log is full',
+    harm: 'The log fills with open transactions, none of them can end, and no restart frees it.',
+    code: [patch(program, 'decide', 'step && canEnd(options, step.state)', 'step')],
+    shownBy: 49,
+  },
+  {
     name: 'the store has no idle timeout',
     source: 'PostgreSQL without idle_in_transaction_session_timeout',
     harm: 'After a lost Abort, other clients wait for its locks for ever.',

@@ -209,8 +209,8 @@ export const stepProperties = (frames: number) => [
   ...storeProperties,
   ...clientProperties,
   stepProperty<Store>(
-    "a client's put leaves room to roll back every open transaction",
-    (step) => !!received(step, 'Put') && lastLsn(step.after.log) > lastLsn(step.before.log),
+    'every new record leaves room to roll back all open transactions',
+    ({ node, before, after }) => node === storeName && lastLsn(after.log) > lastLsn(before.log),
     ({ after }) => framesNeeded(after) <= frames,
   ),
 ];
@@ -221,23 +221,8 @@ const awaitsSync = ({ log }: Store): boolean => log.syncing === 0 && lastLsn(log
 const awaitsCheckpoint = (store: Store): boolean =>
   store.cutting === null && firstNeeded(store) > store.log.start;
 
-export const timed = (idleTicks: number): readonly TimedProperty[] => [
-  ...retransmission,
-  within<Client>('a restarted client repeats its rollback request until it is confirmed', {
-    appliesTo: (_, node) => node !== storeName,
-    opens: (step) => sent(step, 'AbortOld').length > 0,
-    closes: (step) => {
-      const reply = received(step, 'Reply');
-      return (
-        sent(step, 'AbortOld').length > 0 ||
-        (reply?.result.type === 'ended' && reply.number === step.before?.old)
-      );
-    },
-    ticks: retryTicks,
-  }),
-  ...idleTimeout<Store>(idleTicks, (store) =>
-    inPhase(store, 'active').map((tx) => [tx, updatesOf(store, tx).length]),
-  ),
+/** The delays of the store that do not depend on clients. */
+export const storeTimed: readonly TimedProperty[] = [
   within<Store>('a sync of new records begins within the group commit delay', {
     appliesTo: isRunning,
     pending: awaitsSync,
@@ -269,4 +254,24 @@ export const timed = (idleTicks: number): readonly TimedProperty[] => [
     pending: awaitsCheckpoint,
     ticks: checkpointTicks,
   }),
+];
+
+export const timed = (idleTicks: number): readonly TimedProperty[] => [
+  ...retransmission,
+  within<Client>('a restarted client repeats its rollback request until it is confirmed', {
+    appliesTo: (_, node) => node !== storeName,
+    opens: (step) => sent(step, 'AbortOld').length > 0,
+    closes: (step) => {
+      const reply = received(step, 'Reply');
+      return (
+        sent(step, 'AbortOld').length > 0 ||
+        (reply?.result.type === 'ended' && reply.number === step.before?.old)
+      );
+    },
+    ticks: retryTicks,
+  }),
+  ...idleTimeout<Store>(idleTicks, (store) =>
+    inPhase(store, 'active').map((tx) => [tx, updatesOf(store, tx).length]),
+  ),
+  ...storeTimed,
 ];

@@ -8,7 +8,8 @@ import {
   writeAheadLog,
 } from '../../impl/write-ahead-log/write-ahead-log.ts';
 import { sessionOrder, txsOf } from '../lib/transactions/names.ts';
-import { stepProperties, timed } from './properties.ts';
+import { embedded, operationsMax, rollbacksEnd } from './embedded.ts';
+import { stepProperties, storeTimed, timed } from './properties.ts';
 
 /** Of one sector each: frames, pages and control files. */
 export const sectorBytes = 64;
@@ -18,7 +19,6 @@ interface Setting extends WalOptions {
 }
 
 const sessions = ['a', 'b', 'c'];
-export const operationsMax = 6;
 
 /** Clients with sessions, which skip no number in a crash; a ring that is soon used again. */
 export const replayedWal: Setting = {
@@ -58,7 +58,9 @@ const similarSessions = ['a', 'ac', 'c'];
 const similarTxs = txsOf(similarSessions, operationsMax);
 const similar = { clients: similarSessions, blockBytes: sectorBytes, txs: similarTxs };
 
-/** Rings from the smallest that three pages allow, names that are nearly alike, and histories on a clock. */
+const noClients = { clients: [] };
+
+/** Rings from the smallest that three pages allow, similar names, histories on a clock, and the store as an embedded library. */
 export const settings = defineSettings({
   draw: (fc) =>
     fc
@@ -67,6 +69,7 @@ export const settings = defineSettings({
         pages: similarNames(fc, 3, { stem: 'p', separators: ' .' }),
         numbersAtOnce: fc.constantFrom(1, 2),
         idleTicks: fc.constantFrom(45, 70),
+        isEmbedded: fc.constantFrom(false, false, false, true),
       })
       .map(({ ring: [segments, segmentFrames], ...rest }) => ({
         segments,
@@ -74,11 +77,14 @@ export const settings = defineSettings({
         ...rest,
       })),
   scope(setting) {
-    const protocol = writeAheadLog({ ...setting, ...similar });
+    const protocol = writeAheadLog({ ...setting, ...similar, ...(setting.isEmbedded && noClients) });
+    const load = setting.isEmbedded
+      ? { workload: embedded(similarSessions, setting.pages), survives: [], settled: rollbacksEnd }
+      : { survives: [['a'], ['ac', 'c']] };
     return {
       protocol,
+      ...load,
       crashable: protocol.nodes,
-      survives: [['a'], ['ac', 'c']],
       clock: { share: 0.5 },
       constants: {
         Tx: new Set(similarTxs),
@@ -88,10 +94,10 @@ export const settings = defineSettings({
         SegmentFrames: setting.segmentFrames,
       },
       stepProperties: stepProperties(setting.segments * setting.segmentFrames),
-      timed: timed(setting.idleTicks),
+      timed: setting.isEmbedded ? storeTimed : timed(setting.idleTicks),
     };
   },
-  histories: 16,
+  histories: 20,
 });
 
 export function settingOf(world: World): Setting {

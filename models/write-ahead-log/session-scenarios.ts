@@ -246,8 +246,9 @@ export const sessionScenarios: readonly Scenario[] = [
     }),
   scenario('a full log takes no more writes')
     .from('SQL Server, error 9002: the transaction log is full')
-    .play(ready, ownCommit('a1'), sync, ownCommit('a2'), sync, sync, ownCommit('a3'), sync)
-    .check(refusing(update('a4', 'p'))),
+    .play(ready, ownCommit('a1'), sync, ownCommit('a2'), sync, sync, update('a3', 'p'))
+    // 9 of 12 frames are written. A second update and the rollback of both would take 4 more.
+    .check(refusing(update('a3', 'q'))),
   scenario('a value that is one byte too long for a frame is refused')
     .from('an update record holds the old value and the new one, and both must fit')
     .play(ready, write('a', { p: 'x'.repeat(11) }))

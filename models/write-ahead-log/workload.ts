@@ -14,7 +14,8 @@ import type { Client, Operation } from '../../impl/write-ahead-log/client.ts';
 import { txOf, type Value } from '../../impl/write-ahead-log/record.ts';
 import type { Store } from '../../impl/write-ahead-log/store.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
-import { operationsMax, settingOf, settings } from './scopes.ts';
+import { operationsMax } from './embedded.ts';
+import { settingOf, settings } from './scopes.ts';
 
 type State = ReadonlyMap<string, Value>;
 type Output = Readonly<Record<string, Value>> | null;

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { crashDisk, type Disk, filesOf, unsynced } from '../../../harness/simulation/disk.ts';
 import { restart } from '../../../impl/write-ahead-log/recovery.ts';
+import { storeOptions } from '../../../impl/write-ahead-log/write-ahead-log.ts';
 import {
   boot,
   deliver,
@@ -12,7 +13,7 @@ import {
   timer,
   write,
 } from '../../../models/write-ahead-log/moves.ts';
-import { optionsOf } from '../../../models/write-ahead-log/scopes.ts';
+import { optionsOf, replayedWal } from '../../../models/write-ahead-log/scopes.ts';
 import { Stage } from './stage.ts';
 
 const logged = [
@@ -78,4 +79,12 @@ test('a crash at any step from the first start on is accepted, whichever run of 
     }
     stage.play(move);
   }
+});
+
+test('a store refuses a log with a page that its options no longer have', () => {
+  const stage = new Stage().play(...logged);
+  const options = storeOptions({ ...replayedWal, pages: ['p', 'q'] });
+  expect(restart(options, filesOf(diskOf(stage))).effects).toEqual([
+    { kind: 'halt', reason: 'the log has page r, which is not in `pages`' },
+  ]);
 });

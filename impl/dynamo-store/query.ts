@@ -15,6 +15,7 @@ import type { Replica, ReplicaStep } from './replica.ts';
 
 type Row<T> = readonly [sort: string, entry: T];
 
+/** This is Answer of RangeQuery.tla. */
 export function answerQuery(state: Replica, query: MessageOf<'Query'>): ReplicaStep {
   const { source: dest, dest: source, partition, number, limit } = query;
   const page = { ...firstRows(rowsIn(state, query), limit), floor: state.floor };
@@ -60,6 +61,7 @@ export interface Result {
   readonly covered: ReadonlyMap<string, Merged>;
 }
 
+/** This is Listing of RangeQuery.tla. */
 export function mergePages(pages: ReadonlyMap<NodeId, Page>, limit: number): Result {
   const [horizon] = [...pages.values()].flatMap((page) => lastOf(page) ?? []).sort();
   const items = upTo([...mergeRows(pages)], horizon);

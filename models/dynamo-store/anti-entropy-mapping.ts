@@ -14,12 +14,12 @@ import type { CausalContext } from '../../impl/crdts/causal-context.ts';
 import { hashOfNode } from '../../impl/dynamo-store/anti-entropy.ts';
 import { type Entry, isDeleted } from '../../impl/dynamo-store/entry.ts';
 import type { Message, MessageOf, NodeRecord } from '../../impl/dynamo-store/message.ts';
-import { replicasIn } from '../../impl/dynamo-store/placement.ts';
 import type { Replica } from '../../impl/dynamo-store/replica.ts';
 import { pieceOf } from '../../impl/lib/collections/large-map.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
-import { entriesIn, type NodeState, replicaIn } from './layout.ts';
+import { entriesIn } from './layout.ts';
 import { messageOf, replicasOf, sentIn } from './operations.ts';
+import { createCache, isInRange, replicaAt } from './replicas.ts';
 
 const spec = defineSignature({
   module: 'AntiEntropy',
@@ -42,7 +42,7 @@ type Row = readonly [key: string, entry: Entry];
 export const antiEntropy = spec.mapping({
   abstraction(world) {
     const owners = replicasOf(world);
-    const replicas = owners.map((name) => [name, replicaAt(world, name)] as const);
+    const replicas = owners.map((name) => [name, replicaAt(world, { name, owners })] as const);
     const ofEach = (value: (replica: Replica | undefined, name: NodeId) => unknown) =>
       new Map(replicas.map(([name, replica]) => [name, value(replica, name)]));
     return {
@@ -69,15 +69,8 @@ export const antiEntropy = spec.mapping({
 
 const none: ReadonlySet<never> = new Set();
 
-/** The engine converts each object once, so unchanged data should give the same object. Vectors depend on the replicas. */
-function cached<T>(from: object, owners: readonly NodeId[], convert: () => T): T {
-  const known = conversions.get(from);
-  if (known?.owners === owners) return known.value as T;
-  const value = convert();
-  conversions.set(from, { owners, value });
-  return value;
-}
-const conversions = new WeakMap<object, { owners: readonly NodeId[]; value: unknown }>();
+/** Vectors depend on the replicas. */
+const cached = createCache();
 
 function vectorOf(world: World, context: CausalContext): ReadonlyMap<NodeId, number> {
   const owners = replicasOf(world);
@@ -96,26 +89,12 @@ function entrySet(world: World, rows: readonly Row[]): ReadonlySet<object> {
   return new Set(rows.map((row) => abstractEntry(world, row)));
 }
 
-/** The node's replica, or the one that its first `count` records restore. A node that is down has what all of them restore. */
-function replicaAt(world: World, name: NodeId, count?: number): Replica | undefined {
-  const { state, records = [] } = world.nodes.get(name) ?? {};
-  const owners = replicasOf(world);
-  const restore = () =>
-    world.protocol.program(name).start(name, records.slice(0, count), new Map());
-  const node =
-    count === undefined ? (state ?? cached(records, owners, restore).state) : restore().state;
-  return replicaIn(node as NodeState, owners);
-}
-
-function isInRange(world: World, { range }: { readonly range?: string }): boolean {
-  return range === undefined || replicasOf(world).every((one) => replicasIn(range).includes(one));
-}
-
 /** The entries behind the hashes of a message, from the latest state of its sender that has these hashes. */
 function hashedRows(world: World, { source, nodes }: MessageOf<'Compare'>): readonly Row[] {
   const latest = world.nodes.get(source)?.records.length ?? 0;
   for (let count = latest; count > 0; count--) {
-    const replica = replicaAt(world, source, count === latest ? undefined : count);
+    const prefix = count === latest ? undefined : count;
+    const replica = replicaAt(world, { name: source, owners: replicasOf(world), count: prefix });
     if (replica && nodes.every(({ path, hash }) => hashOfNode(replica, path) === hash))
       return entriesIn(replica).filter(([key]) =>
         nodes.some(({ path }) => leafOf(key).startsWith(path)),
@@ -126,7 +105,7 @@ function hashedRows(world: World, { source, nodes }: MessageOf<'Compare'>): read
 
 /** Undefined for a message of a client or of another range, and for the `Equal` of an inner node, which has no effect. */
 function abstractMessage(world: World, message: Message | undefined): object | undefined {
-  if (message === undefined || 'number' in message || !isInRange(world, message)) return undefined;
+  if (message === undefined || 'number' in message || !isInRange(replicasOf(world), message)) return undefined;
   const { source, dest } = message;
   return cached(message, replicasOf(world), () => {
     const content = contentOf(world, message);
@@ -158,14 +137,15 @@ function contentOf(world: World, message: SyncMessage): object | undefined {
 
 function actionsOf(context: MappingContext): readonly Action[] {
   const { before, after, node, effects } = context;
-  if (!replicasOf(before).includes(node)) return [];
+  const owners = replicasOf(before);
+  if (!owners.includes(node)) return [];
   const delivered = messageOf(context);
   const received = abstractMessage(before, delivered);
-  const replica = replicaAt(before, node);
+  const replica = replicaAt(before, { name: node, owners });
   const deleted = new Map((replica ? entriesIn(replica) : []).filter(([, one]) => isDeleted(one)));
 
   function persisted(record: NodeRecord): readonly Action[] {
-    if ('replica' in record || record.type === 'counters' || !isInRange(after, record)) return [];
+    if ('replica' in record || record.type === 'counters' || !isInRange(owners, record)) return [];
     if (record.type === 'entry')
       return [['Store', node, abstractEntry(after, [record.key, record.entry])]];
     const collected = [...deleted].filter(([, one]) => isWithin(one.context, record.floor));

@@ -5,8 +5,10 @@ import { strongAndRegular } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
+import { merkleSync } from './merkle-mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
+import { rangeQuery } from './query-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import {
   kindMax,
@@ -54,7 +56,9 @@ export const model = defineModel({
     { file: 'MCDynamoQuorumWriters.cfg', expect: ok(1522, 14_087, 19) },
     { file: 'MCDynamoQuorumWeak.cfg', expect: ok(958, 13_958, 16) },
     { file: 'MCDynamoQuorumLiveness.cfg', expect: ok(24, 182, 8) },
-    { file: 'MCRangeQuery.cfg', expect: ok(1467, 3056, 12) },
+    { file: 'MCRangeQuery.cfg', expect: ok(2445, 12_085, 11) },
+    { file: 'MCRangeQueryConcurrent.cfg', expect: ok(1157, 10_267, 14) },
+    { file: 'MCAsyncMerkleSync.cfg', expect: ok(1169, 43_957, 18) },
     { file: 'MCMerkleSync.cfg', expect: ok(852, 7670, 21) },
     { file: 'MCAntiEntropy.cfg', expect: ok(12_439, 144_614, 18) },
     { file: 'MCTombstones.cfg', expect: ok(93, 3488, 11) },
@@ -78,6 +82,8 @@ export const model = defineModel({
   mappings: [
     { mapping: tombstones, config: 'MCTombstonesReplay.cfg' },
     { mapping: antiEntropy, config: 'MCAntiEntropyReplay.cfg' },
+    { mapping: merkleSync, config: 'MCAsyncMerkleSyncReplay.cfg' },
+    { mapping: rangeQuery, config: 'MCRangeQueryReplay.cfg' },
   ],
   fairness: {},
   invariants,

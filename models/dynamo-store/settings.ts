@@ -17,6 +17,7 @@ import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
 import type { Listing, Operation } from '../../impl/dynamo-store/message.ts';
 import { type NodeState, ownersOf, replicaIn } from './layout.ts';
 import { replicasOf, watched } from './operations.ts';
+import { queried } from './query-mapping.ts';
 import { kindMax, usual } from './scopes.ts';
 import { anything, get, giveUpEvents, put } from './workload.ts';
 
@@ -59,6 +60,7 @@ export const settings = defineSettings({
       survives: toleratesOne ? replicas.map((replica) => [replica]) : [],
       constants: {
         Replica: new Set(ownersOf(setting, watched)),
+        'RangeQuery!Replica': new Set(ownersOf(setting, queried)),
         ReadQuorum: readQuorum,
         WriteQuorum: writeQuorum,
       },
@@ -105,7 +107,7 @@ function tableOperations(
   client: NodeId,
   sorts: readonly string[],
 ): readonly Operation[] {
-  const key = 'cart';
+  const key = queried;
   const turn = world.history.length;
   const sortAt = (offset: number) => sorts[(turn + offset) % sorts.length] as string;
   const sort = sortAt(0);

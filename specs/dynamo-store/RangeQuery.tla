@@ -1,111 +1,186 @@
 ---------------------------- MODULE RangeQuery -----------------------------
 (***************************************************************************)
-(* A range query over quorums.  Each replica answers with a page: its      *)
-(* first Limit entries from some sort key on, tombstones included.  The    *)
-(* coordinator merges the pages of a read quorum, and the client repeats   *)
-(* the query from where the result ended.                                  *)
+(* A range query over quorums, within one partition.  Each replica answers *)
+(* with a page: its first entries in the range, tombstones included.  The  *)
+(* client merges the pages of a read quorum, and repeats the query from    *)
+(* where the result ended.                                                 *)
 (*                                                                         *)
 (* A truncated page says nothing about later keys.  For those, the other   *)
 (* replicas are no quorum, and may all be stale.  So the result ends with  *)
 (* the shortest truncated page.  Cassandra calls the problem a short read. *)
 (*                                                                         *)
-(* Each key is written once and deleted once, before the scan begins.      *)
-(* Siblings, concurrent operations and read repair are in                  *)
-(* DynamoQuorum.tla, which describes a single item.                        *)
+(* Not modelled: how writes reach the replicas, and read repair            *)
+(* (DynamoQuorum.tla); the limit on the bytes of a page.                   *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
 CONSTANTS
     Replica,
-    MaxKey,        \* the sort keys are 1..MaxKey
-    Limit,         \* the size of a page
+    Client,
+    Key,           \* the sort keys
+    Write,         \* the puts of a value; each is a record with a field key
+    Query,         \* records [from, to, limit], for from <= key < to
     ReadQuorum,
-    WriteQuorum
+    WriteQuorum,
+    None
 
-ASSUME ReadQuorum + WriteQuorum > Cardinality(Replica) /\ Limit > 0
+ASSUME ReadQuorum + WriteQuorum > Cardinality(Replica)
 
 VARIABLES
-    store,         \* store[n][k]: the version of k at the replica n
-    from,          \* the first key of the current query; 0 before the scan
-    answered,      \* the replicas that have answered it
-    listed         \* the keys that the scan has returned
+    values,        \* values[n]: the writes whose values the replica n holds
+    replaced,      \* replaced[n]: those that it knows as deleted or replaced
+    entries,       \* entries[n]: its keys that have a value or a tombstone
+    query,         \* query[c]: the open query of the client c, or None
+    pages,         \* pages[c]: the answers to that query
+    expected       \* expected[c]: what write quorums knew when it began
 
-vars == <<store, from, answered, listed>>
-
-Key == 1..MaxKey
-Absent == 0
-Value == 1
-Tombstone == 2
+replicaVars == <<values, replaced, entries>>
+clientVars == <<query, pages, expected>>
+vars == <<replicaVars, clientVars>>
 
 TypeOK ==
-    /\ store \in [Replica -> [Key -> Absent..Tombstone]]
-    /\ from \in 0..MaxKey + 1
-    /\ answered \subseteq Replica
-    /\ listed \subseteq Key
+    /\ values \in [Replica -> SUBSET Write]
+    /\ replaced \in [Replica -> SUBSET Write]
+    /\ entries \in [Replica -> SUBSET Key]
+    /\ query \in [Client -> Query \cup {None}]
+    /\ \A c \in Client : \A page \in pages[c] : page.replica \in Replica
+
+Nothing == [seen |-> {}, replaced |-> {}]
 
 Init ==
-    /\ store = [n \in Replica |-> [k \in Key |-> Absent]]
-    /\ from = 0
-    /\ answered = {}
-    /\ listed = {}
+    /\ values = [n \in Replica |-> {}]
+    /\ replaced = [n \in Replica |-> {}]
+    /\ entries = [n \in Replica |-> {}]
+    /\ query = [c \in Client |-> None]
+    /\ pages = [c \in Client |-> {}]
+    /\ expected = [c \in Client |-> Nothing]
 
-Max(numbers) == CHOOSE x \in numbers : \A y \in numbers : y <= x
-Min(numbers) == CHOOSE x \in numbers : \A y \in numbers : x <= y
-First(keys) == {k \in keys : Cardinality({j \in keys : j < k}) < Limit}
-Latest(k) == Max({store[n][k] : n \in Replica})
+\* The order of sort keys, and the least key after k.
+Less(j, k) == j < k
+After(k) == k + 1
+
+IsIn(k, from, to) == ~Less(k, from) /\ Less(k, to)
+Between(writes, from, to) == {w \in writes : IsIn(w.key, from, to)}
+KeysOf(writes) == {w.key : w \in writes}
+Min(keys) == CHOOSE j \in keys : \A k \in keys : ~Less(k, j)
+Max(keys) == CHOOSE j \in keys : \A k \in keys : ~Less(j, k)
+
+\* The end of the range in which there are at most limit of the keys.
+End(keys, limit, to) ==
+    LET first == {k \in keys : Cardinality({j \in keys : Less(j, k)}) < limit}
+    IN  IF first = keys THEN to ELSE After(Max(first))
 
 ----------------------------------------------------------------------------
-\* A put, or the delete after it, reaches a write quorum and no more.
-Write(k, quorum) ==
-    /\ from = 0
-    /\ Latest(k) < Tombstone
-    /\ Cardinality(quorum) = WriteQuorum
-    /\ store' = [n \in Replica |-> IF n \in quorum
-        THEN [store[n] EXCEPT ![k] = Latest(k) + 1] ELSE store[n]]
-    /\ UNCHANGED <<from, answered, listed>>
+\* A value arrives: from its writer, a read repair, a hint or anti-entropy.
+Store(n, w) ==
+    /\ w \notin values[n] \cup replaced[n]
+    /\ values' = [values EXCEPT ![n] = @ \cup {w}]
+    /\ entries' = [entries EXCEPT ![n] = @ \cup {w.key}]
+    /\ UNCHANGED <<replaced, clientVars>>
 
-Begin ==
-    /\ from = 0
-    /\ from' = 1
-    /\ UNCHANGED <<store, answered, listed>>
+\* A later write of k arrives, which replaces the writes in old.
+Replace(n, k, old) ==
+    /\ KeysOf(old) \subseteq {k}
+    /\ values' = [values EXCEPT ![n] = @ \ old]
+    /\ replaced' = [replaced EXCEPT ![n] = @ \cup old]
+    /\ entries' = [entries EXCEPT ![n] = @ \cup {k}]
+    /\ UNCHANGED clientVars
 
-Answer(n) ==
-    /\ from \in Key
-    /\ Cardinality(answered) < ReadQuorum
-    /\ answered' = answered \cup {n}
-    /\ UNCHANGED <<store, from, listed>>
+\* A tombstone goes.  The floor still tells which writes were replaced.
+Collect(n, k) ==
+    /\ k \in entries[n] \ KeysOf(values[n])
+    /\ entries' = [entries EXCEPT ![n] = @ \ {k}]
+    /\ UNCHANGED <<values, replaced, clientVars>>
 
-Entries(n) == {k \in from..MaxKey : store[n][k] # Absent}
-Page(n) == First(Entries(n))
+----------------------------------------------------------------------------
+\* The writes that a write quorum has in the sets known[n].
+Durable(known) == {w \in UNION {known[n] : n \in Replica} :
+    Cardinality({n \in Replica : w \in known[n]}) >= WriteQuorum}
 
-\* The last key for which this page is complete.
-End(n) == IF Page(n) = Entries(n) THEN MaxKey ELSE Max(Page(n))
-Horizon == Min({End(n) : n \in answered})
+Begin(c, q) ==
+    /\ query[c] = None
+    /\ query' = [query EXCEPT ![c] = q]
+    /\ expected' = [expected EXCEPT ![c] =
+        [seen |-> Durable([n \in Replica |-> values[n] \cup replaced[n]]),
+         replaced |-> Durable(replaced)]]
+    /\ UNCHANGED <<replicaVars, pages>>
 
-Merged(k) ==
-    Max({IF k \in Page(n) THEN store[n][k] ELSE Absent : n \in answered})
+\* A page is complete for the keys before its end.
+PageOf(n, q) ==
+    LET end == End({k \in entries[n] : IsIn(k, q.from, q.to)}, q.limit, q.to)
+    IN  [replica |-> n, end |-> end,
+         values |-> Between(values[n], q.from, end),
+         replaced |-> Between(replaced[n], q.from, end)]
 
-Merge ==
-    /\ Cardinality(answered) = ReadQuorum
-    /\ LET live == {k \in from..Horizon : Merged(k) = Value}
-           last == IF First(live) = live THEN Horizon ELSE Max(First(live))
-       IN  /\ listed' = listed \cup First(live)
-           /\ from' = last + 1
-    /\ answered' = {}
-    /\ UNCHANGED store
+\* A query that is sent again may get another answer.
+Answer(n, c) ==
+    /\ query[c] # None
+    /\ pages' = [pages EXCEPT ![c] = @ \cup {PageOf(n, query[c])}]
+    /\ UNCHANGED <<replicaVars, query, expected>>
 
-Scan == Begin \/ Merge \/ \E n \in Replica : Answer(n)
+\* The sets with one page from each replica of a read quorum.
+Quorums(c) == {ps \in SUBSET pages[c] :
+    /\ Cardinality(ps) = ReadQuorum
+    /\ Cardinality({page.replica : page \in ps}) = ReadQuorum}
 
-Next == Scan \/ \E k \in Key, quorum \in SUBSET Replica : Write(k, quorum)
+Horizon(q, ps) == Min({page.end : page \in ps})
+
+\* The keys that have a value, and where the next query begins.
+Listing(q, ps) ==
+    LET live == UNION {page.values : page \in ps}
+                \ UNION {page.replaced : page \in ps}
+        keys == KeysOf(Between(live, q.from, Horizon(q, ps)))
+        next == End(keys, q.limit, Horizon(q, ps))
+    IN  [keys |-> {k \in keys : Less(k, next)}, next |-> next]
+
+Listings(c) == {Listing(query[c], ps) : ps \in Quorums(c)}
+
+Close(c) ==
+    /\ query' = [query EXCEPT ![c] = None]
+    /\ pages' = [pages EXCEPT ![c] = {}]
+    /\ expected' = [expected EXCEPT ![c] = Nothing]
+    /\ UNCHANGED replicaVars
+
+Merge(c, listing) == listing \in Listings(c) /\ Close(c)
+
+\* The client gives up, or crashes.
+GiveUp(c) == query[c] # None /\ Close(c)
+
+Replicate == \E n \in Replica :
+    \/ \E w \in Write : Store(n, w)
+    \/ \E k \in Key :
+        Collect(n, k) \/ \E old \in SUBSET Write : Replace(n, k, old)
+
+Next ==
+    \/ Replicate
+    \/ \E c \in Client :
+        \/ \E q \in Query : Begin(c, q)
+        \/ \E n \in Replica : Answer(n, c)
+        \/ \E listing \in Listings(c) : Merge(c, listing)
+        \/ GiveUp(c)
 
 Spec == Init /\ [][Next]_vars
-FairSpec == Spec /\ WF_vars(Scan)
+
+FairSpec == Spec /\ \A c \in Client :
+    /\ \A n \in Replica : WF_vars(Answer(n, c))
+    /\ WF_vars(\E listing \in Listings(c) : Merge(c, listing))
 
 ----------------------------------------------------------------------------
-\* The scan has returned exactly the live items among the keys it has passed.
-ListingInv == listed = {k \in Key : k < from /\ Latest(k) = Value}
+\* In the range that it covers, a result has every item that a write quorum
+\* had before the query, unless it is replaced by now.  It has none that a
+\* write quorum knew to be deleted.
+ListingInv == \A c \in Client : \A listing \in Listings(c) :
+    LET gone == UNION {replaced[n] : n \in Replica}
+        written == gone \cup UNION {values[n] : n \in Replica}
+        Covered(writes) == KeysOf(Between(writes, query[c].from, listing.next))
+    IN  /\ Covered(expected[c].seen \ gone) \subseteq listing.keys
+        /\ listing.keys \subseteq Covered(written \ expected[c].replaced)
 
-\* The scan ends, even if its pages hold only tombstones.
-TerminatesProp == <>(from = MaxKey + 1)
+\* A scan advances with each query, even if its pages hold only tombstones.
+AdvancesInv == \A c \in Client : \A listing \in Listings(c) :
+    listing.next = query[c].to \/ Less(query[c].from, listing.next)
+
+\* Every query ends.
+TerminatesProp == \A c \in Client : query[c] # None ~> query[c] = None
 
 ============================================================================

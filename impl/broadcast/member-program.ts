@@ -35,7 +35,7 @@ export interface Poll {
 
 export type Operation = Broadcast | Poll;
 
-/** An operator's input: the node never comes back. Give it to that node first, if possible, and then to all others. */
+/** An operator's input: the node has failed for good. Give it to that node first, if possible, and then to all others. */
 export interface Remove {
   readonly type: 'remove';
   readonly node: NodeId;

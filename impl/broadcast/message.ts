@@ -43,7 +43,7 @@ export interface Post {
 
 /** A message as the application gets it. */
 export interface Delivery {
-  /** Its place in the delivery order of this node, from 1. Other nodes may have another order. */
+  /** The position in the delivery order of this node, from 1. Other nodes may have another order. */
   readonly position: number;
   readonly origin: NodeId;
   readonly number: number;

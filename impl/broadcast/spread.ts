@@ -35,7 +35,7 @@ export function receive(state: Member, post: Post): MemberStep | undefined {
 
 /**
  * Stores and relays the buffered copies that leave no gap. A full inbox stops this, except while the application waits for a
- * broadcast: it cannot poll then, and nodes in that state would wait for each other for ever.
+ * broadcast: it cannot poll then, and nodes in that state would wait for each other forever.
  */
 export function receiveBuffered(before: Member): MemberStep {
   let state = before;

@@ -20,15 +20,15 @@ export interface ChainOptions {
   readonly clients: readonly NodeId[];
   /** Default: `master`. */
   readonly master?: NodeId;
-  /** How long the master wants the chain to be. */
+  /** The target length of the chain. */
   readonly chainLength: number;
   /** How often a client sends a request before it gives up; default 6. */
   readonly attemptsMax?: number;
-  /** Whom clients ask, see client.ts; default `chain`. */
+  /** The routing of requests, see client.ts; default `chain`. */
   readonly asks?: 'chain' | 'everybody';
 }
 
-/** The configuration that everybody starts with. */
+/** The initial configuration of every node. */
 export function firstConfiguration({
   servers,
   founders,
@@ -37,7 +37,7 @@ export function firstConfiguration({
   return { epoch: 1, chain: founders, incarnation: Object.fromEntries(lives) };
 }
 
-/** Throws TypeError if the chain has no founder, or one that is no server. */
+/** Throws TypeError if the initial chain is empty, or has a node that is not a server. */
 export function chainReplication(options: ChainOptions): Protocol {
   const { servers, founders, clients, chainLength, attemptsMax = 6, asks = 'chain' } = options;
   const { master = 'master' } = options;

@@ -70,8 +70,8 @@ export function receiveVersionQuery(
 }
 
 /**
- * The version that the tail has named is clean here or dirty. If it is kept no more, a newer one is
- * clean by now: the client will ask again.
+ * The version that the tail has named may be clean or dirty here. If it was discarded, a newer one is clean by now, and the client
+ * will retry.
  * @spec Craq!ReceiveVersionReply
  */
 export function receiveVersionReply(
@@ -85,7 +85,7 @@ export function receiveVersionReply(
   return reply(server, request, storeAt(server, key, version));
 }
 
-/** The store as far as this key goes: with its dirty versions up to this one. */
+/** The store for this key, with its dirty versions up to this one. */
 function storeAt(server: Server, key: string, version: number): Store {
   return dirty(server, key)
     .filter((position) => position <= version)

@@ -1,8 +1,7 @@
 /**
- * A server and its place in the chain (paper, section 3, failures and extension): new
- * configurations, attaching to a predecessor, catching up at the end of the chain, leaving. The
- * actions of specs/chain-replication/ChainReplication.tla that servers take. Who is in the chain is
- * not decided here: see master.ts.
+ * A server and its place in the chain (paper, section 3, failures and extension): new configurations, attaching to a predecessor,
+ * catching up at the end of the chain, leaving. The actions of specs/chain-replication/ChainReplication.tla that servers take. The
+ * master decides the membership: see master.ts.
  */
 import { send } from '../lib/effects.ts';
 import {
@@ -26,7 +25,7 @@ import {
   withCommitted,
 } from './server.ts';
 
-/** A newer configuration that means this very incarnation. */
+/** A newer configuration that names this incarnation. */
 function mayAdopt(server: Server, config: Configuration): boolean {
   const { self, role, incarnation, view } = server;
   if (role !== 'Spare' && !isActive(server)) return false;
@@ -71,11 +70,10 @@ export function adoptView(
 }
 
 /**
- * The successor says what it has received last, and everything behind that is sent again: what a
- * server that failed between the two had not passed on would be lost otherwise (InFlightInv). A
- * server that has missed the successor's configuration learns it here. A successor that has not caught
- * up, and attaches to one that is not the tail, has lost the tail that was feeding it: then this
- * server is the last that has everything.
+ * The successor reports the last update that it has received, and all later ones are resent. Otherwise the updates that a failed
+ * server between the two had not forwarded would be lost (InFlightInv). A server that has missed the successor's configuration
+ * learns it here. If a successor that has not caught up attaches to a server that is not the tail, the old tail has failed. This
+ * server is then the last one with the whole history.
  * @spec ChainReplication!ReceiveAttach
  */
 export function receiveAttach(
@@ -100,7 +98,7 @@ export function receiveAttach(
   };
 }
 
-/** The whole history is with the server that joins, or before this message on the same link.
+/** The joining server has the whole history, or gets it before this message on the same link.
  *  @spec ChainReplication!HandOver */
 export function handOver(server: Server): ServerStep | undefined {
   const { self, role, view, hist, forwarded, committed } = server;
@@ -142,8 +140,7 @@ export function receiveRetire(
 }
 
 /**
- * The master has not heard that this server has stopped. The same message again is no step of the
- * spec.
+ * The master has missed the report that this server has stopped. A retransmission is a stuttering step of the spec.
  */
 export function sayRetiredAgain(server: Server, message: Retire): ServerStep | undefined {
   if (server.role !== 'Retired') return undefined;

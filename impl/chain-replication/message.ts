@@ -1,7 +1,6 @@
 /**
- * What travels between clients, servers and the master, field by field as in
- * specs/chain-replication. Every message of the chain and of the master names an epoch or an
- * incarnation: a receiver that lives in another one ignores it. CRAQ's version queries need none: a
+ * The messages between clients, servers and the master, field by field as in specs/chain-replication. Every message of the chain
+ * and of the master names an epoch or an incarnation: a receiver in another one ignores it. CRAQ's version queries need none: a
  * version that is committed is the same in every epoch.
  */
 
@@ -18,8 +17,7 @@ export interface Configuration {
   readonly epoch: number;
   readonly chain: readonly NodeId[];
   /**
-   * For every server: its incarnation in the chain; if it has left, the last one that was; 0: it
-   * never was.
+   * For every server, its incarnation in the chain, or the last one that was in it, or 0 if none was.
    */
   readonly incarnation: Readonly<Record<NodeId, number>>;
 }
@@ -30,7 +28,7 @@ export type RequestMessage = Of<'Request', { request: Request }>;
 export type UpdateReply = Of<'UpdateReply', { request: Request; position: number; answer: Answer }>;
 export type QueryReply = Of<'QueryReply', { request: Request; answer: Answer }>;
 
-/** The answer of a read, from whatever server, and the version that it is of. */
+/** The reply to a read, from any server, with the version that it returns. */
 export type ReadReply = Of<'ReadReply', { request: Request; version: number; answer: Answer }>;
 /** From a server at which the key is dirty to the tail: which version is committed? */
 export type VersionQuery = Of<'VersionQuery', { server: NodeId; tail: NodeId; request: Request }>;
@@ -40,8 +38,7 @@ export type VersionReply = Of<
 >;
 
 /**
- * From a server to its predecessor in a new configuration: `received` updates are here, go on from
- * there.
+ * From a server to its predecessor in a new configuration: `received` updates have arrived, and the next one is expected.
  */
 export type Attach = Of<
   'Attach',
@@ -87,7 +84,7 @@ export interface Durable {
   readonly incarnation: number;
 }
 
-/** Clients persist the numbers that they take. */
+/** Clients persist the numbers that they reserve. */
 export type ChainEffect = Effect<Message, Durable | BlockTaken, Answer>;
 
 export function position(config: Configuration, server: NodeId): number {

@@ -1,6 +1,6 @@
 /**
- * What a server does and when: messages and timers to actions. A timer is set exactly while its
- * action is enabled, so which timers are set follows from the state; nothing is decided here.
+ * The program of a server, which maps messages and timers to actions. A timer is set exactly while its action is enabled, so the
+ * timers follow from the state. The guards are in the actions.
  */
 
 import { send } from '../lib/effects.ts';
@@ -59,7 +59,7 @@ export const serverActions = {
   receiveVersionReply,
 } satisfies Actions<ServerInputs, Server, ChainEffect>;
 
-/** In ticks. Work is done at once; a spare tells the master now and then that it is there. */
+/** In ticks. Work is done at once, and a spare registers with the master periodically. */
 const workTicks = 1;
 const registerTicks = 20;
 
@@ -165,7 +165,7 @@ function timeout(server: Server, timer: string): ServerStep | undefined {
   }
 }
 
-/** Tells the master that this incarnation is there, and so that those before it are not. */
+/** Registers this incarnation with the master, which implies that the earlier ones have failed. */
 function register(server: Server): ServerStep {
   const { self: source, master: dest, incarnation } = server;
   return { state: server, effects: [send({ type: 'Register', source, dest, incarnation })] };
@@ -173,7 +173,7 @@ function register(server: Server): ServerStep {
 
 export interface ServerOptions {
   readonly master: NodeId;
-  /** What every server is told when it starts for the first time. */
+  /** The options of every server at its first start. */
   readonly firstConfig: Configuration;
 }
 
@@ -182,7 +182,7 @@ export function serverProgram({
   firstConfig,
 }: ServerOptions): Program<Server, Message, Durable, Operation, never, ChainEffect> {
   return {
-    /** A founder that restarts has lost its history, so it is a spare. */
+    /** A server of the initial chain that restarts has lost its history, so it is a spare. */
     start(self, records) {
       const incarnation = records.length + 1;
       const persist = { kind: 'persist', record: { incarnation } } as const;

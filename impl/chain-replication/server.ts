@@ -1,7 +1,6 @@
 /**
- * One server's share of the variables of specs/chain-replication/ChainState.tla, and what follows
- * from them. All of it is volatile but the incarnation: a server that crashed comes back empty, as
- * a new incarnation.
+ * One server's share of the variables of specs/chain-replication/ChainState.tla, and what follows from them. All of it is volatile
+ * but the incarnation: a server that crashed restarts empty, as a new incarnation.
  */
 
 import { type RequestTable, recordRequest } from '../lib/client/request-table.ts';
@@ -41,13 +40,12 @@ export interface Server {
   /** How many updates went to the successor; -1 until the successor has attached in this view. */
   readonly forwarded: number;
   /**
-   * How many updates it knows to be processed by the tail. Sent_s is what comes behind them
-   * (InprocessInv).
+   * The number of updates that the tail is known to have processed. Sent_s consists of the later ones (InprocessInv).
    */
   readonly committed: number;
-  /** How many of these it has told its predecessor. */
+  /** The number of these that were acknowledged to the predecessor. */
   readonly announced: number;
-  /** What the first `committed` updates have built: the spec computes it from `hist` each time. */
+  /** The store after the first `committed` updates. The spec computes it from `hist` each time. */
   readonly store: Store;
   /** The highest request number of each client in `hist`: for deduplication. */
   readonly latest: RequestTable;
@@ -55,7 +53,7 @@ export interface Server {
 
 export type ServerStep = Step<Server, ChainEffect>;
 
-/** The actions a server takes, with what each needs to know, in the order of the spec. */
+/** The actions of a server, with their inputs, in the order of the spec. */
 export interface ServerInputs {
   AcceptUpdate: { readonly message: RequestMessage };
   Forward: undefined;

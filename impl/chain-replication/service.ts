@@ -40,7 +40,7 @@ export function acceptUpdate(
   return { state: { ...server, ...withUpdate(server, message.request) }, effects: [] };
 }
 
-/** Sends the next update down the chain, once the successor has said where to go on.
+/** Sends the next update down the chain, once the successor has attached.
  *  @spec ChainService!Forward */
 export function forward(server: Server): ServerStep | undefined {
   const { self, view, hist, forwarded } = server;
@@ -71,9 +71,8 @@ export function receiveUpdate(
 }
 
 /**
- * The tail processes its next update and answers it: from here on the update must survive
- * (AckedDurableInv), and it does, since every server before the tail has it. A new tail answers
- * once more what the old one may have answered.
+ * The tail processes its next update and answers it: from here on the update must survive (AckedDurableInv), and it does, since
+ * every server before the tail has it. A new tail repeats replies that the old one may have sent.
  * @spec ChainService!Commit
  */
 export function commit(server: Server): ServerStep | undefined {
@@ -111,7 +110,7 @@ export function afterBacklog(
   return andThen(sequence(server, backlog), query);
 }
 
-/** Clients take the last server for the tail, so one that is still joining passes their queries to its predecessor. */
+/** Clients treat the last server as the tail, so one that is still joining passes their queries to its predecessor. */
 export function relayQuery(server: Server, message: RequestMessage): ServerStep | undefined {
   const dest = before(server);
   if (server.role !== 'Joining' || dest === undefined) return undefined;
@@ -119,8 +118,7 @@ export function relayQuery(server: Server, message: RequestMessage): ServerStep 
 }
 
 /**
- * Tells the predecessor all that is committed; what it does not tell stays in the predecessor's
- * Sent.
+ * Acknowledges all committed updates to the predecessor. The others stay in the predecessor's Sent.
  * @spec ChainService!Acknowledge
  */
 export function acknowledge(server: Server): ServerStep | undefined {
@@ -145,8 +143,8 @@ export function receiveAck(
 }
 
 /**
- * Only the tail answers a query, and a new tail only when it has worked off its backlog: what the
- * old tail has answered must be in the answer (ReadsAtomicProp).
+ * Only the tail answers a query. A new tail first processes its backlog, because the reply must reflect every update that the old
+ * tail has acknowledged (ReadsAtomicProp).
  * @spec ChainService!AnswerQuery
  */
 export function answerQuery(
@@ -166,8 +164,8 @@ export function answerQuery(
 }
 
 /**
- * A client has sent an update once more that is long processed: its answer was lost. The same
- * answer again is no step of the spec, where messages are never used up.
+ * A client has retransmitted a processed update, because the reply was lost. Repeating the reply is a stuttering step of the spec,
+ * where messages are never consumed.
  */
 export function answerAgain(server: Server, { request }: RequestMessage): ServerStep | undefined {
   const session = server.store.sessions.get(request.client);

@@ -1,7 +1,7 @@
 /**
- * The replicated object: a map from keys to values with get, read, put and compare-and-set, and the
- * table of what was done last for each client. The protocol looks at an operation to tell queries
- * from updates, and CRAQ looks at its key; the rest is here.
+ * The replicated object: a map from keys to values with get, read, put and compare-and-set, and a deduplication table with each
+ * client's last request. The protocol looks at an operation to tell queries from updates, and CRAQ looks at its key; the rest is
+ * here.
  */
 import { withAppended } from '../lib/collections/sorted-map.ts';
 import type { Answer, Operation as KeyValueOperation, Value } from '../lib/key-value.ts';
@@ -13,17 +13,17 @@ export type Operation =
   /** For any server, see craq.ts. It may lack the newest `bound` versions of the key. */
   | { readonly type: 'read'; readonly key: string; readonly bound: number };
 
-/** What a client asks for. Clients number their requests from 1 and make one after another. */
+/** A client's request. Clients number their requests from 1 and make one after another. */
 export interface Request {
   readonly client: NodeId;
   readonly number: number;
   readonly operation: Operation;
 }
 
-/** The last update of a client that was processed: what its retry is answered with. */
+/** A client's last processed update, with the reply that a retry gets. */
 export interface Session {
   readonly number: number;
-  /** Its place in the history, from 1. */
+  /** The position in the history, from 1. */
   readonly position: number;
   readonly answer: Answer;
 }
@@ -34,7 +34,7 @@ export interface Version {
   readonly value: Value;
 }
 
-/** What the first `committed` updates of a history have built: their newest version of each key. */
+/** The state after the first `committed` updates of a history: the newest version of each key. */
 export interface Store {
   readonly versions: ReadonlyMap<string, Version>;
   readonly sessions: ReadonlyMap<NodeId, Session>;
@@ -53,7 +53,7 @@ export function isQuery(operation: Operation): boolean {
   return operation.type === 'get' || operation.type === 'read';
 }
 
-/** The answer of an operation that finds the store like this. */
+/** The result of an operation in this state of the store. */
 export function answer(store: Store, operation: Operation): Answer {
   const current = versionOf(store, operation.key).value;
   switch (operation.type) {

@@ -26,8 +26,8 @@ export function nextOf(context: CausalContext, actor: Actor): number {
 }
 
 /**
- * How many dots there are. Of a set that is closed under causality this is a Lamport clock: a replica that has seen an event has
- * seen all that the event's author had, and the event.
+ * The number of dots. For a causally closed set this is a Lamport clock: a replica that has seen an event has also seen its causal
+ * past.
  */
 export function sizeOf(context: CausalContext): number {
   return Object.values(context).reduce((size, n) => size + n, 0);

@@ -17,7 +17,7 @@ export function dotOf(actor: Actor, n: number): Dot {
   return `${actor}.${n}`;
 }
 
-/** What a dot consists of. The last `.` counts, so that a replica may be called anything. */
+/** The actor and the counter of a dot. The last `.` separates them, so that a replica may have any name. */
 export function partsOf(dot: Dot): { readonly actor: Actor; readonly n: number } {
   const point = dot.lastIndexOf('.');
   return { actor: dot.slice(0, point), n: Number(dot.slice(point + 1)) };

@@ -1,7 +1,7 @@
 /**
- * G-Counter: each actor counts for itself, the value is the sum (Shapiro et al., INRIA RR-7506, 2011, specification 6).
- * The entry belongs to one incarnation of a replica, not to the replica: after a restore from a backup it would count again
- * from an old number, and a maximum would swallow what it counts.
+ * G-Counter: each actor counts for itself, the value is the sum (Shapiro et al., INRIA RR-7506, 2011, specification 6). The entry
+ * belongs to one incarnation of a replica, not to the replica: after a restore from a backup it would count again from an old
+ * number, and a maximum would swallow its increments.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Crdt } from './crdt.ts';

@@ -1,6 +1,6 @@
 /**
- * What replicas send each other and write to their disks: plain data, which impl/runtime/cbor.ts makes bytes of. A state of
- * a type has Maps in memory (but for the register, which is a cell or null) and an object here.
+ * The messages and records of replicas: plain data, which impl/runtime/cbor.ts encodes. A state of a type has Maps in memory (but
+ * for the register, which is a cell or null) and an object here.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import type { Envelope, NamedValues } from '../protocol.ts';
@@ -78,7 +78,7 @@ function stateFrom(schema: Schema, object: ObjectName, state: unknown): unknown 
   return schema[object] === 'OrSet' ? orSetOf(entries) : entries;
 }
 
-/** All that the sender had seen when it sent this. */
+/** The sender's causal context when it sent this. */
 export function seenBy(message: DataMessage): CausalContext {
   if (message.type === 'State') return message.context;
   return message.deltas.reduce((seen, { dot }) => withDot(seen, dot), message.since);

@@ -1,6 +1,6 @@
 /**
- * What a replica stores: objects of the six types under their names, and one causal context for all of them. So a read of
- * two objects is causally consistent, and what was seen is said once, as a version vector, and not for each object.
+ * The store of a replica: objects of the six types under their names, and one causal context for all of them. So a read of two
+ * objects is causally consistent, and the context is stored once, as a version vector, and not for each object.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { joinVectors } from '../lib/version-vector.ts';
@@ -34,7 +34,7 @@ export type Schema = Readonly<Record<ObjectName, TypeName>>;
 export interface Store {
   /** One state for each object of the schema. */
   readonly objects: ReadonlyMap<ObjectName, unknown>;
-  /** The events that it tells of: of every actor all up to some number, and closed under causality. */
+  /** The causal context: for every actor all events up to some number, closed under causality. */
   readonly context: CausalContext;
 }
 

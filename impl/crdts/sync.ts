@@ -1,6 +1,6 @@
 /**
- * What a replica sends to a peer, and when. Deltas are retransmitted in every period until they are acknowledged. For a peer that
- * is down that would cost more and more, so a silent peer is only pinged until it answers.
+ * The anti-entropy policy of a replica. Deltas are retransmitted in every period until they are acknowledged. For a peer that is
+ * down that would cost more and more, so a silent peer is only pinged until it answers.
  */
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send as sendMessage } from '../lib/effects.ts';
@@ -29,7 +29,7 @@ export function synchronize(replica: Replica, peer: NodeId): ReplicaStep {
   return deltaSend(state, peer) ?? send(state, peer);
 }
 
-/** A ping is no answer: its sender does not hear this replica. */
+/** A ping does not count as a reply: its sender receives nothing from this replica. */
 export function receive(replica: Replica, message: Message): ReplicaStep {
   const { source: peer, dest: source } = message;
   if (message.type === 'Ping')

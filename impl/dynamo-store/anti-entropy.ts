@@ -50,8 +50,8 @@ export function start(state: Replica): ReplicaStep | undefined {
 }
 
 /**
- * Where hashes differ, the nodes below are compared next, and of a leaf the entries are sent. The nodes of a message are all on one
- * level.
+ * Where hashes differ, the nodes below are compared next, or the entries are sent if the node is a leaf. The nodes of a message
+ * are all on one level.
  * @spec AntiEntropy!Compare
  */
 export function compare(
@@ -138,8 +138,8 @@ export function raiseFloor(state: Replica, heard: CausalContext): ReplicaStep {
 }
 
 /**
- * A deleted key goes if all have seen the deletion. A tombstone with a newer sibling goes too. One that is itself the newest
- * sibling stays: without it an older value would come first, as if it had come back.
+ * A deleted key is dropped if all have seen the deletion. A tombstone with a newer sibling is dropped too. One that is itself the
+ * newest sibling stays: without it an older value would come first, as if it had come back.
  * @spec Tombstones!Collect
  * @spec AntiEntropy!Collect
  */

@@ -1,8 +1,7 @@
 /**
- * What a node knows of a key: the versions that no write has replaced, and which writes it has seen (dotted version vectors:
- * Preguica et al., 2010). A write that was seen and is not among the versions was replaced. So a late copy of an old
- * version cannot pass for a new one. The name of a version is its dot: the replica that made it, and that replica's
- * Lamport clock.
+ * A node's entry for a key: the versions that no write has replaced, and which writes it has seen (dotted version vectors:
+ * Preguica et al., 2010). A write that was seen and is not among the versions was replaced. So a late copy of an old version
+ * cannot pass for a new one. The name of a version is its dot: the replica that made it, and that replica's Lamport clock.
  */
 import { type CausalContext, contains, withDot } from '../crdts/causal-context.ts';
 import { type Dot, partsOf } from '../crdts/dot.ts';
@@ -38,7 +37,7 @@ export function seenIn({ context, floor }: Known): CausalContext {
   return joinVectors(context, floor);
 }
 
-/** What a read returns for an item. */
+/** The result of a read for one item. */
 export interface Found {
   /** Siblings, the newest first; empty if there is no value. A `null` among them is a delete that was concurrent with a put. */
   readonly values: readonly Value[];

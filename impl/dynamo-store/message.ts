@@ -144,7 +144,7 @@ export type ReplicaRecord =
   | EntryRecord
   /** The floor has risen, and the tombstones that it covers are collected. */
   | (InRange & { readonly type: 'floor'; readonly floor: CausalContext })
-  /** Written by compaction: what the dropped records said, apart from entries and floor. */
+  /** Written by compaction: the state from the dropped records, apart from entries and floor. */
   | (InRange & { readonly type: 'counters'; readonly clock: number; readonly requests: Requests });
 
 /** A deduplication table as plain data. */
@@ -161,7 +161,7 @@ export type HintRecord =
       readonly known: Known;
     }
   | { readonly type: 'handed off'; readonly replica: NodeId; readonly key: string }
-  /** Written by compaction: all that is kept for a replica. */
+  /** Written by compaction: all hints for a replica. */
   | {
       readonly type: 'kept';
       readonly replica: NodeId;

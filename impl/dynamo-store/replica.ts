@@ -81,7 +81,7 @@ export function tell(state: Replica, { source: dest, key, number }: MessageOf<'W
  *  @spec Tombstones!Store */
 export function store(state: Replica, key: string, known: Known): ReplicaStep | undefined {
   const own = knownAt(state, key);
-  // Merkle trees hash contexts. So an entry also takes writes that the floor covers, or two roots would differ for ever.
+  // Merkle trees hash contexts. So an entry also takes writes that the floor covers, or two roots would differ forever.
   const covered = valueAt(state.tree.entries, key)?.context ?? state.floor;
   if (isWithin(known.context, covered)) return undefined;
   const { versions, context } = join(own, known);

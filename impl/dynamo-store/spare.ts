@@ -17,7 +17,7 @@ import {
   ticks,
 } from './message.ts';
 
-/** What is kept for one replica. */
+/** The hints for one replica. */
 interface Kept {
   /** One for each key, however often the key is written. */
   readonly hints: ReadonlyMap<string, Known>;
@@ -51,7 +51,7 @@ export function keepHint(
 
 const later: StoreEffect = { kind: 'setTimer', timer: 'hand off', ticks: ticks.handOff };
 
-/** Sends all that is kept. The timer goes on until nothing is.
+/** Sends all hints. The timer repeats until none is left.
  *  @spec DynamoQuorum!HandOff */
 export function handOff(state: Spare): SpareStep {
   const { self: source } = state;

@@ -1,4 +1,4 @@
-/** One node of a group: what it does with each message, with each beat, and with each call of a client. */
+/** The program of one group member: its handlers for messages, protocol periods (beats) and calls. */
 import { cancelTimer, complete, send } from '../lib/effects.ts';
 import { sequence } from '../lib/steps.ts';
 import type { NodeId, Program } from '../protocol.ts';
@@ -54,7 +54,7 @@ function answer(state: Detector, message: Message): SwimStep | undefined {
       return acknowledge(state, message.source, { node: self, ...message });
     case 'PingRequest':
       return sequence(state, [
-        // The helper answers for itself at once. So the asker knows that it is heard, even if the node is dead.
+        // The helper acknowledges at once. So the requester knows that its own links work, even if the probed node is dead.
         (next) =>
           acknowledge(next, message.source, { ...message, node: self, asker: message.source }),
         (next) => ping(next, message.node, { asker: message.source, number: message.number }),
@@ -79,7 +79,7 @@ function acknowledge(state: Detector, dest: NodeId, { node, asker, number }: Ans
   return { state: next, effects: [send(ack)] };
 }
 
-/** To every node, once. A node that misses it will probe this one, and hears it in the answer. */
+/** The announcement goes to every node, once. A node that misses it will probe this one, and learn it from the reply. */
 function sayGoodbye(state: Detector): SwimStep {
   const { self: source, members, setting } = state;
   const others = new Set<NodeId>([...members.keys(), ...setting.seeds]);

@@ -32,7 +32,7 @@ export interface Heartbeat extends Envelope {
 }
 
 export interface Peer {
-  /** Of the newest heartbeat; both are 0 before the first. */
+  /** These describe the newest heartbeat, and are 0 before the first. */
   readonly incarnation: number;
   readonly sequence: number;
   /** The arrival of that heartbeat, or the observer's start, on the monotonic clock. */

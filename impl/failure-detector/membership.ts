@@ -1,6 +1,6 @@
 /**
- * What a node believes of the others, and how that changes. Newer news wins, in whatever order it arrives. A dead node stays in the
- * list for ever, or an old message would bring it back.
+ * A node's membership list, and its changes. The newer update wins, in whatever order updates arrive. A dead node stays in the
+ * list forever, or an old message would bring it back.
  */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
@@ -68,7 +68,7 @@ export function suspect(state: Detector, node: NodeId): SwimStep | undefined {
   return believe(state, { node, status: 'suspect', incarnation: member.incarnation });
 }
 
-/** Not before a refutation could have arrived.
+/** A suspect is not declared dead before a refutation could have arrived.
  *  @spec Swim!Confirm */
 export function confirm(state: Detector, node: NodeId): SwimStep | undefined {
   const member = state.members.get(node);
@@ -86,8 +86,8 @@ export function hear(state: Detector, claim: Claim): SwimStep | undefined {
 }
 
 /**
- * The node hears that it is suspect or dead. It begins the incarnation after the claimed one, which may be newer than its own
- * if its disk was lost.
+ * The node learns that it is suspect or dead. It begins the incarnation after the claimed one, which may be newer than its own if
+ * its disk was lost.
  * @spec Swim!Refute
  */
 export function refute(state: Detector, claim: Claim): SwimStep | undefined {
@@ -98,7 +98,7 @@ export function refute(state: Detector, claim: Claim): SwimStep | undefined {
   return begin(state, claim.incarnation + 1);
 }
 
-/** A node that starts begins a new incarnation. That beats all that was said of earlier ones.
+/** A node that starts begins a new incarnation. That overrides all claims about earlier ones.
  *  @spec Swim!Join */
 export function join(state: Detector, last: number): SwimStep {
   return begin(state, last + 1);
@@ -122,7 +122,7 @@ function believe(state: Detector, { node, status, incarnation }: Claim): SwimSte
   return { state: { ...state, members: withEntry(state.members, node, member) }, effects: [] };
 }
 
-/** How many rounds of gossip news needs to reach all: with each round twice as many nodes know it. */
+/** The rounds of gossip that an update needs to reach all nodes. Each round doubles the number that know it. */
 export function roundsOf({ members }: Detector): number {
   return Math.ceil(Math.log2(members.size));
 }

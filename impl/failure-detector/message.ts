@@ -1,6 +1,6 @@
 /**
- * The messages of SWIM. Every message piggybacks membership updates (claims): that its sender is alive, and what it believes of
- * others. So gossip needs no messages of its own.
+ * The messages of SWIM. Every message piggybacks membership updates (claims): that its sender is alive, and its view of others. So
+ * gossip needs no messages of its own.
  */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
@@ -33,7 +33,7 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 export type Operation =
   /** Returns a claim for each node that this one knows of, in the order of their names. */
   | { readonly type: 'members' }
-  /** Leaves the group. The node comes back when it starts again. */
+  /** Leaves the group. The node rejoins when it restarts. */
   | { readonly type: 'leave' };
 
 /** The incarnation that a node has begun. */

@@ -1,6 +1,6 @@
 /**
- * In each protocol period (beat) a node probes the next member. It also calls one of the lost nodes: that one may be back, or alive and not yet know
- * that it was declared dead.
+ * In each protocol period (beat) a node probes the next member. It also pings one dead node, which may have restarted, or alive
+ * and not yet know that it was declared dead.
  */
 
 import { mapValues } from '../lib/collections/sorted-map.ts';
@@ -34,7 +34,7 @@ export const nextBeat: Move = (state) => {
   return { state, effects: [setTimer('beat', ticks)] };
 };
 
-/** The probe was not answered. First helpers try. If they fail too, the node is suspect, and is the first to hear of it. */
+/** The probe was not answered. First helpers try. If they fail too, the node is suspect, and is notified first. */
 const miss: Move = (state) => {
   const { probe, setting } = state;
   if (probe === undefined) return undefined;
@@ -52,7 +52,7 @@ const miss: Move = (state) => {
   return step ? beginProbe(step.state, probe.node) : { state: failed, effects: [] };
 };
 
-/** Suspects are probed too: they hear of the suspicion, and can refute it. */
+/** Suspects are probed too: they learn of the suspicion, and can refute it. */
 const probeNext: Move = (state) => {
   if (state.probe !== undefined) return undefined;
   const node = nextOf(othersThat(state, isThere), state.probed);
@@ -90,7 +90,7 @@ function helpersFor(state: Detector, node: NodeId): readonly NodeId[] {
   return others.filter((_, index) => (index + number) % others.length < setting.helpers);
 }
 
-/** The next seed that it does not know yet, or dead node. After a partition each side believes that the other is dead. */
+/** The next unknown seed or dead node. After a partition each side has declared the other dead. */
 export const callLost: Move = (state) => {
   const { setting, members, self: source, called } = state;
   const unknown = setting.seeds.filter((seed) => !members.has(seed));

@@ -72,7 +72,7 @@ export function giveUp(state: Client, lock: string): ClientStep | undefined {
   return stop(state, lock);
 }
 
-/** A caller that watches the lease is told.
+/** A caller that watches the lease is notified.
  *  @spec LeaderLease!Stop */
 export function stop(state: Client, lock: string): ClientStep {
   const next = { ...state, sessions: without(state.sessions, lock) };
@@ -92,7 +92,7 @@ export function tick(state: Client, lock: string, now: Time): ClientStep | undef
   return { state: withSession(state, lock, { ...session, beat }), effects: [nextBeat(lock)] };
 }
 
-/** It asks with every beat, so a few requests may be lost.
+/** A leader renews with every beat, so a few requests may be lost.
  *  @spec SteadyClocks!Renew */
 export function renew(state: Client, lock: string): ClientStep | undefined {
   const session = state.sessions.get(lock);

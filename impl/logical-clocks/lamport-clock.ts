@@ -1,10 +1,10 @@
 /**
- * Lamport's clocks (CACM 1978): what happened before has an earlier time. The converse is not true, which vector clocks are
- * for. With the name of its process a time is a ticket, and tickets are in one total order.
+ * Lamport's clocks (CACM 1978): an event that happened before another has an earlier time. The converse needs vector clocks. With
+ * the name of its process a time is a ticket, and tickets are in one total order.
  */
 import type { NodeId } from '../protocol.ts';
 
-/** The time of the next event. `heard`: that of the message which it takes. */
+/** The time of the next event. `heard`: the time of the received message, if any. */
 export function timeAfter(last: number, heard = last): number {
   return Math.max(last, heard) + 1;
 }

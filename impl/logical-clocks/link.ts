@@ -1,15 +1,16 @@
 /**
  * One end of a reliable FIFO link, over a network that loses, duplicates and reorders (OrderedLink.tla). Its messages (`Letter`)
- * are numbered and retransmitted until they are acknowledged, and taken in order. lock-program.ts buffers those that come early.
+ * are numbered and retransmitted until they are acknowledged, and delivered in order. lock-program.ts buffers those that come
+ * early.
  */
 import type { Letter } from './message.ts';
 
 export interface Link {
   /** How many messages were sent from here. */
   readonly sent: number;
-  /** Those that may not have arrived, oldest first. */
+  /** The unacknowledged messages, oldest first. */
   readonly waiting: readonly Letter[];
-  /** How many messages of the other end were taken. */
+  /** How many messages of the other end were delivered. */
   readonly taken: number;
 }
 
@@ -19,12 +20,12 @@ export function isNext({ taken }: Link, letter: Letter): boolean {
   return letter.number === taken + 1;
 }
 
-/** Messages that are taken also say what the other end had taken. */
+/** Delivered messages also carry a piggybacked acknowledgement. */
 export function taking(link: Link, letter: Letter): Link {
   return { ...acknowledged(link, letter.taken), taken: letter.number };
 }
 
-/** The other end has taken so many messages. */
+/** The other end has acknowledged this many messages. */
 export function acknowledged(link: Link, taken: number): Link {
   return { ...link, waiting: link.waiting.filter(({ number }) => number > taken) };
 }

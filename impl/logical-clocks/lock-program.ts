@@ -1,6 +1,6 @@
 /**
- * A process as its driver sees it. An event is on disk before any message reveals it, so a process that restarts
- * recovers its state. It first gives back every lock that it held or waited for, since the client that wanted them has died with it.
+ * The program of a process. An event is on disk before any message reveals it, so a process that restarts recovers its state. It
+ * first releases every lock that it held or waited for, since the client that wanted them has died with it.
  */
 import { send } from '../lib/effects.ts';
 import { forEachItem } from '../lib/steps.ts';
@@ -19,7 +19,7 @@ import {
 import { after, isInside, linkTo, newProcess, type Process, ticketFor } from './process.ts';
 import { stampAfter } from './stamp.ts';
 
-/** In the place of many events: what the process knows after them. */
+/** A snapshot, which replaces many events: the state of the process after them. */
 interface Known {
   readonly type: 'known';
   readonly known: Process;
@@ -28,11 +28,11 @@ interface Known {
 export type LockEffect = Effect<Message, Happened | Known, Ticket | boolean>;
 
 export interface LockNode {
-  /** All that follows from the events so far. */
+  /** The state after the events so far. */
   readonly known: Process;
   /** The last reading of the physical clock. */
   readonly now: number;
-  /** The lock that the client has asked for, until it is inside. */
+  /** The lock that the client has asked for, until it is granted. */
   readonly wanted: string | undefined;
   /** The reorder buffer. Its messages are not acknowledged, so a crash may lose them. */
   readonly early: readonly Letter[];
@@ -50,7 +50,7 @@ export type LockProgram = Program<
 
 type Unstamped<Event> = Event extends unknown ? Omit<Event, 'stamp'> : never;
 
-/** All that is known after these events. */
+/** The state after these events. */
 export function recall(first: Process, events: readonly (Happened | Known)[]): Process {
   return events.reduce(
     (state, event) => (event.type === 'known' ? event.known : (after(state, event) ?? state)),
@@ -99,7 +99,7 @@ export function lockProgram(setting: Setting): LockProgram {
     return step && ending(step, { type: 'fail', reason: 'has given up' });
   }
 
-  /** Takes the message if it is the next one, and then the buffered messages that follow it. */
+  /** Delivers the message if it is the next one, and then the buffered messages that follow it. */
   function take(state: LockNode, letter: Letter): NodeStep {
     const first: NodeStep = { state: buffered(state, letter, reorderMax), effects: [] };
     const step = forEachItem(first, [letter, ...state.early], (now, next) =>
@@ -159,7 +159,7 @@ function finish(state: LockNode, outcome: Outcome): NodeStep {
   return ending({ state, effects: [] }, outcome);
 }
 
-/** The client hears that it is inside. */
+/** The client is granted the lock. */
 function enter(step: NodeStep): NodeStep {
   const { known, wanted } = step.state;
   if (wanted === undefined || !isInside(known, wanted)) return step;
@@ -167,7 +167,7 @@ function enter(step: NodeStep): NodeStep {
   return ending({ ...step, state: { ...step.state, wanted: undefined } }, { type: 'ok', output });
 }
 
-/** Tells the sender how many of its messages are taken. A reply to the last one says as much. */
+/** Sends a cumulative acknowledgement. A reply to the last message piggybacks one instead. */
 function acknowledging(step: NodeStep, dest: string): NodeStep {
   if (step.effects.at(-1)?.kind === 'send') return step;
   const { known } = step.state;

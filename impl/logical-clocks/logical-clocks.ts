@@ -1,4 +1,4 @@
-/** Locks without a server, by logical clocks (Lamport 1978), configured. */
+/** Locks without a server, by logical clocks (Lamport 1978): the options and their defaults. */
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
@@ -7,17 +7,17 @@ import { type LockProgram, lockProgram } from './lock-program.ts';
 import { logicalClocksShapes } from './shapes.ts';
 
 export interface LogicalClocksOptions {
-  /** Each of them is a client, and each of them must be there for a lock to be given. */
+  /** Each process is a client, and all must be up for a lock to be granted. */
   readonly processes: readonly NodeId[];
-  /** By how many milliseconds right clocks may differ. CockroachDB takes 500. */
+  /** The largest skew between correct clocks, in milliseconds. CockroachDB takes 500. */
   readonly driftMax: number;
-  /** When so many messages to one process wait for their acknowledgement, there are no new requests. */
+  /** New requests are refused while this many messages to one process are unacknowledged. */
   readonly waitingMax: number;
   /** How many messages of one process are buffered when they overtake an earlier one. Default: `waitingMax`. */
   readonly reorderMax?: number;
 }
 
-/** Throws RangeError where the options make no sense. */
+/** Throws RangeError for invalid options. */
 export function logicalClocks(options: LogicalClocksOptions): Protocol<LockProgram> {
   const { processes, driftMax, waitingMax, reorderMax = waitingMax } = options;
   if (new Set(processes).size < processes.length)

@@ -4,41 +4,41 @@ import type { Stamp } from './stamp.ts';
 
 export type Operation =
   /**
-   * Returns the ticket when this process is inside. Each holder of a lock has a later ticket than the one before,
-   * so what the lock protects can refuse a holder that is too late.
+   * Returns the ticket when this process holds the lock. Each holder of a lock has a later ticket than the one before, so the
+   * protected resource can use it as a fencing token.
    */
   | { readonly type: 'acquire'; readonly lock: string }
   | { readonly type: 'release'; readonly lock: string };
 
-/** From outside. */
+/** The inputs of a process. */
 export type ProcessInput =
-  /** What the physical clock shows, in milliseconds. The driver of a process reads it now and then. */
+  /** The reading of the physical clock, in milliseconds. The driver of a process reads it now and then. */
   | { readonly type: 'time'; readonly now: number }
   /** The caller no longer waits for the lock. */
   | { readonly type: 'give up' };
 
-/** The n-th message from its source to its destination, which had taken so many of the other direction. */
+/** The n-th message from its source to its destination, with a piggybacked acknowledgement for the other direction. */
 interface Numbered extends Envelope {
   readonly number: number;
   readonly taken: number;
   readonly stamp: Stamp;
 }
 
-/** What a link carries in order, each message once. */
+/** The messages that a link delivers in order, each exactly once. */
 export type Letter =
   | (Numbered & { readonly type: 'Request'; readonly lock: string })
   | (Numbered & { readonly type: 'Release'; readonly lock: string })
-  /** There will be no earlier request from here any more. */
+  /** The sender will make no earlier request. */
   | (Numbered & { readonly type: 'Reply' });
 
 export type LetterOf<Type extends Letter['type']> = Extract<Letter, { type: Type }>;
 
 export type Message =
   | Letter
-  /** So many messages have been taken. */
+  /** A cumulative acknowledgement. */
   | (Envelope & { readonly type: 'Received'; readonly taken: number });
 
-/** An event, with the clocks that it has. All that a process knows follows from its events. */
+/** An event with its timestamps. The state of a process follows from its events. */
 export type Happened =
   | { readonly type: 'request'; readonly lock: string; readonly stamp: Stamp }
   | { readonly type: 'release'; readonly lock: string; readonly stamp: Stamp }
@@ -47,13 +47,13 @@ export type Happened =
 export interface Setting {
   /** In the order of their names. */
   readonly processes: readonly NodeId[];
-  /** By how many milliseconds right clocks may differ. */
+  /** The largest skew between correct clocks, in milliseconds. */
   readonly driftMax: number;
-  /** So many messages to one process may wait until they are acknowledged; then there are no new requests. */
+  /** New requests are refused while this many messages to one process are unacknowledged. */
   readonly waitingMax: number;
   /** How many messages of one process are buffered when they overtake an earlier one. */
   readonly reorderMax: number;
 }
 
-/** How long a tick is, the runtime says. */
+/** The runtime defines the length of a tick. */
 export const retryTicks = 10;

@@ -1,6 +1,6 @@
 /**
- * What a process knows, and the five rules of Lamport's mutual exclusion. Each event is a function of what was known and of the
- * event, so a process that restarts reads its events again, and knows what it knew.
+ * The state of a process, and the five rules of Lamport's mutual exclusion. Each state is a function of the previous state and an
+ * event, so a process that restarts recovers by replaying its events.
  */
 
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
@@ -12,7 +12,7 @@ import { firstStamp, type Stamp } from './stamp.ts';
 
 export interface Process {
   readonly self: NodeId;
-  /** Of the last event. */
+  /** The timestamps of the last event. */
   readonly stamp: Stamp;
   /** By lock and process, the time of each request that is known. Nothing is kept of locks without requests. */
   readonly queue: ReadonlyMap<string, ReadonlyMap<NodeId, number>>;
@@ -36,13 +36,13 @@ export function linkTo({ links }: Process, name: NodeId): Link {
   return links.get(name) ?? newLink;
 }
 
-/** The own request for a lock. */
+/** This process's request for a lock. */
 export function ticketFor({ self, queue }: Process, lock: string): Ticket | undefined {
   const time = queue.get(lock)?.get(self);
   return time === undefined ? undefined : { time, process: self };
 }
 
-/** The fifth rule: the own request is before all others, and before the last message of every other process. */
+/** The fifth rule: this process's request is before all others, and before the last message of every other process. */
 export function isInside(state: Process, lock: string): boolean {
   const own = ticketFor(state, lock);
   if (own === undefined) return false;
@@ -100,7 +100,7 @@ export function takeRelease(
   return withoutRequest(hear(state, taken), lock, source);
 }
 
-/** What is known after an event; `undefined` where it cannot happen. */
+/** The state after an event; `undefined` if the event is not enabled. */
 export function after(state: Process, event: Happened): Process | undefined {
   switch (event.type) {
     case 'request':

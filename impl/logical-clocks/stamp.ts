@@ -1,4 +1,4 @@
-/** What an event is stamped with: three clocks that go forward together, and travel with every message. */
+/** The timestamps of an event: three clocks that advance together, and travel with every message. */
 import {
   firstHybrid,
   type HybridTime,
@@ -17,7 +17,7 @@ export interface Stamp {
   readonly vector: VectorClock;
 }
 
-/** Whose event it is, by the place of its name, and what the physical clock shows. */
+/** The index of the event's process, and the reading of its physical clock. */
 export interface Circumstances extends PhysicalClock {
   readonly place: number;
 }
@@ -27,8 +27,8 @@ export function firstStamp(processes: number): Stamp {
 }
 
 /**
- * `heard`: the stamp of the message that the event takes. A physical time that cannot be right is ignored. The message itself is
- * taken, with its other two clocks, which only count events: if it were refused, one wrong physical clock would stop every lock.
+ * `heard`: the stamp of the received message. A physical time that is too far ahead is ignored. The message itself is accepted,
+ * with its other two clocks, which only count events: if it were refused, one wrong physical clock would stop every lock.
  */
 export function stampAfter(last: Stamp, at: Circumstances, heard = last): Stamp {
   const believed = isTooFar(heard.hybrid, at) ? last.hybrid : heard.hybrid;

@@ -10,7 +10,7 @@ export function firstVector(processes: number): VectorClock {
   return Array.from({ length: processes }, () => 0);
 }
 
-/** The vector of the next event of the process at this place. `heard`: that of the message which it takes. */
+/** The vector of the next event of the process with this index. `heard`: the vector of the received message, if any. */
 export function vectorAfter(last: VectorClock, place: number, heard = last): VectorClock {
   return last.map((count, at) => Math.max(count, heard[at] as number) + (at === place ? 1 : 0));
 }

@@ -43,8 +43,8 @@ export function receiveHeartbeat(server: Server, message: MessageOf<'Heartbeat'>
 }
 
 /**
- * A leader ignores a delayed `CatchUp`. Its followers take each of its proposals up to its `applied` for chosen, so it must
- * apply only its own proposals.
+ * A leader ignores a delayed `CatchUp`. Its followers treat each of its proposals up to its `applied` as chosen, so it must apply
+ * only its own proposals.
  */
 export function receiveCatchUp(
   server: Server,

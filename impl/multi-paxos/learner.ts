@@ -3,7 +3,7 @@ import type { Prefix, Vote } from './message.ts';
 import { type Server, type ServerStep, write } from './server.ts';
 import { type Command, snapshotOf } from './store.ts';
 
-/** What a peer lacks that has applied so many slots. A snapshot is sent only if the retained commands do not reach back. */
+/** The commands or the snapshot for a peer that has applied this many slots. A snapshot is sent only if the retained commands do not reach back. */
 export function prefixFor({ applied: through, log, store }: Server, applied: number): Prefix {
   if (through - applied > log.size) return { type: 'snapshot', through, store: snapshotOf(store) };
   const length = Math.max(0, through - applied);

@@ -1,6 +1,6 @@
 /**
- * The client: asks one leader after another until one of them answers. It never guesses; an operation that gets no answer
- * is `info`, and a later query resolves it. What it has learned it writes down.
+ * The client: asks one leader after another until one of them answers. It never guesses; an operation that gets no answer is
+ * `info`, and a later query resolves it. The outcome is logged.
  */
 
 import { completeOperation } from '../lib/client/complete.ts';
@@ -42,7 +42,7 @@ export function learnOutcome(
   return { state: { ...state, phase: decision, open: undefined }, effects };
 }
 
-/** An operation begins. What is known already needs no messages. */
+/** An operation begins. A known outcome needs no messages. */
 function begin(state: Client, { type }: ClientOperation): ClientStep | undefined {
   if (state.phase !== 'waiting') return { state, effects: [answer(state.phase)] };
   return ask({ ...state, open: type });
@@ -103,7 +103,7 @@ export function clientProgram(transaction: Transaction): ClientProgram {
   };
 }
 
-/** The action of the client, with what it needs to know. */
+/** The action of the client, with its input. */
 export interface ClientInputs {
   LearnOutcome: { readonly decision: Decision };
 }

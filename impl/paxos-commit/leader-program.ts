@@ -1,4 +1,4 @@
-/** Which action of a leader answers which input. Decides nothing: every guard is in leader.ts. */
+/** The program of a leader, which maps events to actions. The guards are in leader.ts. */
 import type { NodeId, Program } from '../protocol.ts';
 import {
   beginBallot,
@@ -13,7 +13,7 @@ import {
 } from './leader.ts';
 import type { CommitEffect, LeaderRecord, Message, Transaction } from './message.ts';
 
-/** From outside: this transaction has gone on for long, look after it. */
+/** An input: the transaction is overdue, and this leader should take over. */
 export interface TakeOver {
   readonly type: 'take over';
 }
@@ -23,7 +23,7 @@ export type LeaderProgram = Program<Leader, Message, LeaderRecord, never, TakeOv
 export function leaderProgram(transaction: Transaction): LeaderProgram {
   return {
     start: (self, records) => recover(transaction, self, records),
-    // Without a majority, a leader begins ballots for ever. Only the last one for each participant matters.
+    // Without a majority, a leader begins ballots forever. Only the last one for each participant matters.
     compacted: (_, records) => [...new Map(records.map((record) => [record.rm, record])).values()],
     receive(state, message) {
       switch (message.type) {
@@ -34,7 +34,7 @@ export function leaderProgram(transaction: Transaction): LeaderProgram {
         case 'Phase1b':
           return countPromise(state, message);
         case 'Phase2b':
-          // Its leader may be gone, and this one the only one that is left.
+          // The transaction's leader may have failed, and this one may be the only survivor.
           return awake(state, (woken) => countAcceptance(woken, message));
         default:
           return undefined;
@@ -45,7 +45,7 @@ export function leaderProgram(transaction: Transaction): LeaderProgram {
   };
 }
 
-/** Takes the step after having woken up, if it slept: then it knows of nothing yet, and whatever it hears is news. */
+/** Activates the leader if it was inactive, and then takes the step. An inactive leader has no state of the transaction. */
 function awake(
   state: Leader,
   take: (state: Leader) => LeaderStep | undefined,

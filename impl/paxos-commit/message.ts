@@ -1,7 +1,7 @@
 /**
- * What the nodes of one transaction share in Paxos Commit: their names, messages and records. The vote of each
- * participant is an instance of Paxos of its own (Gray and Lamport 2006, section 4), so that messages of its phases name
- * the participant. Fields are those of specs/paxos-commit/PaxosCommit.tla; the envelope is ours.
+ * The node names, messages and records of one transaction in Paxos Commit. The vote of each participant is an instance of Paxos of
+ * its own (Gray and Lamport 2006, section 4), so that messages of its phases name the participant. Fields are those of
+ * specs/paxos-commit/PaxosCommit.tla; the envelope is ours.
  */
 import type { Effect, Envelope, NodeId } from '../protocol.ts';
 
@@ -21,12 +21,12 @@ export type LastProposal = Proposal | typeof noProposal;
 /** The constants RM and Acceptor of the spec, and the other nodes. */
 export interface Transaction {
   readonly participants: readonly NodeId[];
-  /** They remember the votes; a majority of them must be up. */
+  /** The acceptors store the votes. A majority of them must be up. */
   readonly acceptors: readonly NodeId[];
   /** Any of them may collect the votes, at any time; each has ballots of its own. */
   readonly leaders: readonly NodeId[];
   readonly client: NodeId;
-  /** Leaders begin no ballot beyond it: for worlds that are looked at exhaustively. Default: none. */
+  /** The highest ballot, which bounds exhaustive searches. Default: none. */
   readonly ballotMax?: number;
 }
 
@@ -36,7 +36,7 @@ type Of<Type extends string, Content = object> = Envelope & {
 
 /** To a leader: the client asks for the commit. */
 export type Request = Of<'Request'>;
-/** To a leader: how does it end? From the client, and from participants in doubt. */
+/** To a leader: a query for the outcome, from the client or from a participant in doubt. */
 export type Inquiry = Of<'Inquiry'>;
 /** To a participant: the work is done, vote. */
 export type PrepareMessage = Of<'Prepare'>;
@@ -56,21 +56,21 @@ export type Message =
   | Phase2b
   | DecisionMessage;
 
-/** A participant's: the phase it is in, or beyond, after a crash. `refused`: it aborted by itself, and said so. */
+/** A participant's record: the earliest phase in which it may recover. `refused`: it aborted by itself, and voted so. */
 export type ParticipantRecord = 'working' | 'prepared' | 'refused' | Decision;
 
-/** An acceptor's: what it must not take back. */
+/** An acceptor's record: its promise and its accepted vote. */
 export type AcceptorRecord =
   | { readonly type: 'promise'; readonly rm: NodeId; readonly ballot: number }
   | ({ readonly type: 'acceptance'; readonly rm: NodeId } & Proposal);
 
-/** A leader's: the ballot has been begun, and may have a proposal. */
+/** A leader's record: the ballot has been begun, and may have a proposal. */
 export interface LeaderRecord {
   readonly rm: NodeId;
   readonly ballot: number;
 }
 
-/** What an operation returns: the client's learn the decision, a participant's read its value. */
+/** The result of an operation: the decision for the client, and the value for a read at a participant. */
 export type Output = Decision | 'old' | 'new';
 
 export type CommitEffect = Effect<
@@ -84,7 +84,7 @@ export function telling(decision: Decision): 'Commit' | 'Abort' {
   return decision === 'committed' ? 'Commit' : 'Abort';
 }
 
-/** In ticks. Nothing depends on them but how soon it is over. */
+/** In ticks. They affect only latency, not safety. */
 export const ticks = {
   /** Between two sendings of the same message. */
   resend: 10,

@@ -1,8 +1,8 @@
 /**
  * A participant. It votes once, by proposing its vote in ballot 0 of its own instance: no first phase, since no other node
- * proposes there, and no detour over a leader. From then on it waits, but not for any one node: any leader that has heard from a
- * majority of the acceptors can tell it the outcome.
- * The data are one value that is `old` until the commit; while in doubt it is locked.
+ * proposes there, and no detour over a leader. From then on it waits, but not for any one node: any leader that has the replies of
+ * a majority of the acceptors can send it the outcome. The data are one value that is `old` until the commit; while in doubt it is
+ * locked.
  */
 import { cancelTimer, complete, persist, send, setTimer } from '../lib/effects.ts';
 import type { Actions, NodeId, Program, Step } from '../protocol.ts';
@@ -27,7 +27,7 @@ export interface Participant {
 
 type ParticipantStep = Step<Participant, CommitEffect>;
 
-/** First boot: the record makes the transaction known, so that work lost in a crash cannot be taken for no work. */
+/** First boot: the record makes the transaction known, so that work lost in a crash cannot be mistaken for no work. */
 function join(transaction: Transaction, self: NodeId): ParticipantStep {
   return {
     state: { transaction, self, phase: 'working', asks: 0 },
@@ -80,7 +80,7 @@ export function abort(state: Participant): ParticipantStep | undefined {
   };
 }
 
-/** The proposal of ballot 0, to every acceptor; again, it is the same. */
+/** The proposal of ballot 0, to every acceptor. A retransmission has the same vote. */
 function castVote({ transaction, self }: Participant, vote: Vote): readonly CommitEffect[] {
   return transaction.acceptors.map((dest) =>
     send({ type: 'Phase2a', source: self, dest, rm: self, ballot: 0, vote }),
@@ -136,7 +136,7 @@ function read(state: Participant): ParticipantStep {
   return { state, effects: [complete({ type: 'ok', output })] };
 }
 
-/** From outside: the work is done, or it has failed. */
+/** An input: the work is done, or it has failed. */
 export interface WorkEnds {
   readonly type: 'prepare' | 'refuse';
 }

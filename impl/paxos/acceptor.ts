@@ -21,7 +21,7 @@ export interface Acceptor {
   readonly formatted: boolean;
   /** By key. */
   readonly cells: LargeMap<Cell>;
-  /** The highest ballot in which a register was empty that is removed. */
+  /** The highest ballot of any removed register. */
   readonly removed: Ballot;
 }
 
@@ -96,7 +96,7 @@ function confirm(state: Acceptor, message: MessageOf<'Confirm'>): AcceptorStep |
   return { state, effects: [send({ type: 'Absent', ...about })] };
 }
 
-/** The client learns which round it has to outbid. A copy of what was answered before gets no answer. */
+/** The refusal tells the client which round it must exceed. A duplicate of an answered request is ignored. */
 function refuse(
   state: Acceptor,
   message: MessageOf<'Prepare' | 'Accept'>,

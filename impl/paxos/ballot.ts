@@ -9,7 +9,7 @@ export interface Ballot {
   /** From 1. A request that tries again takes a larger one. */
   readonly round: number;
   readonly client: NodeId;
-  /** Of the request. */
+  /** The number of the request. */
   readonly number: number;
   /** The request has lost to other clients before, so new requests give way to it. This has no effect on the order. */
   readonly hasPriority?: true;

@@ -18,15 +18,15 @@ import { andThen } from '../lib/steps.ts';
 import type { NodeId, Outcome, Program, Step } from '../protocol.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import type { Message, MessageOf, PaxosEffect, Proposal, Setting } from './message.ts';
-import { carryOut, type Register } from './register.ts';
+import { execute, type Register } from './register.ts';
 import { announce, countClear, type Removal, retryRemovals } from './removal.ts';
 
 export interface Client {
   readonly setting: Setting;
   readonly self: NodeId;
-  /** Of the last request; after a crash, a number that is no smaller. */
+  /** The number of the last request; after a crash, a number that is no smaller. */
   readonly number: number;
-  /** The highest that it has heard of, in any register. */
+  /** The highest round that the client has seen, in any register. */
   readonly round: number;
   readonly attempt: Attempt | undefined;
   /** Its empty registers that some acceptor has yet to confirm or remove, oldest first. */
@@ -41,7 +41,7 @@ export interface Attempt {
   readonly count: number;
   /** How often the retry timer has fired. */
   readonly timeouts: number;
-  /** What began this ballot. */
+  /** The event that began this ballot. */
   readonly cause: 'call' | 'timeout' | 'refusal';
   /** Whether an acceptor has refused this ballot. */
   readonly isRefused: boolean;
@@ -58,7 +58,7 @@ interface Preparing {
 
 interface Accepting {
   readonly type: 'accepting';
-  /** If the proposal is accepted. */
+  /** The result, if the proposal is accepted. */
   readonly answer: Answer;
   /** The proposed register, if it is empty. */
   readonly empty: Register | undefined;
@@ -72,8 +72,8 @@ export type ClientStep = Step<Client, PaxosEffect>;
 type Beginning = Pick<Attempt, 'operation' | 'count' | 'timeouts' | 'cause' | 'first'>;
 
 /**
- * Phase 1a, in a round above all that the client knows. A ballot with priority skips the rounds that a rival may have used
- * while the refusal was on its way.
+ * Phase 1a, in a round above all that the client knows. A ballot with priority skips the rounds that a rival may have used while
+ * the refusal was in flight.
  * @spec CasPaxos!Begin
  */
 export function begin(state: Client, beginning: Beginning): ClientStep {
@@ -123,7 +123,7 @@ export function propose(
   const { operation, ballot, first = ballot } = attempt;
   const { key } = operation;
   const { register: found } = latest(promises);
-  const done = carryOut(found, { operation, ballot, first }, setting.remembered);
+  const done = execute(found, { operation, ballot, first }, setting.remembered);
   if (done === undefined)
     return finish(state, { type: 'info', reason: 'the register has forgotten the first attempt' });
   const { register } = done;
@@ -173,8 +173,8 @@ function countAbsent(
 }
 
 /**
- * Another client has a higher ballot. A client that was idle or has waited knows no current round, so it begins again at
- * once. It never does so twice in a row: two clients that never wait could outbid each other for ever.
+ * Another client has a higher ballot. A client that was idle or has waited knows no current round, so it begins again at once. It
+ * never does so twice in a row: two clients that never wait could outbid each other forever.
  */
 function catchUp(
   state: Client,

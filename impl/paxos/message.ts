@@ -55,7 +55,7 @@ export type MessageOf<Type extends Message['type']> = Extract<Message, { type: T
 
 /** An acceptor's durable records. */
 export type AcceptorRecord =
-  /** The first record of a disk, with the highest ballot in which a register was empty that is removed. */
+  /** The first record of a disk, with the highest ballot of any removed register. */
   | { readonly type: 'formatted'; readonly removed: Ballot }
   | { readonly type: 'promise' | 'removal'; readonly key: string; readonly ballot: Ballot }
   | {

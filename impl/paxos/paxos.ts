@@ -14,11 +14,11 @@ export { type SingleDecreeOptions, singleDecreePaxos };
 export interface PaxosOptions {
   readonly acceptors: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** How many acceptors a client must hear from before it proposes; default: a majority. */
+  /** How many acceptors a client must have promises from before it proposes; default: a majority. */
   readonly prepareQuorum?: number;
-  /** How many must accept a proposal. With the first quorum it must be more than there are: then the two always meet. */
+  /** How many must accept a proposal. The two quorums together must exceed the number of acceptors, so that they intersect. */
   readonly acceptQuorum?: number;
-  /** How many requests a register remembers, so that none is carried out twice; default 32. */
+  /** How many requests a register remembers, so that none is executed twice; default 32. */
   readonly remembered?: number;
   /** How often a client tries before it gives up; default 12. */
   readonly attemptsMax?: number;
@@ -28,7 +28,7 @@ export interface PaxosOptions {
   readonly collectTicks?: number;
 }
 
-/** Throws RangeError where the options make no sense. */
+/** Throws RangeError for invalid options. */
 export function paxos(options: PaxosOptions): Protocol<CollectingProgram | ClientProgram> {
   const { acceptors, clients, remembered = 32, attemptsMax = 12, removalTicks = 20 } = options;
   const { collectTicks = 200 } = options;

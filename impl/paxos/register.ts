@@ -1,22 +1,22 @@
 /**
- * The state of one register, and what a request makes of it. Beside the value it keeps the last requests that were carried
- * out. A client that heard nothing tries again, and finds there whether an earlier attempt has succeeded after all: a
- * compare-and-set that did take place must not answer that it did not, because it sees its own value.
+ * The state of one register, and the effect of a request on it. Beside the value, the register keeps the last executed requests. A
+ * client that retries after a timeout finds there whether an earlier attempt has succeeded. Otherwise a successful compare-and-set
+ * would see its own value, and report a failure.
  */
 import type { Answer, Operation, Value } from '../lib/key-value.ts';
 import { type Ballot, isBelow } from './ballot.ts';
 
 export interface Request {
   readonly operation: Operation;
-  /** In which it is proposed now. */
+  /** The ballot in which the request is proposed now. */
   readonly ballot: Ballot;
-  /** In which it was first proposed, which may be the same. */
+  /** The ballot in which it was first proposed, which may be the same. */
   readonly first: Ballot;
 }
 
-/** A request that was carried out. */
+/** A request that was executed. */
 export interface Done {
-  /** In which that was proposed. */
+  /** The ballot in which the request was proposed. */
   readonly ballot: Ballot;
   /** False: a compare-and-set that found another value. */
   readonly tookPlace: boolean;
@@ -24,9 +24,9 @@ export interface Done {
 
 export interface Register {
   readonly value: Value;
-  /** The last requests that were carried out, reads included; oldest first, and so in the order of their ballots. */
+  /** The last requests that were executed, reads included; oldest first, and so in the order of their ballots. */
   readonly recent: readonly Done[];
-  /** What was carried out above this ballot is among them. */
+  /** Every request that was executed above this ballot is in `recent`. */
   readonly forgotten: Ballot;
 }
 
@@ -34,20 +34,20 @@ export function emptyRegister(forgotten: Ballot): Register {
   return { value: null, recent: [], forgotten };
 }
 
-export interface CarriedOut {
+export interface Executed {
   readonly register: Register;
   readonly answer: Answer;
 }
 
 /**
- * Once: if it was done already the register stays as it is. Undefined: an earlier attempt may have succeeded, and the
- * register has forgotten it since.
+ * Executes a request at most once: a repeated one leaves the register unchanged. Returns undefined if an earlier attempt may have
+ * succeeded, and the register has forgotten it since.
  */
-export function carryOut(
+export function execute(
   register: Register,
   { operation, ballot, first }: Request,
   remembered: number,
-): CarriedOut | undefined {
+): Executed | undefined {
   const { client, number } = ballot;
   const before = register.recent.find(
     ({ ballot: its }) => its.client === client && its.number === number,

@@ -35,9 +35,9 @@ export interface Asked {
 
 export interface ClientSetting extends Pick<Setting, 'replicas'> {
   readonly clients: readonly NodeId[];
-  /** How often it asks before it gives up; at least 1. */
+  /** How often the client sends a request before it gives up; at least 1. */
   readonly attemptsMax: number;
-  /** How long it waits before it asks again. */
+  /** The timeout before a retry. */
   readonly retryTicks: number;
 }
 

@@ -176,7 +176,7 @@ function confirmed(state: Reader, round: number | string): Reader {
 function onEvent(state: Reader, event: RaftEvent<Store, Write, number>, replica: View): ReaderStep {
   if (event.type === 'readIndex') return serve(confirmed(state, event.id), replica);
   if (event.type !== 'stoppedLeading') return serve(state, replica);
-  // The leader is told that it has stopped leading: its lease is void, and its readers are redirected.
+  // The leader is notified that it has stopped leading: its lease is void, and its readers are redirected.
   const step = serve({ ...state, lease: undefined }, replica);
   return { ...step, effects: [cancelTimer('lease'), ...step.effects] };
 }

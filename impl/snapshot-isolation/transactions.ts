@@ -1,6 +1,6 @@
 /**
- * The work of transactions: they begin, read, and say what they want to write. Nothing of it is seen by others before the
- * commit, and no step waits for anybody.
+ * The actions of running transactions: they begin, read, and buffer their writes. Other transactions see none of it before the
+ * commit, and no step blocks.
  */
 
 import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
@@ -30,7 +30,7 @@ export interface TransactionInputs {
   Write: { readonly tx: Tx; readonly key: Key; readonly value: Value };
 }
 
-/** Once and for ever.
+/** Once and forever.
  *  @spec SnapshotIsolation!Configure */
 export function configure(
   store: Store,
@@ -68,7 +68,7 @@ export function begin(
   return { state: withTransaction({ ...store, sessions }, tx, transaction), effects: [] };
 }
 
-/** What was read or written once is not read again.
+/** A key that was read or written before is not read again.
  *  @spec SnapshotIsolation!Read */
 export function read(store: Store, { tx, key }: TransactionInputs['Read']): StoreStep | undefined {
   const transaction = store.transactions.get(tx);
@@ -100,7 +100,7 @@ export function readRange(
   return { state: withTransaction(store, tx, after), effects: [] };
 }
 
-/** Of the snapshot; under OCC what is current, which validation will ask for again. */
+/** A read returns the version of the snapshot. Under OCC it returns the current one, which validation checks again. */
 function visible({ mode, chains }: Store, { snapshot }: Transaction, key: Key): Seen {
   return mode === 'OCC' ? latest(chains, key) : upto(chains, key, snapshot);
 }
@@ -114,16 +114,16 @@ export function write(
   if (transaction === undefined || transaction.readOnly) return undefined;
   const writes = withEntry(transaction.writes, key, value);
   const after = withTransaction(store, tx, { ...transaction, writes });
-  // The key need not exist: a transaction that looked for it in vain has locked it, or its range.
+  // The key need not exist: a transaction that found it absent has locked it, or its range.
   return { state: overtakes(after, tx, key), effects: [] };
 }
 
-/** What the transaction sees of a key that it has read or written. */
+/** The transaction's view of a key that it has read or written. */
 export function contentOf(transaction: Transaction, key: Key): Value | null {
   return transaction.writes.get(key) ?? hasRead(transaction, key)?.value ?? null;
 }
 
-/** What it sees in a range that it has read: keys with values, in order. */
+/** The transaction's view of a range that it has read: keys with values, in order. */
 export function contentsIn(transaction: Transaction, range: Range): NamedValues<Value> {
   const keys = new Set([...transaction.reads.keys(), ...transaction.writes.keys()]);
   const values = [...keys]

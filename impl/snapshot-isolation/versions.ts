@@ -39,7 +39,7 @@ function seen(version: Version | undefined): Seen {
   return version === undefined ? nothing : { ts: version.ts, value: version.value };
 }
 
-/** What vacuum leaves of a chain if nobody's snapshot is older than the horizon: versions whose next one is newer. */
+/** The versions of a chain that vacuum keeps if no snapshot is older than the horizon: those whose successor is newer. */
 export function kept(chain: Chain, horizon: Timestamp): Chain {
   return chain.filter((_, index) => {
     const next = chain[index + 1];

@@ -1,4 +1,4 @@
-/** Which action of the client answers which input. Every guard is in client.ts. */
+/** The program of the client, which maps events to actions. The guards are in client.ts. */
 import type { GiveUp, Program, Step } from '../protocol.ts';
 import {
   begin,

@@ -1,7 +1,7 @@
 /**
- * The client: asks the coordinator to commit, asks how it ended when an answer is lost, and confirms what it has learned.
- * It is in doubt as a participant can be, so it writes the answer down before it confirms it: then the coordinator may
- * forget. It never guesses; an operation that gets no answer is `info`, and a later query resolves it.
+ * The client: asks the coordinator to commit, asks how it ended when an answer is lost, and confirms what it has learned. It is in
+ * doubt as a participant can be, so it logs the answer before it confirms it: then the coordinator may forget. It never guesses;
+ * an operation that gets no answer is `info`, and a later query resolves it.
  */
 
 import { completeOperation } from '../lib/client/complete.ts';
@@ -56,8 +56,8 @@ function ask({ self, transaction }: Client, type: 'Request' | 'Inquiry'): Transa
 }
 
 /**
- * Durable before it is confirmed: the confirmation lets the coordinator forget, and a client that had to ask again would
- * be told the presumption (ClientTruthInv).
+ * Durable before it is confirmed: the confirmation lets the coordinator forget, and a client that had to ask again would get the
+ * presumed abort (ClientTruthInv).
  * @spec TwoPhaseCommit!LearnOutcome
  */
 export function learnOutcome(

@@ -1,4 +1,4 @@
-/** Which action of the coordinator answers which input. Decides nothing: every guard is in coordinator.ts. */
+/** The program of the coordinator, which maps events to actions. The guards are in coordinator.ts. */
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   beginCommit,
@@ -16,7 +16,7 @@ import {
 } from './coordinator.ts';
 import type { LogRecord, Message, Transaction, TransactionEffect } from './transaction.ts';
 
-/** From outside: the client's session has ended, or a deadline for the votes has passed. */
+/** An input: the client's session has ended, or the deadline for the votes has passed. */
 export interface Withdrawal {
   readonly type: 'withdraw';
 }

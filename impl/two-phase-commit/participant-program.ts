@@ -1,4 +1,4 @@
-/** Which action of a participant answers which input, and reading its value. Every guard is in participant.ts. */
+/** The program of a participant, which maps events to actions and serves reads. The guards are in participant.ts. */
 import { complete } from '../lib/effects.ts';
 import type { Program, Step } from '../protocol.ts';
 import {
@@ -24,7 +24,7 @@ export interface Read {
   readonly type: 'read';
 }
 
-/** From outside: the work has failed, or the session in which it was done has ended. */
+/** An input: the work has failed, or its session has ended. */
 export interface Refusal {
   readonly type: 'refuse';
 }
@@ -64,7 +64,7 @@ function receive(state: Participant, { type, source }: Message): ParticipantStep
     case 'Abort':
       return abort(state) ?? refuse(state);
     case 'Inquiry':
-      // A peer in doubt is helped by an abort more than by waiting with it; it will ask again.
+      // An abort resolves the doubt of the peer, which will ask again.
       return advise(state, { peer: source }) ?? refuse(state);
     default:
       return undefined;

@@ -7,7 +7,7 @@ import type { Effect, Envelope, NodeId } from '../protocol.ts';
 /** The constants RM, Reader, TM, Client and Cooperative of the spec. */
 export interface Transaction {
   readonly participants: readonly NodeId[];
-  /** The participants whose work was reading, and no more. Each knows it of itself; the coordinator learns it by the vote. */
+  /** The read-only participants. Each knows that itself, and the coordinator learns it from the vote. */
   readonly readers: readonly NodeId[];
   readonly coordinator: NodeId;
   readonly client: NodeId;
@@ -35,13 +35,13 @@ export type LogRecord =
   | 'forgotten'
   | CommitRecord;
 
-/** The coordinator's. It names the readers, which have left and need not be told. */
+/** The coordinator's commit record. It names the readers, which have left and need no decision. */
 export interface CommitRecord {
   readonly phase: 'committed';
   readonly readers: readonly NodeId[];
 }
 
-/** What an operation returns: the client's learn the decision, a participant's read its value. */
+/** The result of an operation: the decision for the client, and the value for a read at a participant. */
 export type Output = Decision | 'old' | 'new';
 
 export type TransactionEffect = Effect<Message, LogRecord, Output>;

@@ -129,7 +129,7 @@ function conflicts(one: Lock, other: Lock): boolean {
   return meet && (one.mode === 'write' || other.mode === 'write');
 }
 
-/** Does the request have to wait behind this one? Not for a key that its transaction has locked already. */
+/** Whether the request must wait behind this one. It need not for a key that its transaction has locked already. */
 function competes(locks: Locks, ahead: LockRequest, request: LockRequest): boolean {
   const { tx, mode } = request;
   const isLocked = mode === 'read' && hasLocked(locks, tx, ahead.range.from);

@@ -24,7 +24,7 @@ export interface TwoPhaseLockingOptions {
   /** The store aborts a transaction that makes no progress for this long, unless it waits for a lock. Default: 100. */
   readonly idleTicks?: number;
   /**
-   * How many numbers a client takes with one durable write, 1,000,000 by default: a crash skips those that are left
+   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips the unused ones
    * (impl/lib/client/request-numbers.ts).
    */
   readonly numbersAtOnce?: number;

@@ -62,7 +62,7 @@ export function capacityOf(size: number): number {
   return size - lengthBytes - checksumBytes;
 }
 
-/** `empty`: nothing was ever written here. `torn`: something was, but not this whole. */
+/** `empty`: nothing was ever written here. `torn`: the block is incomplete or damaged. */
 export type Block = { readonly content: Bytes } | 'empty' | 'torn';
 
 export function unsealed(block: Bytes, size: number): Block {

@@ -26,7 +26,7 @@ export type Operation =
 
 export interface Client extends ClientState<Operation> {
   readonly store: NodeId;
-  /** No operation of before its last crash has a larger number; 0: it has not crashed. */
+  /** The highest number that the client may have used before its last crash; 0 if it has not crashed. */
   readonly old: number;
   /** How many of its puts are made. */
   readonly step: number;

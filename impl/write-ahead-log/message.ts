@@ -1,6 +1,6 @@
 /**
- * What clients and the store say to each other. A request carries the number of its transaction and the step within it;
- * its answer carries both back, so that late and duplicated replies are recognised.
+ * The messages between clients and the store. A request carries the number of its transaction and the step within it; its answer
+ * carries both back, so that late and duplicated replies are recognised.
  */
 
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
@@ -9,14 +9,14 @@ import type { Effect, Envelope, NamedValues } from '../protocol.ts';
 import type { Page, Value } from './record.ts';
 
 interface Numbered extends Envelope {
-  /** Of the transaction within the session; the session is the client. */
+  /** The number of the transaction within its session, which is the client. */
   readonly number: number;
   readonly step: number;
 }
 
 export type Request =
   | (Numbered & { readonly type: 'Put'; readonly page: Page; readonly value: Value })
-  /** `writes`: how many puts the transaction consists of. With fewer there is nothing to commit: a crash took them. */
+  /** `writes`: how many puts the transaction consists of. With fewer there is nothing to commit: a crash has lost them. */
   | (Numbered & { readonly type: 'Commit'; readonly writes: number })
   | (Numbered & { readonly type: 'Abort' })
   /** From a restarted client: rolls back its session's open transaction, up to this number. */

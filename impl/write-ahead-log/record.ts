@@ -1,6 +1,6 @@
 /**
- * What is on the disk besides the log's frames: the records in them, the images of pages, the control file. Each has its
- * bytes and back; what cannot be read is undefined or `torn`, and what to make of that is recovery's business.
+ * The codecs of log records, page images and the control file. Unreadable bytes decode to undefined or `torn`, and recovery
+ * decides how to handle that.
  */
 import { decode, encode } from '../lib/codec/cbor.ts';
 import { sortedMap } from '../lib/collections/sorted-map.ts';
@@ -59,7 +59,7 @@ export function encodeRecord(record: LogRecord): Bytes {
 
 const letters = { update: 'u', undo: 'c', commit: 'k', abort: 'a' } as const;
 
-/** Undefined: no record. What has the right letter was written by `encodeRecord`: its checksum has been looked at. */
+/** Returns undefined for an unknown type. The checksum was verified before, so a record of a known type was written by `encodeRecord`. */
 export function decodeRecord(bytes: Bytes): LogRecord | undefined {
   const [letter, tx, page, ...rest] = (decode(bytes) ?? []) as [string, Tx, Page, Value, never];
   const [after, last] = rest;
@@ -96,7 +96,7 @@ export function decodeImage(bytes: Bytes, size: number): Image | 'torn' {
   return { value, lsn };
 }
 
-/** Where recovery begins to read, and who had committed before: the last number of each session. */
+/** The LSN at which recovery begins, and the last number of each session that had committed before it. */
 export interface Control {
   readonly start: Lsn;
   readonly ended: ReadonlyMap<string, number>;
@@ -111,7 +111,7 @@ export function encodeControl({ start, ended, pageCount }: Control): Bytes {
   return fromNumber(content.length, 2) + sealed(content, content.length + 6);
 }
 
-/** Undefined: there is none. Throws nothing; a control file that is corrupt is `torn`. */
+/** Returns undefined if there is no control file, and `torn` if it is corrupt. It never throws. */
 export function decodeControl(bytes: Bytes | undefined): Control | 'torn' | undefined {
   if (bytes === undefined) return undefined;
   const size = toNumber(bytes.slice(0, 2)) + 6;

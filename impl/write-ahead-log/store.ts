@@ -44,11 +44,11 @@ export interface Store {
   readonly mem: ReadonlyMap<Page, Image>;
   /** The LSN of each page's image that is known to be durable. */
   readonly home: ReadonlyMap<Page, Lsn>;
-  /** The file is durable up to the last page whose `home` is not 0: so many pages. */
+  /** The number of pages up to which the file is durable: up to the last one whose `home` is not 0. */
   readonly pageCount: number;
   readonly flushing: { readonly page: Page; readonly image: Image } | null;
   readonly cutting: { readonly control: Control; readonly phase: 'file' | 'name' } | null;
-  /** Of the transactions that are open; all others are idle. */
+  /** The phase of each open transaction. All others are idle. */
   readonly st: ReadonlyMap<Tx, Phase>;
 }
 
@@ -60,7 +60,7 @@ export interface StoreStep {
 export const pageFile: FileName = 'pages';
 export const pageSync = 'page';
 
-/** What is in the log of one transaction, by LSN, oldest first. */
+/** The log records of one transaction, with their LSNs, oldest first. */
 export function recordsOf({ log }: Store, tx: Tx): readonly (readonly [Lsn, LogRecord])[] {
   const found: (readonly [Lsn, LogRecord])[] = [];
   for (const [index, record] of log.entries.entries()) {
@@ -69,7 +69,7 @@ export function recordsOf({ log }: Store, tx: Tx): readonly (readonly [Lsn, LogR
   return found;
 }
 
-/** Its updates, without those before an abort: one that was rolled back may begin again. */
+/** The updates of a transaction since its last abort: one that was rolled back may begin again. */
 export function updatesOf(store: Store, tx: Tx): readonly (readonly [Lsn, Update])[] {
   const records = recordsOf(store, tx);
   const abort = records.findLastIndex(([, { type }]) => type === 'abort');
@@ -119,8 +119,8 @@ export function canAppend({ log: ring, lsnMax }: StoreOptions, { mode, log }: St
 }
 
 /**
- * Is there room for the ends of all that is open, if each is rolled back: an undo for each update, and an abort? Without it
- * a full log could not be cut, since open transactions need their records, and none of them could end.
+ * Whether the log has room to roll back all open transactions: an undo record for each update, and an abort record. Without that
+ * room a full log could not be cut, since open transactions need their records, and none of them could end.
  */
 export function canEnd({ log: ring, lsnMax }: StoreOptions, store: Store): boolean {
   let records = store.log.entries.length;

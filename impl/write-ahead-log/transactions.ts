@@ -1,6 +1,6 @@
 /**
- * Transactions: every change is logged before anything else knows of it, and a change that is taken back is logged, too.
- * Each function is the action of specs/write-ahead-log/LogProcess.tla of its name, guards in its order.
+ * The actions of transactions. Every change is logged before it is applied, and so is every undo. Each function is the action of
+ * the same name in specs/write-ahead-log/LogProcess.tla, with its guards in the same order.
  */
 
 import { withEntry } from '../lib/collections/sorted-map.ts';
@@ -51,7 +51,7 @@ export function update(
   return logged({ ...store, st: withPhase(store.st, tx, 'active') }, options, record);
 }
 
-/** Written; the client hears of it when it is durable (`logSynced`).
+/** Appends the commit record. The client gets its reply when that is durable (`logSynced`).
  *  @spec LogProcess!Commit */
 export function commit(
   store: Store,
@@ -98,7 +98,7 @@ export function endAbort(
   return logged({ ...store, st }, options, { type: 'abort', tx });
 }
 
-/** The record is written, and what it says is done to the page in memory; the page's own write waits for the log. */
+/** Appends the record, and applies it to the page in memory. The page is flushed only after the record is durable. */
 function logged(store: Store, { log: ring }: StoreOptions, record: LogRecord): StoreStep {
   const step = append(ring, store.log, record);
   if (step === undefined) throw new Error('unreachable: the guard has seen that there is room');

@@ -20,14 +20,14 @@ export interface WalOptions {
   readonly clients: readonly string[];
   readonly segments: number;
   readonly segmentFrames: number;
-  /** Of a frame and of a page, 512 by default. Two values have to fit into a frame: the old one is logged, too. */
+  /** The size of a frame and of a page, 512 by default. Two values must fit into a frame, since the old one is logged too. */
   readonly blockBytes?: number;
   /** The largest LSN. Default: no limit. */
   readonly lsnMax?: number;
   /** The store rolls back a client's transaction that makes no progress for this long. Default: 100. */
   readonly idleTicks?: number;
   /**
-   * How many numbers a client takes with one durable write, 1,000,000 by default: a crash skips those that are left
+   * How many numbers a client reserves with one durable write, 1,000,000 by default: a crash skips the unused ones
    * (impl/lib/client/request-numbers.ts).
    */
   readonly numbersAtOnce?: number;
@@ -43,7 +43,7 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
   if (wrong !== undefined) throw new RangeError(`${wrong} cannot be the name of a session`);
   const options = storeOptions(wal);
   if (pages.length === 0) throw new RangeError('a store without pages');
-  // A transaction on all pages has to fit, and its end, if it is rolled back (canEnd).
+  // A transaction on all pages must fit, together with its rollback (canEnd).
   if (capacity(options.log) <= 2 * pages.length) throw new RangeError('too few frames');
   if (options.valueBytesMax < 1) throw new RangeError('no value fits into a frame');
   const store = storeProgram(options, clients);

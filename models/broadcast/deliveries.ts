@@ -50,7 +50,7 @@ function momentsOf({ nodes }: World, node: NodeId): readonly Moment[] {
   );
 }
 
-export function givenTo(account: Account, node: NodeId): readonly Moment[] {
+export function deliveredTo(account: Account, node: NodeId): readonly Moment[] {
   return (account.get(node) ?? []).filter(({ what }) => what === 'given');
 }
 
@@ -61,14 +61,14 @@ type Guarantee = (account: Account, world: World) => string | undefined;
 function ofEachNode(problemOf: (given: readonly Moment[], account: Account) => string | undefined) {
   return (account: Account): string | undefined => {
     for (const node of account.keys()) {
-      const words = problemOf(givenTo(account, node), account);
+      const words = problemOf(deliveredTo(account, node), account);
       if (words !== undefined) return `${node} ${words}`;
     }
     return undefined;
   };
 }
 
-/** Every message that was delivered was broadcast by its origin's client, and the client was not told that this has failed. */
+/** Every message that was delivered was broadcast by its origin's client, and that call has not failed. */
 const noCreation: Guarantee = (account, { history }) =>
   ofEachNode((given) => {
     const isAsked = ({ origin, value }: Moment) =>
@@ -82,13 +82,13 @@ const noCreation: Guarantee = (account, { history }) =>
     return made && `was given '${made.value}', which ${made.origin} has not said`;
   })(account);
 
-/** If a client was told that its message is delivered, its own node has delivered it. */
+/** If a broadcast was acknowledged to its client, the client's own node has delivered it. */
 const validity: Guarantee = (account, { history }) => {
   const lost = history.find(
     ({ process, outcome }) =>
       outcome?.type === 'ok' &&
       typeof outcome.output === 'number' &&
-      !givenTo(account, process).some(
+      !deliveredTo(account, process).some(
         ({ origin, number }) => origin === process && number === outcome.output,
       ),
   );
@@ -120,7 +120,7 @@ function isSame(one: Moment, other: Moment): boolean {
   return one.origin === other.origin && one.number === other.number;
 }
 
-/** What must come before a message: as far as its sender knew. */
+/** The messages that must precede a message, as far as its sender knew. */
 type Past = (said: Moment, account: Account) => readonly Moment[];
 
 const ownPast: Past = (said, account) => {
@@ -150,7 +150,7 @@ function after(past: Past): Guarantee {
 /** Any two nodes were given the messages that both have in the same order. */
 const totalOrder: Guarantee = ofEachNode((given, account) => {
   for (const other of account.keys()) {
-    const places = givenTo(account, other);
+    const places = deliveredTo(account, other);
     const both = given.filter((one) => places.some((place) => isSame(one, place)));
     const placeOf = (one: Moment) => places.findIndex((place) => isSame(one, place));
     const late = both.find((one, i) => i > 0 && placeOf(one) < placeOf(both[i - 1] as Moment));
@@ -163,14 +163,16 @@ function isPresent(world: World, node: NodeId): boolean {
   return world.nodes.get(node)?.up === true && !isGone(world, node);
 }
 
-/** In the end: what one of these nodes was given, all remaining nodes were given. */
+/** At the end of a run, all remaining nodes have delivered each message that one of these nodes has. */
 function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee {
   return (account, world) => {
     const there = [...account.keys()].filter((node) => isPresent(world, node));
     for (const giver of account.keys()) {
       if (!isGiver(world, giver)) continue;
-      for (const one of givenTo(account, giver)) {
-        const lacking = there.find((node) => !givenTo(account, node).some((o) => isSame(one, o)));
+      for (const one of deliveredTo(account, giver)) {
+        const lacking = there.find(
+          (node) => !deliveredTo(account, node).some((o) => isSame(one, o)),
+        );
         if (lacking) return `${lacking} was never given '${one.value}', and ${giver} was`;
       }
     }
@@ -178,7 +180,7 @@ function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee 
   };
 }
 
-/** Each by its name in the literature. Agreement speaks of runs that have come to rest. */
+/** The properties, by their names in the literature. Agreement applies to runs that have settled. */
 export const promises = {
   'no creation': noCreation,
   'no duplication': noDuplication,
@@ -191,13 +193,13 @@ export const promises = {
   'uniform agreement': agreement(() => true),
 } as const satisfies Readonly<Record<string, Guarantee>>;
 
-export type PromiseName = keyof typeof promises;
+export type PropertyName = keyof typeof promises;
 
 /** The first of these that is broken, and why. */
 export function brokenOf(
   world: World,
-  names: readonly PromiseName[],
-): readonly [name: PromiseName, words: string] | undefined {
+  names: readonly PropertyName[],
+): readonly [name: PropertyName, words: string] | undefined {
   const account = accountOf(world);
   for (const name of names) {
     const words = promises[name](account, world);

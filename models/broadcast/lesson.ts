@@ -1,4 +1,4 @@
-/** The picture of the group: what each node has delivered, and what it holds back. */
+/** The picture of the group: each node's delivered and held-back messages. */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Member } from '../../impl/broadcast/member.ts';
 import { nodesWith, rowOf, valueText } from '../lib/picture.ts';

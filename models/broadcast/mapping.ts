@@ -82,7 +82,7 @@ function actionsOf(node: NodeId, record: DiskRecord): readonly Action[] {
     case 'forgotten':
       return [['Forget', node, record.origin]];
     case 'removed':
-      // A node is gone when it is told itself. When the others are told, nothing changes in the specification.
+      // A node is gone when it gets the removal input itself. The same input at other nodes is a stuttering step.
       return record.node === node ? [['Remove', node]] : [];
     case 'acknowledged': // See inbox-mapping.ts.
     case 'so far': // Only compaction writes it.
@@ -137,7 +137,7 @@ const removalSpec = defineSignature({
 });
 type RemovalAction = ActionOf<typeof removalSpec>;
 
-/** What nodes know of each other, as in MemberRemoval.tla, for the messages of the first node. */
+/** The nodes' knowledge of each other, as in MemberRemoval.tla, for the messages of the first node. */
 export const removal = removalSpec.mapping({
   abstraction(world) {
     const { nodes } = world.protocol;

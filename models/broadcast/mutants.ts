@@ -1,4 +1,4 @@
-/** Known bugs of broadcast, in the code and in the specification. Each source ends with what an application loses. */
+/** Known bugs of broadcast, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const delivery = 'impl/broadcast/delivery.ts';
@@ -19,13 +19,13 @@ const lostTwice = 'a message is lost, the repair is lost too, and the next repai
 const inHands = 'Bob crashes while he stores a message, and Alice counts only durable copies';
 const oneEach = 'two nodes have one message each, and find out that it is not the same one';
 
-/** Of a vector clock, one number. */
+/** One entry of a vector clock. */
 const sum = (clock: string) => `${clock}.reduce((all, count) => all + count, 0)`;
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'only the sender passes its message on',
-    source: 'Cachin, Guerraoui and Rodrigues 2011, chapter 3: best effort, taken for reliable',
+    source: 'Cachin, Guerraoui and Rodrigues 2011, chapter 3: best effort, mistaken for reliable',
     harm: 'Only some nodes get the message of a crashed sender.',
     code: [
       patch(
@@ -41,7 +41,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a message is delivered as soon as it is here, and the broadcast called uniform',
     source:
-      'Cachin, Guerraoui and Rodrigues 2011, chapter 3: reliable broadcast, taken for uniform',
+      'Cachin, Guerraoui and Rodrigues 2011, chapter 3: reliable broadcast, mistaken for uniform',
     harm: 'A node acts on a message that the survivors never get.',
     code: [
       patch(
@@ -64,7 +64,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'delivery ignores the vector clock',
-    source: 'Birman, Schiper and Stephenson 1991: FIFO order, taken for causal order',
+    source: 'Birman, Schiper and Stephenson 1991: FIFO order, mistaken for causal order',
     harm: 'An answer is delivered before its question.',
     code: [
       patch(
@@ -80,7 +80,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a message may leave a gap behind the last one of its sender',
     source: "Birman, Schiper and Stephenson 1991: the sender's own entry is compared too",
-    harm: 'A message is skipped for ever.',
+    harm: 'A message is skipped forever.',
     code: [
       patch(
         spread,
@@ -94,7 +94,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCCausalBroadcastBrokenOwnEntry.cfg', 'FifoOrderInv'),
   },
   {
-    name: 'a message that was forgotten is new when it comes again',
+    name: 'a duplicate of a forgotten message is treated as new',
     source: 'a truncated deduplication table',
     harm: 'A message is delivered twice.',
     code: [
@@ -140,7 +140,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'anti-entropy runs once, and is not repeated',
     source: 'a repair that is not retried',
-    harm: 'A node misses a message for ever.',
+    harm: 'A node misses a message forever.',
     code: [patch(spread, 'compare', ', startTimer(state)]', ']')],
     shownBy: lostTwice,
     spec: brokenSpec('MCGossipBrokenSentOnce.cfg', 'GossipReachesAllProp'),
@@ -184,7 +184,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a copy that overtakes another is dropped',
     source: 'go-back-N on links that reorder',
-    harm: 'A node that was away takes many rounds to catch up.',
+    harm: 'A node that was down takes many rounds to catch up.',
     code: [patch(buffer, 'withCopy', 'state.setting.reorderMax', '0')],
     shownBy: 45,
   },

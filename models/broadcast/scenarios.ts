@@ -10,7 +10,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Message } from '../../impl/broadcast/message.ts';
-import { accountOf, givenTo, settled } from './deliveries.ts';
+import { accountOf, deliveredTo, settled } from './deliveries.ts';
 import { repliesOf } from './mapping.ts';
 import { poll, remove, say } from './workload.ts';
 
@@ -31,7 +31,7 @@ const arrive = to('deliver');
 const lose = to('drop');
 const copy = to('duplicate');
 
-/** It arrives, and its receiver dies after so many effects. */
+/** The message arrives, and its receiver crashes after this many effects. */
 const cut =
   (text: string, crashAfter: number): Move =>
   (world) => [{ type: 'deliver', message: inFlight(world, text), crashAfter }];
@@ -43,25 +43,25 @@ const crash = (node: string): Event => ({ type: 'crash', node });
 const restart = (node: string): Event => ({ type: 'restart', node });
 const gossip = (node: string): Event => ({ type: 'timer', node, timer: 'gossip' });
 
-/** Alice never comes back, and the others are told. */
-const aliceIsGone = ['alice', 'bob', 'carol'].map((teller) => remove(teller, 'alice'));
+/** Alice fails for good, and the operator removes her at the others. */
+const aliceIsRemoved = ['alice', 'bob', 'carol'].map((teller) => remove(teller, 'alice'));
 
 const cutOff = (node: string, ...others: readonly string[]): readonly Event[] => [
   { type: 'partition', from: [node], to: others },
   { type: 'partition', from: others, to: [node] },
 ];
 
-/** `alice: one; bob: one; carol: one; 8 messages, 0 timers`: what each was given, in order, and what it cost. */
+/** `alice: one; bob: one; carol: one; 8 messages, 0 timers`: each node's deliveries, in order, and the cost. */
 function summary({ world, steps }: FinishedRun): string {
   const account = accountOf(world);
-  const valuesOf = (node: string) => givenTo(account, node).map(({ value }) => value);
+  const valuesOf = (node: string) => deliveredTo(account, node).map(({ value }) => value);
   const given = [...account.keys()].map((node) => `${node}: ${valuesOf(node).join(', ')}`);
   const sent = steps.flatMap(({ effects }) => effects).filter(({ kind }) => kind === 'send');
   const timers = steps.filter(({ event }) => event.type === 'timer');
   return `${given.join('; ')}; ${sent.length} messages, ${timers.length} timers`;
 }
 
-/** What the applications were promised comes first, and what it cost then. */
+/** The guarantees are checked first, and then the cost. */
 function settledWith(wanted: string): RunCheck {
   return (run) => settled(run.world, run) ?? textIs(summary, wanted)(run);
 }
@@ -96,8 +96,8 @@ export const scenarios: readonly Scenario[] = [
     .check(settledWith('alice: hello; bob: hello; carol: hello; 8 messages, 0 timers')),
   scenario('the sender crashes between two copies, and Bob relays its message to Carol')
     .from(`${book}: why best effort is not enough`)
-    // It is on her disk, and one copy is sent.
-    .play({ ...say('alice', 'hello'), crashAfter: 2 } as Event, restart('alice'), aliceIsGone)
+    // The message is on her disk, and one copy is sent.
+    .play({ ...say('alice', 'hello'), crashAfter: 2 } as Event, restart('alice'), aliceIsRemoved)
     .settle()
     .check(settledWith('alice: ; bob: hello; carol: hello; 4 messages, 0 timers')),
   scenario('Alice dies before the first copy is sent, and sends it when she is back')
@@ -109,7 +109,7 @@ export const scenarios: readonly Scenario[] = [
     'uniform agreement: Alice fails before a majority has her message, and no node delivers it',
   )
     .from(`${book}: uniform agreement`)
-    .play(say('alice', 'hello'), loseAll, aliceIsGone)
+    .play(say('alice', 'hello'), loseAll, aliceIsRemoved)
     .settle()
     .check(settledWith('alice: ; bob: ; carol: ; 2 messages, 0 timers')),
   scenario('the answer arrives before its question, and Carol delivers the question first')
@@ -117,7 +117,7 @@ export const scenarios: readonly Scenario[] = [
     .play(say('alice', 'question'), arrive('question to bob'), say('bob', 'answer'))
     .play(arrive('answer to carol', 'question to carol'))
     .expect(summary, 'alice: ; bob: question; carol: question, answer; 9 messages, 0 timers'),
-  scenario('a node that was cut off hears everything when the partition heals')
+  scenario('a node that was cut off receives everything when the partition heals')
     .from('Demers et al., PODC 1987, section 1.3: anti-entropy')
     .play(cutOff('carol', 'alice', 'bob'))
     .play(say('alice', 'one'), arrive('one to bob', 'Ack to alice'))
@@ -147,7 +147,7 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .check(settledWith('alice: two, one; bob: two, one; carol: two, one; 22 messages, 1 timers')),
   scenario('Bob crashes between storing and delivering a message, and delivers it once')
-    .from('what a node knows when it starts again: all that is on its disk')
+    .from('a restarted node recovers everything on its disk')
     .play(say('alice', 'hello'), cut('hello to bob', 1), restart('bob'))
     .settle()
     .check(settledWith('alice: hello; bob: hello; carol: hello; 7 messages, 1 timers')),
@@ -181,10 +181,10 @@ export const scenarios: readonly Scenario[] = [
         ),
       ),
     ),
-  scenario('an operator removes a node that never comes back, and nobody keeps anything for it')
+  scenario('an operator removes a failed node, and no message is kept for it')
     .from('a message is stable when all remaining nodes have it')
     .play(say('bob', 'one'), lose('one to alice'), say('alice', 'lost'), loseAll)
-    .play(aliceIsGone, say('alice', 'late'), say('carol', 'two'))
+    .play(aliceIsRemoved, say('alice', 'late'), say('carol', 'two'))
     .settle()
     .check(
       answering(

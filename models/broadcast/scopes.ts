@@ -66,7 +66,7 @@ export const refinedAnswer = {
   faults: [],
 } as const;
 
-/** One message, whose sender may never come back. */
+/** One message, whose sender may fail for good. */
 export const refinedGone = {
   ...refine,
   config: 'MCCausalBroadcastRefineGone.cfg',

@@ -31,7 +31,7 @@ const retired = 'retired';
 const thinkTicks = 8;
 const roundTripTicks = 2;
 const gossipTicks = 10;
-/** A sender stops when it keeps a window of messages for a node that is away. This window does not fill in a run. */
+/** A sender stops when it keeps a window of messages for a node that is down. This window does not fill in a run. */
 const largeWindow = 1_000;
 /** A comparison begins within one period. It, the copies and their acknowledgements take two round trips. */
 const repairTicks = gossipTicks + 2 * roundTripTicks;
@@ -39,14 +39,14 @@ const repairTicks = gossipTicks + 2 * roundTripTicks;
 /** A node may lack a window of each origin, and gets at least one window in each repair. */
 const catchUpTicks = ({ size }: Setting): number => size * repairTicks;
 
-const speakersOf = ({ size }: Setting): readonly NodeId[] => nodeNames('n', size);
+const sendersOf = ({ size }: Setting): readonly NodeId[] => nodeNames('n', size);
 const nodesOf = (setting: Setting): readonly NodeId[] => [
-  ...speakersOf(setting),
+  ...sendersOf(setting),
   ...(setting.removes ? [retired] : []),
 ];
 
 function membersIn({ setting, state }: SoakView<Setting>): readonly Member[] {
-  return speakersOf(setting).flatMap((node) => state<Member>(node) ?? []);
+  return sendersOf(setting).flatMap((node) => state<Member>(node) ?? []);
 }
 
 /** The application processes the reply to its last poll, and acknowledges it with the next one. */
@@ -88,9 +88,9 @@ export const soak = defineSoak({
     const gossip = fanout && ({ fanout, kind: 'reliable', order: 'fifo' } as const);
     // Without polls, the inbox reaches this size in the first calm phase.
     const group = { nodes: nodesOf(setting), window, inboxMax: 16, ...(gossip || {}) };
-    return { ...broadcastGroup(group), clients: speakersOf(setting) };
+    return { ...broadcastGroup(group), clients: sendersOf(setting) };
   },
-  servers: speakersOf,
+  servers: sendersOf,
   load,
   thinkTicks: [thinkTicks / 2, thinkTicks],
   operator: ({ setting, state, phase }) =>

@@ -1,4 +1,4 @@
-/** The workload of the group: applications broadcast and poll, and an operator removes nodes that never come back. */
+/** The workload of the group: applications broadcast and poll, and an operator removes nodes that have failed for good. */
 import { type Event, type NodeId, type NodeWorld, openOperation, type World } from 'lockstep/model';
 import { deliveredCount, isRemoved, type Member } from '../../impl/broadcast/member.ts';
 import type { Broadcast, Operation, Poll, Remove } from '../../impl/broadcast/member-program.ts';
@@ -32,7 +32,7 @@ export interface Load {
   readonly pollsMax?: number;
   /** The nodes that may be removed. */
   readonly mortal: readonly NodeId[];
-  /** How many of them. Default: 1. */
+  /** The number of such nodes. Default: 1. */
   readonly removalsMax?: number;
 }
 

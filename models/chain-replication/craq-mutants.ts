@@ -24,12 +24,12 @@ export const craqMutants: readonly Mutant[] = [
     spec: brokenSpec('MCCraqBrokenDirty.cfg', 'ReadsCommittedInv'),
   },
   {
-    name: 'CRAQ returns the newest clean version without asking for what is dirty',
+    name: 'CRAQ returns the newest clean version of a dirty key without a version query',
     source:
       'Terrace and Freedman 2009, section 2.3: the tail is asked for the last committed version number',
     harm: 'A read misses an update that has been acknowledged.',
     code: [patch(craq, 'readClean', fewEnough, '')],
-    shownBy: 'the tail names a version that is gone by now',
+    shownBy: 'the tail names a version that has been overwritten since',
     spec: brokenSpec('MCCraqBrokenWithoutAsking.cfg', 'StrongReadsAtomicProp'),
   },
   {
@@ -60,13 +60,13 @@ export const craqMutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'the tail crashes, and the new one processes what it has before it names a version',
+    shownBy: 'the tail crashes, and the new one processes its backlog before it names a version',
     spec: brokenSpec('MCCraqBrokenVersionAtOnce.cfg', 'StrongReadsAtomicProp'),
   },
   {
     name: 'an acknowledgement makes all versions clean',
     source:
-      'Terrace and Freedman 2009, section 2.3: it is of one version, and others may be on their way to the tail',
+      'Terrace and Freedman 2009, section 2.3: it is of one version, and others may be in flight to the tail',
     harm: 'A client reads a version that the tail does not have, and that a failure can still lose.',
     code: [
       patch(

@@ -74,8 +74,7 @@ export const mapping = defineMapping({
 });
 
 /**
- * What the receipt of a message is; an answer that is sent once more changes nothing and needs no
- * name.
+ * The action for the delivery of a message. A repeated reply changes nothing, and is a stuttering step.
  */
 function received(context: MappingContext, message: Message): Mapped {
   const { node, before } = context;
@@ -131,7 +130,7 @@ function isIgnored({ before, after, node }: MappingContext): boolean {
 }
 
 /**
- * Who registers and is in the chain has failed since it was added; who is in no chain may be added.
+ * A server that registers while it is in the chain has failed since it was added. A server in no chain may be added.
  */
 function registered(before: World, server: NodeId, life: number): Mapped {
   const { chain } = stateOf<Master>(before, masterName).config;
@@ -178,8 +177,8 @@ export function isDatagram(type: string): boolean {
 }
 
 /**
- * Everything ever sent outside the queues; `Register`, `Probe` and `CaughtUp` find out what the
- * spec's master knows without being told.
+ * All messages ever sent outside the queues. `Register`, `Probe` and `CaughtUp` are omitted: the spec's master reads that state
+ * directly.
  */
 function messages(world: World): ReadonlySet<unknown> {
   const known = bodies.get(world.network.everSent);
@@ -227,7 +226,7 @@ function plain(value: unknown): unknown {
 
 type Copies = WeakMap<object, unknown>;
 
-/** The same object for the same object: the engine converts what it has not seen before. */
+/** Memoized by identity, because the engine converts each object only once. */
 function remembered(copies: Copies, original: object, convert: () => unknown): unknown {
   let copy = copies.get(original);
   if (copy === undefined) {
@@ -272,13 +271,13 @@ function isClient({ protocol }: World, name: NodeId): boolean {
   return protocol.clients.includes(name);
 }
 
-/** A client that is down is what it will be when it comes back. */
+/** A client that is down has the state with which it will restart. */
 function clientOf({ protocol, nodes }: World, name: NodeId): Client {
   const { state, records } = nodes.get(name) as NodeWorld;
   return (state ?? protocol.program(name).start(name, records, new Map()).state) as Client;
 }
 
-/** What a server is while it is down: nothing that it knew is left. */
+/** The state of a server that is down: all of its memory is lost. */
 const nobody = emptyServer({ self: '', master: masterName, role: 'Spare', incarnation: 0 });
 
 function serverOf(world: World, name: NodeId): Server {

@@ -22,7 +22,7 @@ function options(network: 'copies' | 'set'): WorldOptions {
   return { link, network };
 }
 
-/** What TLC says: the protocol, what must be reachable, and what must not hold. */
+/** The configurations with TLC's results: safety and liveness, reachability, and negative controls. */
 const configs = [
   { file: 'MCChainReplication.cfg', expect: ok(6_593, 32_127, 22) },
   { file: 'MCChainReplicationExtendLarge.cfg', expect: ok(4_114, 20_303, 23) },
@@ -73,16 +73,16 @@ const configs = [
   },
 ] as const;
 
-/** How many versions a read may lack that allows it to lack any. */
+/** A staleness bound that is never reached. */
 export const boundMax = 1;
 
-/** One call; and a server that crashes may not have sent all that it had said. */
+/** One call. A server that crashes may lose the last messages that it has sent. */
 const callOnce = workload({ operations: ownName, callsMax: 1, retirable: [], retiredMax: 0 });
 const callAndCrash = (world: World) => [...callOnce(world), ...unsent(world)];
 
 /** test/protocols/chain-replication/fairness.test.ts checks this reason. */
 const lostRequest =
-  'a request of the specification reaches every server for ever, but a client sends it to a few, until it has an answer or gives up';
+  'a request of the specification reaches every server forever, but a client sends it to a few, until it has an answer or gives up';
 
 export const model = defineModel({
   name: 'chain-replication',
@@ -146,7 +146,7 @@ export const model = defineModel({
       crashable: founders,
       worldsMax: 200_000,
     },
-    // Servers that leave alive, and nobody crashes: together both would be too many worlds.
+    // Servers retire, and none crashes. Both together would give too many system states.
     {
       config: 'MCChainReplicationRefineRetire.cfg',
       protocol: chainReplication({

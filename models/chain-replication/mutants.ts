@@ -62,7 +62,7 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'the tail crashes, and the new one first processes what it has',
+    shownBy: 'the tail crashes, and the new one first processes its backlog',
     spec: brokenSpec('MCChainReplicationBrokenAnswerAtOnce.cfg', 'ReadsAtomicProp'),
   },
   {
@@ -77,7 +77,7 @@ export const mutants: readonly Mutant[] = [
         'forwarded: complete ? server.hist.size : received,',
       ),
     ],
-    shownBy: 'the head crashes, and the chain goes on without it',
+    shownBy: 'the head crashes, and the chain continues without it',
     spec: brokenSpec('MCChainReplicationBrokenNoResend.cfg', 'InFlightInv'),
   },
   {
@@ -115,7 +115,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCChainReplicationBrokenHandOverTooSoon.cfg', 'AckedDurableInv'),
   },
   {
-    name: 'the old tail goes on answering after the new one has taken over',
+    name: 'the old tail continues answering after the new one has taken over',
     source:
       'van Renesse and Schneider 2004, section 3, extending a chain: the old tail is notified that it is no longer the tail',
     harm: 'A client reads an old value from the old tail after the new tail has acknowledged an update.',
@@ -124,7 +124,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCChainReplicationBrokenHandOverAndStay.cfg', 'EpochFencedInv'),
   },
   {
-    name: 'a removed tail goes on answering',
+    name: 'a removed tail continues answering',
     source: 'Kleppmann, How to do distributed locking, 2016',
     harm: 'A client that still knows the old chain reads a value that has been overwritten.',
     code: [
@@ -135,11 +135,11 @@ export const mutants: readonly Mutant[] = [
         'server',
       ),
     ],
-    shownBy: 'a farewell from an earlier life arrives late',
+    shownBy: 'a Retired message of an earlier incarnation arrives late',
     spec: brokenSpec('MCChainReplicationBrokenRetireAndStay.cfg', 'EpochFencedInv'),
   },
   {
-    name: 'a server believes messages of an older chain',
+    name: 'a server accepts messages of an older epoch',
     source:
       'van Renesse and Schneider 2004 assume reliable failure detection; Oki and Liskov 1988 check view numbers',
     harm: 'A delayed message makes the copies differ, so a failover can lose or change updates.',
@@ -171,7 +171,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCChainReplicationBrokenNoDeduplication.cfg', 'ProcessedOnceInv'),
   },
   {
-    name: 'a server comes back and believes that it is still in the chain',
+    name: 'a restarted server keeps its old place in the chain',
     source:
       'amnesia; Michael, Ports and others 2017, Recovering Shared Objects Without Stable Storage',
     harm: 'A server that has lost its data serves clients, and acknowledged updates vanish.',
@@ -183,7 +183,7 @@ export const mutants: readonly Mutant[] = [
         '&& incarnation > 0',
       ),
     ],
-    shownBy: 'a server comes back, and the chain names its earlier life',
+    shownBy: 'a server restarts, and the chain names its earlier incarnation',
     spec: brokenSpec('MCChainReplicationBrokenNoIncarnation.cfg', 'UpdatePropagationInv'),
   },
   {
@@ -199,13 +199,13 @@ export const mutants: readonly Mutant[] = [
   return { state, effects: [...askToRetire(state), ...announce(state)] };`,
       ),
     ],
-    shownBy: 'a farewell from an earlier life arrives late',
+    shownBy: 'a Retired message of an earlier incarnation arrives late',
     spec: brokenSpec('MCChainReplicationBrokenRetireAtOnce.cfg', 'EpochFencedInv'),
   },
   {
     name: 'a client that has crashed counts its requests from 1 again',
-    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
-    harm: 'A new update is taken for a duplicate and is never executed.',
+    source: 'Liskov and Cowling 2012: a client that recovers continues with larger numbers',
+    harm: 'A new update is mistaken for a duplicate and is never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a client crashes, and starts afresh',
     spec: brokenSpec('MCChainReplicationBrokenForgetsNumbers.cfg', 'NumbersGrowProp'),
@@ -247,7 +247,7 @@ export const mutants: readonly Mutant[] = [
     ],
   },
   {
-    name: 'clients are told of a new configuration only once',
+    name: 'a new configuration is sent to clients only once',
     source: 'van Renesse and Schneider 2004, section 3',
     harm: 'A client that misses the announcement waits for a timeout in every later request.',
     code: [patch(master, 'timeout', 'master.config.epoch > 1 ? tellClients(master) : []', '[]')],

@@ -1,7 +1,7 @@
 /**
- * The key-value store of which reads may be so many versions behind: BoundedObject.tla as an object
- * that histories are judged against. A read with a bound of 0 is a get, and then nothing is left but
- * linearizability; the others happen at one instant too, and answer with one of the newest values.
+ * The sequential object for client histories: a key-value store with bounded staleness, as in BoundedObject.tla. A read with a
+ * bound of 0 is a get, and the condition is then linearizability. Other reads also take effect at one instant, and return one of
+ * the newest values.
  */
 
 import { kv, type SequentialObject } from 'lockstep/model';

@@ -28,10 +28,10 @@ const isMaster = (state: object): boolean => 'joining' in state;
 const isClient = (state: object): boolean => 'retries' in state;
 const hasCaughtUp = ({ role }: Server): boolean => role === 'Member' || role === 'Tail';
 
-/** It reads the whole history, so the soak does not check it. */
+/** This invariant reads the whole history, so the soak does not check it. */
 export const invariants: readonly NodeInvariant[] = [
   nodeInvariant<Server>(
-    'the store and the deduplication table are what the history makes of them',
+    'the store and the deduplication table equal a replay of the history',
     isServer,
     ({ hist, committed, store, latest }) => {
       const versions = new Map<string, { position: number; value: Value }>();

@@ -1,6 +1,6 @@
 /**
- * Scenarios of chain replication: whom clients ask, what a run without faults costs, and what the
- * master and the servers say again until it is heard. No invariant speaks of these, and safety does not need them.
+ * Scenarios of chain replication: request routing, the cost of a run without faults, and the retransmissions of the master and the
+ * servers. No invariant covers these, and safety does not depend on them.
  */
 import {
   arrive,
@@ -93,7 +93,7 @@ const write = request('c1', 1, put('v3'));
 const written = (source: NodeId, dest: NodeId): Message => {
   return { type: 'Update', source, dest, epoch: 1, position: 1, request: write };
 };
-/** An update has come to b, and no further. */
+/** An update has reached b, and no later server. */
 const dirtyAtB: Moves = [
   call('c2', get),
   'settle' as const,
@@ -121,7 +121,7 @@ const version: Message = {
   version: 0,
 };
 
-/** What was sent, in all: `Update 2`; without what is said for ever. */
+/** The number of messages of each type, such as `Update 2`, without the periodic ones. */
 function costing(wanted: string): RunCheck {
   return ({ steps }) => {
     const sent = new Map<string, number>();
@@ -161,8 +161,8 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .check(costing('Request 3, Update 2, UpdateReply 1, Ack 2, QueryReply 1, ReadReply 1'))
     .check(answering('null,v1,v1')),
-  scenario('a client hears nothing, and asks one server after another')
-    .from('impl/chain-replication/client.ts: what it takes for the chain may be old')
+  scenario('a client gets no reply, and tries one server after another')
+    .from('impl/chain-replication/client.ts: the configuration of a client may be stale')
     .play(inVain(request('c1', 1, get), 'cccdca'), inVain(request('c1', 2, put('v2')), 'adaaab'))
     .play(inVain(request('c1', 3, read(0)), 'bcabca'))
     .check(answering('info,info,info')),
@@ -174,7 +174,7 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .check(costing('Request 2, Update 2, UpdateReply 2, Ack 2'), answering('true')),
   scenario('a client crashes, and starts afresh')
-    .from('Liskov and Cowling 2012: a client that recovers goes on with larger numbers')
+    .from('Liskov and Cowling 2012: a client that recovers continues with larger numbers')
     .play(call('c1', swap))
     .settle()
     .play(reboot('c1'), call('c1', put('v2')))
@@ -210,7 +210,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     )
     .check(answering('null,null,null,null,v3')),
-  scenario('the head crashes, and the chain goes on without it')
+  scenario('the head crashes, and the chain continues without it')
     .from('van Renesse and Schneider 2004, section 3: the master informs the clients')
     .play({ type: 'crash', node: 'a' } as const, tell('Failed', 'a'))
     .play(['b', 'c', 'c1', 'c2', 'c3'].map((dest) => deliver(configure(dest, shorter('b', 'c')))))
@@ -219,18 +219,18 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c1', first.operation), deliver(ask('b', first)))
     .settle()
     .check(answering('true')),
-  scenario('the tail crashes, and the new one first processes what it has')
+  scenario('the tail crashes, and the new one first processes its backlog')
     .from(
       'van Renesse and Schneider 2004, section 3: what the old tail answered must not be missing',
     )
     .play(processed, deliver(reply), crash('c'), tell('Failed', 'c'))
     .play(['b', 'a', 'c2', 'c3'].map((dest) => deliver(configure(dest, shorter('a', 'b')))))
-    // Neither the tail itself nor a server that asks it gives away what was there before.
+    // Neither the tail nor a server that queries it returns the older value.
     .play(call('c2', get), arrive('Request c2 b'))
     .play(call('c3', read(0)), arrive('Request c3 a', 'VersionQuery a b'))
     .settle()
     .check(answering('true,v1,v1')),
-  scenario('the tail crashes, and the new one processes what it has before it names a version')
+  scenario('the tail crashes, and the new one processes its backlog before it names a version')
     .from('Terrace and Freedman 2009, section 2.3: the tail names the last committed version')
     .play(processed, deliver(reply), crash('c'), tell('Failed', 'c'))
     .play(['b', 'a', 'c3'].map((dest) => deliver(configure(dest, shorter('a', 'b')))))
@@ -260,7 +260,7 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Update a b'))
     .settle()
     .check(answering('null')),
-  scenario('a server comes back, and the chain names its earlier life')
+  scenario('a server restarts, and the chain names its earlier incarnation')
     .from('Michael et al. 2017: a server that has lost its memory is another one')
     .play(crash('a'), tell('Failed', 'a'), reboot('b'), deliver(configure('b', shorter('b', 'c'))))
     .settle()
@@ -306,7 +306,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     )
     .check(answering('null,null,null,v3')),
-  scenario('the tail names a version that is gone by now')
+  scenario('the tail names a version that has been overwritten since')
     .from('specs/chain-replication/Craq.tla: a newer one is clean, the client will ask again')
     .play(dirtyAtB, call('c2', wanted.operation), deliver(ask('b', wanted)), deliver(question))
     .play(timer('b', 'forward'), deliver(written('b', 'c')), timer('c', 'commit'))
@@ -335,7 +335,7 @@ export const scenarios: readonly Scenario[] = [
     .play(tell('Retire', 'b'), deliver(retire), deliver(retired), reboot('b'))
     .play(tell('Retire', 'c'), deliver(retireOf('c')), deliver(retiredOf('c')))
     .check(chained('a')),
-  scenario('a farewell from an earlier life arrives late')
+  scenario('a Retired message of an earlier incarnation arrives late')
     .from('impl/chain-replication/message.ts: who came back is not who was meant')
     .play(tell('Retire', 'b'), deliver(retire), { type: 'duplicate', message: retired } as const)
     .play(deliver(retired), reboot('b'), timer('b', 'register'), deliver(register('b', 2)))

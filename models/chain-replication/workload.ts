@@ -1,7 +1,6 @@
 /**
- * What clients ask for and what happens to the chain from outside: failures are detected, operators
- * retire servers. The detector never errs (paper, section 3), so it may look into the world; and so
- * may the question whether a run has come to rest as it should.
+ * The workload: clients make requests, failures are detected, and operators retire servers. The failure detector is perfect
+ * (paper, section 3), so it may read the global state, as may the check at the end of a run.
  */
 import {
   callsOf,
@@ -17,7 +16,7 @@ import { isComplete, type Server } from '../../impl/chain-replication/server.ts'
 import type { Operation } from '../../impl/chain-replication/store.ts';
 
 export interface WorkloadOptions {
-  /** What a client that has made so many calls, all clients together so many, may ask next. */
+  /** A client's next operations, given its own number of calls and that of all clients. */
   readonly operations: (client: NodeId, calls: number, all: number) => readonly Operation[];
   readonly callsMax: number;
   readonly retirable: readonly NodeId[];
@@ -40,7 +39,7 @@ export function unsent({ nodes, network }: World): readonly Event[] {
   );
 }
 
-/** Every client puts its own name, or asks what is there. */
+/** Every client puts its own name, or reads. */
 export function ownName(client: NodeId): readonly Operation[] {
   return [
     { type: 'get', key: 'x' },
@@ -60,8 +59,7 @@ export function writerAndReaders(client: NodeId): readonly Operation[] {
 const valuesMax = 6;
 
 /**
- * Values go round, so that most writes can be told apart; one key is in demand, another is there as
- * well.
+ * Values rotate, so that most writes are distinct. One key is hot, and another is rarely used.
  */
 export function anything(_client: NodeId, calls: number, all: number): readonly Operation[] {
   const value = valueAt(all);
@@ -89,8 +87,7 @@ function calls(world: World, { operations, callsMax }: WorkloadOptions): Event[]
 }
 
 /**
- * A server that has come back reports its own failure, see `Register` in
- * impl/chain-replication/message.ts.
+ * A server that has restarted reports its own failure, see `Register` in impl/chain-replication/message.ts.
  */
 function failures(world: World): Event[] {
   const { config } = masterOf(world);
@@ -119,14 +116,14 @@ function masterOf(world: World): Master {
 }
 
 /**
- * Why the chain has not come to rest as it must if one server survives; undefined if it has, or
- * if a crash left no survivor.
+ * The reason why the chain has not settled although a server survives. Undefined if it has settled, or if a crash left no
+ * survivor.
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
-  return restless(world) ?? idleTimer(run);
+  return neverSettles(world) ?? idleTimer(run);
 }
 
-function restless(world: World): string | undefined {
+function neverSettles(world: World): string | undefined {
   const { config } = masterOf(world);
   const chain = config.chain.map((name) => world.nodes.get(name)?.state as Server);
   const isNamed = ({ self, incarnation }: Server) => config.incarnation[self] === incarnation;

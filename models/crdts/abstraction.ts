@@ -1,6 +1,6 @@
 /**
- * From what replicas store, write and send to the values of specs/crdts. Dots become tags, Maps functions. Whatever did
- * not change since the last world is not converted again: all of it is immutable, and remembered by identity.
+ * Converts the states, records and messages of replicas to the values of specs/crdts. Dots become tags, and Maps become functions.
+ * All data is immutable, so conversions are cached by identity.
  */
 
 import type { CausalContext } from '../../impl/crdts/causal-context.ts';
@@ -31,7 +31,7 @@ function remembering<From extends object, To>(convert: (from: From, schema: Sche
   };
 }
 
-// One array for each dot and each actor: the engine remembers by identity what it has converted.
+// One array for each dot and each actor: the engine caches its conversions by identity.
 const tuples = new Map<string, readonly unknown[]>();
 function tuple(name: string, items: () => readonly unknown[]): readonly unknown[] {
   let known = tuples.get(name);
@@ -136,7 +136,7 @@ export const nothingSeen: CausalContext = {};
 const empties = new WeakMap<Schema, Durable>();
 const afterwards = new WeakMap<DiskRecord, Durable>();
 
-/** What recovery comes to, after each prefix of the records. */
+/** The recovered state after each prefix of the records. */
 export function durablesOf(schema: Schema, records: readonly DiskRecord[]): readonly Durable[] {
   let last = empties.get(schema) ?? recover(schema, []);
   empties.set(schema, last);

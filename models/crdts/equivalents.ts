@@ -4,14 +4,14 @@ const commutative = 'joining is commutative (JoinLawsInv)';
 
 export const equivalents: Readonly<Record<string, string>> = {
   'causal-context.ts missingFrom: push => unshift':
-    'it is asked of each of them whether its delta is here',
+    'each of them is tested for its delta, in any order',
   'g-counter.ts joinEntries: mine, entry => entry, mine': commutative,
   'lww-register.ts lwwRegister.join: a.state, b.state => b.state, a.state': commutative,
   'g-counter.ts gCounter.join: a.state, b.state => b.state, a.state': commutative,
   'lww-register.ts isBefore: a.actor < b.actor => (a.actor <= b.actor)':
     'no actor writes twice at one time',
   'lww-register.ts isBefore: a.time < b.time => (a.time <= b.time)':
-    'asked where the times are not the same',
+    'it is evaluated only if the times differ',
   'pn-counter.ts pnCounter.join: a.state, b.state => b.state, a.state': commutative,
   'store.ts entryCount: 0 => 1':
     'the count decides only how long a timer takes, and the order within a map',
@@ -21,7 +21,7 @@ export const equivalents: Readonly<Record<string, string>> = {
     commutative,
   'rga.ts joinNodes: a, b => b, a': commutative,
   'rga.ts joinNodes: a.state, b.state => b.state, a.state':
-    'what comes back is at one of them only: the other one has discarded it',
+    'a restored element is at one side only, since the other has discarded it',
   'rga.ts withDeletions: [...new Set([...node.deleted, ...deletions])].sort() => [...new Set([...node.deleted, ...deletions])]':
     'deletions are a set; that equal states are equal texts, test/protocols/crdts/algebra.test.ts asks',
   'rga.ts withDeletions: ...node.deleted, ...deletions => ...deletions, ...node.deleted':
@@ -31,7 +31,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'rga.ts isOlder: partsOf(a).actor < partsOf(b).actor => (partsOf(a).actor <= partsOf(b).actor)':
     'two elements of one time are of two actors',
   'rga.ts isOlder: left.time < right.time => (left.time <= right.time)':
-    'asked where the times are not the same',
+    'it is evaluated only if the times differ',
   'store.ts withDelta: seenIn(store, object), { state, saw } => { state, saw }, seenIn(store, object)':
     commutative,
   'store.ts joinStores: seenIn(a, object), seenIn(b, object) => seenIn(b, object), seenIn(a, object)':

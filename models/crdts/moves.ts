@@ -1,4 +1,4 @@
-/** Moves of scenarios of replicas, in a few words. */
+/** The moves of the scenarios of replicas. */
 import type { Move } from 'lockstep/model';
 
 export const begin =
@@ -24,19 +24,19 @@ export const sync =
 export const sendState =
   (source: string, dest: string): Move =>
   () => [{ type: 'timer', node: source, timer: `state ${dest}` }];
-const underWay =
+const inTransit =
   (index: number) =>
   (dest: string, source: string): Move =>
   ({ network }) => {
     const all = network.inFlight.filter((one) => one.source === source && one.dest === dest);
-    // One that names no message at all cannot happen: so a scenario that comes to this has gone wrong.
+    // If no such message is in flight, the event is impossible, and the scenario fails.
     return [{ type: 'deliver', message: all.at(index) ?? { type: 'none', source, dest } }];
   };
 /** The youngest message from one to the other. */
-export const hear = underWay(-1);
+export const hear = inTransit(-1);
 /** The oldest one. */
-export const hearLate = underWay(0);
-/** One tells the other what it has, at once. */
+export const deliverLate = inTransit(0);
+/** One replica sends to the other, and the message is delivered at once. */
 export const tell = (source: string, dest: string): readonly Move[] => [
   sync(source, dest),
   hear(dest, source),

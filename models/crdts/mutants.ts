@@ -1,4 +1,4 @@
-/** Known bugs of replicated data types, in the code and in the specification. Each source ends with what a client loses. */
+/** Known bugs of replicated data types, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const store = 'impl/crdts/store.ts';
@@ -14,14 +14,14 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(store, 'joinStores', 'seenIn(b, object));', 'seenIn({ ...b, context: {} }, object));'),
     ],
-    shownBy: 'an old backup is restored, and what was removed stays away',
+    shownBy: 'an old backup is restored, and a removed element stays removed',
     spec: brokenSpec('MCCrdtCoreBrokenNoContext.cfg', 'AbstractInv'),
   },
   {
-    name: 'a replica goes on under its old name after an old backup',
+    name: 'a replica keeps its old incarnation after a restore from an old backup',
     source:
       'a node that was restored from a backup with its old identity: tags are given twice (the reason of per-key actor epochs in Riak 2.1)',
-    harm: 'A new update is taken for an old one, and lost.',
+    harm: 'A new update is mistaken for an old one, and lost.',
     code: [
       patch(
         replica,
@@ -35,7 +35,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'merging keeps a removal only if both sides know it',
-    source: 'intersection in the place of union, as students write the merge of a 2P-Set',
+    source: 'intersection in place of union, as students write the merge of a 2P-Set',
     harm: 'A removal is undone.',
     code: [
       patch(
@@ -47,13 +47,13 @@ export const mutants: readonly Mutant[] = [
     ) }`,
       ),
     ],
-    shownBy: 'deleted letters are cleaned up, once everybody knows',
+    shownBy: 'tombstones are discarded once all replicas have seen the deletion',
     spec: brokenSpec('MCCrdtCoreBrokenIntersection.cfg', 'AbstractInv'),
   },
   {
     name: 'of two writes with the same time each replica keeps its own',
     source: 'ties that are not broken: Roshi, Cassandra with equal timestamps (CASSANDRA-6123)',
-    harm: 'Replicas disagree for ever.',
+    harm: 'Replicas disagree forever.',
     code: [
       patch(
         register,
@@ -96,10 +96,10 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCCrdtCoreBrokenGcTooSoon.cfg', 'GcSafeInv'),
   },
   {
-    name: 'a delta is merged before what it builds on',
+    name: 'a delta is merged before its causal dependencies',
     source: 'the causal delta-merging condition left out: Almeida et al., JPDC 2018, section 6.2',
     harm: 'A client sees an update without its causes.',
-    // The code's deltas lack their past only where an old backup makes what is known of a peer untrue.
+    // The code's deltas lack their dependencies only if an old backup invalidates a peer's reported context.
     code: [
       patch(
         replica,
@@ -108,7 +108,7 @@ export const mutants: readonly Mutant[] = [
         'if (!isWithin(since, since)) return ignored;',
       ),
     ],
-    shownBy: 'an old backup lacks what a delta builds on',
+    shownBy: 'an old backup lacks the causal dependencies of a delta',
     spec: brokenSpec('MCCrdtCoreBrokenDeltaAnywhere.cfg', 'CausalInv'),
   },
   {
@@ -138,7 +138,7 @@ export const mutants: readonly Mutant[] = [
         `?? [])].slice(0, type === 'add' ? undefined : 1);`,
       ),
     ],
-    shownBy: 'two have added it, one removes it, and it is gone',
+    shownBy: 'two replicas have added an element, one removes it, and it is gone',
   },
   {
     name: 'an update is confirmed before it is on the disk',
@@ -171,14 +171,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'deltas are sent although an earlier one was evicted',
     source: 'Almeida et al., JPDC 2018, algorithm 2: the whole state replaces missing deltas',
-    harm: 'A replica skips an update for ever.',
+    harm: 'A replica skips an update forever.',
     code: [
       patch(replica, 'canDelta', 'group.length < missing', 'group.length === 0 && missing > 0'),
     ],
     spec: brokenSpec('MCDeltaBufferBrokenGap.cfg', 'GaplessInv'),
   },
   {
-    name: 'deltas are kept for as long as a peer is away',
+    name: 'deltas are kept for as long as a peer is down',
     source: 'an unbounded outbox',
     harm: 'One failed replica exhausts the memory of the others.',
     code: [patch(replica, 'evict', 'excess <= 0', 'true')],

@@ -1,6 +1,6 @@
 /**
- * Scenarios of replicas: the famous failures, and what no type's specification says: what is sent, what
- * is written down, and what is thrown away when. The first five have their traces in test/protocols/crdts/scenarios.
+ * Scenarios of replicas: the famous failures, and what no type's specification covers: messages, records and garbage collection.
+ * The first five have their traces in test/protocols/crdts/scenarios.
  */
 import {
   type Effect,
@@ -21,9 +21,9 @@ import {
   collect,
   count,
   crash,
+  deliverLate,
   erase,
   hear,
-  hearLate,
   insert,
   read,
   remove,
@@ -37,7 +37,7 @@ import {
 } from './moves.ts';
 
 /** The results of the readers' calls, in their order, and how much was sent and written: `a text ["A"]; Delta 1 (2)`. */
-function toldOf({ world, steps }: FinishedRun): string {
+function summaryOf({ world, steps }: FinishedRun): string {
   const told = world.history.flatMap(({ process, operation, outcome }) => {
     const { type, object } = operation as Operation;
     if (type !== 'read' || outcome?.type !== 'ok') return [];
@@ -61,7 +61,7 @@ function costOf(effect: Effect): readonly (readonly [string, number])[] {
   ];
 }
 
-/** Of each replica the deltas that it keeps, and the elements of its text, tombstones among them. */
+/** Each replica's buffered deltas, and the elements of its text, including tombstones. */
 function keptIn({ world }: FinishedRun): string {
   const kept = [...world.nodes].map(([node, { state }]) => {
     if (state === undefined) return `${node} is down`;
@@ -74,17 +74,17 @@ function keptIn({ world }: FinishedRun): string {
 const coming =
   (told: string, kept: string): RunCheck =>
   (run) => {
-    const found = `${toldOf(run)} | ${keptIn(run)}`;
+    const found = `${summaryOf(run)} | ${keptIn(run)}`;
     const wanted = `${told} | ${kept}`;
     return found === wanted ? undefined : `it came to\n${found}\nand not to\n${wanted}`;
   };
 
 const ready: readonly Move[] = ['a', 'b', 'c'].map(begin);
-/** Each says what it has before it hears of the other. */
+/** Each replica sends before it receives from the other. */
 const atOnce = [sync('a', 'b'), sync('b', 'a'), hear('a', 'b'), hear('b', 'a')];
 
 export const scenarios: readonly Scenario[] = [
-  scenario('an old backup is restored, and what was removed stays away')
+  scenario('an old backup is restored, and a removed element stays removed')
     .from('DeCandia et al. 2007, section 4.4: removed items come back into the cart')
     .play(ready, update('a', 'labels', add('A')), update('a', 'text', insert(root, 'A')))
     .play(tell('a', 'b'), tell('a', 'c'))
@@ -92,10 +92,10 @@ export const scenarios: readonly Scenario[] = [
     // Once every replica knows that all have seen the deletion, the tombstone goes.
     .play(tell('b', 'a'), tell('b', 'c'), tell('a', 'b'), tell('c', 'b'))
     .play(tell('c', 'a'), collect('a'), collect('b'))
-    // The disk of a is what it was before b removed anything; a does not know, and goes on typing.
+    // The disk of a is a backup from before b's removals. Replica a does not know that, and continues typing.
     .play(crash('a'), rollBack('a', 2), restart('a'), read('a', 'labels'))
     .play(begin('a'), update('a', 'text', insert('a#1.2', 'B')), update('a', 'labels', add('B')))
-    // To b nothing can be put behind what it has discarded: this delta does not join.
+    // b cannot insert after an element that it has discarded, so this delta is not merged.
     .play(tell('a', 'b'), read('b', 'text'), tell('b', 'a'), tell('a', 'b'), tell('b', 'c'))
     .play(['a', 'b', 'c'].flatMap((node) => [read(node, 'labels'), read(node, 'text')]))
     .check(
@@ -128,7 +128,7 @@ export const scenarios: readonly Scenario[] = [
     .from('Kingsbury, Call me maybe: Cassandra, 2013')
     .play(ready, update('a', 'title', write('A'), 2), update('b', 'title', write('B'), 2))
     .play(atOnce, read('a', 'title'), read('b', 'title'))
-    // The clock of a is behind; it has read B, so its write comes after B all the same.
+    // The clock of a is behind; it has read B, so its write comes after B anyway.
     .play(update('a', 'title', write('A'), 0), tell('a', 'b'), read('b', 'title'))
     .check(
       coming(
@@ -156,18 +156,18 @@ export const scenarios: readonly Scenario[] = [
     .play(update('a', 'text', insert(root, 'B')), update('a', 'text', insert('a#1.1', 'B')))
     .play(update('a', 'text', insert('a#1.1', 'A')), read('a', 'text'))
     .check(coming('a text ["B","A","B","A"]; record 5 Delta 1 deltas 1', 'a 4 4, b 1 1, c 0 0')),
-  scenario('deleted letters are cleaned up, once everybody knows')
+  scenario('tombstones are discarded once all replicas have seen the deletion')
     .from('Baquero, Almeida and Shoker, DAIS 2014: causal stability')
     .play(ready, update('a', 'text', insert(root, 'A')), update('a', 'text', insert('a#1.1', 'B')))
     .play(tell('a', 'b'), tell('a', 'c'), update('a', 'text', erase('a#1.1')))
     .play(update('a', 'text', erase('a#1.2')), collect('a'), tell('a', 'b'), tell('a', 'c'))
-    // b has said that it has seen it, c has not: nothing may go yet.
+    // b has acknowledged the deletion, and c has not, so nothing may be discarded yet.
     .play(tell('b', 'a'), collect('a'), tell('c', 'a'), collect('a'), collect('a'))
     .play(collect('a'), read('a', 'text'), read('c', 'text'))
     .check(
       coming('a text [], c text []; record 10 Delta 4 deltas 4 State 2', 'a 0 0, b 2 2, c 2 2'),
     ),
-  scenario('a deleted letter stays, since somebody has typed behind it')
+  scenario('a tombstone stays, since an element was inserted after it')
     .from('Roh et al. 2011, section 4.4: cemeteries')
     .play(ready, update('a', 'text', insert(root, 'A')), tell('a', 'b'), tell('a', 'c'))
     .play(update('c', 'text', insert('a#1.1', 'B')), update('b', 'text', erase('a#1.1')))
@@ -195,7 +195,7 @@ export const scenarios: readonly Scenario[] = [
         'a 3 3, b 0 3, c 3 3',
       ),
     ),
-  scenario('an old backup lacks what a delta builds on')
+  scenario('an old backup lacks the causal dependencies of a delta')
     .from('Almeida, Shoker and Baquero, JPDC 2018, section 6.2: the causal delta-merging condition')
     .play(ready, update('b', 'labels', add('A')), tell('b', 'a'), tell('a', 'b'))
     .play(update('b', 'labels', add('B')), crash('a'), rollBack('a', 0), restart('a'))
@@ -212,7 +212,7 @@ export const scenarios: readonly Scenario[] = [
     .play(update('a', 'labels', add('A')), tell('a', 'b'), tell('b', 'c'), tell('c', 'b'))
     .play(collect('b'), read('b', 'text'))
     .check(coming('b text []; record 9 Delta 7 deltas 8', 'a 4 2, b 2 1, c 2 1')),
-  scenario('nobody is told twice what it knows')
+  scenario('no replica is sent an update that it has acknowledged')
     .from('Almeida, Shoker and Baquero, JPDC 2018, section 6: delta intervals')
     .play(ready, update('a', 'stock', count(2)), tell('a', 'b'), tell('a', 'b'))
     .play(tell('b', 'a'), update('a', 'stock', count(-1)), tell('a', 'b'))
@@ -226,13 +226,13 @@ export const scenarios: readonly Scenario[] = [
       ),
     ),
   scenario('an old message arrives late and changes nothing')
-    .from('Shapiro et al., SSS 2011: messages may be lost, doubled and reordered')
+    .from('Shapiro et al., SSS 2011: messages may be lost, duplicated and reordered')
     .play(ready, update('a', 'labels', add('A')), update('a', 'text', insert(root, 'A')))
     .play(update('a', 'clicks', count(1)), update('a', 'stock', count(1)), sendState('a', 'b'))
     .play(update('a', 'clicks', count(2)), update('a', 'stock', count(-1)))
     .play(update('a', 'title', write('A')), tell('a', 'b'))
     .play(update('b', 'labels', remove('A')), update('b', 'text', erase('a#1.2')))
-    .play(hearLate('b', 'a'), read('b', 'labels'), read('b', 'text'), read('b', 'title'))
+    .play(deliverLate('b', 'a'), read('b', 'labels'), read('b', 'text'), read('b', 'title'))
     .play(read('b', 'clicks'), read('b', 'stock'), read('c', 'title'))
     .check(
       coming(
@@ -240,7 +240,7 @@ export const scenarios: readonly Scenario[] = [
         'a 7 1, b 9 1, c 0 0',
       ),
     ),
-  scenario('a replica crashes, and tells everybody again')
+  scenario('a replica crashes, and sends its state to all peers again')
     .from('Almeida, Shoker and Baquero, JPDC 2018, algorithm 2: what is durable, and what is not')
     .play(ready, update('a', 'labels', add('A')), tell('a', 'b'), tell('b', 'a'))
     .play(update('a', 'shape', write('A')), crash('a'), restart('a'), tell('a', 'b'))
@@ -264,7 +264,7 @@ export const scenarios: readonly Scenario[] = [
         'a 5 0, b 4 0, c 5 0',
       ),
     ),
-  scenario('two have added it, one removes it, and it is gone')
+  scenario('two replicas have added an element, one removes it, and it is gone')
     .from('Shapiro et al., INRIA RR-7506, 2011, specification 15: all pairs of the element')
     .play(ready, update('a', 'labels', add('A')), update('b', 'labels', add('A')), atOnce)
     .play(update('a', 'labels', remove('A')), read('a', 'labels'))

@@ -158,7 +158,7 @@ export const soak = defineSoak({
         ),
     },
     {
-      name: 'the buffer of deltas is bounded, also while a peer is away',
+      name: 'the buffer of deltas is bounded, also while a peer is down',
       at: 'always',
       // Until the next garbage collection it may gain the buffers of the peers, and a few updates of each replica.
       holds: (view) =>

@@ -1,6 +1,6 @@
 /**
- * What clients do with a store of all six types, at the replica where they are: updates, with clocks that show anything,
- * and reads. From outside also comes what no disk can be trusted with: the incarnation of a restarted node.
+ * The workload: clients update and read objects of all six types at their own replica, with arbitrary clocks. An input gives a
+ * restarted node its incarnation, which cannot be trusted to a disk.
  */
 import {
   callsOf,

@@ -105,7 +105,8 @@ function hashedRows(world: World, { source, nodes }: MessageOf<'Compare'>): read
 
 /** Undefined for a message of a client or of another range, and for the `Equal` of an inner node, which has no effect. */
 function abstractMessage(world: World, message: Message | undefined): object | undefined {
-  if (message === undefined || 'number' in message || !isInRange(replicasOf(world), message)) return undefined;
+  if (message === undefined || 'number' in message || !isInRange(replicasOf(world), message))
+    return undefined;
   const { source, dest } = message;
   return cached(message, replicasOf(world), () => {
     const content = contentOf(world, message);

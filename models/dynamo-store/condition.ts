@@ -1,6 +1,6 @@
 /**
- * What clients rely on, checked on their history. Strong operations are linearizable, even with weak ones in between. A weak put
- * counts as one that was not answered: it may take effect at any time after it began, or never. A weak read is that of a
+ * The guarantees to clients, checked on their history. Strong operations are linearizable, even with weak ones in between. A weak
+ * put counts as one that was not answered: it may take effect at any time after it began, or never. A weak read is that of a
  * regular register. A query counts as a read of every item in the range that it covers, also of those that it does not list.
  */
 import {
@@ -24,20 +24,20 @@ export const strongAndRegular: Condition = {
     const malformed = world.history.map(problemOf).find((words) => words !== undefined);
     if (malformed !== undefined)
       return { verdict: 'violation', broken: 'ordered listing', words: malformed };
-    const strong = judgedOf(world.history.filter((one) => isPut(one) || isStrong(one)));
+    const strong = checkedOf(world.history.filter((one) => isPut(one) || isStrong(one)));
     const verdict = checkLinearizable(strong, kv);
     if (verdict.verdict === 'unknown') return verdict;
     if (verdict.verdict === 'violation') {
       const words = explainViolation(strong, kv, verdict);
       return { verdict: 'violation', broken: 'linearizable', words };
     }
-    const irregular = findIrregular(judgedOf(world.history));
+    const irregular = findIrregular(checkedOf(world.history));
     return irregular === undefined ? { verdict: 'ok' } : { verdict: 'violation', ...irregular };
   },
 };
 
 /** The history as that of a store with one value for each key: the newest sibling. */
-export function judgedOf(recorded: readonly RecordedOperation[]): History<KvInput, KvOutput> {
+export function checkedOf(recorded: readonly RecordedOperation[]): History<KvInput, KvOutput> {
   const known = byItem(recorded).map((one): RecordedOperation => {
     const { process, operation, invoke, outcome } = one;
     if (isPut(one) && !isStrong(one) && outcome?.type === 'ok')

@@ -15,7 +15,7 @@ import type { Found, Known } from '../../impl/dynamo-store/entry.ts';
 import type { Message } from '../../impl/dynamo-store/message.ts';
 import { withEntry } from '../../impl/lib/collections/sorted-map.ts';
 import { isWeakPut, type Named, replicasOf, watched } from './operations.ts';
-import { type Lens, lensOf } from './projection.ts';
+import { type Projection, projectionOf } from './projection.ts';
 import { namesIn } from './scopes.ts';
 
 const spec = defineSignature({
@@ -41,8 +41,8 @@ type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction(world) {
-    const lens = lensOf(world);
-    const { operations } = lens;
+    const projection = projectionOf(world);
+    const { operations } = projection;
     const replicas = replicasOf(world);
     const ended = operations.filter(({ recorded }) => recorded.outcome?.type === 'ok');
     const ofEach = (value: (operation: Named) => unknown) => {
@@ -53,28 +53,28 @@ export const mapping = spec.mapping({
       begun: new Set(operations.map(({ name }) => name)),
       ended: new Set(ended.map(({ name }) => name)),
       answers: new Set(
-        lens.messages('Known').flatMap((message) => {
-          const asked = lens.operation(message.dest, message.number);
+        projection.messages('Known').flatMap((message) => {
+          const asked = projection.operation(message.dest, message.number);
           return isWeakPut(asked.operation)
             ? []
-            : [lens.answer(message.source, asked, message.known)];
+            : [projection.answer(message.source, asked, message.known)];
         }),
       ),
-      view: ofEach((operation) => viewOf(lens, operation)),
-      store: new Map(replicas.map((replica) => [replica, lens.stored(replica)])),
-      sent: new Set(lens.told().map((known) => lens.knowledge(known))),
-      hint: new Map(replicas.map((replica) => [replica, lens.hint(replica)])),
+      view: ofEach((operation) => viewOf(projection, operation)),
+      store: new Map(replicas.map((replica) => [replica, projection.stored(replica)])),
+      sent: new Set(projection.told().map((known) => projection.knowledge(known))),
+      hint: new Map(replicas.map((replica) => [replica, projection.hint(replica)])),
     };
   },
 
   actions: {
     call({ after, node }) {
-      const lens = lensOf(after);
-      const called = lens.operations.findLast(({ client }) => client === node);
+      const projection = projectionOf(after);
+      const called = projection.operations.findLast(({ client }) => client === node);
       // It may be about another key.
       if (called === undefined || called.recorded.invoke !== after.time - 1) return stutter;
       return isWeakPut(called.operation)
-        ? ['BeginWeak', called.name, viewOf(lens, called)]
+        ? ['BeginWeak', called.name, viewOf(projection, called)]
         : ['Begin', called.name];
     },
     deliver: (context) => received(context, context.event.message as Message),
@@ -89,30 +89,30 @@ export const mapping = spec.mapping({
   },
 });
 
-/** What an operation has seen, as far as its messages or its result show it. */
-function viewOf(lens: Lens, { operation, recorded, client, number }: Named): unknown {
-  if (isWeakPut(operation)) return new Set(lens.writes(operation.context ?? {}));
+/** The writes that an operation has seen, as far as its messages or its result show them. */
+function viewOf(projection: Projection, { operation, recorded, client, number }: Named): unknown {
+  if (isWeakPut(operation)) return new Set(projection.writes(operation.context ?? {}));
   if (operation.type === 'get') {
     if (recorded.outcome?.type === 'ok')
-      return new Set(lens.writes((recorded.outcome.output as Found).context));
-    const back = lens
+      return new Set(projection.writes((recorded.outcome.output as Found).context));
+    const back = projection
       .messages('Store')
       .find((one) => one.source === client && one.number === number);
-    return back && lens.knowledge(back.known).seen;
+    return back && projection.knowledge(back.known).seen;
   }
-  const write = lens
+  const write = projection
     .messages('Write')
     .find((one) => one.source === client && one.number === number);
-  return write && new Set(lens.writes(write.context));
+  return write && new Set(projection.writes(write.context));
 }
 
 function received(context: MappingContext, message: Message): Mapped {
   const { node, before, after, effects } = context;
-  const lens = lensOf(after);
+  const projection = projectionOf(after);
   if (message.type === 'Leaf') {
-    const stored = lens
+    const stored = projection
       .inLeaf(message)
-      .map((known) => ['Store', node, lens.knowledge(known)] as const);
+      .map((known) => ['Store', node, projection.knowledge(known)] as const);
     return [...stored, ...told(context)];
   }
   if (message.type === 'Compare') return told(context);
@@ -120,29 +120,29 @@ function received(context: MappingContext, message: Message): Mapped {
   const persists = effects.some(({ kind }) => kind === 'persist');
   switch (message.type) {
     case 'Read': {
-      const { name, operation } = lens.operation(message.source, message.number);
+      const { name, operation } = projection.operation(message.source, message.number);
       return isWeakPut(operation) || effects.length === 0 ? stutter : ['Answer', node, name];
     }
     case 'Write': {
-      const { name } = lens.operation(message.source, message.number);
+      const { name } = projection.operation(message.source, message.number);
       return [...(persists ? [['Create', node, name] as const] : []), ...told(context)];
     }
     case 'Store':
-      return ['Store', node, lens.knowledge(message.known)];
+      return ['Store', node, projection.knowledge(message.known)];
     case 'Hint':
-      return ['KeepHint', message.replica, lens.knowledge(message.known)];
+      return ['KeepHint', message.replica, projection.knowledge(message.known)];
     case 'Stored':
     case 'Hinted':
     case 'Written':
       if (!before.protocol.clients.includes(node)) return ['DropHint', message.source];
-      return ended(context, lens.operation(node, message.number));
+      return ended(context, projection.operation(node, message.number));
     case 'Known': {
-      const asked = lens.operation(node, message.number);
+      const asked = projection.operation(node, message.number);
       if (isWeakPut(asked.operation) || effects.length === 0) return stutter;
       const { open } = (before.nodes.get(node) as NodeWorld).state as Client;
       const answers = open?.phase === 'ask' ? open.answers : new Map<NodeId, Known>();
       const heard = [...withEntry(answers, message.source, message.known)].map(([replica, known]) =>
-        lens.answer(replica, asked, known),
+        projection.answer(replica, asked, known),
       );
       return [['Gather', asked.name, new Set(heard)], ...ended(context, asked)];
     }
@@ -156,12 +156,13 @@ function ended({ effects }: MappingContext, { name, operation }: Named) {
   return [[operation.type === 'get' ? 'EndRead' : 'EndWrite', name] as const];
 }
 
-/** A replica has sent what it knows of the key. */
+/** A replica has sent its entry for the key. */
 function told({ node, effects, after }: MappingContext) {
-  const lens = lensOf(after);
+  const projection = projectionOf(after);
   const isTold = messagesIn(effects).some(
     (message) =>
-      message.type === 'Written' || (message.type === 'Leaf' && lens.inLeaf(message).length > 0),
+      message.type === 'Written' ||
+      (message.type === 'Leaf' && projection.inLeaf(message).length > 0),
   );
   return isTold ? [['Tell', node] as const] : [];
 }

@@ -23,7 +23,7 @@ import {
 import { settings, table } from './settings.ts';
 import { soak } from './soak.ts';
 import { tombstones } from './tombstones.ts';
-import { anything, each, get, mortal, put, settled } from './workload.ts';
+import { anything, each, get, put, settled, withClientCrashes } from './workload.ts';
 
 const refined = {
   options: { network: 'set' },
@@ -37,7 +37,7 @@ const runLoads = [anything(), table(['a', 'ab', 'b'], Infinity)];
 const run = {
   protocol: (count?: number) => withReplicas(count ?? 3),
   workload: (world: World) => runLoads.flatMap((load) => load(world)),
-  // Clients are missing from `crashable` only because the mapping cannot follow a crash within a call: see `mortal`.
+  // Clients are missing from `crashable` only because the mapping cannot follow a crash within a call: see `withClientCrashes`.
   allMayCrash: true,
 };
 
@@ -94,7 +94,7 @@ export const model = defineModel({
     config: 'MCDynamoQuorumCodeReplay.cfg',
     protocol: replayed,
     options: { network: 'copies' },
-    workload: mortal(anything({ callsMax: 8, kindMax })),
+    workload: withClientCrashes(anything({ callsMax: 8, kindMax })),
     faults: usualFaults,
     crashesMax: 6,
     crashable: ['n1', 'n2', 'n3', 'spare'],
@@ -146,9 +146,9 @@ export const model = defineModel({
   evidence: {
     operations: 100,
     untaken: {
-      Crash: 'a crash takes nothing that was written down',
+      Crash: 'a crash loses nothing, since all state is on disk',
       HandOff:
-        'what a spare node hands off was on its way before, and messages stay where they are',
+        'a hint that is handed off was sent before, and the specification never removes a message',
     },
     effectiveFaults: {
       loss: 6,

@@ -10,7 +10,7 @@ import {
 } from 'lockstep/model';
 import type { Found } from '../../impl/dynamo-store/entry.ts';
 import type { Operation } from '../../impl/dynamo-store/message.ts';
-import { restless } from './workload.ts';
+import { runningTimer } from './workload.ts';
 
 export const crash = (node: string): Event => ({ type: 'crash', node });
 export const restart = (node: string): Event => ({ type: 'restart', node });
@@ -38,7 +38,7 @@ export const arriveAndFail = (effects: number, text: string): Moves =>
 export const hear = (client: string, ...replicas: readonly string[]): Moves =>
   replicas.flatMap((replica) => arrive(`Read ${client} ${replica}`, `Known ${replica} ${client}`));
 
-/** These replicas store what the client sends them, and say so. */
+/** These replicas store the client's version, and acknowledge it. */
 export const storeAt = (client: string, ...replicas: readonly string[]): Moves =>
   replicas.flatMap((replica) =>
     arrive(`Store ${client} ${replica}`, `Stored ${replica} ${client}`),
@@ -64,8 +64,8 @@ function answer(output: unknown): string {
 }
 
 /** The same, and no node has anything left to do. */
-export function wantingRest(wanted: string): RunCheck {
-  return (run) => restless(run.world) ?? textIs(summary, wanted)(run);
+export function expectsRest(wanted: string): RunCheck {
+  return (run) => runningTimer(run.world) ?? textIs(summary, wanted)(run);
 }
 
 /** The client replaces what it has read last. */

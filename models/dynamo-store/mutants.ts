@@ -1,4 +1,4 @@
-/** Known bugs of replicated stores, in the code and in the specification. Each source ends with what a client loses. */
+/** Known bugs of replicated stores, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const antiEntropy = 'impl/dynamo-store/anti-entropy.ts';
@@ -66,7 +66,7 @@ export const mutants: readonly Mutant[] = [
         '[answered, ...stored.effects]',
       ),
     ],
-    shownBy: 'n1 fails as it stores a version, and has not acknowledged what it lost',
+    shownBy: 'n1 crashes as it stores a version, and has not acknowledged what it lost',
     spec: brokenSpec('MCDynamoQuorumBrokenMemory.cfg', 'NoResurrectionProp'),
   },
   {
@@ -82,7 +82,7 @@ export const mutants: readonly Mutant[] = [
         'return { state: collect(state), effects: [] };',
       ),
     ],
-    shownBy: 'the deleted item that comes back: n3 was away when it was deleted',
+    shownBy: 'the deleted item that comes back: n3 was down when it was deleted',
     spec: brokenSpec('MCMerkleSyncBrokenPurge.cfg', 'NoResurrectionInv'),
   },
   {
@@ -103,7 +103,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the newest version is the one with the highest count of its own replica',
-    source: 'counters in the place of Lamport clocks',
+    source: 'counters in place of Lamport clocks',
     harm: 'An older sibling is returned as the newest.',
     code: [
       patch(
@@ -156,7 +156,7 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'a copy of a write comes late, and makes no second version',
+    shownBy: 'a duplicate of a write arrives late, and makes no second version',
   },
   {
     name: 'the floor is kept in memory only',
@@ -205,7 +205,7 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'soak',
   },
   {
-    name: 'a query goes on past the end of a truncated page',
+    name: 'a query continues past the end of a truncated page',
     source: 'Cassandra: short read protection (CASSANDRA-2643)',
     harm: 'A query misses items, or lists deleted ones.',
     code: [
@@ -274,9 +274,9 @@ export const mutants: readonly Mutant[] = [
     shownBy: 37,
   },
   {
-    name: 'a replica believes the confirmation of a root that it no longer has',
+    name: 'a replica accepts the confirmation of a root that it no longer has',
     source: 'a stale reply',
-    harm: 'Replicas that lack a write take it for deleted, and never store it.',
+    harm: 'Replicas that lack a write treat it as deleted, and never store it.',
     code: [patch(antiEntropy, 'learn', 'if (hash !== rootOf(state)) return undefined;', '')],
     shownBy: 'n2 and n3 confirm that they have the same as n1, but n1 has changed since',
     spec: brokenSpec('MCAntiEntropyBrokenStaleRoot.cfg', 'MerkleSoundInv'),

@@ -1,4 +1,4 @@
-/** A world as the specification sees it: one key only, and writes by name in the place of dots. */
+/** The projection of a world onto the specification: one key only, and writes by name instead of by dot. */
 import type { NodeId, NodeWorld, World } from 'lockstep/model';
 import type { CausalContext } from '../../impl/crdts/causal-context.ts';
 import { type Dot, partsOf } from '../../impl/crdts/dot.ts';
@@ -15,7 +15,7 @@ import {
   watched,
 } from './operations.ts';
 
-/** What is known of the key, in the words of the specification. */
+/** A node's knowledge of the key, in the terms of the specification. */
 interface Knowledge {
   readonly seen: ReadonlySet<string>;
   readonly siblings: ReadonlySet<string>;
@@ -23,7 +23,7 @@ interface Knowledge {
 
 const unknown: Known = { ...nothing, floor: {} };
 
-export class Lens {
+export class Projection {
   readonly operations: readonly Named[];
   readonly #world: World;
   readonly #made: readonly {
@@ -70,7 +70,7 @@ export class Lens {
     return seen.map(({ name }) => name);
   }
 
-  /** Tombstones are no siblings in the specification, because replicas may drop them. */
+  /** Tombstones are not siblings in the specification, because replicas may drop them. */
   knowledge(known: Known): Knowledge {
     let knowledge = this.#known.get(known);
     if (knowledge === undefined) {
@@ -78,7 +78,7 @@ export class Lens {
         known.versions.flatMap(({ dot, value }) => (value === null ? [] : [dot])),
       );
       const siblings = this.#made.filter(({ dot }) => dots.has(dot));
-      knowledge = theSame(
+      knowledge = interned(
         this.writes(seenIn(known)),
         siblings.map(({ name }) => name),
       );
@@ -95,7 +95,7 @@ export class Lens {
     return entries.flatMap(([key, entry]) => (key === watched ? [{ ...entry, floor }] : []));
   }
 
-  /** All that was ever sent to a replica. */
+  /** Every entry that was ever sent to a replica. */
   told(): readonly Known[] {
     return [
       ...this.messages('Written').map(({ known }) => known),
@@ -128,7 +128,7 @@ export class Lens {
     return this.#world.nodes.get(name) as NodeWorld;
   }
 
-  /** Of a node that is down: the state with which it will start again. */
+  /** A node that is down has the state with which it will restart. */
   #state(name: NodeId): NodeState {
     const { state, records } = this.#node(name);
     const { protocol } = this.#world;
@@ -137,15 +137,15 @@ export class Lens {
 }
 
 /** The mapping asks for the same world several times. */
-export function lensOf(world: World): Lens {
-  const lens = lenses.get(world) ?? new Lens(world);
-  lenses.set(world, lens);
-  return lens;
+export function projectionOf(world: World): Projection {
+  const projection = projections.get(world) ?? new Projection(world);
+  projections.set(world, projection);
+  return projection;
 }
-const lenses = new WeakMap<World, Lens>();
+const projections = new WeakMap<World, Projection>();
 
 /** One object for equal knowledge, since the engine converts each object only once. */
-function theSame(seen: readonly string[], siblings: readonly string[]): Knowledge {
+function interned(seen: readonly string[], siblings: readonly string[]): Knowledge {
   const text = `${seen.join()} ${siblings.join()}`;
   const knowledge = all.get(text) ?? { seen: new Set(seen), siblings: new Set(siblings) };
   all.set(text, knowledge);

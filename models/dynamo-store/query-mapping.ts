@@ -195,8 +195,8 @@ function ended(context: MappingContext): readonly Action[] {
   if (scan === undefined || client === undefined || scanOf(after, node) !== undefined) return [];
   const outcome = outcomeIn(context);
   if (outcome !== undefined && outcome.type !== 'ok') return [['GiveUp', node]];
-  const { items, next } =
-    client.open?.phase === 'repair' ? client.open.listing : (outcome?.output as Listing);
+  const listing = client.open?.phase === 'repair' ? client.open.listing : outcome?.output;
+  const { items, next } = listing as Listing;
   const keys = new Set(items.map(({ sort }) => unitsOf(sort)));
   return [['Merge', node, { keys, next: unitsOf(next ?? scan.operation.to) }]];
 }

@@ -16,6 +16,7 @@ import {
   arriveAndFail,
   crash,
   double,
+  expectsRest,
   hear,
   make,
   replace,
@@ -24,7 +25,6 @@ import {
   storeAt,
   summary,
   timer,
-  wantingRest,
 } from './moves.ts';
 import { sentIn } from './operations.ts';
 import { type Call, get, neighbour, put } from './workload.ts';
@@ -60,7 +60,7 @@ const comparing = (...pairs: readonly string[]): Moves =>
     return [timer(one, 'compare'), ...arrive(`Compare ${pair}`, `Equal ${other} ${one}`)];
   });
 
-const wantingNoHint =
+const expectsNoHint =
   (wanted: string): RunCheck =>
   (run) =>
     run.world.nodes.get('spare')?.timers.size === 0
@@ -141,12 +141,12 @@ export const scenarios: readonly Scenario[] = [
     .play(timer('alice', 'retry'), arrive('Hint alice spare', 'Hinted spare alice'))
     .play(get('alice'), hear('alice', 'n1', 'n2'))
     .play(get('bob', strong), hear('bob', 'n2', 'n3'), settle, get('bob', strong), settle)
-    .check(wantingRest('alice put ok, alice get new, bob get nothing, bob get new')),
+    .check(expectsRest('alice put ok, alice get new, bob get nothing, bob get new')),
   scenario('a strong write waits for the replicas themselves, and no hint counts')
     .from(`${dynamo} 4.6: a sloppy quorum is none`)
     .play(onlyAtN1, timer('alice', 'retry'), get('bob', strong), hear('bob', 'n1', 'n3'), settle)
-    .check(wantingRest('alice put ok, bob get nothing')),
-  scenario('the deleted item that comes back: n3 was away when it was deleted')
+    .check(expectsRest('alice put ok, bob get nothing')),
+  scenario('the deleted item that comes back: n3 was down when it was deleted')
     .from('Cassandra: gc_grace_seconds, and the zombies of those who repair too late')
     .play(put('alice', 'old', strong), settle, crash('n3'))
     .play(put('alice', null, strong), hear('alice', 'n1', 'n2'), make('alice', 'n2'))
@@ -154,7 +154,7 @@ export const scenarios: readonly Scenario[] = [
     // n1 and n2 find that they have the same. The tombstone must stay, because n3 has not seen it.
     .play(timer('n1', 'compare'), arrive('Compare n1 n2', 'Equal n2 n1'))
     .play(settle, get('bob', strong), settle)
-    .check(wantingRest('alice put ok, alice put ok, carol get nothing, bob get nothing')),
+    .check(expectsRest('alice put ok, alice put ok, carol get nothing, bob get nothing')),
   scenario('n3 gets two items at once that it has missed, fails, and still has both')
     .from(`${dynamo} 4.7`)
     .play(crash('n3'), put('alice', 'milk', strong), hear('alice', 'n1', 'n2'))
@@ -162,7 +162,7 @@ export const scenarios: readonly Scenario[] = [
     .play(put('alice', 'eggs', { key: neighbour }), hear('alice', 'n1'), make('alice', 'n1'))
     .play(storeAt('alice', 'n2'), lose('Store alice n3'), lose('Store alice n3'))
     .play(settle, crash('n3'), restart('n3'), settle, get('bob'), settle)
-    .check(wantingRest('alice put ok, alice put ok, bob get milk')),
+    .check(expectsRest('alice put ok, alice put ok, bob get milk')),
   scenario('n1 and n2 have each missed something, and one exchange brings both up to date')
     .from(`${dynamo} 4.7`)
     .play(put('alice', 'milk'), hear('alice', 'n1'), make('alice', 'n1'))
@@ -179,17 +179,17 @@ export const scenarios: readonly Scenario[] = [
     .play(writeItem('milk', '1', ['n2', 'n3']), writeItem('milk', null, ['n1', 'n2']))
     .play(writeItem('eggs', null, ['n1', 'n2']), queryFrom(''), queryFrom('eggs\0'))
     .expect(listings, 'nothing, more; nothing'),
-  scenario('Alice gives up, and her write happens all the same')
+  scenario('Alice gives up, and her write happens anyway')
     .from('Cassandra: a write that timed out has not failed')
     .play(put('alice', 'new'), hear('alice', 'n1'), giveUp('alice'))
     .play(get('bob'), hear('bob', 'n2', 'n3'), arrive('Write alice n1'))
     // Only n1 knows of it, and fails before it can tell the others.
     .play(crash('n1'), restart('n1'), settle, get('bob'), hear('bob', 'n2', 'n3'), settle)
-    .check(wantingRest('alice put info, bob get nothing, bob get new')),
+    .check(expectsRest('alice put info, bob get nothing, bob get new')),
   scenario(
-    'n2 hears last that all have seen its writes, and still sends its next one to the others',
+    'n2 learns last that all have seen its writes, and still sends its next one to the others',
   )
-    .from('a replica that takes itself for up to date, and no longer compares')
+    .from('a replica that considers itself up to date, and no longer compares')
     .play(put('alice', 'one', strong), hear('alice', 'n2', 'n1'), make('alice', 'n1'))
     .play(storeAt('alice', 'n2', 'n3'), comparing('n2 n1', 'n2 n3', 'n2 n1', 'n2 n3'))
     .play(timer('n1', 'compare'), arrive('Compare n1 n3'), lose('Equal n3 n1'))
@@ -197,7 +197,7 @@ export const scenarios: readonly Scenario[] = [
     // Only n2 knows of this write.
     .play(put('alice', 'two'), hear('alice', 'n2'), giveUp('alice'))
     .play(arrive('Write alice n2'), settle, get('bob'), hear('bob', 'n1', 'n3'), settle)
-    .check(wantingRest('alice put ok, alice put info, bob get two + one')),
+    .check(expectsRest('alice put ok, alice put info, bob get two + one')),
   scenario(
     'n1 has dropped the tombstone of a key when Bob writes the key again, and his value stays',
   )
@@ -208,20 +208,20 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Compare n1 n3', 'Equal n3 n1'))
     .play(put('bob', 'new'), hear('bob', 'n2'), make('bob', 'n2'), settle)
     .play(get('alice'), hear('alice', 'n2', 'n3'), settle)
-    .check(wantingRest('carol put ok, bob put ok, alice get new')),
+    .check(expectsRest('carol put ok, bob put ok, alice get new')),
   scenario('Alice gives up a write, and it arrives after her next one, too late to count')
     .from('impl/lib/client/request-numbers.ts: one session for each client')
     .play(put('alice', 'milk'), hear('alice', 'n1'), giveUp('alice'))
     .play(put('alice', 'eggs', { key: neighbour }), hear('alice', 'n1'), make('alice', 'n1'))
     .play(arrive('Write alice n1'), settle, get('bob'), settle)
-    .check(wantingRest('alice put info, alice put ok, bob get nothing')),
+    .check(expectsRest('alice put info, alice put ok, bob get nothing')),
   scenario(
     'Carol deletes without having seen what Alice wrote before, and the deletion stays the newest',
   )
     .from('a tombstone that goes too early would let the older value through')
     .play(put('alice', 'old'), hear('alice', 'n1'), make('alice', 'n1'))
     .play(put('carol', null), hear('carol', 'n2'), make('carol', 'n2'), settle, get('bob'), settle)
-    .check(wantingRest('alice put ok, carol put ok, bob get deleted + old')),
+    .check(expectsRest('alice put ok, carol put ok, bob get deleted + old')),
   scenario(
     'two carts: Alice and Bob write at the same time, and both carts stay until Carol merges them',
   )
@@ -230,7 +230,7 @@ export const scenarios: readonly Scenario[] = [
     .play(replace('alice', 'milk, bread'), settle, replace('bob', 'milk, eggs'), settle)
     .play(get('carol'), settle, replace('carol', 'milk, bread, eggs'), settle, get('bob'), settle)
     .check(
-      wantingRest(
+      expectsRest(
         'alice put ok, alice get milk, bob get milk, alice put ok, bob put ok, ' +
           'carol get milk, eggs + milk, bread, carol put ok, bob get milk, bread, eggs',
       ),
@@ -241,10 +241,10 @@ export const scenarios: readonly Scenario[] = [
     .play(get('bob'), settle, put('alice', 'two'), hear('alice', 'n1'), make('alice', 'n1'))
     .play(settle, replace('bob', 'three'), settle, get('carol'), settle)
     .check(
-      wantingRest('alice put ok, bob get one, alice put ok, bob put ok, carol get three + two'),
+      expectsRest('alice put ok, bob get one, alice put ok, bob put ok, carol get three + two'),
     ),
   scenario("Carol has replaced Alice's write, and Bob's older one does not take its place")
-    .from('Lamport 1978: an order of writes has to respect who had seen whom')
+    .from('Lamport 1978: an order of writes must respect causality')
     // Alice and Bob have not seen each other.
     .play(put('alice', 'a', strong), put('bob', 'b', strong))
     .play(hear('alice', 'n1', 'n3'), hear('bob', 'n1', 'n2'))
@@ -255,7 +255,7 @@ export const scenarios: readonly Scenario[] = [
     .play(make('carol', 'n1'), storeAt('carol', 'n3'))
     .play(get('bob', strong), hear('bob', 'n1', 'n3'), storeAt('bob', 'n1'))
     .expect(summary, 'alice put ok, bob put ok, carol put ok, alice get a + b, bob get c + b'),
-  scenario('n2 has made fewer versions than n1, and what it makes later is newer all the same')
+  scenario('n2 has made fewer versions than n1, and what it makes later is newer anyway')
     .from(
       'Cassandra: the last writer by the clock loses writes that were acknowledged (Jepsen 2013)',
     )
@@ -270,19 +270,19 @@ export const scenarios: readonly Scenario[] = [
     .play(put('bob', 'four'), hear('bob', 'n2'), make('bob', 'n2'), storeAt('bob', 'n1'))
     .play(settle, get('carol'), settle)
     .check(
-      wantingRest('alice put ok, alice put ok, alice put ok, bob put ok, carol get four + three'),
+      expectsRest('alice put ok, alice put ok, alice put ok, bob put ok, carol get four + three'),
     ),
-  scenario('n1 fails as it makes a version, and has not acknowledged what it lost')
+  scenario('n1 crashes as it makes a version, and has not acknowledged what it lost')
     .from('an answer that goes out before its record is durable')
     .play(put('alice', 'new', strong), hear('alice', 'n2', 'n1'))
     .play(arriveAndFail(1, 'Write alice n1'), restart('n1'), settle, get('bob', strong), settle)
-    .check(wantingRest('alice put ok, bob get new')),
-  scenario('n1 fails as it stores a version, and has not acknowledged what it lost')
+    .check(expectsRest('alice put ok, bob get new')),
+  scenario('n1 crashes as it stores a version, and has not acknowledged what it lost')
     .from('an acknowledgement from memory')
     .play(put('alice', 'new', strong), hear('alice', 'n1', 'n2'), make('alice', 'n2'))
     .play(arriveAndFail(1, 'Store alice n1'), restart('n1'))
     .play(get('bob', strong), hear('bob', 'n1', 'n3'), settle)
-    .check(wantingRest('alice put ok, bob get new')),
+    .check(expectsRest('alice put ok, bob get new')),
   scenario('n1 gets a version twice, and writes it once')
     .from('each record begins another round of comparisons')
     .play(put('alice', 'new', strong), hear('alice', 'n1', 'n2'), make('alice', 'n2'))
@@ -290,18 +290,18 @@ export const scenarios: readonly Scenario[] = [
     .check(({ world }) =>
       world.nodes.get('n1')?.records.length === 1 ? undefined : 'n1 has written it twice',
     ),
-  scenario('the spare node fails as it keeps a hint, and has not acknowledged what it lost')
+  scenario('the spare node crashes as it stores a hint, and has not acknowledged what it lost')
     .from(`${dynamo} 4.6: hints are kept on disk`)
     .play(put('alice', 'new'), hear('alice', 'n1'), make('alice', 'n1'))
     .play(timer('alice', 'retry'), arriveAndFail(1, 'Hint alice spare'), overtakeIfSent('Hinted'))
     .expect(summary, 'alice put open'),
-  scenario('a copy of a write comes late, and makes no second version')
+  scenario('a duplicate of a write arrives late, and makes no second version')
     .from('a retry without a number: the old value comes back after a later write')
     .play(put('alice', 'one', strong), hear('alice', 'n2', 'n1'), double('Write alice n1'))
     .play(make('alice', 'n1'), storeAt('alice', 'n2'))
     .play(put('bob', 'two', strong), hear('bob', 'n1', 'n2'), make('bob', 'n2'))
     .play(storeAt('bob', 'n1'), arrive('Write alice n1'), settle, get('carol', strong), settle)
-    .check(wantingRest('alice put ok, bob put ok, carol get two')),
+    .check(expectsRest('alice put ok, bob put ok, carol get two')),
   scenario('the spare node fails with hints for n1, and hands all of them off when it is back')
     .from(`${dynamo} 4.6: hints are kept on disk`)
     .play(hinted(put('alice', 'a'), 'n2'), hinted(put('bob', 'b'), 'n3'))
@@ -311,7 +311,7 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Store spare n1'), arrive('Stored n1 spare'), crash('spare'), restart('spare'))
     .play(get('bob'), hear('bob', 'n1', 'n2'))
     .play(get('carol', { key: 'other' }), hear('carol', 'n1', 'n3'))
-    .check(wantingNoHint('alice put ok, bob put ok, carol put ok, bob get b + a, carol get c')),
+    .check(expectsNoHint('alice put ok, bob put ok, carol put ok, bob get b + a, carol get c')),
   scenario('n1 acknowledges one hint while the spare node gets another one for it, and both arrive')
     .from(`${dynamo} 4.6: a hint goes when its replica has it`)
     .play(hinted(put('alice', 'a'), 'n2'), timer('spare', 'hand off'))
@@ -321,9 +321,9 @@ export const scenarios: readonly Scenario[] = [
     .play(timer('spare', 'hand off'))
     .play(arrive('Store spare n1', 'Stored n1 spare'), arrive('Hint bob spare'))
     .play(get('carol'), hear('carol', 'n1', 'n2'))
-    .check(wantingNoHint('alice put ok, bob put ok, carol get b + a')),
+    .check(expectsNoHint('alice put ok, bob put ok, carol get b + a')),
   scenario('n2 and n3 confirm that they have the same as n1, but n1 has changed since')
-    .from('an answer to an old question: the floor would cover what they have not seen')
+    .from('a stale reply: the floor would cover writes that the others have not seen')
     .play(put('alice', 'one', strong), hear('alice', 'n2', 'n1'), make('alice', 'n1'))
     .play(storeAt('alice', 'n2', 'n3'), timer('n1', 'compare'), arrive('Compare n1 n2'))
     .play(timer('n1', 'compare'), arrive('Compare n1 n3'))
@@ -338,10 +338,12 @@ export const scenarios: readonly Scenario[] = [
     .play(make('alice', 'n2'), storeAt('alice', 'n1'), get('carol', strong))
     .play(arrive('Known n1 carol', 'Known n2 carol'), hear('carol', 'n1', 'n2'))
     .expect(summary, 'carol get info, alice put ok, carol get new'),
-  scenario('a client that comes back does not use the number of an old write again')
-    .from('impl/lib/client/request-numbers.ts: it would be told ok for work that was never done')
+  scenario('a restarted client does not reuse the number of an old write')
+    .from(
+      'impl/lib/client/request-numbers.ts: a write that was never executed would be acknowledged',
+    )
     .play(['one', 'two', 'three'].flatMap((value) => [put('alice', value, strong), settle]))
     .play(crash('alice'), restart('alice'), put('alice', 'four', strong), settle)
     .play(get('bob'), settle)
-    .check(wantingRest('alice put ok, alice put ok, alice put ok, alice put ok, bob get four')),
+    .check(expectsRest('alice put ok, alice put ok, alice put ok, alice put ok, bob get four')),
 ];

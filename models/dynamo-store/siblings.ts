@@ -1,6 +1,6 @@
 /**
- * What must be true in the end. Each acknowledged write is still there, or was replaced by a client that had read it. Exactly the
- * replicas of each key have it, with the same versions. No hints are left, and deleted keys leave nothing behind.
+ * The checks at the end of a run. Each acknowledged write is still there, or was replaced by a client that had read it. Exactly
+ * the replicas of each key have it, with the same versions. No hints are left, and deleted keys leave nothing behind.
  */
 import type { NodeId, World } from 'lockstep/model';
 import { contains } from '../../impl/crdts/causal-context.ts';

@@ -10,7 +10,7 @@ import { isDeleted, type Known } from '../../impl/dynamo-store/entry.ts';
 import type { Message } from '../../impl/dynamo-store/message.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
 import { replicasOf, watched } from './operations.ts';
-import { type Lens, lensOf } from './projection.ts';
+import { type Projection, projectionOf } from './projection.ts';
 import { namesIn } from './scopes.ts';
 
 const spec = defineSignature({
@@ -28,16 +28,16 @@ type Action = ActionOf<typeof spec>;
 
 export const tombstones = spec.mapping({
   abstraction(world) {
-    const lens = lensOf(world);
+    const projection = projectionOf(world);
     const ofEach = (value: (replica: NodeId) => unknown) =>
       new Map(replicasOf(world).map((replica) => [replica, value(replica)]));
-    const replaced = replacedIn(lens);
+    const replaced = replacedIn(projection);
     const writes = namesIn(world).filter((name) => !name.includes('Get'));
     return {
       replaces: new Map(writes.map((name) => [name, replaced.get(name) ?? none])),
-      context: ofEach((replica) => new Set(lens.writes(lens.knownAt(replica).context))),
-      values: ofEach((replica) => lens.stored(replica).siblings),
-      floor: ofEach((replica) => new Set(lens.writes(lens.knownAt(replica).floor))),
+      context: ofEach((replica) => new Set(projection.writes(projection.knownAt(replica).context))),
+      values: ofEach((replica) => projection.stored(replica).siblings),
+      floor: ofEach((replica) => new Set(projection.writes(projection.knownAt(replica).floor))),
     };
   },
   actions: {
@@ -57,20 +57,20 @@ function isReplica({ before, node }: Pick<MappingContext, 'before' | 'node'>): b
 }
 
 /** For each write that has made a version, the writes in its client's context. */
-function replacedIn(lens: Lens): ReadonlyMap<string, ReadonlySet<string>> {
+function replacedIn(projection: Projection): ReadonlyMap<string, ReadonlySet<string>> {
   return new Map(
-    lens.messages('Write').flatMap(({ source, number, context }) => {
-      const { name } = lens.operation(source, number);
-      return lens.isMade(name) ? [[name, new Set(lens.writes(context))] as const] : [];
+    projection.messages('Write').flatMap(({ source, number, context }) => {
+      const { name } = projection.operation(source, number);
+      return projection.isMade(name) ? [[name, new Set(projection.writes(context))] as const] : [];
     }),
   );
 }
 
 function received({ node, event, before, after }: MappingContext): readonly Action[] {
   const message = (event as { readonly message: unknown }).message as Message;
-  const [earlier, lens] = [lensOf(before), lensOf(after)];
-  const [old, now] = [earlier.knownAt(node), lens.knownAt(node)];
-  const writes = (vector: Known['context']) => new Set(lens.writes(vector));
+  const [earlier, projection] = [projectionOf(before), projectionOf(after)];
+  const [old, now] = [earlier.knownAt(node), projection.knownAt(node)];
+  const writes = (vector: Known['context']) => new Set(projection.writes(vector));
   const store = ({ context, floor }: Known): Action => [
     'Store',
     node,
@@ -80,10 +80,10 @@ function received({ node, event, before, after }: MappingContext): readonly Acti
   if ('key' in message && message.key !== watched) return [];
   if (message.type === 'Store') return [store(message.known)];
   if (message.type === 'Write') {
-    const { name } = lens.operation(message.source, message.number);
-    if (earlier.isMade(name) || !lens.isMade(name)) return [];
+    const { name } = projection.operation(message.source, message.number);
+    if (earlier.isMade(name) || !projection.isMade(name)) return [];
     const stable = writes(old.floor);
-    const collected = lens.writes(now.context).filter((write) => stable.has(write));
+    const collected = projection.writes(now.context).filter((write) => stable.has(write));
     return [['Create', node, name, writes(message.context), new Set(collected)]];
   }
   const actions: Action[] = [];
@@ -91,5 +91,5 @@ function received({ node, event, before, after }: MappingContext): readonly Acti
     actions.push(['RaiseFloor', node, writes(now.floor)]);
     if (isDeleted(old) && isWithin(old.context, now.floor)) actions.push(['Collect', node]);
   }
-  return message.type === 'Leaf' ? [...actions, ...lens.inLeaf(message).map(store)] : actions;
+  return message.type === 'Leaf' ? [...actions, ...projection.inLeaf(message).map(store)] : actions;
 }

@@ -1,4 +1,4 @@
-/** What clients do with a store, and what must be true when it has come to rest. */
+/** The workload of the store, and the checks when it has settled. */
 import {
   callsOf,
   crash,
@@ -53,16 +53,16 @@ export function anything({ callsMax = Infinity, kindMax = Infinity } = {}) {
 }
 
 /**
- * Clients may die as well, once each, while they wait for an answer. They die only between two steps: if a client died within a
- * call, before its first message, the mapping could not tell that call from the next one.
+ * Clients may crash as well, once each, while they wait for an answer. They crash only between two steps: if a client crashed
+ * within a call, before its first message, the mapping could not tell that call from the next one.
  */
-export function mortal(workload: (world: World) => readonly Event[]) {
+export function withClientCrashes(workload: (world: World) => readonly Event[]) {
   return (world: World): readonly Event[] => {
     const offered = workload(world);
     // If no client can call, a crash would be the only choice, and would come far too often.
     const waiting = offered.length === 0 ? [] : openOperations(world);
-    const mortals = waiting.filter(({ process }) => world.nodes.get(process)?.crashes === 0);
-    return [...offered, ...mortals.map(({ process }) => crash(process))];
+    const candidates = waiting.filter(({ process }) => world.nodes.get(process)?.crashes === 0);
+    return [...offered, ...candidates.map(({ process }) => crash(process))];
   };
 }
 
@@ -117,7 +117,13 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   // Replicas come to rest only when all of them are up.
   if ([...world.nodes.values()].some(({ up }) => !up)) return idleTimer(run);
   const first = run.steps[0]?.before ?? world;
-  return unsettled(world) ?? restless(world) ?? restless(first) ?? putOff(run) ?? idleTimer(run);
+  return (
+    unsettled(world) ??
+    runningTimer(world) ??
+    runningTimer(first) ??
+    postponedComparison(run) ??
+    idleTimer(run)
+  );
 }
 
 /** A put waits for the one replica that it has asked to create its version. See the README. */
@@ -127,7 +133,7 @@ function hasLostAuthor({ nodes }: World, client: NodeId): boolean {
 }
 
 /** Replicas that are written to all the time have to compare as well. */
-function putOff({ steps }: FinishedRun): string | undefined {
+function postponedComparison({ steps }: FinishedRun): string | undefined {
   const found = steps.find(
     ({ before, event, node, effects }) =>
       event.type === 'deliver' &&
@@ -138,8 +144,8 @@ function putOff({ steps }: FinishedRun): string | undefined {
   return found && `${found.node} puts off what it has to compare`;
 }
 
-/** A node that has nothing to do sets no timers. Otherwise an idle store would send messages for ever. */
-export function restless({ nodes }: World): string | undefined {
+/** A node that has nothing to do sets no timers. Otherwise an idle store would send messages forever. */
+export function runningTimer({ nodes }: World): string | undefined {
   const [found] = [...nodes].filter(([, { timers }]) => timers.size > 0);
   return found && `${found[0]} does not come to rest: RestProp`;
 }

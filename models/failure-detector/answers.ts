@@ -1,4 +1,4 @@
-/** What must be true of the answers to clients in every run: only a node itself begins its incarnations, and news only gets newer. */
+/** Conditions on the results of `members` in every run: only a node itself begins its incarnations, and a list never goes back to older information. */
 import type { NodeId, World } from 'lockstep/model';
 import type { Claim } from '../../impl/failure-detector/message.ts';
 
@@ -27,15 +27,15 @@ export function wrongAnswer({ history }: World): Broken | undefined {
     }
     const before = answers.get(process)?.claims;
     // With a new incarnation it may have restarted, and a restart forgets what it knew of others.
-    const isSameLife = before?.get(process)?.incarnation === own;
-    const words = isSameLife ? goneBack(before, claims) : undefined;
+    const isSameIncarnation = before?.get(process)?.incarnation === own;
+    const words = isSameIncarnation ? regression(before, claims) : undefined;
     if (words !== undefined) return { broken: 'newer news', words: `${process} told ${words}` };
     answers.set(process, { claims, at });
   }
   return undefined;
 }
 
-function goneBack(before: Claims, after: Claims): string | undefined {
+function regression(before: Claims, after: Claims): string | undefined {
   for (const [node, old] of before) {
     const now = after.get(node);
     if (ageOf(now) < ageOf(old)) return `that ${wordsOf(old)}, and then that ${wordsOf(now)}`;

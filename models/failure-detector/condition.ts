@@ -1,6 +1,6 @@
 /**
- * What clients may rely on. Time is counted in beats of the observer. The checker counts them itself and does not trust the observer's
- * own count.
+ * The guarantees to clients. Time is counted in beats of the observer. The checker counts them itself and does not trust the
+ * observer's own count.
  */
 import type { Applied, Condition, NodeId, World } from 'lockstep/model';
 import type { Detector, Member } from '../../impl/failure-detector/membership.ts';
@@ -16,7 +16,7 @@ function refutationBeats(group: number): number {
   return 3 + Math.max(1, Math.ceil(Math.log2(group)));
 }
 
-export const honestDetectors: Condition = {
+export const detectorGuarantees: Condition = {
   name: 'complete and eventually accurate',
   judge({ world, steps }) {
     const found = wrongAnswer(world) ?? wrongInTime(steps);
@@ -36,7 +36,7 @@ function wrongInTime(steps: readonly Applied[]): Broken | undefined {
   return undefined;
 }
 
-/** Checks only the node that found out by itself. Others may have heard it by gossip. */
+/** Checks only the node that found out by itself. Others may have learned it by gossip. */
 function tooEarly(past: readonly Applied[], step: Applied, j: NodeId): Broken | undefined {
   const { node: i, before, after } = step;
   const [old, now] = [memberIn(before, i, j), memberIn(after, i, j)];
@@ -59,7 +59,7 @@ function tooLate(past: readonly Applied[], step: Applied, j: NodeId): Broken | u
     // A message from before the crash may arrive late, and then the count begins again.
     const isHeard = event.type === 'deliver' && node === i && event.message.source !== i;
     const isDown = before.nodes.get(j)?.up === false;
-    // An observer that has crashed itself must hear of the dead node first.
+    // An observer that has crashed itself must learn of the dead node first.
     const isKnown = memberIn(before, i, j) !== undefined;
     return isDown && isKnown && !(isHeard && saysAlive(event.message as Message, j));
   });

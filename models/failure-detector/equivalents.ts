@@ -1,4 +1,4 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 export const equivalents: Readonly<Record<string, string>> = {
   'detector-program.ts sayGoodbye: ...members.keys(), ...setting.seeds => ...setting.seeds, ...members.keys()':
     'each goodbye goes to another node, so no receiver can see their order',
@@ -8,7 +8,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'membership.ts isNewer: claim.incarnation > old.incarnation => claim.incarnation >= old.incarnation':
     'the line before has answered for those that are equal',
   "probe.ts callLost: ...unknown, ...othersThat(state, ({ status }) => status === 'dead') => ...othersThat(state, ({ status }) => status === 'dead'), ...unknown":
-    'they are sorted before anybody looks at them',
+    'they are sorted before they are used',
   'gossip.ts gossip: self, ...about => ...about, self': 'it is a set',
   'probe.ts beat: probeNext, callLost => callLost, probeNext':
     'the messages go to different nodes, and neither step reads what the other one changes',

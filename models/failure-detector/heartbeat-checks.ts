@@ -1,6 +1,6 @@
 /**
- * What the heartbeat detector must do, stated from the arrivals of heartbeats and the definition of phi. The normal distribution is
- * integrated numerically here, so nothing is shared with the estimator.
+ * The requirements of the heartbeat detector, stated from the arrivals of heartbeats and the definition of phi. The normal
+ * distribution is integrated numerically here, so nothing is shared with the estimator.
  */
 import {
   type NodeId,

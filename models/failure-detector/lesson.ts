@@ -1,4 +1,4 @@
-/** The picture of the group: what each node believes of every other. */
+/** The picture of the group: each node's membership list. */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Observer } from '../../impl/failure-detector/heartbeat-detector.ts';
 import type { Detector } from '../../impl/failure-detector/membership.ts';

@@ -1,6 +1,6 @@
 /**
- * Maps worlds of impl/failure-detector to states of specs/failure-detector/Swim.tla. A node tells others what it has found out in the
- * same step. So all claims are in the messages that were ever sent.
+ * Maps worlds of impl/failure-detector to states of specs/failure-detector/Swim.tla. A node gossips a new claim in the same step.
+ * So all claims are in the messages that were ever sent.
  */
 import {
   defineSignature,
@@ -46,7 +46,8 @@ export const mapping = spec.mapping({
     call: changes,
     restart: changes,
     crash: ({ node }) => ['Crash', node],
-    // In the specification a claim can be heard at any time or never, so a lost or blocked message is one that no node hears.
+    // In the specification a claim can be received at any time or never, so a lost or blocked message is one that no node
+    // receives.
   },
 });
 
@@ -67,7 +68,7 @@ export function detectorOf({ nodes }: World, node: NodeId): Detector | undefined
   return nodes.get(node)?.state as Detector | undefined;
 }
 
-/** The engine remembers data by identity, so what has not changed must be the same object. */
+/** The engine caches by identity, so unchanged data must be the same object. */
 function remembered<From extends object, To>(convert: (from: From) => To): (from: From) => To {
   const known = new WeakMap<From, To>();
   return (from) => {
@@ -95,7 +96,7 @@ function changes(context: MappingContext): readonly Action[] {
   const { before, after, node, event } = context;
   const [old, now] = [detectorOf(before, node), detectorOf(after, node)];
   if (now === undefined) return seenByOthers(context);
-  // What it says of itself comes first, since that does not depend on its beliefs.
+  // A node's claim about itself comes first, since it does not depend on its view.
   const members = [...now.members].sort(([one]) => (one === node ? -1 : 0));
   return members.flatMap(([other, member]): Action[] => {
     const known = old?.members.get(other);

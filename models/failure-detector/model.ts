@@ -1,7 +1,7 @@
 /** The model of the failure detectors: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, nodeNames, ok } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
-import { honestDetectors } from './condition.ts';
+import { detectorGuarantees } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -16,9 +16,9 @@ import { anything, goodbye, settled } from './workload.ts';
 
 const nodes = ['a', 'b', 'c', 'd'];
 
-/** A seed that the other one has to call first. */
+/** A seed that the other one has to ping first. */
 const waits = (edges: number) => ({
-  Hear: { edges, why: 'the other node hears of its seed once it has called it' },
+  Hear: { edges, why: 'the other node learns of its seed only after it has pinged it' },
 });
 const small = { options: { network: 'set' }, workload: () => [], worldsMax: 20_000 } as const;
 
@@ -94,7 +94,7 @@ export const model = defineModel({
       crashesMax: 0,
       waived: waits(2),
     },
-    // ... or crashes, and comes back with a new incarnation.
+    // ... or crashes, and restarts with a new incarnation.
     {
       ...small,
       config: 'MCSwimCodeRefineCrashLarge.cfg',
@@ -121,7 +121,7 @@ export const model = defineModel({
     },
   ],
   run: { protocol: (count?: number) => failureDetector({ nodes: nodeNames('n', count ?? 5) }) },
-  condition: honestDetectors,
+  condition: detectorGuarantees,
   evidence: {
     operations: 120,
     untaken: {},

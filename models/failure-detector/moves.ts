@@ -27,7 +27,7 @@ export function wakeUp(node: NodeId): Move {
   return ({ nodes }) => [...(nodes.get(node)?.timers.keys() ?? [])].map((it) => timer(node, it));
 }
 
-/** What these nodes believe of the others: `a: b alive 1, c dead 1`. */
+/** The membership lists of these nodes: `a: b alive 1, c dead 1`. */
 export function telling(...wanted: readonly string[]): RunCheck {
   return ({ world }) => {
     for (const line of wanted) {
@@ -57,7 +57,7 @@ function sentIn(steps: readonly Applied[]): readonly Message[] {
   return effects.flatMap((effect) => (effect.kind === 'send' ? (effect.message as Message) : []));
 }
 
-/** How many messages of each type came of the last beats, and how many claims were in them. */
+/** The number of messages of each type in the last beats, and of the claims in them. */
 export function costing(
   beats: number,
   wanted: Partial<Record<Message['type'] | 'claims', number>>,

@@ -1,4 +1,4 @@
-/** Known bugs of failure detectors, in the code and in the specification. Each source ends with what a client loses. */
+/** Known bugs of failure detectors, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const membership = 'impl/failure-detector/membership.ts';
@@ -41,7 +41,7 @@ export const mutants: readonly Mutant[] = [
       'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: the basic protocol, before it had suspicions',
     harm: 'A few lost messages remove a live node.',
     code: [patch(membership, 'suspect', "status: 'suspect'", "status: 'dead'")],
-    shownBy: 'a node hears that it is suspect, and refutes it',
+    shownBy: 'a node learns that it is suspect, and refutes it',
     spec: brokenSpec('MCRefutationWindowBrokenAtOnce.cfg', 'NoFalseDeadInv'),
   },
   {
@@ -75,7 +75,7 @@ export const mutants: readonly Mutant[] = [
       ),
       patch(probe, 'beat', '[...late, miss, ', '[miss, '),
     ],
-    shownBy: 'the observer is paused, wakes up, and declares nobody dead',
+    shownBy: 'the observer is paused, wakes up, and declares no node dead',
     spec: brokenSpec('MCRefutationWindowBrokenWallClock.cfg', 'NoFalseDeadInv'),
   },
   {
@@ -83,7 +83,8 @@ export const mutants: readonly Mutant[] = [
     source: 'Dadgar, Phillips and Currey, Lifeguard, 2017: local health',
     harm: 'A node with a bad network reports healthy nodes as dead.',
     code: [patch(probe, 'miss', 'state.doubt + 1', '0')],
-    shownBy: 'the observer is deaf for a while, doubts itself, and declares nobody dead',
+    shownBy:
+      'the observer receives nothing for a while, raises its local health multiplier, and declares no node dead',
   },
   {
     name: 'one dead node makes all others doubt themselves, and they find it late',
@@ -104,16 +105,16 @@ export const mutants: readonly Mutant[] = [
         'claim.status !== old.status',
       ),
     ],
-    shownBy: "an old 'alive' comes late, and the dead stay dead",
+    shownBy: "a stale 'alive' arrives late, and the dead node stays dead",
     spec: brokenSpec('MCSwimBrokenZombie.cfg', 'StatusMonotoneProp'),
   },
   {
     name: 'a refutation does not raise the incarnation',
     source:
       'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: only a higher incarnation overrides a suspicion',
-    harm: 'A live node stays dead for ever.',
+    harm: 'A live node stays dead forever.',
     code: [patch(membership, 'refute', 'claim.incarnation + 1', 'claim.incarnation')],
-    shownBy: 'a node hears of its own death, and refutes it',
+    shownBy: 'a node learns that it was declared dead, and refutes it',
     spec: brokenSpec('MCSwimBrokenRefuteAsBefore.cfg', 'ConvergesProp'),
   },
   {
@@ -129,7 +130,7 @@ export const mutants: readonly Mutant[] = [
         "return believe(state, state.members.get(claim.node)?.status === 'suspect' ? { ...claim, incarnation: claim.incarnation + 1 } : claim);",
       ),
     ],
-    shownBy: 'a node hears of its own death, and refutes it',
+    shownBy: 'a node learns that it was declared dead, and refutes it',
     spec: brokenSpec('MCSwimBrokenRaises.cfg', 'IncarnationOwnerInv'),
   },
   {
@@ -137,7 +138,7 @@ export const mutants: readonly Mutant[] = [
     source: 'an incarnation that is kept in memory alone',
     harm: 'Old news of its death removes a restarted node.',
     code: [patch(membership, 'join', 'last + 1', '1')],
-    shownBy: 'a node comes back, and its new incarnation beats the news of its death',
+    shownBy: 'a node restarts, and its new incarnation overrides its death',
     spec: brokenSpec('MCSwimBrokenForgets.cfg', 'RefinesMembership'),
   },
   {
@@ -148,7 +149,7 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'a partition cuts the group in two, and it comes together again',
   },
   {
-    name: 'a suspect is not told that it is one',
+    name: 'a suspect is not notified of the suspicion',
     source: 'Dadgar, Phillips and Currey, Lifeguard, 2017: the buddy system',
     harm: 'A live node cannot refute in time, and is declared dead.',
     code: [
@@ -159,7 +160,7 @@ export const mutants: readonly Mutant[] = [
         '',
       ),
     ],
-    shownBy: 'the observer is paused, wakes up, and declares nobody dead',
+    shownBy: 'the observer is paused, wakes up, and declares no node dead',
   },
   {
     name: 'a node keeps all of its incarnations on disk',

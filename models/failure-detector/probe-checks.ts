@@ -1,4 +1,4 @@
-/** What Swim.tla leaves out: who is probed, when a probe has failed, the local health multiplier, and what is piggybacked. */
+/** Properties that Swim.tla leaves out: the choice of probe targets, failed probes, the local health multiplier, and piggybacking. */
 import { type NodeId, type NodeStep, stepProperty } from 'lockstep/model';
 import type { Detector } from '../../impl/failure-detector/membership.ts';
 import type { Message } from '../../impl/failure-detector/message.ts';

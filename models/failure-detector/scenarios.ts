@@ -30,7 +30,7 @@ const suspicion = silence('a', 3);
 const turn = [...silence('a', 1), everybody];
 
 const observers: readonly Scenario[] = [
-  scenario('nothing happens, and all that it costs is a ping and an answer for each beat')
+  scenario('an idle group costs one ping and one reply for each beat')
     .from(`${swim}, section 3.1: the load does not grow with the group`)
     .play(together, calm(5, ...all))
     // Each message says only that its sender is alive. Before that it also carried one piece of news.
@@ -65,18 +65,20 @@ const observers: readonly Scenario[] = [
     .from(`${swim}, section 4.2: the suspicion timeout`)
     .play(crash('d'), calm(3, 'a', 'b', 'c'), crash('c'), calm(8, 'a', 'b'))
     .check(telling('a: b alive 1, c dead 1', 'b: a alive 1, c dead 1')),
-  scenario('the observer is paused, wakes up, and declares nobody dead')
+  scenario('the observer is paused, wakes up, and declares no node dead')
     .from(`${lifeguard}: a slow observer accuses healthy members`)
     .play(together, suspicion, arrive('Ping a b'))
-    // The others go on for longer than any suspicion lasts.
+    // The others continue for longer than any suspicion lasts.
     .play(calm(12, 'b', 'c', 'd'), wakeUp('a'), calm(3, ...all))
     .check(sparing('a: b alive 2, c alive 1, d alive 1')),
-  scenario('the observer is deaf for a while, doubts itself, and declares nobody dead')
+  scenario(
+    'the observer receives nothing for a while, raises its local health multiplier, and declares no node dead',
+  )
     .from(`${lifeguard}: local health`)
     .play(together, silence('a', 12), calm(4, ...all))
     .check(sparing('a: b alive 2, c alive 2, d alive 2')),
-  scenario('an old answer comes late, and does not count for a new probe')
-    .from('a probe that any answer satisfies finds nobody dead')
+  scenario('a stale reply does not count for a new probe')
+    .from('a probe that accepts any reply detects no failure')
     .play(together, silence('a', 1), arrive('Ping a b'), copy('Ack b a'))
     .play(arrive('Ack b a'), crash('b'), silence('a', 1), arrive('Ping a c', 'Ack c a'))
     .play(silence('a', 1), arrive('Ping a d', 'Ack d a'))
@@ -85,7 +87,7 @@ const observers: readonly Scenario[] = [
 ];
 
 const observed: readonly Scenario[] = [
-  scenario('a node hears that it is suspect, and refutes it')
+  scenario('a node learns that it is suspect, and refutes it')
     .from(`${swim}, section 4.2: incarnations`)
     .play(together, suspicion, everybody)
     .check(sparing('a: b alive 2, c alive 1, d alive 1')),
@@ -93,7 +95,7 @@ const observed: readonly Scenario[] = [
     .from(`${lifeguard}: the buddy system`)
     .play(together, suspicion, silence('a', 1), loseAll, turn, turn, turn, turn)
     .check(sparing('a: b alive 2, c alive 1, d alive 1')),
-  scenario('a node hears of its own death, and refutes it')
+  scenario('a node learns that it was declared dead, and refutes it')
     .from(`${swim}, section 4.2: incarnations`)
     .play(together, cut(['c'], ['a', 'b', 'd']), cut(['a', 'b', 'd'], ['c']))
     .play(calm(9, 'a', 'b', 'd'), heal, calm(3, ...all))
@@ -105,27 +107,29 @@ const observed: readonly Scenario[] = [
     .play(calm(24, 'a', 'c'), loseAll, heal, calm(4, 'a', 'c'))
     .check(telling('a: b dead 1, c alive 2, d dead 1', 'c: a alive 2, b dead 1, d dead 1')),
   scenario('a node crashes while it refutes its death, and never uses an incarnation twice')
-    .from('an incarnation that was said before it was on the disk')
+    .from('an incarnation that was announced before it was on disk')
     .play(together, suspicion, lose('Ping a b'), arriveAndDie('Ping a b'), restart('b'))
     .play(calm(3, ...all))
     .check(telling('a: b alive 3, c alive 1, d alive 1', 'c: a alive 1, b alive 3, d alive 1')),
-  scenario("an old 'alive' comes late, and the dead stay dead")
+  scenario("a stale 'alive' arrives late, and the dead node stays dead")
     .from('Cassandra: gossip about a removed node brought it back')
     // The last message of c stays in the network.
     .play(together, silence('c', 1), crash('c'), cut(['c'], ['d']))
     .play(calm(9, 'a', 'b', 'd'), heal, arrive('Ping c d'))
     .check(telling('d: a alive 1, b alive 1, c dead 1')),
-  scenario('a node comes back, and its new incarnation beats the news of its death')
+  scenario('a node restarts, and its new incarnation overrides its death')
     .from(`${swim}, section 4.2: incarnations`)
     .play(together, crash('c'), calm(9, 'a', 'b', 'd'), restart('c'), calm(3, ...all))
     .check(telling('a: b alive 1, c alive 2, d alive 1', 'c: a alive 1, b alive 1, d alive 1')),
-  scenario('a node leaves, and nobody calls it dead')
+  scenario('a node leaves, and is not declared dead')
     .from('hashicorp/memberlist: a node that leaves says so')
     .play(together, call('c', { type: 'leave' }), everybody, calm(12, 'a', 'b', 'd'))
     // Each passes it on twice, which is once for each doubling of the group, and probes only members.
     .check(costing(36, { Ping: 36, Ack: 36, claims: 72 + 6 }))
     .check(sparing('a: b alive 1, c left 1, d alive 1', 'b: a alive 1, c left 1, d alive 1')),
-  scenario('a node is switched off as soon as it has said goodbye, and all others have heard it')
+  scenario(
+    'a node is switched off right after it announces that it leaves, and all others learn it',
+  )
     .from('hashicorp/memberlist: a node that leaves says so')
     // Four effects: the timer is cancelled, and each other node gets a goodbye. The client has no answer yet.
     .play(together, { ...call('c', { type: 'leave' }), crashAfter: 4 } as Event, everybody)

@@ -1,4 +1,4 @@
-/** What clients do with a group, and what must be true in the end. */
+/** The workload of a group, and the checks at the end of a run. */
 import { call, callsOf, type Event, type NodeId, type World } from 'lockstep/model';
 import type { Operation } from '../../impl/failure-detector/message.ts';
 import { detectorOf } from './mapping.ts';
@@ -16,7 +16,7 @@ export function anything(world: World): readonly Event[] {
 }
 const callsMax = 6;
 
-/** When the faults have stopped, all members believe of every node what it says of itself, and none that has others to probe doubts itself. */
+/** When the faults have stopped, every member's view of a node equals that node's own. The local health multiplier is 0 at each node that has others to probe. */
 export function settled(world: World): string | undefined {
   const { nodes } = world.protocol;
   const own = (node: NodeId) => detectorOf(world, node)?.members.get(node);
@@ -32,9 +32,9 @@ export function settled(world: World): string | undefined {
         if (told?.status !== 'alive' && told?.status !== 'suspect') continue;
         return `${i} says that ${j} is ${told.status}, and it is down: StrongCompletenessProp`;
       }
-      // A node that has left twice is gone, by either announcement.
-      const isSameLife = is.status === 'left' || told?.incarnation === is.incarnation;
-      if (told?.status === is.status && isSameLife) continue;
+      // A node that has left twice has left by either announcement.
+      const isSameIncarnation = is.status === 'left' || told?.incarnation === is.incarnation;
+      if (told?.status === is.status && isSameIncarnation) continue;
       return `${i} says that ${j} is ${told?.status ?? 'unknown'}, and it is ${is.status}: ConvergesProp`;
     }
   }

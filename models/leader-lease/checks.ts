@@ -4,7 +4,7 @@ import type { Operation } from '../../impl/leader-lease/message.ts';
 import { jobs } from './mapping.ts';
 import { leadersOf } from './steady-clocks.ts';
 
-/** What each client was answered, in the order of the calls: `alice acquire 1, bob write unknown, carol read open`. */
+/** The outcome of each call, in the order of the calls: `alice acquire 1, bob write unknown, carol read open`. */
 export function summary({ world: { history } }: FinishedRun): string {
   const told = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.reason;

@@ -13,17 +13,17 @@ import {
   textIs,
 } from 'lockstep/model';
 import { leading, summary } from './checks.ts';
-import { askInVain, becomeLeader, failAt, leaseEnds, look, retry } from './moves.ts';
+import { becomeLeader, failAt, leaseEnds, look, refusedAcquire, retry } from './moves.ts';
 import { acquire, campaign, readAs, release, write } from './workload.ts';
 
 export const diskScenarios: readonly Scenario[] = [
-  scenario('the storage fails as it takes a write, and has not acknowledged what it lost')
+  scenario('the storage crashes during a write, and has not acknowledged what it lost')
     .from('an answer that goes out before its record is durable')
     .play(becomeLeader('alice'), write('alice', 1, 'a'), failAt(1), restart('storage'))
     .settle()
     .play(look)
     .expect(summary, 'alice acquire 1, alice write true, carol read a'),
-  scenario('Alice reads twice and writes, and a copy comes late: two records are written')
+  scenario('Alice reads twice and writes, and a duplicate arrives late: two records are written')
     .from('a fence that writes with every request would be slow')
     .play(becomeLeader('alice'), readAs('alice', 1), arrive('Read', 'Value'))
     .play(readAs('alice', 1), arrive('Read', 'Value'))
@@ -37,30 +37,37 @@ export const diskScenarios: readonly Scenario[] = [
           )(run)
         : `there are ${written} records`;
     }),
-  scenario("a copy of Alice's release comes late, and Bob still leads")
+  scenario("a duplicate of Alice's release arrives late, and Bob still leads")
     .from('Redis: DEL also deletes a lock that has a new owner')
     .play(becomeLeader('alice'), release('alice', 1), copyAll)
-    .play(arrive('Release', 'Released'), becomeLeader('bob'), arrive('Release'), askInVain('carol'))
+    .play(
+      arrive('Release', 'Released'),
+      becomeLeader('bob'),
+      arrive('Release'),
+      refusedAcquire('carol'),
+    )
     .check(
       leading('alice acquire 1, alice release true, bob acquire 2, carol acquire null', 'bob'),
     ),
   scenario('the store fails as it gives the lease to Alice, and does not give it to Bob')
-    .from('the debate about Redlock: a replica that has not heard of the lock gives it once more')
+    .from('the debate about Redlock: a replica that has missed the lock grants it again')
     .play(acquire('alice'), arrive('Look', 'Free'), failAt(2))
-    .play(restart('store'), askInVain('bob'), retry('alice'), arrive('Claim', 'Granted'))
+    .play(restart('store'), refusedAcquire('bob'), retry('alice'), arrive('Claim', 'Granted'))
     .expect(summary, 'alice acquire 1, bob acquire null'),
-  scenario('the store fails as it ends a lease, and no client has heard that the lock is free')
+  scenario('the store crashes as it ends a lease, and no client has learned that the lock is free')
     .from('an answer that goes out before its record is durable')
     .play(becomeLeader('alice'), campaign('bob'), arrive('Look'))
     .play({ ...leaseEnds, crashAfter: 1 }, restart('store'), overtakeIfSent('Free'))
     .play(retry('bob'), arrive('Look', 'Free', 'Claim', 'Granted'))
     .expect(summary, 'alice acquire 1, bob acquire 2'),
-  scenario('the store fails as Alice steps down, and the lock is free once she has heard of it')
+  scenario(
+    'the store crashes as Alice steps down, and the lock is free once her release is acknowledged',
+  )
     .from('an answer that goes out before its record is durable')
     .play(becomeLeader('alice'), release('alice', 1), failAt(1), restart('store'))
     .play(overtakeIfSent('Released'), becomeLeader('bob'))
     .expect(summary, 'alice acquire 1, alice release open, bob acquire 2'),
-  scenario("a copy of Alice's release comes late, and costs nothing")
+  scenario("a duplicate of Alice's release arrives late, and costs nothing")
     .from('a store that writes for every message would be slow')
     .play(becomeLeader('alice'), release('alice', 1), copyAll)
     .play(arrive('Release', 'Released', 'Release'))
@@ -82,12 +89,14 @@ export const diskScenarios: readonly Scenario[] = [
     .play(acquire('carol'), arrive('Look', 'Free', 'Claim carol', 'Granted'))
     .play(arrive('Claim', 'Refused'))
     .expect(summary, 'alice acquire unknown, bob acquire 1, carol acquire 2'),
-  scenario('Alice claims the lease after that of Bob, and a copy of her first claim comes late')
+  scenario(
+    'Alice claims the lease after that of Bob, and a duplicate of her first claim arrives late',
+  )
     .from('an answer to an old request must not pass for one to the new')
     .play(campaign('alice'), acquire('bob'), arrive('Look', 'Look', 'Free', 'Free'), copyAll)
     .play(arrive('Claim bob', 'Granted', 'Claim alice', 'Refused'), release('bob', 1))
     .play(arrive('Release', 'Released', 'Look', 'Free'), overtake('Claim'))
-    // The copy, and what is said to it.
+    // The duplicate, and its reply.
     .play(arrive('Claim alice'), overtake('Granted'), overtake('Refused'))
     .check(leading('alice acquire 2, bob acquire 1, bob release true', 'alice')),
   scenario('the store has forgotten that Bob waits, and he asks again')

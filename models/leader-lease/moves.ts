@@ -12,10 +12,10 @@ export function failAt(effects: number): Move {
 
 export const retry = (node: string): Event => timer(node, 'retry');
 
-/** By the clock of the store. */
+/** Time passes on the clock of the store. */
 export const leaseEnds = { type: 'timer', node: 'store', timer: jobs } as const;
 
-/** By the clock of a client. */
+/** Time passes on the clock of a client. */
 export const beats = (node: string, count = 1): Moves =>
   Array.from({ length: count }, () => ({ type: 'timer', node, timer: beatOf(jobs) }) as const);
 
@@ -29,7 +29,10 @@ export const writeInTime = (client: string, token: number, value: string): Moves
   ...arrive(`Write ${client}`, `Written ${client}`),
 ];
 
-export const askInVain = (client: string): Moves => [acquire(client), ...arrive('Look', 'Held')];
+export const refusedAcquire = (client: string): Moves => [
+  acquire(client),
+  ...arrive('Look', 'Held'),
+];
 
 /** Carol reads what is stored, without being the leader. */
 export const look: Moves = [read('carol'), ...arrive('Peek', 'Value')];

@@ -1,4 +1,4 @@
-/** What clients rely on, however wrong clocks are: each lock has fencing tokens, and protects a value behind the fence. */
+/** The guarantee to clients, for arbitrary clocks: each lock has fencing tokens, and protects a value behind the fence. */
 import {
   type FencingLockInput,
   type FencingLockOutput,

@@ -61,7 +61,7 @@ export const stepProperties = [
     },
   ),
   stepProperty<Client>(
-    'a leader stops when it hears that its lease is over, and not for an earlier lease',
+    'a leader stops when it learns that its lease is over, and not for an earlier lease',
     (step) => received(step, 'Over') !== undefined,
     (step) => {
       const { lock = '', token } = received(step, 'Over') ?? {};

@@ -69,7 +69,7 @@ export const replicaSteps = [
     },
   ),
   stepProperty<StoreReplica>(
-    'if Raft refused the expiry or release of a lease, the lease would go on with a timer, and no reply be sent',
+    'if Raft refused the expiry or release of a lease, the lease would continue with a timer, and no reply be sent',
     ({ before, after }) =>
       leads(after) && before.host.store !== after.host.store && running(after).length > 0,
     ({ node, after, world }) => {

@@ -24,7 +24,7 @@ export const smallRaft = {
   heartbeatTicks: 8,
 };
 
-/** On a clock the timed properties check mutual exclusion, with no excuse for pauses. */
+/** On a clock the timed properties check mutual exclusion, also during pauses. */
 const byTimedProperties: Condition = { name: 'one leader', judge: () => ({ verdict: 'ok' }) };
 
 function allAnswered(world: World): string | undefined {

@@ -93,7 +93,7 @@ export const soak = defineSoak({
     messagesPerOperationWithFault: messagesWithFault,
     bytesPerOperation: (setting) => messagesMax(setting) * messageBytes(setting),
     bytesPerOperationWithFault: (setting) => messagesWithFault(setting) * messageBytes(setting),
-    // Leaders go on renewing.
+    // Leaders continue renewing.
     messagesPerTickAtRest: (setting) =>
       (raftFactor(setting) * (2 * setting.locks + 1)) / ticks.beat + heartbeatsPerTick(setting),
     openCallsAtRest: 0,

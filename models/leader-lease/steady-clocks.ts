@@ -1,6 +1,6 @@
 /**
- * What clients may rely on while clocks are steady: there is one leader at a time. In a generated run timers fire at any moment.
- * So before the check calls two leaders a violation, it asks whether steady clocks could have produced the run.
+ * The guarantee while clocks are steady: there is one leader at a time. In a generated run timers fire at any moment. So before
+ * the check calls two leaders a violation, it asks whether steady clocks could have produced the run.
  */
 import {
   type Applied,

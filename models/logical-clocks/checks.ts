@@ -1,4 +1,4 @@
-/** What came of a run with locks, in one line that a scenario can ask for. */
+/** A one-line summary of a run with locks, for the expectations of scenarios. */
 import { type FinishedRun, type RunCheck, textIs } from 'lockstep/model';
 import type { Ticket } from '../../impl/logical-clocks/lamport-clock.ts';
 import type { Operation } from '../../impl/logical-clocks/message.ts';

@@ -1,6 +1,6 @@
 /**
- * What happened before what in a run, found out without any clock: from the order of each process's events, and from who took
- * whose message. The clocks that the events were stamped with must say the same.
+ * The happened-before relation of a run, computed without any clock: from the order of each process's events, and from the
+ * delivered messages. The timestamps of the events must agree with it.
  */
 import type { ConditionVerdict, FinishedRun, World } from 'lockstep/model';
 import type { Happened, Letter } from '../../impl/logical-clocks/message.ts';
@@ -61,7 +61,7 @@ function destinations(event: Happened, process: string, all: readonly string[]) 
   return event.letter.type === 'Request' ? [event.letter.source] : [];
 }
 
-/** Of each event, itself and all that happened before it. */
+/** The causal past of each event, including the event itself. */
 function pastsOf(events: readonly Node[]): ReadonlyMap<string, ReadonlySet<string>> {
   const byName = new Map(events.map((event) => [event.name, event]));
   const known = new Map<string, ReadonlySet<string>>();

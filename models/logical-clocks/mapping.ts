@@ -52,7 +52,7 @@ export const mapping = spec.mapping({
     deliver: written,
     call: written,
     input: written,
-    // It gives back what it had.
+    // The process releases its locks.
     restart: written,
     timer: stutter,
     crash: ({ node }) => ['Crash', node],
@@ -85,7 +85,7 @@ function requestsOf({ queue }: Process) {
   return new Set(requests);
 }
 
-/** What a process knows; of one that is down, what it will know again. */
+/** The state of a process. A process that is down has the state that it will recover. */
 export function processIn({ protocol, nodes }: World, name: string): Process {
   const { state, records = [] } = nodes.get(name) ?? {};
   if (state !== undefined) return (state as LockNode).known;

@@ -1,10 +1,10 @@
-/** Known bugs of logical clocks and of Lamport's lock. Each source ends with what a client loses. */
+/** Known bugs of logical clocks and of Lamport's lock. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const folder = 'impl/logical-clocks';
 const program = `${folder}/lock-program.ts`;
 
-/** What a restart finds on disk, changed. */
+/** Patches the records that a restart reads. */
 function recalled(change: string) {
   const known = 'recall(newProcess(self, processes), records)';
   return patch(program, 'start', known, `((known) => (${change}))(${known})`);
@@ -14,7 +14,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a message in the reorder buffer is acknowledged',
     source: 'RFC 2018, section 8: the receiver may lose its buffer',
-    harm: 'After a crash a message is missing, and a client waits for the lock for ever.',
+    harm: 'After a crash a message is missing, and a client waits for the lock forever.',
     code: [
       patch(
         'impl/logical-clocks/lock-program.ts',
@@ -26,7 +26,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCOrderedLinkBrokenEarlyAck.cfg', 'NothingLostInv'),
   },
   {
-    name: 'equal times are not told apart by name, and two are inside',
+    name: 'ties between equal times are not broken by name, and two processes hold the lock',
     source: 'Lamport 1978: a total order needs an order of the processes',
     harm: 'Two clients hold the lock at the same time.',
     code: [patch(`${folder}/lamport-clock.ts`, 'isBefore', ' && one.process < other.process', '')],
@@ -67,17 +67,17 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCLamportMutexBrokenAlone.cfg', 'MutualExclusionInv'),
   },
   {
-    name: 'a process comes back from a crash without its queue',
+    name: 'a process restarts without its queue',
     source: 'the paper has no crashes, so it needs no durable queue',
     harm: 'After a restart two clients hold the lock.',
     code: [recalled('{ ...known, queue: new Map() }')],
-    shownBy: 'Bob comes back from a crash, and still knows that Alice is inside',
+    shownBy: 'Bob restarts, and still knows that Alice holds the lock',
     spec: brokenSpec('MCLamportMutexBrokenForgets.cfg', 'MutualExclusionInv'),
   },
   {
-    name: 'others hear of an event before it is on disk',
+    name: 'an event is sent before it is on disk',
     source: 'a send before the write',
-    harm: 'A request that its process has forgotten is never released, so all other clients wait for ever.',
+    harm: 'A request that its process has forgotten is never released, so all other clients wait forever.',
     code: [
       patch(
         program,
@@ -86,12 +86,12 @@ export const mutants: readonly Mutant[] = [
         "[...letters.map(send), { kind: 'persist', record: event }]",
       ),
     ],
-    shownBy: 'Alice dies as she asks, and her request is taken back',
+    shownBy: 'Alice crashes during her request, and the request is withdrawn',
   },
   {
     name: 'a process that died inside still has the lock when it is back',
     source: 'Lamport 1978: every process must take part',
-    harm: 'All other clients wait for ever.',
+    harm: 'All other clients wait forever.',
     code: [patch(program, 'start', '[...known.queue.keys()]', '[].map(String)')],
     shownBy: 'Alice dies inside, and Bob gets the lock when she is back',
     spec: brokenSpec('MCLamportMutexBrokenDead.cfg', 'RequestGrantedProp'),
@@ -118,7 +118,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       recalled('{ ...known, stamp: { ...known.stamp, vector: known.stamp.vector.map(() => 0) } }'),
     ],
-    shownBy: 'Bob comes back from a crash, and still knows that Alice is inside',
+    shownBy: 'Bob restarts, and still knows that Alice holds the lock',
     spec: brokenSpec('MCVectorClockBrokenAgain.cfg', 'VectorIffInv'),
   },
   {
@@ -133,7 +133,7 @@ export const mutants: readonly Mutant[] = [
         'heard.time > now + driftMax + Number.MAX_VALUE',
       ),
     ],
-    shownBy: "Carol's clock is a year ahead, and nobody follows it",
+    shownBy: "Carol's clock is a year ahead, and no other process follows it",
     spec: brokenSpec('MCHybridClockBrokenBelieves.cfg', 'BoundProp'),
   },
   {
@@ -141,7 +141,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a physical clock may be set back while its process is down',
     harm: 'A later event gets an earlier timestamp.',
     code: [recalled('{ ...known, stamp: { ...known.stamp, hybrid: { time: 0, count: 0 } } }')],
-    shownBy: 'Bob restarts with a physical clock that was set back, and his hybrid clock goes on',
+    shownBy: 'Bob restarts with a physical clock that was set back, and his hybrid clock continues',
     spec: brokenSpec('MCHybridClockBrokenForgets.cfg', 'MonotoneProp'),
   },
   {

@@ -1,4 +1,4 @@
-/** What clients of a lock rely on: one of them is inside, and each has a later ticket than the one before. */
+/** The guarantees of a lock: at most one client holds it, and each holder has a later ticket than the one before. */
 import type {
   Applied,
   ConditionVerdict,
@@ -11,12 +11,12 @@ import type { Operation } from '../../impl/logical-clocks/message.ts';
 
 type Violation = Extract<ConditionVerdict, { verdict: 'violation' }>;
 
-/** By lock, the process whose client is inside: from when it was given its ticket until it begins to leave, or dies. */
+/** By lock, the process whose client holds it: from the grant until the client begins to release it, or crashes. */
 type Holders = ReadonlyMap<string, string>;
 
 function holdersAfter(before: Holders, step: Applied): Holders {
   const { node, after } = step;
-  const [given, left] = [lockGiven(step), lockLeft(step)];
+  const [given, left] = [lockGranted(step), lockLeft(step)];
   const isUp = after.nodes.get(node)?.up === true;
   const others = [...before].filter(([lock, holder]) => holder !== node || (isUp && lock !== left));
   return new Map(given === undefined || !isUp ? others : [...others, [given, node]]);
@@ -30,7 +30,7 @@ export function holdersIn({ steps }: FinishedRun): Holders {
 export function twoInside({ steps }: FinishedRun): Violation | undefined {
   let holders: Holders = new Map();
   for (const step of steps) {
-    const lock = lockGiven(step);
+    const lock = lockGranted(step);
     const holder = lock === undefined ? undefined : holders.get(lock);
     if (holder !== undefined) {
       const words = `${holder} is inside ${JSON.stringify(lock)}, and ${step.node} enters`;
@@ -41,7 +41,7 @@ export function twoInside({ steps }: FinishedRun): Violation | undefined {
   return undefined;
 }
 
-function lockGiven({ node, effects, after }: Applied): string | undefined {
+function lockGranted({ node, effects, after }: Applied): string | undefined {
   const isAnswered = effects.some(
     (effect) => effect.kind === 'complete' && effect.outcome.type === 'ok',
   );

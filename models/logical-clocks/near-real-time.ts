@@ -1,4 +1,4 @@
-/** Hybrid clocks, checked at each event against what the physical clock of its process had shown until then. */
+/** Hybrid clocks, checked at each event against the earlier readings of its process's physical clock. */
 import type { Applied, ConditionVerdict, FinishedRun } from 'lockstep/model';
 import { type HybridTime, isEarlier } from '../../impl/logical-clocks/hybrid-clock.ts';
 import type { Happened, ProcessInput } from '../../impl/logical-clocks/message.ts';

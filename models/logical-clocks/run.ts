@@ -1,4 +1,4 @@
-/** How locks run for real: each process reads the clock of its machine. */
+/** The scope of `lockstep run`: each process reads the clock of its machine. */
 import type { Event, RunScopeDefinition, World } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';

@@ -1,4 +1,4 @@
-/** Scenarios: what a lock without a server needs of names, links, clocks and disks. */
+/** Scenarios: the assumptions of a lock without a server about names, links, clocks and disks. */
 import {
   arrive,
   copyAll,
@@ -17,7 +17,7 @@ import { processIn } from './mapping.ts';
 import { driftMax } from './scopes.ts';
 import { acquire, clockShows, jobs, release, year } from './workload.ts';
 
-/** All that is sent arrives, and so do the answers. */
+/** Delivers all messages, and their replies. */
 const talk = work('alice', 'bob', 'carol');
 
 const lamport = 'Lamport 1978';
@@ -43,7 +43,7 @@ const links: readonly Scenario[] = [
     .play(arrive('Request carol bob', 'Reply bob carol'), talk)
     .expect(summary, 'bob acquire 1, carol acquire open'),
   scenario('a copy of an old request comes when Alice has left, and Bob need not wait for it')
-    .from('a request that comes back to life, and that nobody will ever take back')
+    .from('a released request that reappears, and is never released again')
     .play(acquire('alice'), copyAll, talk, release('alice'), talk, acquire('bob'), talk)
     .expect(summary, 'alice acquire 1, alice release true, bob acquire 7'),
   scenario('every message is lost once, and Alice still gets the lock')
@@ -54,7 +54,7 @@ const links: readonly Scenario[] = [
     .expect(summary, 'alice acquire 1'),
 ];
 
-const diesAsSheAsks = {
+const crashDuringRequest = {
   type: 'call',
   node: 'alice',
   operation: { type: 'acquire', lock: jobs },
@@ -62,17 +62,17 @@ const diesAsSheAsks = {
 } as const;
 
 const crashes: readonly Scenario[] = [
-  scenario('Bob comes back from a crash, and still knows that Alice is inside')
-    .from('a process that forgets its queue believes that nobody else wants the lock')
+  scenario('Bob restarts, and still knows that Alice holds the lock')
+    .from('a process that forgets its queue misses the requests of others')
     .play(acquire('alice'), talk, crash('bob'), restart('bob'), acquire('bob'), talk)
     .expect(summary, 'alice acquire 1, bob acquire open'),
   scenario('Alice dies inside, and Bob gets the lock when she is back')
     .from(`${lamport}: every process must take part`)
     .play(acquire('alice'), talk, acquire('bob'), talk, crash('alice'), restart('alice'), talk)
     .expect(summary, 'alice acquire 1, bob acquire 3'),
-  scenario('Alice dies as she asks, and her request is taken back')
-    .from('an event is on disk before anybody hears of it')
-    .play(diesAsSheAsks, restart('alice'), acquire('bob'))
+  scenario('Alice crashes during her request, and the request is withdrawn')
+    .from('an event is on disk before any message reveals it')
+    .play(crashDuringRequest, restart('alice'), acquire('bob'))
     .settle()
     .expect(summary, 'alice acquire the client crashed, bob acquire 1'),
   scenario('Carol is down: Alice gives up, and Bob enters when Carol is back')
@@ -82,7 +82,7 @@ const crashes: readonly Scenario[] = [
     .expect(summary, 'alice acquire has given up, bob acquire 3'),
 ];
 
-const impatience: readonly Scenario[] = [
+const givingUp: readonly Scenario[] = [
   scenario(
     'Alice gives up while Bob is inside, word of it is lost, and Carol does not wait for her',
   )
@@ -106,7 +106,7 @@ const refusals: readonly Scenario[] = [
       'alice acquire 1, alice acquire is inside already, alice release is not inside, alice release true',
     ),
   scenario('Carol is down, and Alice asks for no more than can wait for her')
-    .from('a queue for a process that is gone would grow for ever')
+    .from('the queue for a failed process would grow without bound')
     .play(
       crash('carol'),
       [1, 2, 3, 4].flatMap(() => [acquire('alice'), giveUp('alice'), talk]),
@@ -123,7 +123,7 @@ const refusals: readonly Scenario[] = [
 ];
 
 const clocks: readonly Scenario[] = [
-  scenario("Carol's clock is a year ahead, and nobody follows it")
+  scenario("Carol's clock is a year ahead, and no other process follows it")
     .from('CockroachDB: a node whose clock is too far from the others stops')
     .play(['alice', 'bob', 'carol'].map((name) => clockShows(name, 100)))
     .play(clockShows('carol', 100 + year), acquire('carol'), talk)
@@ -135,7 +135,7 @@ const clocks: readonly Scenario[] = [
       return textIs(summary, 'carol acquire 1, carol release true, alice acquire 7')(run);
     }),
   scenario(
-    "Bob's clock is as slow as may be, and his events are still later than what he has heard",
+    "Bob's clock is as slow as allowed, and his events are still later than the messages that he has received",
   )
     .from('Kulkarni et al. 2014: the hybrid clock takes the larger time')
     .play(clockShows('alice', 100 + driftMax), clockShows('bob', 100), acquire('alice'))
@@ -146,7 +146,7 @@ const clocks: readonly Scenario[] = [
         ? undefined
         : `his hybrid clock shows ${time}.${count}`;
     }),
-  scenario('Bob restarts with a physical clock that was set back, and his hybrid clock goes on')
+  scenario('Bob restarts with a physical clock that was set back, and his hybrid clock continues')
     .from('a physical clock may be set back while its process is down')
     .play(clockShows('bob', 100), acquire('bob'), crash('bob'), restart('bob'))
     .play(clockShows('bob', 50), acquire('bob'))
@@ -160,7 +160,7 @@ export const scenarios: readonly Scenario[] = [
   ...order,
   ...links,
   ...crashes,
-  ...impatience,
+  ...givingUp,
   ...refusals,
   ...clocks,
 ];

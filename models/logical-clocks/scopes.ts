@@ -19,8 +19,8 @@ const isReceipt = (effect: LockEffect) =>
   effect.kind === 'send' && effect.message.type === 'Received';
 
 /**
- * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many more worlds, which differ
- * only in who knows what has arrived.
+ * Processes whose acknowledgements are all piggybacked. Separate acknowledgements would make many more worlds, which differ only
+ * in which acknowledgements have arrived.
  */
 function withoutReceipts(processes: readonly string[]): Protocol<LockProgram> {
   const protocol = logicalClocks({

@@ -45,7 +45,7 @@ export const soak = defineSoak({
     logicalClocks({ processes: nodeNames('p', processes), driftMax, waitingMax }),
   load,
   thinkTicks: [0, thinkTicks],
-  // When the load ends, a holder may keep its lock for ever.
+  // When the load ends, a holder may keep its lock forever.
   giveUpTicks: (setting) => waitTicks(setting) + 1,
   operator: ({ protocol, state, now, random }) =>
     protocol.nodes

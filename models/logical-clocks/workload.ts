@@ -1,4 +1,4 @@
-/** The workload: what clients do with locks, and what the physical clocks show. */
+/** The workload: the calls of clients, and the readings of the physical clocks. */
 import {
   call as callAny,
   type Event,

@@ -1,4 +1,4 @@
-/** Known bugs of Multi-Paxos. Each source ends with what a client loses. */
+/** Known bugs of Multi-Paxos. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const election = 'impl/multi-paxos/election.ts';

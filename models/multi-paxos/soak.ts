@@ -26,7 +26,7 @@ const keysOf = ({ keys }: Setting): readonly string[] => nodeNames('k', keys);
 const statesOf = ({ setting, state }: SoakView<Setting>): readonly Server[] =>
   serversOf(setting).flatMap((node) => state<Server>(node) ?? []);
 
-/** A deaf leader steps down after two checks, and its followers wait once more. One campaign may fail. Then a client tries each server. */
+/** A leader that receives nothing steps down after two checks, and its followers wait again. One campaign may fail. Then a client tries each server. */
 const failoverTicks = ({ servers }: Setting): number =>
   3 * electionTicks + 2 * servers * (electionTicks / 4) + servers * retryTicks;
 

@@ -1,7 +1,7 @@
 /**
- * Where the world of impl/paxos-commit and specs/paxos-commit/PaxosCommit.tla meet. What a participant or an acceptor has
- * on its disk counts as said, whether or not a crash was faster: what is never received is a lost message. So a crash is no
- * step of the spec, and a restart is one only where work was lost.
+ * The mapping from impl/paxos-commit to specs/paxos-commit/PaxosCommit.tla. A record of a participant or an acceptor counts as a
+ * sent message, even if a crash came first: that message is then lost. So a crash is a stuttering step, and so is a restart unless
+ * work was lost.
  */
 import {
   type ActionOf,
@@ -45,14 +45,15 @@ const spec = defineSignature({
 type SpecAction = ActionOf<typeof spec>;
 type Mapped = MappedOf<typeof spec>;
 
-/** The mapping for worlds in which these nodes have these roles, and for smaller ones, of which it is told too. */
+/** The mapping for a transaction with these roles, and for the given smaller ones. */
 export function mappingFor(transactions: readonly Transaction[]) {
   const of = (world: World): Transaction => {
     const found = transactions.find(({ participants, acceptors, leaders }) => {
       const count = participants.length + acceptors.length + leaders.length + 1;
       return world.nodes.size === count && [...participants, ...acceptors].every(isIn(world));
     });
-    if (found === undefined) throw new Error('a world of which the mapping was not told');
+    if (found === undefined)
+      throw new Error('the mapping has no transaction for this system state');
     return found;
   };
   return spec.mapping({
@@ -99,7 +100,7 @@ function received(context: MappingContext, message: Message): Mapped {
   }
 }
 
-/** By what the step wrote and sent: one action at most of each kind, in this order. */
+/** The actions for the step's records and messages: at most one of each kind, in this order. */
 function named({ node, effects }: MappingContext): readonly SpecAction[] {
   const actions = effects
     .map((effect) => nameOf(node, effect))
@@ -169,7 +170,7 @@ function accepted(records: readonly AcceptorRecord[], rm: NodeId): LastProposal 
   return last?.type === 'acceptance' ? { ballot: last.ballot, vote: last.vote } : noProposal;
 }
 
-/** What is on disks of participants and acceptors, and what leaders have sent; without the envelope. */
+/** The records of participants and acceptors, and the messages of leaders, without the envelope. */
 function messages({ participants, acceptors }: Transaction, world: World): ReadonlySet<unknown> {
   const votes = participants.flatMap((rm) =>
     recordsOf<ParticipantRecord>(world, rm).flatMap((record) => {
@@ -187,7 +188,7 @@ function messages({ participants, acceptors }: Transaction, world: World): Reado
   return new Set([...votes, ...answers, ...said]);
 }
 
-/** With a promise it says what it had accepted before. */
+/** A promise reports the last accepted vote. */
 function answerTo(
   source: NodeId,
   { type, ...content }: AcceptorRecord,
@@ -217,7 +218,7 @@ function withoutEnvelope({ source: _, dest: __, ...body }: Message): unknown {
   return body;
 }
 
-/** The same object for the same object: the engine converts what it has not seen before. */
+/** Memoized by identity, because the engine converts each object only once. */
 function remembered(original: object, convert: () => unknown): unknown {
   let copy = copies.get(original);
   if (copy === undefined) {

@@ -38,7 +38,7 @@ const refinedPair: Transaction = {
   ballotMax: 0,
 };
 
-/** Three acceptors, so that a majority is not everybody. */
+/** Three acceptors, so that a majority is a proper subset. */
 const refinedQuorum: Transaction = {
   ...refined,
   acceptors: ['acc1', 'acc2', 'acc3'],

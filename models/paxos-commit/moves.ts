@@ -1,4 +1,4 @@
-/** Moves of scenarios of Paxos Commit, in a few words. */
+/** The moves of the scenarios of Paxos Commit. */
 import { type Event, input, type Move, type NodeId } from 'lockstep/model';
 import type { LastProposal, Message, Vote } from '../../impl/paxos-commit/message.ts';
 
@@ -7,7 +7,7 @@ export const call = (node: NodeId, type: string): Event => ({
   node,
   operation: { type },
 });
-/** The node dies of it, when it has carried out the first effect. */
+/** The node crashes after the first effect of this step. */
 export const fatal = (event: Event): Event => ({ ...event, crashAfter: 1 }) as Event;
 export const deliver = (message: Message): Event => ({ type: 'deliver', message });
 
@@ -29,7 +29,7 @@ const underWay =
         one.dest === dest &&
         (ballot === undefined || (one as { readonly ballot?: number }).ballot === ballot),
     );
-    // One that names no message at all cannot happen: so a scenario that comes to this has gone wrong.
+    // If no such message is in flight, the event is impossible, and the scenario fails.
     return [{ type: what, message: message ?? { type, source, dest } }];
   };
 /** The oldest copy of this type from one to the other. */

@@ -8,7 +8,7 @@ const quorum = 'impl/lib/quorum.ts';
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'a leader proposes without looking at what has been accepted',
+    name: 'a leader ignores the accepted votes when it proposes',
     source: 'Gray and Lamport 2006, section 4: "aborted" only where no vote can have been chosen',
     harm: 'A committed transaction is also aborted.',
     code: [
@@ -38,11 +38,11 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCPaxosCommitBrokenLowest.cfg', 'OneVoteInv'),
   },
   {
-    name: 'one acceptor is taken for a majority',
+    name: 'one acceptor is mistaken for a majority',
     source: 'a decision read from one replica of the coordinator',
     harm: 'The client sees a commit that a later ballot aborts.',
     code: [patch(quorum, 'isMajority', 'count >= majority(total)', 'count > total * 0')],
-    shownBy: 'two leaders outbid each other, one comes back, and in the end one is left alone',
+    shownBy: 'two leaders duel, one restarts, and one finally proceeds alone',
     spec: brokenSpec('MCPaxosCommitBrokenTooSmall.cfg', 'OneVoteInv'),
   },
   {
@@ -50,7 +50,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a promise that phase 2 does not check',
     harm: 'A late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'accept', 'if (promised > ballot) return undefined;', '')],
-    shownBy: 'two leaders outbid each other, one comes back, and in the end one is left alone',
+    shownBy: 'two leaders duel, one restarts, and one finally proceeds alone',
     spec: brokenSpec('MCPaxosCommitBrokenBelow.cfg', 'OneVoteInv'),
   },
   {
@@ -58,7 +58,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: lost disk state',
     harm: 'After the crash, a late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'promise', 'effects: [persist(record), said]', 'effects: [said]')],
-    shownBy: 'an acceptor comes back with what it has promised and accepted',
+    shownBy: 'an acceptor recovers its promise and its accepted vote',
     spec: brokenSpec('MCPaxosCommitBrokenVolatile.cfg', 'OneVoteInv'),
   },
   {
@@ -68,7 +68,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(leader, 'recover', '{ ...untouched, ballot }', '{ ...untouched, ballot: ballot * 0 }'),
     ],
-    shownBy: 'promises for a ballot that its leader has forgotten come once more, and are too late',
+    shownBy: 'duplicate promises for a ballot that its leader has forgotten are ignored',
     spec: brokenSpec('MCPaxosCommitBrokenAgain.cfg', 'OneVoteInv'),
   },
   {
@@ -124,7 +124,7 @@ export const mutants: readonly Mutant[] = [
          if (state.phase !== 'prepared') return undefined;`,
       ),
     ],
-    shownBy: 'the first leader is down, and everybody asks the next one',
+    shownBy: 'the first leader is down, and all nodes ask the next one',
     spec: brokenSpec('MCPaxosCommitBrokenLate.cfg', 'ConsistentInv'),
   },
   {
@@ -145,10 +145,10 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCPaxosCommitBrokenUnlogged.cfg', 'VoteTruthInv'),
   },
   {
-    name: 'a leader that comes back reads only the last record of its log',
+    name: 'a leader recovers only the last record of its log',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number',
     harm: 'A ballot is used twice, and participants can decide differently.',
     code: [patch(leader, 'recover', 'records.reduce(', 'records.slice(-1).reduce(')],
-    shownBy: 'a leader that comes back knows every ballot that it has begun, not only the last one',
+    shownBy: 'a leader recovers every ballot that it has begun, not only the last one',
   },
 ];

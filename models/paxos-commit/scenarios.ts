@@ -1,6 +1,6 @@
 /**
- * Scenarios of Paxos Commit: what it is for (the coordinator is gone, and nobody waits), what it cannot
- * do without (a majority of the acceptors), leaders that outbid each other, and what a run without faults costs.
+ * Scenarios of Paxos Commit: progress after the leader fails, no progress without a majority of the acceptors, duelling leaders,
+ * and the cost of a run without faults.
  */
 import {
   crash,
@@ -63,7 +63,7 @@ function said({ steps }: Pick<FinishedRun, 'steps'>): string {
   return [...sent].map(([type, count]) => `${type} ${count}`).join(', ');
 }
 
-/** What was sent, and what the participants and the client have written. */
+/** The messages that were sent, and the records of the participants and the client. */
 function costs({ world, steps }: FinishedRun): string {
   const written = [...rms, 'client'].map((rm) => `${rm} ${world.nodes.get(rm)?.records.join(' ')}`);
   return [said({ steps }), ...written].join('; ');
@@ -97,7 +97,7 @@ export const scenarios: readonly Scenario[] = [
       'Request 1, Prepare 2, Phase2a 6, Phase2b 12, Commit 6; ' +
         'rm1 working prepared committed; rm2 working prepared committed; client committed',
     ),
-  scenario('a transaction that nobody asked for stays where it is')
+  scenario('a transaction without a commit request stays undecided')
     .from('Gray and Lamport 2006, section 4: a leader that is awake may choose "aborted"')
     .settle()
     .expect(costs, '; rm1 working; rm2 working; client '),
@@ -111,7 +111,7 @@ export const scenarios: readonly Scenario[] = [
         'rm1 working prepared aborted; rm2 working refused; client aborted',
     ),
   scenario('lost messages are sent again, and nothing is written twice')
-    .from('Gray and Lamport 2006, section 4: all that is said is on stable storage')
+    .from('Gray and Lamport 2006, section 4: a node writes to stable storage before it sends')
     .play(requested, arriveAll('Prepare'), arriveAll('Phase2a'), lose('Phase2b'))
     // A participant in doubt repeats its vote, also after a crash.
     .play(
@@ -131,7 +131,7 @@ export const scenarios: readonly Scenario[] = [
       );
       return `${ended(run)}; written ${written.join(' ')}`;
     }, 'committed,committed answer committed; written 2 2 2 1'),
-  scenario('the client is told the truth, whenever it asks')
+  scenario('every query of the client returns the true outcome')
     .from('Gray and Lamport 2006, section 2: an outcome is stable')
     .play(requested, giveUp('client'), call('client', 'query'), giveUp('client'))
     .settle()
@@ -189,7 +189,7 @@ export const scenarios: readonly Scenario[] = [
     )
     .settle()
     .expect(ended, 'aborted,aborted answer info'),
-  scenario('the first leader is down, and everybody asks the next one')
+  scenario('the first leader is down, and all nodes ask the next one')
     .from('Gray and Lamport 2006, section 4: any leader will do')
     .play(crash('leader1'), call('client', 'commit'), lose('Request'), timer('client', 'retry'))
     .play(arriveAll('Request'), arriveAll('Prepare'), lose('Phase2a'))
@@ -230,7 +230,7 @@ export const scenarios: readonly Scenario[] = [
     .play(deliver({ type: 'Abort', source: 'leader1', dest: 'rm1' }))
     .play(deliver({ type: 'Abort', source: 'leader1', dest: 'client' }))
     .expect(ended, 'aborted, answer aborted'),
-  scenario('two acceptors of three are down: nobody decides, and nobody guesses')
+  scenario('two acceptors of three are down, and no node decides')
     .from('Gray and Lamport 2006, section 4: F faults, with 2F + 1 acceptors')
     .play(crash('acc2'), crash('acc3'), requested, rms.map(prepare))
     .play(rms.map((rm) => vote(rm, 'acc1')))
@@ -241,7 +241,7 @@ export const scenarios: readonly Scenario[] = [
     .play(joined('acc1', 'leader2', of('rm1', 2), { ballot: 0, vote: 'prepared' }))
     .play(call('rm1', 'read'))
     .expect(ended, 'prepared,prepared answer none,fail'),
-  scenario('two leaders outbid each other, one comes back, and in the end one is left alone')
+  scenario('two leaders duel, one restarts, and one finally proceeds alone')
     .from('Fischer, Lynch and Paterson 1985; Lamport, Paxos Made Simple, 2001, section 2.4')
     .play(
       requested,
@@ -261,14 +261,14 @@ export const scenarios: readonly Scenario[] = [
         joined(acceptor, 'leader1', of('rm1', 1), none),
       ]),
     )
-    // It has proposed "aborted", and before anybody has heard of that there is another ballot.
+    // The leader has proposed "aborted", and another ballot begins before that is delivered.
     .play(timer('leader2', 'doubt rm1'))
     .play(['acc2', 'acc3'].map((acceptor) => join('leader2', acceptor, of('rm1', 2))))
     .play(propose('leader1', 'acc2', of('rm1', 1), 'aborted'))
     .play(propose('leader1', 'acc3', of('rm1', 1), 'aborted'))
     .play(joined('acc2', 'leader2', of('rm1', 2), none))
     .play(joined('acc3', 'leader2', of('rm1', 2), { ballot: 0, vote: 'prepared' }))
-    // Its ballots are durable: what it proposes now must not be in the old one.
+    // The leader's ballots are durable, so its next proposal must use a new one.
     .play(crash('leader1'), restart('leader1'), timer('leader1', 'doubt rm1'))
     .play(propose('leader2', 'acc3', of('rm1', 2), 'prepared'))
     .play(['acc1', 'acc3'].map((acceptor) => join('leader1', acceptor, of('rm1', 3))))
@@ -277,11 +277,9 @@ export const scenarios: readonly Scenario[] = [
     .play(joined('acc3', 'leader1', of('rm1', 3), { ballot: 2, vote: 'prepared' }))
     .settle()
     .expect(ended, 'committed,committed answer committed'),
+  comingBack('duplicate promises for a ballot that its leader has forgotten are ignored'),
   comingBack(
-    'promises for a ballot that its leader has forgotten come once more, and are too late',
-  ),
-  comingBack(
-    'a leader that comes back knows every ballot that it has begun, not only the last one',
+    'a leader recovers every ballot that it has begun, not only the last one',
     // It persists a ballot for another participant last.
     timer('leader1', 'doubt rm2'),
   ),
@@ -304,13 +302,13 @@ export const scenarios: readonly Scenario[] = [
         'rm1 working prepared committed; rm2 working prepared committed; client committed',
     ),
   scenario('an acceptor dies before its promise leaves')
-    .from('Gray and Lamport 2006, section 4: what is said is on stable storage')
+    .from('Gray and Lamport 2006, section 4: votes and promises are on stable storage')
     .play(requested, prepare('rm1'), timer('leader1', 'doubt rm1'))
     .play(fatal(join('leader1', 'acc1', of('rm1', 1))), restart('acc1'))
     .play(join('leader1', 'acc2', of('rm1', 1)), arriveAll('Phase1b'))
     .settle()
     .expect(ended, 'aborted,aborted answer aborted'),
-  scenario('an acceptor comes back with what it has promised and accepted')
+  scenario('an acceptor recovers its promise and its accepted vote')
     .from('Gray and Lamport 2006, section 4: its state is on stable storage')
     .play(
       requested,

@@ -24,7 +24,7 @@ function missingVotes({ awake, decision, transaction, instances }: Leader): read
   return transaction.participants.filter((rm) => typeof instances.get(rm) !== 'string');
 }
 
-/** Each leader waits longer than the one before it, so that they do not outbid each other for ever. */
+/** Each leader waits longer than the one before it, so that they do not outbid each other forever. */
 const timeoutTicks = ({ transaction, self }: Leader): number =>
   30 * (transaction.leaders.indexOf(self) + 1);
 

@@ -97,7 +97,7 @@ function input(node: NodeId, type: string): Event {
   return { type: 'input', node, input: { type } };
 }
 
-/** What must hold when the faults have stopped and the world has come to rest: why it does not, or undefined. */
+/** The reason why the run has not settled after the faults have stopped, or undefined. */
 export function settledAs({ participants }: Transaction) {
   return (world: World, { steps }: FinishedRun): string | undefined => {
     const phases = new Set(participants.map((rm) => stateOf<Participant>(world, rm)?.phase));

@@ -1,4 +1,4 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 
 const size = 'a register may remember any number of requests';
 const tries = 'a client may try any number of times';
@@ -14,11 +14,11 @@ export const equivalents: Readonly<Record<string, string>> = {
   'paxos.ts paxos: 12 => 13': tries,
   'paxos.ts paxos: 12 => 11': tries,
   'client.ts call: ...takeBlock(number), ...step.effects => ...step.effects, ...takeBlock(number)':
-    'its first step only begins a ballot, and one in which nothing was proposed may be begun once more',
+    'its first step only begins a ballot, and one in which nothing was proposed may be begun again',
   'ballot.ts noBallot: 0 => 1 #2':
-    'no other ballot has this round, so the number is never looked at',
+    'no other ballot has this round, so the number is never compared',
   "acceptor.ts acceptorProgram.compacted: { type: 'formatted', removed }, ...registers.flatMap(([key, { promised, accepted }]): read...92ee2b3a => ...registers.flatMap(([key, { promised, accepted }]): readonly AcceptorRecord[] => [ { typ...b580b57e":
-    'the first record says nothing of those registers that have records of their own',
+    'the first record does not affect registers that have records of their own',
   'client.ts receive: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
   'removal.ts countClear: message.ballot, ballot => ballot, message.ballot': same,
   'removal.ts removalsMax: 256 => 257': tracked,

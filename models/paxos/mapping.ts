@@ -42,7 +42,7 @@ type Mapped = MappedOf<typeof spec>;
 export const mapping = spec.mapping({
   abstraction: (world) => {
     const { begun, proposed, said } = viewOf(world);
-    const ofAcceptors = <T>(pick: (own: Said) => T) =>
+    const ofAcceptors = <T>(pick: (own: Reported) => T) =>
       new Map(acceptorsOf(world).map((acceptor) => [acceptor, pick(said.get(acceptor) ?? silent)]));
     return {
       begun,
@@ -111,9 +111,13 @@ function nameOf(before: World, after: World, message: Message): readonly SpecAct
       return [['Accept', source, ballot]];
     case 'Promise': {
       const last = message.last.ballot.round > 0 ? ballotNumber(message.last.ballot) : undefined;
-      // It may have accepted that, and crashed before it said so.
-      const isNews = last !== undefined && !viewOf(before).said.get(source)?.accepted.has(last);
-      return [...(isNews ? [['Accept', source, last] as const] : []), ['Promise', source, ballot]];
+      // The acceptor may have accepted that, and crashed before it replied.
+      const isUnreported =
+        last !== undefined && !viewOf(before).said.get(source)?.accepted.has(last);
+      return [
+        ...(isUnreported ? [['Accept', source, last] as const] : []),
+        ['Promise', source, ballot],
+      ];
     }
     default:
       return [];
@@ -129,24 +133,24 @@ export function isSingleDecree({ protocol }: World): boolean {
   return protocol.name === 'single-decree-paxos';
 }
 
-/** What an acceptor has reported. */
-interface Said {
+/** The promise and the votes that an acceptor has reported. */
+interface Reported {
   readonly promised: number;
   readonly accepted: ReadonlySet<number>;
 }
-const silent: Said = { promised: 0, accepted: new Set() };
+const silent: Reported = { promised: 0, accepted: new Set() };
 
-/** What the messages tell about the register of the specification. */
+/** The state of the specification's register, derived from the messages. */
 interface View {
   readonly begun: ReadonlySet<number>;
   /** A ballot of each request that has begun. */
   readonly requests: ReadonlyMap<number, Ballot>;
   readonly proposed: ReadonlyMap<number, readonly number[]>;
-  readonly said: ReadonlyMap<NodeId, Said>;
+  readonly said: ReadonlyMap<NodeId, Reported>;
   readonly ballotNumber: (ballot: Ballot) => number;
 }
 
-/** By the list of all messages, which is another one when there is a new message. */
+/** Cached by the list of all messages, which changes with each new message. */
 const views = new WeakMap<readonly unknown[], View>();
 
 function viewOf({ network: { everSent }, protocol: { clients } }: World): View {
@@ -172,7 +176,7 @@ function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View 
   const begun = new Set<number>();
   const requests = new Map<number, Ballot>();
   const proposed = new Map<number, readonly number[]>();
-  const said = new Map<NodeId, Said>();
+  const said = new Map<NodeId, Reported>();
   const removed: number[] = [];
   /** All requests behind a state: those that it remembers, and those before the register was last removed. */
   const stateOf = ({ recent }: Register): readonly number[] => {

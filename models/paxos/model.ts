@@ -19,7 +19,7 @@ import { anything, each, settled } from './workload.ts';
 
 const acceptors = ['a1', 'a2', 'a3'];
 const remembered = 8;
-/** Retransmitted removals would multiply the worlds, and are no steps of CasPaxos. */
+/** Retransmitted removals would multiply the worlds, and are not steps of CasPaxos. */
 const pair = { acceptors: ['a1', 'a2'], removalTicks: Number.POSITIVE_INFINITY, ...noCollectors };
 
 export const model = defineModel({

@@ -1,4 +1,4 @@
-/** Moves of scenarios with registers, in a few words, and what came of them. */
+/** The moves of the scenarios with registers, and a summary of their outcomes. */
 
 import type { Event, FinishedRun, Move, Moves, NodeId } from 'lockstep/model';
 import type { Operation, Value } from '../../impl/lib/key-value.ts';
@@ -22,12 +22,12 @@ function newest(type: Message['type'], links: readonly (readonly [NodeId, NodeId
       const message = network.inFlight.findLast(
         (one) => one.type === type && one.source === source && one.dest === dest,
       );
-      // One that names no message at all cannot happen: so a scenario that comes to this has gone wrong.
+      // If no such message is in flight, the event is impossible, and the scenario fails.
       return { type: 'deliver', message: message ?? { type, source, dest } };
     });
 }
 
-/** What the client asks reaches these acceptors. */
+/** Delivers the client's request to these acceptors. */
 export const ask = (
   client: NodeId,
   type: 'Prepare' | 'Accept' | 'Remove',
@@ -38,8 +38,8 @@ export const ask = (
     acceptors.map((acceptor) => [client, acceptor]),
   );
 
-/** What these acceptors say reaches the client. */
-export const hear = (
+/** Delivers the replies of these acceptors to the client. */
+export const deliverReplies = (
   client: NodeId,
   type: 'Promise' | 'Accepted' | 'Refused',
   ...acceptors: readonly NodeId[]
@@ -52,13 +52,13 @@ export const hear = (
 /** Phase 1 with these acceptors. */
 export const prepare = (client: NodeId, ...acceptors: readonly NodeId[]): Moves => [
   ask(client, 'Prepare', ...acceptors),
-  hear(client, 'Promise', ...acceptors),
+  deliverReplies(client, 'Promise', ...acceptors),
 ];
 
 /** Phase 2 with these acceptors. */
 export const accept = (client: NodeId, ...acceptors: readonly NodeId[]): Moves => [
   ask(client, 'Accept', ...acceptors),
-  hear(client, 'Accepted', ...acceptors),
+  deliverReplies(client, 'Accepted', ...acceptors),
 ];
 
 /** Both phases, with the same acceptors. */
@@ -67,13 +67,13 @@ export const complete = (request: Event, ...acceptors: readonly NodeId[]): Moves
   return [request, ...prepare(client, ...acceptors), ...accept(client, ...acceptors)];
 };
 
-/** A client that has been away does not know how far the others are: the first acceptor tells it. */
+/** A client that was idle has a stale round. The refusal of the first acceptor updates it. */
 export const catchUp = (request: Event, first: NodeId, ...others: readonly NodeId[]): Moves => {
   const client = (request as { readonly node: NodeId }).node;
   return [
     request,
     ask(client, 'Prepare', first),
-    hear(client, 'Refused', first),
+    deliverReplies(client, 'Refused', first),
     ...prepare(client, first, ...others),
     ...accept(client, first, ...others),
   ];
@@ -85,7 +85,7 @@ export const loseAll: Move = ({ network }) =>
 export const copyAll: Move = ({ network }) =>
   network.inFlight.map((message) => ({ type: 'duplicate', message }));
 
-/** The acceptors that were told to remove a register do so. */
+/** Delivers every `Remove` in flight. */
 export const removeAll: Move = ({ network }) =>
   network.inFlight
     .filter(({ type }) => type === 'Remove')
@@ -96,7 +96,7 @@ export const crash = (node: NodeId): Event => ({ type: 'crash', node });
 export const loseDisk = (node: NodeId): Event => ({ type: 'loseDisk', node });
 export const restart = (node: NodeId): Event => ({ type: 'restart', node });
 
-/** What each client was answered, in the order of the calls: `alice put null, bob cas false, carol get open`. */
+/** The outcome of each call, in the order of the calls: `alice put null, bob cas false, carol get open`. */
 export function summary({ world: { history } }: FinishedRun): string {
   const told = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.type;

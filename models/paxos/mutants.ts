@@ -27,7 +27,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCPaxosBrokenOwnValue.cfg', 'AgreementInv'),
   },
   {
-    name: 'a proposer goes on from the lowest ballot that is reported to it',
+    name: 'a proposer continues from the lowest ballot that is reported to it',
     source:
       'Lamport, Paxos Made Simple, 2001, section 2.2: the value of the highest-numbered proposal',
     harm: 'An old value replaces an acknowledged write.',
@@ -47,7 +47,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a promise that phase 2 does not check',
     harm: 'Two conflicting writes both succeed, and one is lost.',
     code: [patch(acceptor, 'accept', 'if (isBelow(ballot, promised)) return undefined;', '')],
-    shownBy: 'Alice and Bob outbid each other, until one of them is left alone',
+    shownBy: 'Alice and Bob duel, until one of them proceeds alone',
     spec: brokenSpec('MCCasPaxosBrokenBelow.cfg', 'ChainInv'),
   },
   {
@@ -57,19 +57,18 @@ export const mutants: readonly Mutant[] = [
     harm: 'A quorum misses an acknowledged write.',
     code: [patch(acceptor, 'receive', 'if (!state.formatted) return undefined;', '')],
     shownBy:
-      'an acceptor loses its disk and comes back with amnesia: it keeps silent, and nothing is lost',
+      'an acceptor loses its disk and restarts with amnesia: it stays silent, and nothing is lost',
     spec: brokenSpec('MCPaxosBrokenAmnesia.cfg', 'AgreementInv'),
   },
   {
-    name: 'an acceptor says what is not yet durable',
+    name: 'an acceptor replies before its state is durable',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response',
     harm: 'A crash loses an acknowledged write.',
     code: [patch(acceptor, 'write', `[persist(record), ...said]`, `[...said, persist(record)]`)],
-    shownBy:
-      'an acceptor crashes as it joins the ballot of Bob, and keeps a promise that it has not said',
+    shownBy: 'an acceptor crashes before it sends its promise to Bob, and keeps that promise',
   },
   {
-    name: 'one acceptor is taken for a quorum',
+    name: 'one acceptor is mistaken for a quorum',
     source: 'Howard, Malkhi and Spiegelman 2016: the quorums of the two phases must intersect',
     harm: 'A read misses an acknowledged write.',
     code: [
@@ -84,7 +83,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCCasPaxosBrokenOneAnswer.cfg', 'ChainInv'),
   },
   {
-    name: 'a client adds up what was accepted in different ballots',
+    name: 'a client counts acceptances of different ballots together',
     source:
       'Lamport, Paxos Made Simple, 2001, section 2.2: a value is chosen when a majority has accepted one proposal',
     harm: 'A write is acknowledged, and later lost.',
@@ -119,21 +118,21 @@ export const mutants: readonly Mutant[] = [
       'Alice dies in the middle of a write, Bob reads nothing, and her write does not show up later',
   },
   {
-    name: 'a compare-and-set that is tried again is carried out again',
+    name: 'a retried compare-and-set is executed again',
     source: 'a retry after a lost reply finds its own value',
     harm: 'A compare-and-set that took effect is reported as failed.',
     code: [
-      patch(register, 'carryOut', 'its.number === number', 'its.number === number && number < 0'),
+      patch(register, 'execute', 'its.number === number', 'its.number === number && number < 0'),
     ],
-    shownBy: 'Alice tries again, and hears that her compare-and-set has taken place after all',
+    shownBy: 'Alice retries, and learns that her compare-and-set has succeeded after all',
     spec: brokenSpec('MCCasPaxosBrokenAgain.cfg', 'OnceInv'),
   },
   {
-    name: 'a client that has crashed uses its ballots once more',
+    name: 'a client reuses its ballots after a crash',
     source: 'ballots counted in memory',
     harm: 'One ballot gets two values, and an acknowledged write can be lost.',
     code: [patch(client, 'call', '[...takeBlock(number), ...step.effects]', 'step.effects')],
-    shownBy: 'Alice crashes, and her next request is not taken for the last one',
+    shownBy: 'Alice crashes, and her next request is not mistaken for the last one',
     spec: brokenSpec('MCCasPaxosBrokenSameBallot.cfg', 'RefinesAtomicRegister'),
   },
   {
@@ -149,9 +148,9 @@ export const mutants: readonly Mutant[] = [
     source: 'a bounded table of requests whose bound the client ignores',
     harm: 'A write is applied twice, and undoes a later one.',
     code: [
-      patch(register, 'carryOut', 'if (!isBelow(register.forgotten, first)) return undefined;', ''),
+      patch(register, 'execute', 'if (!isBelow(register.forgotten, first)) return undefined;', ''),
     ],
-    shownBy: 'the register has forgotten the request of Alice, and she is not told anything wrong',
+    shownBy: 'the register has forgotten the request of Alice, and her outcome is unknown',
   },
   {
     name: 'a deleted register is removed before all acceptors know',
@@ -160,7 +159,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A deleted value comes back.',
     code: [patch(removal, 'announce', 'waiting.length > 0', 'waiting.length > 1')],
     shownBy:
-      'one acceptor has not heard that Bob deletes the value of Alice, and the others must not forget it',
+      'one acceptor has missed that Bob deletes the value of Alice, and the others must not forget it',
     spec: brokenSpec('MCRemovalBrokenMajority.cfg', 'NoResurrectionInv'),
   },
   {
@@ -172,12 +171,11 @@ export const mutants: readonly Mutant[] = [
       'Bob deletes a register, which takes no memory then, and a late proposal of Alice does not bring it back',
   },
   {
-    name: 'a register that was removed is taken for one that was never used',
+    name: 'a register that was removed is mistaken for one that was never used',
     source: 'a retry finds no record of its request',
     harm: 'A write is applied again after the key was deleted.',
     code: [patch(acceptor, 'cellOf', 'emptyRegister(removed)', 'emptyRegister(noBallot)')],
-    shownBy:
-      'Alice tries again after her value was read and deleted, and does not write it once more',
+    shownBy: 'Alice tries again after her value was read and deleted, and does not write it again',
   },
   {
     name: 'phase 2 waits for the quorum of phase 1',
@@ -198,8 +196,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Rystsov, CASPaxos, 2018, section 3.1',
     harm: 'With one slow acceptor, every read of an absent key leaves a register for the acceptors to collect.',
     code: [patch(removal, 'track', '-removalsMax', '-1')],
-    shownBy:
-      'a removal of long ago comes late, and a deleted register still refuses an old proposal',
+    shownBy: 'an old removal arrives late, and a deleted register still refuses an old proposal',
   },
   {
     name: 'an acceptor does not report that it holds nothing for a register',

@@ -62,7 +62,7 @@ function latestReported(step: NodeStep<Client>): readonly Register[] {
     .map(({ register }) => register);
 }
 
-/** Whether the proposed state is the found one after this request, carried out exactly once. */
+/** Whether the proposed state is the found one after this request, executed exactly once. */
 function follows(found: Register, proposed: Register, { attempt, setting }: Client): boolean {
   if (attempt?.first === undefined) return false;
   const { operation, ballot, first } = attempt;
@@ -144,7 +144,7 @@ const ofClients = [
       (outcomeOf(step)?.type === 'ok'),
   ),
   stepProperty<Client>(
-    'a proposal is the latest reported state, with the request carried out once',
+    'a proposal is the latest reported state, with the request executed once',
     (step) => isClient(step.before) && sends('Accept')(step),
     (step) =>
       sent(step, 'Accept').every(({ register }) =>
@@ -257,7 +257,7 @@ const ofClients = [
 ];
 
 const ofAcceptors = [
-  stepProperty<Acceptor>('a promise is never taken back, for any key', isAcceptorStep, (step) => {
+  stepProperty<Acceptor>('a promise is never revoked, for any key', isAcceptorStep, (step) => {
     const { before, after } = step;
     const { key } = received(step) as Message;
     const isKept = !isBelow(promiseFor(after, key), promiseFor(before, key));

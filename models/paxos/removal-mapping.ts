@@ -44,7 +44,7 @@ export const removalMapping = spec.mapping({
       promised: ballots(({ cells }) => valueAt(cells, key)?.promised),
       accepted: ballots(({ cells }) => valueAt(cells, key)?.accepted.ballot),
       floor: ballots(({ removed }) => removed),
-      lost: new Set(acceptors.filter((a) => !stateOf(world, a).formatted && hasSpoken(world, a))),
+      lost: new Set(acceptors.filter((a) => !stateOf(world, a).formatted && hasSent(world, a))),
       reported: new Set(
         sent('Accepted', 'Absent').map(({ source, ballot }) => [source, numberOf(world, ballot)]),
       ),
@@ -83,7 +83,7 @@ function stateOf(world: World, name: NodeId): Acceptor {
   return (state as Acceptor | undefined) ?? acceptorProgram.start(name, durable, new Map()).state;
 }
 
-function hasSpoken({ network }: World, node: NodeId): boolean {
+function hasSent({ network }: World, node: NodeId): boolean {
   return network.everSent.some((message) => message.source === node && 'key' in message);
 }
 

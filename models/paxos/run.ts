@@ -1,4 +1,4 @@
-/** The store as it runs for real: five acceptors, and clients that never come to an end. */
+/** The scope of `lockstep run`: five acceptors, and clients with an endless workload. */
 
 import {
   callsOf,

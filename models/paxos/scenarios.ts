@@ -1,4 +1,4 @@
-/** Scenarios of the register store: what Paxos is for, and what a request that is tried again may answer. */
+/** Scenarios of the register store: the guarantees of Paxos, and the results of retried requests. */
 import { type Moves, type Scenario, scenario, textIs } from 'lockstep/model';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
 import type { Client } from '../../impl/paxos/client.ts';
@@ -11,8 +11,8 @@ import {
   complete,
   copyAll,
   crash,
+  deliverReplies,
   get,
-  hear,
   loseAll,
   loseDisk,
   prepare,
@@ -27,7 +27,7 @@ import {
 const simple = 'Lamport, Paxos Made Simple, 2001, section 2.2';
 const rystsov = 'Rystsov, CASPaxos, 2018';
 
-/** Her compare-and-set is accepted by one acceptor, and nobody tells her. Bob asks that one. */
+/** One acceptor accepts Alice's compare-and-set, and its reply is lost. Bob's quorum includes that acceptor. */
 const adopted = (key?: string): Moves => [
   cas('alice', null, 'a', key),
   ...prepare('alice', 'a1', 'a2'),
@@ -42,7 +42,7 @@ const many = (count: number, key: string): Moves =>
 
 const all = ['a1', 'a2', 'a3'];
 
-/** All acceptors hear of it, and no longer need to know. */
+/** All acceptors accept the deletion, and remove the register. */
 const erase = (client: string): Moves => [...complete(put(client, null), ...all), removeAll];
 
 const reboot = ['a1', 'a2'].flatMap((acceptor) => [crash(acceptor), restart(acceptor)]);
@@ -51,7 +51,7 @@ const reboot = ['a1', 'a2'].flatMap((acceptor) => [crash(acceptor), restart(acce
 const hopeless = (client: string): Moves => [
   retry(client),
   ask(client, 'Prepare', 'a3'),
-  hear(client, 'Refused', 'a3'),
+  deliverReplies(client, 'Refused', 'a3'),
 ];
 
 const other = 'y';
@@ -77,32 +77,32 @@ export const scenarios: readonly Scenario[] = [
     .play(catchUp(get('carol'), 'a3', 'a1'))
     .expect(summary, 'bob cas false, alice cas true, carol get a'),
   scenario(
-    'an acceptor loses its disk and comes back with amnesia: it keeps silent, and nothing is lost',
+    'an acceptor loses its disk and restarts with amnesia: it stays silent, and nothing is lost',
   )
     .from('Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: disk corruption')
     .play(begin, complete(cas('alice', null, 'a'), 'a1', 'a2'))
     .play(loseAll, loseDisk('a2'), restart('a2'), cas('bob', null, 'b'))
     // The other two know nothing of Alice's value.
-    .play(ask('bob', 'Prepare', 'a2', 'a3'), hear('bob', 'Promise', 'a3'))
+    .play(ask('bob', 'Prepare', 'a2', 'a3'), deliverReplies('bob', 'Promise', 'a3'))
     .settle()
     .expect(summary, 'alice cas true, bob cas false'),
-  scenario('Alice and Bob outbid each other, until one of them is left alone')
+  scenario('Alice and Bob duel, until one of them proceeds alone')
     .from('Lamport, Paxos Made Simple, 2001, section 2.4: two proposers without progress')
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'))
     .play(put('bob', 'b'), prepare('bob', 'a1', 'a2'))
-    .play(ask('alice', 'Accept', 'a1', 'a2'), hear('alice', 'Refused', 'a1', 'a2'))
+    .play(ask('alice', 'Accept', 'a1', 'a2'), deliverReplies('alice', 'Refused', 'a1', 'a2'))
     .play(retry('alice'), prepare('alice', 'a1', 'a2'))
-    .play(ask('bob', 'Accept', 'a1', 'a2'), hear('bob', 'Refused', 'a1', 'a2'))
+    .play(ask('bob', 'Accept', 'a1', 'a2'), deliverReplies('bob', 'Refused', 'a1', 'a2'))
     .play(retry('bob'), prepare('bob', 'a1', 'a2'))
-    .play(ask('alice', 'Accept', 'a1', 'a2'), hear('alice', 'Refused', 'a1', 'a2'))
+    .play(ask('alice', 'Accept', 'a1', 'a2'), deliverReplies('alice', 'Refused', 'a1', 'a2'))
     .settle()
     .expect(summary, 'alice put null, bob put null'),
-  scenario('Alice tries again, and hears that her compare-and-set has taken place after all')
+  scenario('Alice retries, and learns that her compare-and-set has succeeded after all')
     .from(`${rystsov}, section 2: a change that was not confirmed may still be carried out`)
     .play(begin, adopted(), retry('alice'))
     .play(prepare('alice', 'a2', 'a3'), accept('alice', 'a2', 'a3'))
     .expect(summary, 'alice cas true, bob get a'),
-  scenario('Bob has written since, and Alice still hears that her compare-and-set has taken place')
+  scenario('Bob has written since, and Alice still learns that her compare-and-set has succeeded')
     .from(`${rystsov}, section 2: a change that was not confirmed may still be carried out`)
     .play(begin, adopted(other), many(5, other), complete(put('bob', 'b', other), 'a1', 'a3'))
     .play(hopeless('alice'), retry('alice'))
@@ -112,7 +112,7 @@ export const scenarios: readonly Scenario[] = [
       summary,
       `alice cas true, bob get a, ${'bob get a, '.repeat(5)}bob put null, carol get b`,
     ),
-  scenario('the register has forgotten the request of Alice, and she is not told anything wrong')
+  scenario('the register has forgotten the request of Alice, and her outcome is unknown')
     .from('memory is bounded: a register remembers its last requests only')
     .play(begin, adopted(other), many(6, other), complete(put('bob', null, other), 'a1', 'a3'))
     .play(hopeless('alice'), retry('alice'), prepare('alice', 'a2', 'a3'))
@@ -122,7 +122,9 @@ export const scenarios: readonly Scenario[] = [
       summary,
       `alice cas unknown, bob get a, ${'bob get a, '.repeat(6)}bob put null, carol get null`,
     ),
-  scenario("Alice's proposal comes late, and an acceptor that has joined Bob's ballot refuses it")
+  scenario(
+    "Alice's proposal arrives late, and an acceptor that has promised Bob's ballot refuses it",
+  )
     .from(`${simple}: an acceptor keeps its promise`)
     .play(begin, cas('alice', null, 'a'), prepare('alice', 'a1', 'a2'))
     .play(complete(cas('bob', null, 'b'), 'a2', 'a3'), ask('alice', 'Accept', 'a1', 'a2'))
@@ -132,8 +134,8 @@ export const scenarios: readonly Scenario[] = [
     .from('Lamport, Paxos Made Simple, 2001, section 2.4: two proposers without progress')
     .play(begin, complete(put('bob', 'b'), 'a1', 'a2'), put('alice', 'a'))
     .play(put('bob', 'c'), ask('bob', 'Prepare', 'a2'))
-    .play(ask('alice', 'Prepare', 'a1'), hear('alice', 'Refused', 'a1'))
-    .play(ask('alice', 'Prepare', 'a2'), hear('alice', 'Refused', 'a2'))
+    .play(ask('alice', 'Prepare', 'a1'), deliverReplies('alice', 'Refused', 'a1'))
+    .play(ask('alice', 'Prepare', 'a2'), deliverReplies('alice', 'Refused', 'a2'))
     .check(({ world }) => {
       const alice = world.nodes.get('alice')?.state as Client | undefined;
       const count = alice?.attempt?.count;
@@ -142,11 +144,15 @@ export const scenarios: readonly Scenario[] = [
   scenario('one acceptor refuses the proposal of Alice, and she needs no second ballot')
     .from(`${simple}: a majority is enough`)
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'), get('bob'))
-    .play(ask('bob', 'Prepare', 'a3'), ask('alice', 'Accept', 'a3'), hear('alice', 'Refused', 'a3'))
+    .play(
+      ask('bob', 'Prepare', 'a3'),
+      ask('alice', 'Accept', 'a3'),
+      deliverReplies('alice', 'Refused', 'a3'),
+    )
     .play(accept('alice', 'a1', 'a2'))
     .expect(summary, 'alice put null, bob get open'),
   scenario('each message of Alice arrives twice, and the copies get no answer')
-    .from('a copy that is taken for a rival makes its own sender begin again')
+    .from('a duplicate that is mistaken for a rival makes its own sender retry')
     .play(begin, put('alice', 'a'), copyAll)
     .settle()
     .play(put('alice', 'b'), prepare('alice', 'a1', 'a2'), copyAll)
@@ -176,14 +182,14 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary, 'alice put unknown, bob get null, carol get null'),
   scenario("two acceptors have accepted Alice's value in two ballots, which is not enough either")
     .from(`${simple}: a value is chosen in one ballot`)
-    // In her first ballot, a1 accepts it. She will hear of that late.
+    // In her first ballot, a1 accepts it. That reply is delayed.
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'), ask('alice', 'Accept', 'a1'))
     .play(cas('bob', null, 'b'), prepare('bob', 'a2', 'a3'), ask('bob', 'Accept', 'a3'))
     // In her second one, a2.
     .play(retry('alice'), prepare('alice', 'a2', 'a3'), accept('alice', 'a2'))
-    .play(hear('alice', 'Accepted', 'a1'), catchUp(get('carol'), 'a3', 'a1'))
+    .play(deliverReplies('alice', 'Accepted', 'a1'), catchUp(get('carol'), 'a3', 'a1'))
     .expect(summary, 'alice put open, bob cas open, carol get b'),
-  scenario('Alice crashes, and her next request is not taken for the last one')
+  scenario('Alice crashes, and her next request is not mistaken for the last one')
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
     .play(begin, get('alice'), prepare('alice', 'a1', 'a2'), accept('alice', 'a1'))
     .play(crash('alice'), loseAll, restart('alice'), put('alice', 'new'))
@@ -191,15 +197,13 @@ export const scenarios: readonly Scenario[] = [
     .play(get('carol'))
     .settle()
     .expect(summary, 'alice get unknown, alice put null, carol get new'),
-  scenario(
-    'an acceptor crashes as it joins the ballot of Bob, and keeps a promise that it has not said',
-  )
+  scenario('an acceptor crashes before it sends its promise to Bob, and keeps that promise')
     .from('Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response')
     .play(begin, cas('alice', null, 'a'), prepare('alice', 'a1', 'a2'), cas('bob', null, 'b'))
     .play((world) =>
       ask('bob', 'Prepare', 'a2')(world).map((event) => ({ ...event, crashAfter: 1 }) as const),
     )
-    .play(ask('bob', 'Prepare', 'a3'), hear('bob', 'Promise', 'a3'), restart('a2'))
+    .play(ask('bob', 'Prepare', 'a3'), deliverReplies('bob', 'Promise', 'a3'), restart('a2'))
     .play(ask('alice', 'Accept', 'a1', 'a2'))
     .settle()
     .expect(summary, 'alice cas true, bob cas false'),
@@ -209,9 +213,9 @@ export const scenarios: readonly Scenario[] = [
     .from(`${rystsov}, section 3.1: deleting`)
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'))
     .play(put('bob', null), prepare('bob', ...all), copyAll, accept('bob', ...all))
-    // His proposal comes once more, and so does hers.
+    // Bob's proposal is duplicated, and Alice's arrives late.
     .play(removeAll, ask('bob', 'Accept', ...all), ask('alice', 'Accept', 'a1', 'a2'))
-    .play(hear('alice', 'Refused', 'a1', 'a2'), crash('alice'))
+    .play(deliverReplies('alice', 'Refused', 'a1', 'a2'), crash('alice'))
     .check((run) => {
       const states = all.map((node) => run.world.nodes.get(node)?.state as Acceptor);
       return states.every((state) => registersOf(state) === 0)
@@ -219,18 +223,18 @@ export const scenarios: readonly Scenario[] = [
         : 'an acceptor still holds the register';
     }),
   scenario(
-    'one acceptor has not heard that Bob deletes the value of Alice, and the others must not forget it',
+    'one acceptor has missed that Bob deletes the value of Alice, and the others must not forget it',
   )
     .from(`${rystsov}, section 3.1: all acceptors must have the deletion`)
     .play(begin, complete(put('alice', 'a'), 'a1', 'a2'))
     .play(put('bob', null), ask('bob', 'Prepare', 'a1'), prepare('bob', 'a2', 'a3'))
-    .play(accept('bob', 'a2', 'a3'), hear('bob', 'Promise', 'a1'))
+    .play(accept('bob', 'a2', 'a3'), deliverReplies('bob', 'Promise', 'a1'))
     // What it accepts for another register does not count either.
     .play(complete(put('bob', 'b', other), 'a1', 'a2'), removeAll)
     .play(complete(get('carol'), 'a1', 'a3'))
     .expect(summary, 'alice put null, bob put null, bob put null, carol get null'),
   scenario(
-    'an acceptor is told to remove a register when it has joined a higher ballot, and keeps that promise',
+    'an acceptor gets a Remove after it has promised a higher ballot, and keeps that promise',
   )
     .from(`${simple}: an acceptor keeps its promise`)
     .play(begin, complete(put('alice', null), ...all))
@@ -239,29 +243,30 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('alice', 'Remove', 'a2'), ask('bob', 'Accept', 'a1', 'a2'))
     .settle()
     .expect(summary, 'alice put null, bob cas false, carol cas true'),
-  scenario(
-    'Alice tries again after her value was read and deleted, and does not write it once more',
-  )
+  scenario('Alice tries again after her value was read and deleted, and does not write it again')
     .from(`${rystsov}, section 2: a change that was not confirmed may still be carried out`)
     .play(begin, adopted(), erase('bob'), retry('alice'))
     .settle()
     .play(get('carol'))
     .settle()
     .expect(summary, 'alice cas unknown, bob get a, bob put null, carol get null'),
-  scenario('a removal of long ago comes late, and a deleted register still refuses an old proposal')
+  scenario('an old removal arrives late, and a deleted register still refuses an old proposal')
     .from(`${rystsov}, section 3.1: messages of before must not bring a register back`)
     .play(begin, complete(put('carol', null, other), ...all))
     .play(complete(get('alice', 'z'), 'a1', 'a2'), complete(get('bob', 'z'), 'a1', 'a2'))
     .play(put('alice', 'a'), prepare('alice', 'a1', 'a2'))
     .play(complete(put('bob', null), ...all), ask('bob', 'Remove', ...all), removeAll, reboot)
-    .play(ask('alice', 'Accept', 'a1', 'a2'), hear('alice', 'Refused', 'a1', 'a2'))
+    .play(ask('alice', 'Accept', 'a1', 'a2'), deliverReplies('alice', 'Refused', 'a1', 'a2'))
     .expect(summary, 'carol put null, alice get null, bob get null, alice put open, bob put null'),
   scenario('Alice crashes, and late answers to her last request do not count for the next one')
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
     .play(begin, put('alice', 'a'), ask('alice', 'Prepare', 'a1', 'a2'), copyAll)
-    .play(hear('alice', 'Promise', 'a1', 'a2'), ask('alice', 'Accept', 'a1', 'a2'))
+    .play(deliverReplies('alice', 'Promise', 'a1', 'a2'), ask('alice', 'Accept', 'a1', 'a2'))
     .play(crash('alice'), restart('alice'), put('alice', 'new'))
-    .play(hear('alice', 'Promise', 'a1', 'a2'), hear('alice', 'Accepted', 'a1', 'a2'))
+    .play(
+      deliverReplies('alice', 'Promise', 'a1', 'a2'),
+      deliverReplies('alice', 'Accepted', 'a1', 'a2'),
+    )
     .settle()
     .play(get('carol'))
     .settle()
@@ -275,7 +280,7 @@ export const scenarios: readonly Scenario[] = [
     .play(begin, cas('alice', null, 'a'), prepare('alice', 'a1', 'a2'))
     .play(cas('bob', null, 'b'), prepare('bob', 'a2', 'a3'), crash('a2'), restart('a2'))
     .play(ask('alice', 'Accept', 'a1', 'a2'), accept('bob', 'a2', 'a3'))
-    .play(hear('alice', 'Refused', 'a2'))
+    .play(deliverReplies('alice', 'Refused', 'a2'))
     .settle()
     .expect(summary, 'alice cas false, bob cas true'),
   scenario(

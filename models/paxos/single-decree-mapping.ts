@@ -41,7 +41,7 @@ function messagesOf(world: World): readonly unknown[] {
         : { type: 'Promise', source, ballot: promised, last: accepted ?? none },
     ),
   );
-  // What was really sent must be among these, or else the set grows by a message that no action sends.
+  // Each sent message must be among these. Otherwise the set grows by a message that no action sends.
   const sent = (world.network.everSent as readonly Message[]).flatMap((message): unknown[] => {
     const { dest: _, ...reply } = message;
     const { source: __, ...request } = reply;

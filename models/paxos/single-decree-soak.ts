@@ -26,7 +26,7 @@ function load({ memory, last, sequence }: SoakClientView<Setting, Memory>): Prop
   return { type: 'propose', value: `v${sequence}`, instance: memory.decided + 1 };
 }
 
-/** The first four timeouts of a call. The winner of a duel goes on to the next instance, and backoff separates the losers. */
+/** The first four timeouts of a call. The winner of a duel continues to the next instance, and backoff separates the losers. */
 const fourTimeouts = ({ retryTicks }: Setting): number => (1 + 2 + 4 + 8) * retryTicks;
 /** The longest timeout may have just begun. */
 const recoveryTicks = (setting: Setting): number => 8 * setting.retryTicks + fourTimeouts(setting);

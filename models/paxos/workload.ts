@@ -1,4 +1,4 @@
-/** What the outside does with registers: the operator formats the disks of new acceptors, and clients do anything. */
+/** The workload: the operator formats the disks of new acceptors, and clients use all operations. */
 
 import {
   callsOf,
@@ -21,22 +21,22 @@ export function call(node: NodeId, operation: Operation): Event {
 
 export const format = (node: NodeId): Event => ({ type: 'input', node, input: { type: 'format' } });
 
-/** A new acceptor has never said anything. One that has, and finds its disk empty, has lost it. */
+/** A new acceptor has never sent a message. One that has, and finds its disk empty, has lost it. */
 function formatNew(world: World): readonly Event[] {
   const isNew = (node: NodeId) => {
     const state = world.nodes.get(node)?.state as Acceptor | undefined;
-    return state?.formatted === false && !hasSpoken(world, node);
+    return state?.formatted === false && !hasSent(world, node);
   };
   return acceptorsOf(world).filter(isNew).map(format);
 }
 
-function hasSpoken({ network }: World, node: NodeId): boolean {
+function hasSent({ network }: World, node: NodeId): boolean {
   return network.everSent.some(({ source }) => source === node);
 }
 
 /** A client without its disk no longer knows which numbers it has used, and needs a new name. */
 function hasLostDisk(world: World, node: NodeId): boolean {
-  return world.nodes.get(node)?.records.length === 0 && hasSpoken(world, node);
+  return world.nodes.get(node)?.records.length === 0 && hasSent(world, node);
 }
 
 /** Any text is a key. */
@@ -97,7 +97,7 @@ export function settled(world: World, run: FinishedRun): string | undefined {
     : `${open.process} waits for an answer`;
 }
 
-/** In a small world each client asks once. One of two deletes. */
+/** In the refinement scopes each client calls once. One of two deletes. */
 export function each(world: World): readonly Event[] {
   const first = formatNew(world);
   if (first.length > 0) return first;

@@ -95,7 +95,7 @@ function actionsOf(step: MappingContext): readonly Action[] {
   return [endings, votes, promises, beginnings, reads].flatMap((part) => part(step));
 }
 
-/** What a crash ends is left to its own rule. */
+/** The rule for a crash handles everything that the crash ends. */
 function endings({ node, before, after }: MappingContext): readonly Action[] {
   if (replicaIn(after, node) === undefined) return [];
   const [lease, bound] = [leaseAt(before, node), boundAt(before, node)];

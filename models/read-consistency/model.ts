@@ -1,4 +1,4 @@
-/** Five consistency levels on Raft: what is checked, what TLC reports, and the least evidence that a run must give. */
+/** The model of five consistency levels on Raft: configurations with TLC's results, scopes, and the required evidence. */
 import { defineModel, minoritiesOf, nodeNames, ok, usualFaults } from 'lockstep/model';
 import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';

@@ -22,7 +22,7 @@ export function timeIsOver(timer: string, ...nodes: readonly NodeId[]): Move {
       .map((node) => ({ type: 'timer', node, timer }));
 }
 
-/** What each client was answered, in the order of the calls: `alice put, bob any a, carol strong open`. */
+/** The outcome of each call, in the order of the calls: `alice put, bob any a, carol strong open`. */
 export function summary({ world: { history } }: FinishedRun): string {
   const told = history.map((entry) => {
     const { process, outcome } = entry;

@@ -62,7 +62,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a lease is measured on the wall clock',
     source: 'Ongaro 2014, section 6.4.1',
-    harm: 'When the system time is set back, a deposed leader goes on answering.',
+    harm: 'When the system time is set back, a deposed leader continues answering.',
     code: [
       patch(reading, 'askLease', 'now.monotonic', 'now.wall'),
       patch(reading, 'hasLease', 'now.monotonic', 'now.wall'),
@@ -79,7 +79,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a follower confirms a lease, and promises nothing',
-    source: 'a heartbeat taken for a lease',
+    source: 'a heartbeat is mistaken for a lease',
     harm: 'Another leader is elected, and lease reads miss its writes.',
     code: [patch(promises, 'promise', 'setting.leaseTicks === 0', 'setting.leaseTicks >= 0')],
     shownBy: 'a leader with a lease answers alone, and no other is elected meanwhile',
@@ -134,7 +134,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a bound does not end with time',
     source: 'staleness counted in operations',
-    harm: 'An isolated follower serves old values for ever.',
+    harm: 'An isolated follower serves old values forever.',
     code: [
       patch(reading, 'readingHost', '{ ...state, bound: undefined }', 'state'),
       patch(reading, 'isWithinBound', 'now.monotonic < bound.until && ', ''),

@@ -89,7 +89,7 @@ const leaderReads: readonly Scenario[] = [
     .play(read('carol', 'any', 'r2'), arrive('Read', 'Value'))
     .play(read('carol', 'strong', 'r2'), arrive('Read'), all)
     .expect(summary, 'alice put ok, carol any nothing, carol strong a'),
-  scenario('a leader that loses its quorum is told so, and turns its readers away')
+  scenario('a leader that loses its quorum is notified, and redirects its readers')
     .from('Ongaro 2014, section 6.2: CheckQuorum')
     .play(started, done(read('bob', 'lease')), cutOff('r1', 'bob'))
     .play(timer('r1', 'quorum'), timer('r1', 'quorum'), done(read('bob', 'lease')))

@@ -1,4 +1,4 @@
-/** What the messages of a run say about terms, votes and replies. No crash takes that back, so the further mappings read it here. */
+/** The terms, votes and replies of a run, derived from its messages. No crash undoes a message, so the further mappings read them here. */
 import { type MappingContext, type NodeId, stutter, type World } from 'lockstep/model';
 import type { ServerMessage } from '../../impl/raft/message.ts';
 import type { Level, Message, ReadReply } from '../../impl/read-consistency/message.ts';

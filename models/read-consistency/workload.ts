@@ -82,6 +82,6 @@ export function settled(world: World): string | undefined {
   if (new Set(up.map(({ raft }) => raft.stable.applied)).size > 1)
     return 'the replicas have applied different logs: EventualConvergenceProp';
   return up.some(({ host }) => host.reads.some(({ level }) => level === 'session'))
-    ? 'a session read waits for ever'
+    ? 'a session read waits forever'
     : undefined;
 }

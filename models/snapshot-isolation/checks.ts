@@ -1,11 +1,11 @@
-/** What the store of versions keeps at the end of a scenario. */
+/** Summaries of the store's state at the end of a scenario. */
 import type { FinishedRun } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { Store } from '../../impl/snapshot-isolation/store.ts';
 import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { comingWith } from '../lib/transactions/checks.ts';
 
-/** What the store keeps: versions of each key, locks of old readers, those who run. */
+/** The versions of each key, the SIREAD locks of committed readers, and the running transactions. */
 function keptIn({ world }: FinishedRun): string {
   const node = world.nodes.get(storeName);
   const store = node?.state as Store | undefined;

@@ -1,4 +1,4 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 import { sharedEquivalents } from '../lib/transactions/equivalents.ts';
 
 /** The least or the greatest of some numbers is the same in any order. */
@@ -11,22 +11,22 @@ export const equivalents: Readonly<Record<string, string>> = {
   'conflicts.ts overtaken: transaction.outSecond, ...versions.map(({ out }) => out) => ...versions.map(({ out }) => out), transaction.outSecond':
     anyOrder,
   'conflicts.ts behind: ...transaction.overtakenBy, ...writers => ...writers, ...transaction.overtakenBy':
-    'it is asked who is among them, and not who is the first',
+    'only membership is tested, not the order',
   'conflicts.ts summarise: one.outFirst, nextTimestamp(store) => nextTimestamp(store), one.outFirst':
     anyOrder,
   'conflicts.ts summarise: one.outSecond, transaction.outFirst => transaction.outFirst, one.outSecond':
     anyOrder,
   'store-program.ts due: ...[...store.multiVersionKeys].map((key) => `vacuum ${key}`), ...[...store.transactions.ke...e677e94e => ...[...store.transactions.keys()].map((tx) => `safe ${tx}`), ...[...store.multiVersionKeys...d7b44ea6':
-    'it is asked which timers are due, and not in which order',
+    'only the set of due timers matters, not their order',
   'store.ts newer: ...installed, ...waiting => ...waiting, ...installed':
-    'it is asked for the first of them by its time, and whether there are any',
+    'only the earliest of them is used, and whether there are any',
   'transactions.ts readRange: ...transaction.ranges, lock => lock, ...transaction.ranges':
-    'it is asked whether one of them has a key, and not which',
+    'it matters only whether one of them has the key',
   'transactions.ts write: transaction === undefined || transaction.readOnly => transaction === undefined':
     'a client says that it only reads where it does; of whoever has the store in the same process: test/protocols/snapshot-isolation/owner.test.ts',
   'validation.ts reject: canCommit(store, tx) => false': 'called after validate has refused',
   'validation.ts commit: next === undefined || next.tx !== tx => next === undefined':
-    'its timer asks for the first one that waits',
+    'its timer names the first one that waits',
   'snapshot-isolation.ts snapshotIsolation: storeName, ...clients => ...clients, storeName':
     'the order in which nodes are listed is nothing that the protocol knows',
 };

@@ -1,4 +1,4 @@
-/** What clients saw, judged at the level that the store guaranteed them: the operator's choice is in its log. */
+/** The client history, checked at the level that the store guaranteed. The operator's choice of mode is in its log. */
 import type { Condition, LevelName, World } from 'lockstep/model';
 import type { Value } from '../../impl/lib/transactions/keys.ts';
 import { storeName } from '../../impl/lib/transactions/message.ts';
@@ -7,14 +7,14 @@ import { latest } from '../../impl/snapshot-isolation/versions.ts';
 import { type Contents, judgeAt, transactionsOf } from '../lib/transactions/judge.ts';
 import { settingOf } from './scopes.ts';
 
-/** Transactions begin after, and are acknowledged before, what the level's order of real time asks for. */
+/** Whether the order of transactions respects real time, as far as the level requires it. */
 const promised: Readonly<Record<Mode, LevelName>> = {
   OCC: 'strict-serializable',
   SI: 'strong-snapshot-isolation',
   SSI: 'strict-serializable',
 };
 
-/** Judges by the level that belongs to the mode; for a separation, by another one. */
+/** Checks the level that belongs to the mode, or another one for a separation test. */
 export function isolation(levels: Readonly<Record<Mode, LevelName>> = promised): Condition {
   return {
     name: 'isolated at the configured level',

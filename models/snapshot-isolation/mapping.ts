@@ -61,7 +61,7 @@ type Abstract = Readonly<Record<string, unknown>>;
 
 const { state: empty } = restart([]);
 
-/** Of a store that is down nothing is left but what it starts from. */
+/** A store that is down has the state with which it will restart. */
 function abstractionOf(world: World, node: NodeWorld): Abstract {
   const setting = settingOf(world);
   const { txs, keys } = setting;
@@ -103,7 +103,7 @@ function abstractionOf(world: World, node: NodeWorld): Abstract {
 
 const memories = new WeakMap<Setting, WeakMap<object, unknown>>();
 
-/** The same object for the same part of a store: the engine remembers what it has converted by identity. */
+/** Memoized by the part of the store, because the engine caches its conversions by identity. */
 function remembered<T>(setting: Setting, part: object, compute: () => T): T {
   const memory = memories.get(setting) ?? new WeakMap<object, unknown>();
   memories.set(setting, memory);
@@ -117,7 +117,7 @@ function versionsOf({ keys }: Setting, { chains }: Store): ReadonlyMap<Key, unkn
   );
 }
 
-/** What the running transactions are; of all others, nothing. */
+/** The state of the running transactions. All others have an empty one. */
 function runningOf(setting: Setting, { transactions }: Store): Abstract {
   const { txs } = setting;
   const perTx = <T>(pick: (transaction: Transaction) => T, none: T) =>
@@ -152,7 +152,7 @@ function commitsOf(records: readonly LogRecord[]) {
   return records.filter((record) => record.type === 'commit');
 }
 
-/** How far each session has got; after a crash only the log says it, and only of those that have committed. */
+/** The progress of each session. After a crash only the log has it, and only for committed transactions. */
 function usedNumbers(
   records: readonly LogRecord[],
   store: Store | undefined,
@@ -167,7 +167,7 @@ function readsOf({ keys }: Setting, transaction: Transaction): ReadonlySet<unkno
   return new Set(seen.filter(([, ts]) => ts !== undefined));
 }
 
-/** A new number of a session ends what it had begun before: then the request itself waits until it comes again. */
+/** A new number of a session aborts its previous transaction. The request itself is executed when it is retransmitted. */
 function served(context: MappingContext, request: Request): Mapped {
   const { source, number } = request;
   const store = storeOf(context.before);
@@ -205,7 +205,7 @@ function accessed(world: World, tx: Tx, access: Access): readonly SpecAction[] {
   return access.type === 'append' ? [...read, ...write] : write;
 }
 
-/** Whether it was validated is seen in what was written to the log; of readers, in what the session remembers. */
+/** The log shows whether a writer was validated, and the session's state shows it for a reader. */
 function ended({ effects, after }: MappingContext, tx: Tx): Mapped {
   if (effects.some(({ kind }) => kind === 'persist')) return ['Validate', tx];
   const session = (storeNode(after).state as Store | undefined)?.sessions.get(sessionOf(tx));

@@ -1,4 +1,4 @@
-/** Moves of scenarios of isolation, in a few words. */
+/** The moves of the scenarios of isolation. */
 import type { Move } from 'lockstep/model';
 import { type Access, storeName } from '../../impl/lib/transactions/message.ts';
 import type { Mode } from '../../impl/snapshot-isolation/store.ts';
@@ -15,7 +15,7 @@ export const ifDue =
       ? [{ type: 'timer', node: storeName, timer: name }]
       : [];
 export const install = timer('install');
-/** Somebody in the store's own process, without a session. */
+/** An embedded transaction, in the store's own process and without a session. */
 export const reads =
   (tx: string): Move =>
   () => [{ type: 'input', node: storeName, input: { type: 'begin', tx, readOnly: true } }];

@@ -54,7 +54,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCSnapshotIsolationBrokenPivotOnly.cfg', 'SerializableInv'),
   },
   {
-    name: 'reads see what is there now, not the snapshot',
+    name: 'reads return the current version, not that of the snapshot',
     source: 'read committed under the name of snapshot isolation',
     harm: 'A client sees half of another transaction.',
     code: [
@@ -160,7 +160,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCSnapshotIsolationBrokenVacuum.cfg', 'VacuumKeepsVisibleInv'),
   },
   {
-    name: 'OCC validates and installs in two steps, and looks at what is installed',
+    name: 'OCC validates and installs in two steps, and validates only against installed versions',
     source: 'Kung and Robinson 1981, section 5: the active set, left out',
     harm: 'An update is lost.',
     code: [
@@ -176,7 +176,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'recovery skips the last commit',
-    source: 'the last record of a log taken for one that is not to be trusted',
+    source: 'the last record of a log is discarded as unreliable',
     harm: 'A crash loses an acknowledged commit.',
     code: [
       patch(
@@ -191,10 +191,10 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed counts its transactions from 1 again',
-    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    source: 'Liskov and Cowling 2012: a client that recovers continues with larger numbers',
     harm: 'A write is acknowledged and never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
-    shownBy: 'a restarted client is not told of a commit from before its crash',
+    shownBy: 'a restarted client gets no acknowledgement for a commit from before its crash',
   },
   {
     name: 'the log is never compacted',
@@ -236,7 +236,7 @@ export const mutants: readonly Mutant[] = [
         'false',
       ),
     ],
-    shownBy: 'a client fails, and the idle timeout lets vacuum go on',
+    shownBy: 'a client fails, and the idle timeout lets vacuum continue',
     spec: brokenSpec('MCIdleTimeoutBrokenNoTimeout.cfg', 'GarbageCollectedProp'),
   },
 ];

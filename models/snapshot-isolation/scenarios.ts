@@ -1,6 +1,6 @@
 /**
- * Scenarios of the store of versions: what a run without faults costs and leaves behind, who is carried
- * out once more, who may give up and what it then says. Levels of isolation say nothing of that.
+ * Scenarios that isolation levels do not cover: the cost of a run without faults, its garbage, retries, and the outcomes of
+ * clients that give up.
  */
 import { type Scenario, scenario } from 'lockstep/model';
 import type { Mode } from '../../impl/snapshot-isolation/store.ts';
@@ -193,7 +193,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('a', scan('z', 'zz'), scan('y', 'z'), write('x', 'a1')), turns('a', 4))
     .play(call('b', write('z', 'b1'), scan('y', 'zz'), scan('x', 'z')), turns('b', 4))
     .play(call('r', scan('y', 'zz'), scan('y', 'zz')), turns('r', 4))
-    // r is forgotten, for nobody who runs began before it; b is not, as long as a runs.
+    // r is forgotten, since no running transaction began before it. b is kept as long as a runs.
     .play(timer('readers'), turns('b', 1), install)
     .check(
       coming(
@@ -212,7 +212,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     ),
   scenario('a client asks before the store is configured')
-    .from('a request is carried out once, however often it is sent')
+    .from('a request is executed once, however often it is sent')
     .play(call('a', read('x'), scan('x', 'z')), timer('retry', 'a'), turns('a', 2))
     .play(configure('SI'), timer('retry', 'a'), timer('retry', 'a'), turns('a', 2))
     .play(timer('retry', 'a'))

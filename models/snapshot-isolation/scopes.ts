@@ -63,7 +63,7 @@ export const refined = { ...bare, name: 'serializable snapshots' };
 export const refinedOneKey = { ...bare, name: 'one key' };
 export const refinedLarge = { ...bare, name: 'all modes' };
 
-/** By the name of the protocol: a mutant's is another object. */
+/** Keyed by the name of the protocol, because a mutant's protocol is another object. */
 const fixedSettings = new Map([
   [refined.name, refinedSetting],
   [refinedOneKey.name, oneKeySetting],

@@ -1,13 +1,13 @@
-/** Clients that crash: what they had begun, and what they are told when they come back. */
+/** Scenarios of clients that crash: their open transactions, and their results after a restart. */
 import { input, type Scenario, scenario } from 'lockstep/model';
 import { call, calling, read, reboot, timer, turns, write } from '../lib/transactions/moves.ts';
 import { coming } from './checks.ts';
 import { committed, configure, reads } from './moves.ts';
 
-const recovering = 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers';
+const recovering = 'Liskov and Cowling 2012: a client that recovers continues with larger numbers';
 
 export const sessionScenarios: readonly Scenario[] = [
-  scenario('a restarted client is not told of a commit from before its crash')
+  scenario('a restarted client gets no acknowledgement for a commit from before its crash')
     .from(recovering)
     .play(configure('SI'), committed('a', write('x', 'a1')), reboot('a'))
     .play(call('a', read('x'), write('x', 'a2')))
@@ -18,7 +18,7 @@ export const sessionScenarios: readonly Scenario[] = [
         '2: x1',
       ),
     ),
-  scenario("a transaction's number is durable before the store hears of it")
+  scenario("a transaction's number is durable before the store receives it")
     .from(recovering)
     .play(configure('SI'), { ...calling('a', read('x')), crashAfter: 1 })
     .play({ type: 'restart', node: 'a' }, call('a', write('x', 'a1')))
@@ -37,7 +37,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(input('store', { type: 'scan', tx: 's1', range: { from: 'y', to: 'zz' } }))
     .play(input('store', { type: 'commit', tx: 's1' }))
     .check(coming('; record 1', '0: ')),
-  scenario('a client fails, and the idle timeout lets vacuum go on')
+  scenario('a client fails, and the idle timeout lets vacuum continue')
     .from('PostgreSQL: a session that is idle in a transaction bloats every table')
     .play(configure('SI'), committed('b', write('x', 'b1')))
     .play(call('a', read('x'), write('x', 'a1')), turns('a', 1), { type: 'crash', node: 'a' })
@@ -48,7 +48,7 @@ export const sessionScenarios: readonly Scenario[] = [
         '2: x1',
       ),
     ),
-  scenario('a client crashes and comes back, and its transaction is aborted')
+  scenario('a client crashes and restarts, and its transaction is aborted')
     .from('PostgreSQL: the transaction of a connection that breaks is rolled back')
     .play(configure('SI'), committed('b', write('x', 'b1')))
     .play(call('a', read('x'), write('x', 'a1')), turns('a', 2), reboot('a'))

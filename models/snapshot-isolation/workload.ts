@@ -1,4 +1,4 @@
-/** What clients and operators ask of the store of versions. One client only reads, and says so. */
+/** The workload of clients and operators. One client declares its transactions read-only. */
 import { type Event, isFree, openOperation, type World } from 'lockstep/model';
 import { isIn, type Key } from '../../impl/lib/transactions/keys.ts';
 import { storeName } from '../../impl/lib/transactions/message.ts';

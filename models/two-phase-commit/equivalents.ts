@@ -1,4 +1,4 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 
 /** The guard is that of the specification; the code never calls the function where it is false. */
 const neverFalse = {
@@ -16,7 +16,7 @@ const neverFalse = {
   "coordinator.ts decideCommit: state.phase !== 'collecting' => false":
     'called after countVote has refused the vote. Not collecting, it refuses as well, but then votes are empty, and one vote is too few. Not so with one participant alone, which no scope has: test/protocols/two-phase-commit/handlers.test.ts',
   'coordinator.ts sendDecision: votes.has(party) => false':
-    'no timer is set for a reader that has voted, and it asks nothing',
+    'a reader that has voted has no timer, and sends no inquiry',
   'coordinator.ts decideCommit: votes.size < state.transaction.participants.length => false':
     'called after countVote, which takes every vote but the last',
   "coordinator.ts forget: phase !== 'aborted' && phase !== 'committed' => false":
@@ -24,7 +24,7 @@ const neverFalse = {
   "coordinator.ts forget: phase === 'committed' && acks.size < addressees(state).length => false":
     'in a commit its timer is set by the last acknowledgement',
   "participant.ts voteNo: state.phase !== 'aborted' && state.phase !== 'forgotten' => false":
-    'called after all others have refused: then it is not working, reading, prepared or left, and a commit has been prepared, which the next guard asks',
+    'it runs after all other handlers have refused, so the participant has decided, and the next guard checks that a commit was prepared',
   "participant.ts inquire: state.phase !== 'prepared' => false":
     'its timers are set for the prepared alone, and all cancelled by both decisions (NoIdleTimer)',
   'participant.ts inquire: !advisers.includes(node) => false':
@@ -38,7 +38,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'coordinator.ts countAck: state.acks.has(party) => false':
     'a second Ack is added to a set that has it, and cancels what is cancelled; if it comes after the last one, the timer to forget is set where it is set',
   'client.ts learnOutcome: persist(decision), ...(state.open === undefined ? [] : closing(decision)) => ...(state.open === undefined ? [] : closing(decision)), persist(decision)':
-    'told before it is written: after a crash in between it asks again and hears the same, for a commit is not forgotten before the Ack, which needs the record, and an abort is presumed',
+    'a client that crashes before it has logged the outcome gets the same one again: a commit is kept until the Ack, which needs the record, and an abort is presumed',
   'client.ts recover: -1 => 1':
     "its log has at most two records, 'waiting' and the decision: the second is the last, or there is no decision",
   'participant.ts inquire: indexOf => lastIndexOf': 'no adviser is there twice',

@@ -1,4 +1,4 @@
-/** The picture of two-phase commit: the phase of each party, and what the coordinator has heard from it. */
+/** The picture of two-phase commit: the phase of each party, and the coordinator's view of it. */
 import type { Cell, Lesson, Widget, World } from 'lockstep/model';
 import type { Coordinator } from '../../impl/two-phase-commit/coordinator.ts';
 import type { Participant } from '../../impl/two-phase-commit/participant.ts';

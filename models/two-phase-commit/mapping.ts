@@ -1,7 +1,6 @@
 /**
- * Where the world of impl/two-phase-commit and specs/two-phase-commit/TwoPhaseCommit.tla meet. The abstraction copies: a
- * node's phase is its own, its log is its disk. A step is named by what can be seen of it, what it writes and what it
- * sends, in that order; a step of which nothing can be seen is named by what its node was given.
+ * The mapping from impl/two-phase-commit to specs/two-phase-commit/TwoPhaseCommit.tla. A node's phase is its state, and its log is
+ * its disk. A step is named by its records and then its messages. A step without either is named by its event.
  */
 import {
   type ActionOf,
@@ -81,7 +80,7 @@ export function mappingFor(roles: Roles): Mapping {
   });
 }
 
-/** What the step wrote and sent, in this order; undefined if it did neither. */
+/** The action for the step's records and messages, in this order; undefined if it has neither. */
 function seen(roles: Roles, context: MappingContext): readonly SpecAction[] | undefined {
   const nameOf = (effect: Effect): SpecAction | undefined => {
     if (effect.kind === 'persist')
@@ -155,7 +154,7 @@ function given({ coordinator, client }: Roles, { type, source, dest }: Envelope)
   }
 }
 
-/** What is decided from outside. That a caller waits no longer changes nothing for the protocol. */
+/** The action for an input. A caller that gives up changes nothing in the protocol. */
 function decided({ coordinator, client }: Roles, node: NodeId): Mapped {
   if (node === client) return stutter;
   return node === coordinator ? ['DecideAbort'] : ['Refuse', node];

@@ -1,4 +1,4 @@
-/** Two-phase commit: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of two-phase commit: configurations with TLC's results, scopes, and the required evidence. */
 import {
   defineModel,
   type NodeId,
@@ -141,7 +141,7 @@ export const model = defineModel({
   fairness: {
     waived: {
       DecideAbort:
-        'a deadline is an input from outside, and the workload gives none to a transaction that nobody has asked to commit',
+        'a deadline is an input, and the workload gives none to a transaction without a commit request',
       Refuse: 'the same for a participant that is never asked for its vote',
     },
   },

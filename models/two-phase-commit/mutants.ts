@@ -47,7 +47,7 @@ export const mutants: readonly Mutant[] = [
         'if (votes.size < state.transaction.participants.length - 1) return undefined;',
       ),
     ],
-    shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
+    shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenMissingVote.cfg', 'CommitOnlyIfAllPreparedInv'),
   },
   {
@@ -91,7 +91,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the coordinator forgets a commit before the client knows',
     source: 'a status table that is cleaned too early',
-    harm: 'After a lost reply, the client hears that its committed transaction has aborted.',
+    harm: 'After a lost reply, the client learns that its committed transaction has aborted.',
     code: [
       patch(
         coordinator,
@@ -136,7 +136,7 @@ export const mutants: readonly Mutant[] = [
         `const isCommit = typeof last === 'object' && records.length < 0;`,
       ),
     ],
-    shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
+    shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverForgetful.cfg', 'ClientTruthInv'),
   },
   {
@@ -183,11 +183,11 @@ export const mutants: readonly Mutant[] = [
         `last === 'committed' ? last : lost`,
       ),
     ],
-    shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
+    shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverAborting.cfg', 'ClientTruthInv'),
   },
   {
-    name: 'a participant that lost its work in a crash prepares all the same',
+    name: 'a participant that lost its work in a crash prepares anyway',
     source: 'a branch that a late request opens again under the same identifier',
     harm: 'The transaction commits without some of its writes.',
     code: [
@@ -213,7 +213,7 @@ export const mutants: readonly Mutant[] = [
         `if (state.phase !== 'prepared' && state.phase !== 'committed') return undefined;`,
       ),
     ],
-    shownBy: 'a forgotten commit is taken for an abort, and a participant has committed',
+    shownBy: 'a forgotten commit is mistaken for an abort, and a participant has committed',
     spec: brokenSpec('MCTwoPhaseCommitBrokenLateAbort.cfg', 'ConsistentInv'),
   },
   {
@@ -251,11 +251,11 @@ export const mutants: readonly Mutant[] = [
         'leave(state) ?? prepare(state)',
       ),
     ],
-    shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
+    shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenLeave.cfg', 'CommitOnlyIfAllPreparedInv'),
   },
   {
-    name: 'a reader that lost its locks in a crash votes read-only all the same',
+    name: 'a reader that lost its locks in a crash votes read-only anyway',
     source: 'read locks that a crash has released',
     harm: 'The transaction commits on the basis of data that may have changed.',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'reading'`)],
@@ -263,7 +263,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReading.cfg', 'RefinesTCommit'),
   },
   {
-    name: 'a reader that has left takes itself for aborted when it recovers',
+    name: 'a reader that has left recovers as aborted',
     source: 'read-only votes combined with cooperative termination',
     harm: 'The reader advises a peer to abort a committed transaction.',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'aborted'`)],
@@ -276,13 +276,13 @@ export const mutants: readonly Mutant[] = [
       'Mohan et al. 1986, section 3: the record names the participants that need the decision',
     harm: 'After a restart the coordinator sends the commit to readers, and waits for their acknowledgements.',
     code: [patch(coordinator, 'decideCommit', '[...decided.votes.keys()].sort()', '[]')],
-    shownBy: 'everybody crashes after the commit point, and acknowledgements are lost',
+    shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
     spec: brokenSpec('MCTwoPhaseCommitBrokenNameless.cfg', 'ReadersLeaveInv'),
   },
   {
     name: 'the client confirms what it has not logged',
     source: 'an acknowledgement sent from memory',
-    harm: 'After a crash the client asks again, and hears that its committed transaction has aborted.',
+    harm: 'After a crash the client asks again, and learns that its committed transaction has aborted.',
     code: [patch(client, 'learnOutcome', `persist(decision),`, '')],
     shownBy: 'a participant that is asked twice votes twice',
     spec: brokenSpec('MCTwoPhaseCommitBrokenConfirm.cfg', 'ClientTruthInv'),

@@ -1,7 +1,6 @@
 /**
- * Scenarios of two-phase commit. What presumed abort costs where nothing fails is a guarantee as well
- * (Mohan, Lindsay and Obermarck 1986, section 3), and no invariant says it; and of cooperative termination chance sees
- * one round of questions at most.
+ * Scenarios of two-phase commit. They check the cost of presumed abort without faults (Mohan, Lindsay and Obermarck 1986, section
+ * 3), which no invariant states, and repeated rounds of cooperative termination, which random histories rarely reach.
  */
 import {
   type Event,
@@ -59,7 +58,7 @@ const twice = (type: string, source: string, dest: string): readonly Event[] => 
   deliver(type, source, dest),
 ];
 
-/** What was sent: `Prepare 3, Yes 3`. */
+/** The messages that were sent: `Prepare 3, Yes 3`. */
 function sentIn(steps: FinishedRun['steps']): string {
   const sent = new Map<string, number>();
   for (const { effects } of steps) {
@@ -71,15 +70,15 @@ function sentIn(steps: FinishedRun['steps']): string {
   return [...sent].map(([type, count]) => `${type} ${count}`).join(', ');
 }
 
-/** What was sent, and what each node has written. */
+/** The messages that were sent, and the records of each node. */
 function costs({ world, steps }: FinishedRun): string {
   const written = [...world.nodes].map(([node, { records }]) =>
-    [node, ...(records as readonly LogRecord[]).map(toldOf)].join(' '),
+    [node, ...(records as readonly LogRecord[]).map(summaryOf)].join(' '),
   );
   return [sentIn(steps), ...written].join('; ');
 }
 
-function toldOf(record: LogRecord): string {
+function summaryOf(record: LogRecord): string {
   return typeof record === 'object' ? `committed(${record.readers})` : record;
 }
 
@@ -118,7 +117,7 @@ export const scenarios: readonly Scenario[] = [
         )(run) ?? answering('committed', run),
     ),
   scenario(
-    'a participant gives nothing away before it knows the outcome, and the new value from then on',
+    'a participant returns no value before it knows the outcome, and the new value from then on',
   )
     .from('Gray 1978: locks are held until the decision is there')
     .play(
@@ -138,7 +137,7 @@ export const scenarios: readonly Scenario[] = [
     }),
   scenario('an abort without faults')
     .from(
-      'Mohan et al. 1986, section 3: an abort is told once, not acknowledged, and nothing of it is forced',
+      'Mohan et al. 1986, section 3: an abort is sent once, not acknowledged, and nothing of it is forced',
     )
     .play(commit, prepare('rm1'), vote('rm1'), left, timer('tm', 'prepare rm3'))
     .play({ type: 'input', node: 'rm3', input: { type: 'refuse' } })
@@ -203,7 +202,7 @@ export const scenarios: readonly Scenario[] = [
     .play({ type: 'input', node: 'client', input: { type: 'give up' } }, timer('rm1', 'vote'))
     .play(nextInquiry, nextInquiry, nextInquiry, nextInquiry, nextInquiry)
     .check((run) => ending('aborted,aborted,working', run)),
-  scenario('everybody crashes after the commit point, and acknowledgements are lost')
+  scenario('all nodes crash after the commit point, and acknowledgements are lost')
     .from(
       'Mohan et al. 1986, section 3: a node that recovers prepared inquires, and one that recovers committed announces it',
     )
@@ -223,7 +222,7 @@ export const scenarios: readonly Scenario[] = [
     .play(rms.flatMap(informed))
     .settle()
     .check((run) => answering('committed', run)),
-  scenario('a forgotten commit is taken for an abort, and a participant has committed')
+  scenario('a forgotten commit is mistaken for an abort, and a participant has committed')
     .from(
       'Mohan et al. 1986, section 3: an inquiry about a forgotten transaction is answered with an abort',
     )

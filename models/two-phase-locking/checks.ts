@@ -1,4 +1,4 @@
-/** What the store with locks keeps at the end of a scenario: values, locks, and who waits. */
+/** The store's state at the end of a scenario: values, locks, and waiting transactions. */
 import type { FinishedRun } from 'lockstep/model';
 import { storeName } from '../../impl/lib/transactions/message.ts';
 import type { Lock } from '../../impl/two-phase-locking/locks.ts';

@@ -1,4 +1,4 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 import { sharedEquivalents } from '../lib/transactions/equivalents.ts';
 
 const order =
@@ -20,13 +20,13 @@ export const equivalents: Readonly<Record<string, string>> = {
     'its timer is not set while the transaction waits',
   'locks.ts competes: ahead, request => request, ahead': mutual,
   'locks.ts isDeadlocked: push => unshift':
-    'it is asked whether there is a circle, and not where it is found first',
+    'it matters only whether there is a cycle, not where it is found first',
   'locks.ts isDeadlocked: reached.add(tx); => ;': twice,
   'locks.ts isDeadlocked: waiting !== undefined && !reached.has(tx) => waiting !== undefined':
     twice,
   'locks.ts waitsFor: ...holders, ...ahead => ...ahead, ...holders':
-    'it is asked who is among them, and not who is the first',
+    'only membership is tested, not the order',
   'locks.ts waitsFor: one, request => request, one': mutual,
   "session.ts answer: type === 'Begin' ? 'begin' : 'end' => 'begin'":
-    'a client that is told how its transaction ended does not look at the step',
+    'a client ignores the step of the reply that ends its transaction',
 };

@@ -101,7 +101,7 @@ function served(context: MappingContext, request: Request): Mapped {
   const store = storeNode(context.before).state as Store;
   const tx = meantBy(store, request);
   if (request.type === 'Begin') {
-    // A new number of a session ends what it had begun before.
+    // A new number of a session aborts its previous transaction.
     const older = [...store.transactions.keys()].find((one) => sessionOf(one) === request.source);
     return older === undefined || numberOf(older) >= request.number ? stutter : ['Abort', older];
   }

@@ -92,9 +92,9 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCLockingHistoryBrokenEarly.cfg', 'RepeatableReadInv'),
   },
   {
-    name: 'nobody looks for deadlocks',
+    name: 'the store does not detect deadlocks',
     source: 'a store that leaves them to a timeout, and has none for waiting transactions',
-    harm: 'Two deadlocked clients wait for ever.',
+    harm: 'Two deadlocked clients wait forever.',
     code: [
       patch(
         locks,
@@ -109,7 +109,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the deadlock of two upgrades is overlooked',
     source: 'a wait-for graph without the holders of shared locks',
-    harm: 'Two deadlocked clients wait for ever.',
+    harm: 'Two deadlocked clients wait forever.',
     code: [
       patch(
         locks,
@@ -148,7 +148,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a vanished client keeps its locks',
     source: 'PostgreSQL without idle_in_transaction_session_timeout',
-    harm: 'Other clients wait for ever.',
+    harm: 'Other clients wait forever.',
     code: [
       patch(
         program,
@@ -190,8 +190,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'requests without progress restart the idle timeout',
-    source: 'a keepalive taken for progress',
-    harm: 'A client that cannot receive blocks all others for ever.',
+    source: 'a keepalive counts as progress',
+    harm: 'A client that cannot receive blocks all others forever.',
     code: [
       patch(
         'impl/lib/idle-timeout.ts',
@@ -218,7 +218,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'only the holders of exclusive locks are wounded',
     source: 'wound-wait without shared locks',
-    harm: 'Two clients that upgrade a lock wait for ever.',
+    harm: 'Two clients that upgrade a lock wait forever.',
     code: [
       patch(
         'impl/two-phase-locking/wound-wait.ts',

@@ -34,13 +34,13 @@ function ending(type: Outcome['type'], x?: string): RunCheck {
 }
 
 const clients: readonly Scenario[] = [
-  scenario('a client gives up while its commit is under way, and is not told that it has failed')
+  scenario('a client gives up while its commit is in flight, and its outcome is not a failure')
     .from('a commit without an answer may still happen')
     .play(call('a', write('x', 'a1')), turns('a', 2), giveUp('a'))
     .settle()
     .check(ending('info', 'a1')),
   scenario('a transaction times out twice, and its client gives up')
-    .from('a client that would try for ever')
+    .from('a client that would try forever')
     .play(call('a', write('x', 'a1')), turns('a', 1), timer('expire a1'), turns('a', 2))
     .play(timer('expire a2'), turns('a', 1))
     .check(ending('fail')),
@@ -141,7 +141,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     ),
   scenario('a new transaction ends the old one of its session')
-    .from('Liskov and Cowling 2012: a client that recovers goes on with larger numbers')
+    .from('Liskov and Cowling 2012: a client that recovers continues with larger numbers')
     .play(call('a', write('x', 'a1'), write('y', 'a1')), turns('a', 2), call('b', read('x')))
     .play(turns('b', 2))
     .play(reboot('a'), lose('Abort'), call('a', read('y')), turns('a', 2), turns('b', 2))
@@ -151,7 +151,7 @@ export const scenarios: readonly Scenario[] = [
         '',
       ),
     ),
-  scenario('a transaction reads its own writes, and nobody else does')
+  scenario('a transaction reads its own writes, and no other one does')
     .from('Adya 1999, section 4.2: reads see the own writes')
     .play(call('b', write('y', 'b1')))
     .settle()
@@ -197,7 +197,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     ),
   scenario('a waiting client gives up, and the queue moves on')
-    .from('a queue in which everybody waits for the one before')
+    .from('a queue in which each transaction waits for the one before')
     .play(call('a', read('x'), write('y', 'a1')), turns('a', 2))
     .play(call('c', read('z'), write('x', 'c1')), turns('c', 3))
     .play(call('b', read('x')), turns('b', 2), giveUp('c'), turns('c', 1), turns('b', 2))
@@ -207,13 +207,13 @@ export const scenarios: readonly Scenario[] = [
         'a1 read x; expire a1',
       ),
     ),
-  scenario('a transaction expires before its client hears that it has begun')
+  scenario('a transaction expires before its client learns that it has begun')
     .from('a client whose first answer is lost, and who is slow to ask again')
     .play([call('a', write('x', 'a1')), arrive('Begin'), lose('Reply'), timer('expire a1')].flat())
     .play(timer('retry', 'a'))
     .settle()
     .check(coming('a [null]; Begin 3 Reply 5 expire 3 Access 1 Commit 1 record 1', 'x=a1')),
-  scenario('a wider scan queues like everybody else')
+  scenario('a wider scan queues like any other request')
     .from('Gray and Reuter 1992: first come, first served')
     .play(call('a', read('x'), scan('x', 'zz')), turns('a', 2))
     .play(call('b', read('y'), write('z', 'b1')), turns('b', 2))

@@ -68,7 +68,7 @@ function requestsOf(world: World, store: Store, tx: Tx): readonly Request[] {
   ];
   const { steps } = transaction;
   const held = store.locks.held.get(tx) ?? [];
-  // An access that needs no new lock could be repeated for ever. A scan comes first, or not at all.
+  // An access that needs no new lock could be repeated forever. A scan comes first, or not at all.
   const next = accesses.filter((access) => {
     const asked = lockFor(tx, access);
     return !held.some((one) => access.type === 'scan' || includes(one, asked));

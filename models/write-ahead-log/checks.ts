@@ -1,8 +1,8 @@
-/** What a finished run of the write-ahead log came to, in one line that a scenario can ask for. */
+/** One-line summaries of a finished run, for the expectations of scenarios. */
 import type { FinishedRun, RunCheck } from 'lockstep/model';
 
-/** What was sent, written and synced, and by whom it was answered: `Put 2, ...; write 3, sync 1; a null`. */
-export function toldOf({ world, steps }: FinishedRun): string {
+/** The messages, writes, syncs and outcomes of a run: `Put 2, ...; write 3, sync 1; a null`. */
+export function summaryOf({ world, steps }: FinishedRun): string {
   const count = new Map<string, number>();
   for (const { effects } of steps) {
     for (const effect of effects) {
@@ -23,7 +23,7 @@ export function outcomes({ world }: Pick<FinishedRun, 'world'>): string {
     .join(', ');
 }
 
-export const saying =
+export const expecting =
   (of: (run: FinishedRun) => string, wanted: string): RunCheck =>
   (run) =>
     of(run) === wanted ? undefined : `it came to: ${of(run)}; wanted: ${wanted}`;

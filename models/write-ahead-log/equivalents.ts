@@ -1,24 +1,24 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 
-/** The guard is that of the specification; in the code nobody calls the function where it is false. */
+/** The guard is that of the specification. The code never calls the function where it is false. */
 const neverFalse = {
   'durability.ts logSynced: store.log.syncing === 0 => false':
-    'it is called for the end of a sync of the log, which beginLogSync alone asks for',
+    'it runs only at the end of a sync of the log, which beginLogSync has requested',
   "durability.ts pageSynced: store.mode !== 'running' => false":
     'a page is synced by a store that runs, and a crash forgets that it was',
   "recovery.ts segmentSynced: store.mode !== 'relogging' => false":
     'whole segments are synced in this mode alone',
-  'log.ts append: isFull(options, log) => false': 'canAppend has asked it',
+  'log.ts append: isFull(options, log) => false': 'canAppend has checked it',
   "durability.ts logSynced: store.mode !== 'running' => false":
     'the log is synced by a store that runs, and a crash forgets that it was',
   "recovery.ts formatted: store.mode !== 'formatting' => false":
-    'it is called for the end of a sync that only this mode asks for',
+    'it runs only at the end of a sync that this mode requests',
   "transactions.ts abort: store.mode !== 'running' => false":
-    'before the store runs nobody is active: recovery leaves losers alone, and they are rolling back',
+    'no transaction is active before the store runs: recovery leaves only losers, which are rolling back',
   "transactions.ts endAbort: store.st.get(tx) !== 'rolling back' => false":
-    'who is open and not rolling back has an update that is not undone, which the next guard asks',
+    'an open transaction that is not rolling back has an update to undo, which the next guard checks',
   "session.ts commitReplies: before.st.get(tx) === 'committing' && !after.st.has(tx) => !after.st.has(tx)":
-    'in the end of a sync only commits end',
+    'only commits end at the end of a sync',
   'log.ts entryAt: lsn - start => (lsn + start)':
     'for others who have the log alone (Raft); the store never asks',
   'log.ts entryAt: return entries[lsn - start]; => return undefined;':
@@ -27,7 +27,7 @@ const neverFalse = {
 
 /** Another way to the same result. */
 const sameResult = {
-  'client.ts abortOld: 0 => 1': 'of this request nobody looks at the step',
+  'client.ts abortOld: 0 => 1': 'the step of this request is never read',
   "durability.ts logSynced: recordsOf(store, tx).filter(([, { type }]) => type === 'commit') => recordsOf(store, tx)":
     'the commit is the last of its records: if it is durable they are',
   'durability.ts logSynced: every => some': 'a transaction has one commit record',
@@ -49,13 +49,13 @@ const sameResult = {
   "log.ts readLog: found === undefined || found === 'torn' || found.lsn <= missing => found === undefined || found === 'torn'":
     'the same',
   "durability.ts beginSync: store.mode !== 'running' => false":
-    'a store sets no timer before it writes its log once more, and from then on a sync is under way',
+    'a store sets no timer before it writes its log again, and from then on a sync is in progress',
   "durability.ts flush: store.mode !== 'running' => false":
-    'until the store runs nothing in its log counts as durable, which the last guard asks',
+    'until the store runs nothing in its log counts as durable, which the last guard checks',
   "durability.ts checkpoint: store.mode !== 'running' => false":
     'until the store runs nothing in its log counts as durable, so that all of it is needed',
   'transactions.ts endAbort: toUndo(store, tx).length > 0 => false':
-    'undo is asked first, and does what is left to undo',
+    'undo is tried first, and handles all remaining updates',
   'transactions.ts endAbort: 0 => 1': 'the same',
   'durability.ts flush: 0 => 1': 'there is an LSN for every page',
   'durability.ts firstNeeded: 0 => 1': 'there is an LSN for every page',
@@ -67,7 +67,7 @@ const sameResult = {
   'log.ts newFile: 0 => 1': 'nothing is written there',
   'log.ts rewrite: durable: [] => nothing':
     'nobody looks at it afterwards; what is forgotten makes no difference between stores',
-  'log.ts readLog: 0 => 1': 'where there is no frame nobody asks what it says',
+  'log.ts readLog: 0 => 1': 'the value is never read for a slot without a frame',
   'log.ts placesOf: 1 => 2':
     'of a longer piece the first block is read, or it looks torn and not empty: the log ends there in both cases',
   'record.ts decodeControl: 2 => 3 #3': 'nothing is behind the block in a control file',
@@ -76,7 +76,7 @@ const sameResult = {
   'bytes.ts table: 256 => 257': 'no byte is 256',
 } as const;
 
-/** Order that nobody promises: of effects of one step that do not look at each other, of sessions, of nodes. */
+/** An order that is not guaranteed: of independent effects of one step, of sessions, or of nodes. */
 const noOrder = {
   "session.ts put: ...step.effects, replyTo(request, { type: 'done' }) => replyTo(request, { type: 'done' }), ...step.effects":
     'done does not mean durable',
@@ -94,10 +94,10 @@ const noOrder = {
     'a timer whose action is not enabled does nothing',
 } as const;
 
-/** Words for whoever reads the log of the process; nothing looks at them. */
+/** Messages for the operator, which no code reads. */
 const words = {
   "log.ts readLog: `frame ${missing} is corrupt: frame ${found.lsn} knew it to be durable` => ''":
-    'that it is a text is what refuses',
+    'any string is a refusal',
   "recovery.ts open: `page ${lost} is corrupt, and the log has no image of it` => ''": 'a reason',
   "store-program.ts syncEnded: `${tag}: ${outcome}` => ''": 'a reason',
 } as const;

@@ -100,7 +100,7 @@ export const mapping = defineMapping({
   },
 });
 
-/** A new number of a session ends what it had begun before: then the request itself waits until it comes again. */
+/** A new number of a session aborts its previous transaction. The request itself is executed when it is retransmitted. */
 function served({ before, after }: MappingContext, message: Message): Mapped {
   if (message.type === 'Reply' || message.type === 'Read') return stutter;
   const tx = txOf(message.source, message.number);
@@ -110,7 +110,7 @@ function served({ before, after }: MappingContext, message: Message): Mapped {
   const older = open.find((other) => other !== tx);
   if (older !== undefined) return ['Abort', older];
   if (message.type !== 'Put') return [message.type, tx];
-  // Nor is it done where the log has no room: then the transaction of the first record has to go.
+  // If the log has no room, the put is not executed either, and the transaction of the first record is aborted.
   const first = store?.log.entries[0]?.tx ?? tx;
   const hasToGo =
     store?.st.get(first) === 'active' && storeOf(after)?.st.get(first) === 'rolling back';
@@ -168,7 +168,7 @@ function beingSynced({ before, after }: MappingContext, tag: string): ReadonlySe
       );
       const segment = Math.floor((indices[0] ?? 0) / ring.segmentFrames);
       const file = segmentSlots(ring, segment + 1);
-      // Newer frames that have come round to the same file are lost with it.
+      // Newer frames that have wrapped around to the same file are lost with it.
       const now = diskOf(after ?? before, storeNode(after ?? before).disk);
       const lost = file.filter((place) => now.get(place)?.dropped === true);
       return new Set([...indices.map((index) => slot(index + 1)), ...lost]);
@@ -184,7 +184,7 @@ function beingSynced({ before, after }: MappingContext, tag: string): ReadonlySe
   }
 }
 
-/** What a power failure kept and tore is seen in what it left. Where all was durable no crash is of the process alone. */
+/** The disk after a power failure shows which writes were kept or torn. If all were durable, a process crash equals a power failure. */
 function crashed({ event, before, after }: MappingContext): Mapped {
   const kept = event.type === 'crash' ? event.kept?.writes : undefined;
   const was = diskOf(before, storeNode(before).disk);
@@ -204,7 +204,7 @@ function crashed({ event, before, after }: MappingContext): Mapped {
 
 type Place = readonly ['log' | 'page' | 'control', unknown];
 
-// The same object for the same place: the engine remembers by identity what it has converted.
+// Memoized by place, because the engine caches its conversions by identity.
 const places = new Map<string, Place>();
 function place(...name: Place): Place {
   const key = name.join(' ');

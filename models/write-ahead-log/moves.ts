@@ -1,4 +1,4 @@
-/** Moves of scenarios of the write-ahead log, in a few words. */
+/** The moves of the scenarios of the write-ahead log. */
 import type { Event, Move } from 'lockstep/model';
 import type { Message } from '../../impl/write-ahead-log/message.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
@@ -25,7 +25,7 @@ export const crash =
   () => [{ type: 'crash', node: storeName, ...(kept === undefined ? {} : { kept }) }];
 export const restart: Move = () => [{ type: 'restart', node: storeName }];
 
-const underWay =
+const inTransit =
   (what: 'deliver' | 'drop' | 'duplicate') =>
   (type: string, source: string, dest: string, number?: number): Move =>
   ({ network }) => {
@@ -33,15 +33,15 @@ const underWay =
       const isMeant = number === undefined || (one as Message).number === number;
       return one.type === type && one.source === source && one.dest === dest && isMeant;
     });
-    // One that names no message at all cannot happen: so a scenario that comes to this has gone wrong.
+    // If no such message is in flight, the event is impossible, and the scenario fails.
     return [{ type: what, message: message ?? { type, source, dest } }];
   };
 /** The oldest copy of this type from one to the other; of this transaction, if one is named. */
-export const deliver = underWay('deliver');
-export const drop = underWay('drop');
-export const duplicate = underWay('duplicate');
+export const deliver = inTransit('deliver');
+export const drop = inTransit('drop');
+export const duplicate = inTransit('duplicate');
 
-/** The store is made, or starts again, and has written its ring once more. */
+/** The syncs with which a new or restarted store rewrites its ring. */
 export const boot: readonly Move[] = [
   synced('control file'),
   synced('control name'),

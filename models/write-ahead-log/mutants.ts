@@ -56,7 +56,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCWriteAheadLogBrokenNoRedo.cfg', 'RefinesDurableMap'),
   },
   {
-    name: 'new frames in a reused file are taken for durable',
+    name: 'new frames in a reused file are mistaken for durable',
     source: 'a segment of a ring that is used again while its end is not synced yet',
     harm: 'A crash loses an acknowledged commit.',
     code: [
@@ -87,7 +87,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the control file is renamed, but its folder is not synced',
-    source: 'Pillai et al. 2014: persistence of a renaming taken for granted',
+    source: 'Pillai et al. 2014: a rename is assumed to be durable',
     harm: 'Recovery reads a log that was overwritten.',
     code: [
       patch(
@@ -118,7 +118,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the log is cut before a rollback is durable',
-    source: 'the end record taken for durable when it is written',
+    source: 'the abort record is assumed to be durable when it is written',
     harm: 'An aborted write survives a crash.',
     code: [
       patch(
@@ -160,13 +160,13 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed counts its operations from 1 again',
-    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    source: 'Liskov and Cowling 2012: a client that recovers continues with larger numbers',
     harm: 'A write is acknowledged and never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
-    shownBy: 'a restarted client is not told of a commit from before its crash',
+    shownBy: 'a restarted client gets no acknowledgement for a commit from before its crash',
   },
   {
-    name: 'recovery believes that what it reads is durable',
+    name: 'recovery assumes that the data it reads is durable',
     source: 'Rebello et al. 2020: what is read after a failed fsync is in the page cache alone',
     harm: 'A value that was read is lost.',
     code: [
@@ -190,7 +190,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the store has no idle timeout',
     source: 'PostgreSQL without idle_in_transaction_session_timeout',
-    harm: 'After a lost Abort, other clients wait for its locks for ever.',
+    harm: 'After a lost Abort, other clients wait for its locks forever.',
     code: [patch(program, 'progressOf', "phase === 'active' &&", 'false &&')],
     shownBy: 'an abort is lost, and the idle timeout releases the locks',
     spec: brokenSpec('MCIdleTimeoutBrokenNoTimeout.cfg', 'LocksReleasedProp'),

@@ -1,11 +1,11 @@
-/** The store as it runs for real: a log and pages of the usual sizes, and clients with more to do than in the simulator. */
+/** The scope of `lockstep run`: a log and pages of the usual sizes, and a longer workload than in the simulator. */
 import { callsOf, openOperation, type RunScopeDefinition } from 'lockstep/model';
 import { writeAheadLog } from '../../impl/write-ahead-log/write-ahead-log.ts';
 import { replayedWal } from './scopes.ts';
 import { operations } from './workload.ts';
 
 const { pages, clients } = replayedWal;
-/** Of each client: every operation that nobody knows the end of makes all later ones harder to judge. */
+/** The limit for each client: every operation with an unknown outcome makes the history harder to check. */
 const callsMax = 200;
 
 export const run: RunScopeDefinition = {

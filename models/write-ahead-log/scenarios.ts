@@ -1,6 +1,6 @@
 /**
- * Scenarios of the write-ahead log: what no invariant says. A run without faults has its price; what is
- * on the disk is believed only where nothing contradicts it; who gives up knows what it may say.
+ * Scenarios of the write-ahead log that no invariant covers: the cost of a run without faults, the detection of corruption, and
+ * the outcomes of clients that give up.
  */
 
 import {
@@ -23,7 +23,7 @@ import { rewrite } from '../../impl/write-ahead-log/log.ts';
 import { encodeControl } from '../../impl/write-ahead-log/record.ts';
 import { pageFile, type Store } from '../../impl/write-ahead-log/store.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
-import { outcomes, saying, toldOf } from './checks.ts';
+import { expecting, outcomes, summaryOf } from './checks.ts';
 import {
   boot,
   commit,
@@ -48,7 +48,7 @@ import {
 import { optionsOf, sectorBytes } from './scopes.ts';
 import { sessionScenarios } from './session-scenarios.ts';
 
-/** How the store comes up from these files, where its log begins and how long it is, what the pages hold. */
+/** The result of recovery from these files: the mode, the start and length of the log, and the values of the pages. */
 function openedFrom({ protocol }: World, files: ReadonlyMap<FileName, Bytes>): string {
   const { state, effects } = protocol.program(storeName).start(storeName, [], files);
   const { mode, log, mem } = state as Store;
@@ -57,7 +57,7 @@ function openedFrom({ protocol }: World, files: ReadonlyMap<FileName, Bytes>): s
   return `${mode} ${log.start}+${log.entries.length} ${values.join(' ')}`;
 }
 
-/** One bit of what is durable turns over, here and there: in which files, at which byte, what the store then makes of it. */
+/** Flips one durable bit at a time. Each case has the file, the byte, and the expected result of recovery. */
 function rotting(places: readonly (readonly [FileName, number, string])[]): RunCheck {
   return ({ world }) => {
     const disk = crashDisk(world.nodes.get(storeName)?.disk as Disk);
@@ -122,11 +122,11 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(read('b', 'p'))
     .settle()
-    .check(saying(outcomes, `a null, ${'a fail given up, '.repeat(4)}b {"p":"a1"}`)),
+    .check(expecting(outcomes, `a null, ${'a fail given up, '.repeat(4)}b {"p":"a1"}`)),
   scenario('two commits that wait at the same time share a sync')
     .from('group commit: Gray 1978; DeWitt et al. 1984')
     .play(ready, committing('a', 'p', 'q'), committing('b', 'r'), sync, hear('a'), hear('b'))
-    .check(saying(toldOf, 'write 8 sync 5 rename 1 Put 3 Reply 5 Commit 2; a null, b null')),
+    .check(expecting(summaryOf, 'write 8 sync 5 rename 1 Put 3 Reply 5 Commit 2; a null, b null')),
   scenario('a flipped bit in the log')
     .from(protocolAware)
     .play(logged)
@@ -145,7 +145,7 @@ export const scenarios: readonly Scenario[] = [
     .from(protocolAware)
     .play(logged, pagesFlushed)
     .check(rotting([['pages', 8, 'opening 1+5 a1 a1 b1']])),
-  scenario('a flipped bit in what the log no longer has')
+  scenario('a flipped bit in data that the log no longer covers')
     .from(protocolAware)
     .play(logged, pagesFlushed, cut)
     .check(
@@ -180,7 +180,7 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(read('a', 'p'))
     .settle()
-    .check(saying(outcomes, 'a info no answer, a {"p":null}')),
+    .check(expecting(outcomes, 'a info no answer, a {"p":null}')),
   scenario('a page of an open transaction waits for its record')
     .from('Gray 1978; Mohan et al. 1992, section 1.1: the write-ahead rule')
     .play(ready, write('a', { p: 'a1' }), put('a'), flushIfDue('p'), crash(), giveUp('a'))
@@ -188,14 +188,14 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(read('a', 'p'))
     .settle()
-    .check(saying(outcomes, 'a info no answer, a {"p":null}')),
+    .check(expecting(outcomes, 'a info no answer, a {"p":null}')),
   scenario('a page that was never written does not exist')
     .from('POSIX.1, lseek: a gap in a file reads as zeros')
     .play(ready, committing('a', 'q'), sync, hear('a'), flushed('q'), crash(), restart)
     .settle()
     .play(read('a', 'p', 'q', 'r'))
     .settle()
-    .check(saying(outcomes, 'a null, a {"p":null,"q":"a1","r":null}')),
+    .check(expecting(outcomes, 'a null, a {"p":null,"q":"a1","r":null}')),
   scenario('the power fails during recovery, and nothing durable is lost')
     .from('Pillai et al. 2014: a file that is written over is not atomic')
     .play(logged, hear('b'), crash(), restart, boot.slice(0, 2))
@@ -209,7 +209,7 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(read('b', 'p', 'q', 'r'))
     .settle()
-    .check(saying(outcomes, 'a null, b null, b {"p":"a1","q":"a1","r":"b1"}')),
+    .check(expecting(outcomes, 'a null, b null, b {"p":"a1","q":"a1","r":"b1"}')),
   scenario('every message is lost once, and each write happens once')
     .from('sessions with numbers: Gray and Reuter 1992, section 10.3')
     .play(ready, write('a', { p: 'a1', q: 'a1' }), drop('Put', 'a', storeName), timer('retry', 'a'))
@@ -221,8 +221,8 @@ export const scenarios: readonly Scenario[] = [
     .play(deliver('Read', 'a', storeName), hear('a'))
     .settle()
     .check(
-      saying(
-        toldOf,
+      expecting(
+        summaryOf,
         'write 9 sync 9 rename 2 Put 3 Reply 7 Commit 3 Read 1; a null, a {"p":"a1","q":"a1","r":null}',
       ),
     ),
@@ -238,8 +238,8 @@ export const scenarios: readonly Scenario[] = [
     .play(read('a', 'p', 'q', 'r'))
     .settle()
     .check(
-      saying(
-        toldOf,
+      expecting(
+        summaryOf,
         'write 10 sync 8 rename 2 Put 5 Reply 8 Commit 1 Abort 2 Read 3; a info no answer, b fail locked, b fail locked, c {"r":null}, c fail locked, a {"p":null,"q":null,"r":null}',
       ),
     ),
@@ -254,8 +254,8 @@ export const scenarios: readonly Scenario[] = [
     .play(read('a', 'p', 'q', 'r'))
     .settle()
     .check(
-      saying(
-        toldOf,
+      expecting(
+        summaryOf,
         'write 25 sync 24 rename 5 Put 6 Reply 8 Commit 3 Read 1; a null, b info no answer, b null, a {"p":"a1","q":"a1","r":"b2"}',
       ),
     ),
@@ -263,7 +263,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('a transaction is logged, acknowledged, flushed and checkpointed')
     .from('Mohan et al. 1992, section 1.1')
     .play(ready, committing('a', 'p', 'q'), sync, hear('a'), flushed('p'), flushed('q'), cut)
-    .check(saying(outcomes, 'a null')),
+    .check(expecting(outcomes, 'a null')),
   scenario('a crash in the middle of a transaction leaves none of its pages')
     .from('Gray 1978: the write-ahead rule')
     .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), flushIfDue('p'), synced(storeName))
@@ -271,5 +271,5 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(read('b', 'p', 'q'))
     .settle()
-    .check(saying(outcomes, 'a fail given up, b {"p":null,"q":null}')),
+    .check(expecting(outcomes, 'a fail given up, b {"p":null,"q":null}')),
 ];

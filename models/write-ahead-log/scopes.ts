@@ -11,7 +11,7 @@ import { sessionOrder, txsOf } from '../lib/transactions/names.ts';
 import { embedded, operationsMax, rollbacksEnd } from './embedded.ts';
 import { stepProperties, storeTimed, timed } from './properties.ts';
 
-/** Of one sector each: frames, pages and control files. */
+/** Frames, pages and control files take one sector each. */
 export const sectorBytes = 64;
 
 interface Setting extends WalOptions {
@@ -48,7 +48,7 @@ const bare = writeAheadLog(pairWal);
 export const refined = { ...bare, name: 'one transaction' };
 export const refinedPair = { ...bare, name: 'two transactions' };
 
-/** By the name of the protocol: a mutant's is another object. */
+/** Keyed by the name of the protocol, because a mutant's protocol is another object. */
 const fixedSettings = new Map([
   [refined.name, refinedWal],
   [refinedPair.name, pairWal],
@@ -77,7 +77,11 @@ export const settings = defineSettings({
         ...rest,
       })),
   scope(setting) {
-    const protocol = writeAheadLog({ ...setting, ...similar, ...(setting.isEmbedded && noClients) });
+    const protocol = writeAheadLog({
+      ...setting,
+      ...similar,
+      ...(setting.isEmbedded && noClients),
+    });
     const load = setting.isEmbedded
       ? { workload: embedded(similarSessions, setting.pages), survives: [], settled: rollbacksEnd }
       : { survives: [['a'], ['ac', 'c']] };

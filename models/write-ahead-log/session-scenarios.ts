@@ -1,10 +1,10 @@
 /**
- * Runs in which clients and the store could misunderstand each other: the specification knows nothing of messages, so what a
- * client is told is compared with what the pages then hold.
+ * Scenarios of the exchange between clients and the store. The specification has no messages, so the clients' results are compared
+ * with the values of the pages.
  */
 import { type RunCheck, type Scenario, scenario } from 'lockstep/model';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
-import { outcomes, saying, toldOf } from './checks.ts';
+import { expecting, outcomes, summaryOf } from './checks.ts';
 import {
   boot,
   commit,
@@ -26,16 +26,16 @@ import {
 
 const exactlyOnce = 'sessions with numbers: Gray and Reuter 1992, section 10.3';
 
-/** By who has the store in the same process. */
+/** An input of an embedded transaction. */
 const own = (input: unknown) => ({ type: 'input', node: storeName, input }) as const;
 const update = (tx: string, page: string) => own({ type: 'update', tx, page, value: tx });
-const ownCommit = (tx: string) => [
+const embeddedCommit = (tx: string) => [
   update(tx, 'p'),
   update(tx, 'q'),
   update(tx, 'r'),
   own({ type: 'commit', tx }),
 ];
-/** It has asked for the commit of two puts, and a crash took them. */
+/** The client has requested the commit of two puts, and a crash has lost them. */
 const interrupted = (client: string, ...pages: readonly [string, string]) => [
   ...committing(client, ...pages).slice(0, -1),
   drop('Commit', client, storeName),
@@ -43,7 +43,7 @@ const interrupted = (client: string, ...pages: readonly [string, string]) => [
   restart,
   ...boot,
 ];
-const recovering = 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers';
+const recovering = 'Liskov and Cowling 2012: a client that recovers continues with larger numbers';
 const reboot = (client: string) =>
   [
     { type: 'crash', node: client },
@@ -69,7 +69,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(read('c', 'p', 'q', 'r'))
     .settle()
     .check(
-      saying(
+      expecting(
         outcomes,
         'a null, b null, b null, b null, b null, c null, c {"p":"a1","q":"c1","r":"b4"}',
       ),
@@ -82,8 +82,8 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(hear('b'), write('b', { r: 'b3' }), put('b'), commit('b'))
     .play(write('a', { p: 'a1', q: 'a1' }), put('a'), put('a'))
     .settle()
-    .check(saying(outcomes, 'b null, b null, b null, a null')),
-  scenario('a store that is still opening answers nobody')
+    .check(expecting(outcomes, 'b null, b null, b null, a null')),
+  scenario('a store that is still opening answers no request')
     .from('Rebello et al. 2020: what is read after a failed fsync is in the page cache alone')
     .play(ready, committing('a', 'p'), crash({ writes: 'cache' }), restart)
     .play(timer('retry', 'a'), commit('a'), read('b', 'p'), deliver('Read', 'b', storeName))
@@ -91,7 +91,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(read('c', 'p'))
     .settle()
-    .check(saying(outcomes, 'a null, b fail locked, c {"p":"a1"}')),
+    .check(expecting(outcomes, 'a null, b fail locked, c {"p":"a1"}')),
   scenario('a crash takes half a transaction, and the rest does not commit')
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), crash(), restart, boot)
@@ -99,7 +99,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(read('c', 'p', 'q'))
     .settle()
-    .check(saying(outcomes, 'a null, c {"p":"a1","q":"a1"}')),
+    .check(expecting(outcomes, 'a null, c {"p":"a1","q":"a1"}')),
   scenario('a client that asked for a commit never calls it failed')
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1' }), duplicate('Put', 'a', storeName), put('a'))
@@ -109,8 +109,8 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(commit('b'), sync, hear('b'), deliver('Put', 'a', storeName), commit('a'), sync)
     .play(read('c', 'p'))
     .settle()
-    .check(saying(outcomes, 'a null, b null, c {"p":"a1"}')),
-  scenario("two clients want each other's locks, and neither waits for ever")
+    .check(expecting(outcomes, 'a null, b null, c {"p":"a1"}')),
+  scenario("two clients want each other's locks, and neither waits forever")
     .from('no hold and wait: Coffman, Elphick and Shoshani, System Deadlocks, 1971')
     .play(ready, interrupted('a', 'p', 'q'), interrupted('b', 'q', 'r'))
     .play(
@@ -118,7 +118,7 @@ export const sessionScenarios: readonly Scenario[] = [
       ['a', 'b', 'c'].map((name) => timer('retry', name)),
     )
     .settle()
-    .check(saying(outcomes, 'a null, b null, c null')),
+    .check(expecting(outcomes, 'a null, b null, c null')),
   scenario('a client gives up, and its next transaction ends the old one')
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1' }), put('a'), drop('Commit', 'a', storeName))
@@ -126,7 +126,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(write('b', { p: 'b1' }))
     .settle()
-    .check(saying(outcomes, 'a info no answer, a null, b null')),
+    .check(expecting(outcomes, 'a info no answer, a null, b null')),
   scenario('a late write starts a transaction, and it is rolled back')
     .from('half-open connections: RFC 793, section 3.4')
     .play(ready, write('a', { p: 'a1' }), duplicate('Put', 'a', storeName), put('a'))
@@ -134,7 +134,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(write('b', { p: 'b1' }))
     .settle()
-    .check(saying(outcomes, 'a info no answer, b null')),
+    .check(expecting(outcomes, 'a info no answer, b null')),
   scenario('an abort is lost, and the idle timeout releases the locks')
     .from('PostgreSQL: idle_in_transaction_session_timeout')
     .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), drop('Put', 'a', storeName))
@@ -142,13 +142,13 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(write('b', { p: 'b1' }))
     .settle()
-    .check(saying(outcomes, 'a fail given up, b null')),
-  scenario('an answer that comes twice is heard once')
+    .check(expecting(outcomes, 'a fail given up, b null')),
+  scenario('a duplicate reply is processed once')
     .from("the Sorcerer's Apprentice Syndrome of TFTP: RFC 1123, section 4.2.3.1")
     .play(ready, write('a', { p: 'a1', q: 'a1' }), deliver('Put', 'a', storeName))
     .play(duplicate('Reply', storeName, 'a'), hear('a'), hear('a'))
     .settle()
-    .check(saying(toldOf, 'write 9 sync 9 rename 2 Put 2 Reply 3 Commit 1; a null')),
+    .check(expecting(summaryOf, 'write 9 sync 9 rename 2 Put 2 Reply 3 Commit 1; a null')),
   scenario('a client gives up before the commit, and leaves no lock')
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1' }))
@@ -157,13 +157,13 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(read('a', 'p'), giveUp('a'), write('b', { p: 'b1' }))
     .settle()
-    .check(saying(outcomes, 'a null, a fail given up, a fail given up, b null')),
+    .check(expecting(outcomes, 'a null, a fail given up, a fail given up, b null')),
   scenario('a client waits until its own transaction, interrupted by a crash, is rolled back')
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1', q: 'a1' }), put('a'), sync, crash(), restart)
     .play(boot, deliver('Put', 'a', storeName))
     .settle()
-    .check(saying(outcomes, 'a null')),
+    .check(expecting(outcomes, 'a null')),
   scenario("a late request does not disturb its client's next transaction")
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1' }), put('a'), duplicate('Commit', 'a', storeName))
@@ -171,9 +171,12 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(deliver('Commit', 'a', storeName, 1), deliver('Commit', 'a', storeName, 2), sync)
     .play(hear('a'), deliver('Commit', 'a', storeName, 1))
     .check(
-      saying(toldOf, 'write 9 sync 9 rename 2 Put 2 Reply 3 Commit 2; a info no answer, a null'),
+      expecting(
+        summaryOf,
+        'write 9 sync 9 rename 2 Put 2 Reply 3 Commit 2; a info no answer, a null',
+      ),
     ),
-  scenario('a restarted client is not told of a commit from before its crash')
+  scenario('a restarted client gets no acknowledgement for a commit from before its crash')
     .from(recovering)
     .play(ready, write('a', { p: 'a1' }))
     .settle()
@@ -181,8 +184,8 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(read('b', 'p'))
     .settle()
-    .check(saying(outcomes, 'a null, a null, b {"p":"a2"}')),
-  scenario('a client crashes and comes back, and its transaction is rolled back')
+    .check(expecting(outcomes, 'a null, a null, b {"p":"a2"}')),
+  scenario('a client crashes and restarts, and its transaction is rolled back')
     .from('PostgreSQL: the transaction of a connection that breaks is rolled back')
     .play(ready, write('a', { p: 'a1' }), put('a'), drop('Commit', 'a', storeName))
     .play(reboot('a'), drop('AbortOld', 'a', storeName), timer('abort', 'a'))
@@ -191,12 +194,12 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(write('b', { p: 'b1' }))
     .settle()
     .check(
-      saying(
-        toldOf,
+      expecting(
+        summaryOf,
         'write 12 sync 13 rename 3 Put 2 Reply 5 Commit 2 AbortOld 3 Read 1; a info the client crashed, a {"q":null}, b null',
       ),
     ),
-  scenario('an old answer arrives late, and the rollback happens all the same')
+  scenario('an old answer arrives late, and the rollback happens anyway')
     .from(exactlyOnce)
     .play(ready, write('a', { q: 'a1' }))
     .settle()
@@ -207,7 +210,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .settle()
     .play(write('b', { p: 'b1' }))
     .settle()
-    .check(saying(outcomes, 'a null, a info the client crashed, b null')),
+    .check(expecting(outcomes, 'a null, a info the client crashed, b null')),
   scenario('a client that waits for nothing cannot give up')
     .from(exactlyOnce)
     .play(ready, write('a', { p: 'a1' }))
@@ -216,12 +219,12 @@ export const sessionScenarios: readonly Scenario[] = [
       const second = a?.call?.(nodes.get('a')?.state, { type: 'read', pages: ['p'] });
       if (second !== undefined) return 'it does two things at once';
       const given = b?.input?.(nodes.get('b')?.state, { type: 'give up' });
-      return given === undefined ? undefined : 'it gives up what it has not begun';
+      return given === undefined ? undefined : 'it gives up without an open operation';
     }),
-  scenario('a transaction without writes waits for nobody')
+  scenario('a transaction without writes ends at once')
     .from('PostgreSQL: a transaction that has changed nothing gets no number, and no commit record')
     .play(ready, write('a', {}))
-    .check(saying(outcomes, 'a null')),
+    .check(expecting(outcomes, 'a null')),
   scenario('a committed transaction is not done again')
     .from(exactlyOnce)
     .play(ready, committing('a', 'p'), sync)
@@ -236,7 +239,7 @@ export const sessionScenarios: readonly Scenario[] = [
       timer('undo a1'),
     )
     .play(read('b', 'p'), deliver('Read', 'b', storeName), hear('b'))
-    .check(saying(outcomes, 'b {"p":null}')),
+    .check(expecting(outcomes, 'b {"p":null}')),
   scenario('a client changes its own page twice')
     .from('locks that their holder may ask for again: Gray and Reuter 1992, chapter 8')
     .play(ready, update('a1', 'p'))
@@ -246,12 +249,12 @@ export const sessionScenarios: readonly Scenario[] = [
     }),
   scenario('a full log takes no more writes')
     .from('SQL Server, error 9002: the transaction log is full')
-    .play(ready, ownCommit('a1'), sync, ownCommit('a2'), sync, sync, update('a3', 'p'))
+    .play(ready, embeddedCommit('a1'), sync, embeddedCommit('a2'), sync, sync, update('a3', 'p'))
     // 9 of 12 frames are written. A second update and the rollback of both would take 4 more.
     .check(refusing(update('a3', 'q'))),
   scenario('a value that is one byte too long for a frame is refused')
     .from('an update record holds the old value and the new one, and both must fit')
     .play(ready, write('a', { p: 'x'.repeat(11) }))
     .settle()
-    .check(saying(outcomes, 'a fail a value has at most 10 bytes')),
+    .check(expecting(outcomes, 'a fail a value has at most 10 bytes')),
 ];

@@ -1,7 +1,6 @@
 /**
- * What clients ask for: transactions of one or two puts, and reads of one or several pages at once; all of it is judged as
- * one object, a map on which a transaction takes effect as a whole. Every put of a transaction is its own name, so that a
- * value tells who wrote it.
+ * The workload: transactions of one or two puts, and reads of one or several pages. The history is checked as one object, a map on
+ * which transactions are atomic. Each put writes the name of its transaction, so that a value identifies its writer.
  */
 import {
   type Event,
@@ -20,7 +19,7 @@ import { settingOf, settings } from './scopes.ts';
 type State = ReadonlyMap<string, Value>;
 type Output = Readonly<Record<string, Value>> | null;
 
-/** Atomic and durable: all puts of a transaction at once, and for ever; a read of several pages sees one moment. */
+/** Atomic and durable: all puts of a transaction at once, and forever; a read of several pages sees one moment. */
 export const atomicMap: SequentialObject<State, Operation, Output> = {
   name: 'atomic map',
   initial: new Map(),

@@ -24,7 +24,7 @@ VARIABLES
     have,        \* have[p][o] messages of o are at p: the first ones
     forgotten,   \* forgotten[p][o] of those are no longer kept
     delivered,   \* for each node, the messages that it has delivered, in order
-    gone         \* the nodes that never come back
+    gone         \* the nodes that have failed for good
 
 vars == <<sent, have, forgotten, delivered, gone>>
 
@@ -60,7 +60,7 @@ Broadcast(p) ==
     /\ have' = [have EXCEPT ![p][p] = @ + 1]
     /\ UNCHANGED <<forgotten, delivered, gone>>
 
-\* From any node q that still keeps the next message of o.
+\* p receives from any node q that still keeps the next message of o.
 Receive(p, o) ==
     /\ p \notin gone
     /\ \E q \in Node : have[p][o] \in forgotten[q][o] .. have[q][o] - 1

@@ -10,8 +10,8 @@
 (* forgotten.                                                              *)
 (*                                                                         *)
 (* Not modelled: digests in flight, since an old one only causes redundant *)
-(* copies; and the random choice of peers.  Strong fairness stands for it: *)
-(* no pair of nodes is passed over for ever.                               *)
+(* copies; and the random choice of peers. Strong fairness stands for it:  *)
+(* no pair of nodes is passed over forever.                                *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -23,7 +23,7 @@ CONSTANTS
 VARIABLES
     have,        \* the digest: have[p][o] messages of o are at p
     forgotten,   \* the first forgotten[p][o] of those are no longer kept
-    gone,        \* the nodes that never come back
+    gone,        \* the nodes that have failed for good
     side         \* during a partition: the nodes on one side of it
 
 vars == <<have, forgotten, gone, side>>
@@ -114,7 +114,7 @@ NothingLostInv ==
     \A p, q \in Node \ gone, o \in Node :
         have[p][o] < have[q][o] => \E r \in Node \ gone : Offers(r, p, o)
 
-\* In the end, all remaining nodes have what one of them has.
+\* Eventually all remaining nodes have what one of them has.
 GossipReachesAllProp ==
     \A p, q, o \in Node, n \in 1..MaxNumber :
         have[p][o] >= n ~> have[q][o] >= n \/ {p, q} \cap gone # {}

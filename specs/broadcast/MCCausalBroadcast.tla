@@ -1,7 +1,7 @@
 ------------------------- MODULE MCCausalBroadcast -------------------------
 (***************************************************************************)
 (* For the models in MCCausalBroadcast*.cfg: symmetry, and the bugs that   *)
-(* the MCCausalBroadcastBroken*.cfg put in the place of an action.         *)
+(* the MCCausalBroadcastBroken*.cfg put in place of an action.             *)
 (***************************************************************************)
 EXTENDS CausalBroadcast, TLC
 

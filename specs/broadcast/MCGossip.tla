@@ -1,7 +1,7 @@
 ------------------------------ MODULE MCGossip ------------------------------
 (***************************************************************************)
 (* For the models in MCGossip*.cfg: symmetry, and the bugs that the        *)
-(* MCGossipBroken*.cfg put in the place of a definition.                   *)
+(* MCGossipBroken*.cfg put in place of a definition.                       *)
 (***************************************************************************)
 EXTENDS Gossip, TLC
 
@@ -29,7 +29,7 @@ OffersByCount(q, p, o) ==
 IsOften(o, n) ==
     2 * Cardinality({q \in Node : have[q][o] >= n}) > Cardinality(Node)
 
-\* What is lost is not sent again.
+\* Lost messages are not retransmitted.
 OnceSpec == Spec /\ WF_vars(Heal)
 
 \* A copy that could arrive need not, if there is always another partition.

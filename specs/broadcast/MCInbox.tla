@@ -1,7 +1,7 @@
 ------------------------------ MODULE MCInbox ------------------------------
 (***************************************************************************)
 (* For the models in MCInbox*.cfg: the bugs that the MCInboxBroken*.cfg    *)
-(* put in the place of a definition.                                       *)
+(* put in place of a definition.                                           *)
 (***************************************************************************)
 EXTENDS Inbox
 

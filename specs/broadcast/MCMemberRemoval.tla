@@ -1,7 +1,7 @@
 -------------------------- MODULE MCMemberRemoval --------------------------
 (***************************************************************************)
 (* For the models in MCMemberRemoval*.cfg: a split group, and the bug that *)
-(* MCMemberRemovalBrokenStable.cfg puts in the place of a definition.      *)
+(* MCMemberRemovalBrokenStable.cfg puts in place of a definition.          *)
 (***************************************************************************)
 EXTENDS MemberRemoval
 
@@ -13,7 +13,7 @@ RemoveOtherSide(p, q) ==
     /\ removed' = [removed EXCEPT ![p] = @ \cup {q}]
     /\ UNCHANGED <<known, announced, delivered>>
 
-\* Fewer states: only the nodes on the origin's side hear from others.
+\* Fewer states: only the nodes on the origin's side receive from others.
 LearnOnSide(p, q, have, stable) ==
     /\ p \in Side /\ p # q
     /\ have = Have(q) /\ stable = announced

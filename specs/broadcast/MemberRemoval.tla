@@ -1,13 +1,14 @@
 --------------------------- MODULE MemberRemoval ---------------------------
 (***************************************************************************)
 (* How a node learns that a quorum has a message, when members can be      *)
-(* removed.  CausalBroadcast.tla reads the disks of all nodes; a real node *)
-(* has only what it was told.  Every message says what its sender has, and *)
-(* what is stable: what all remaining members have.  A receiver credits    *)
-(* the stable messages to every node, including removed ones.  So a node   *)
-(* may call a message stable only if it also knows that a quorum has it.   *)
+(* removed. CausalBroadcast.tla reads the disks of all nodes; a real node  *)
+(* has only the reports that it has received. Every message says what its  *)
+(* sender has, and what is stable: what all remaining members have. A      *)
+(* receiver credits the stable messages to every node, including removed   *)
+(* ones. So a node may call a message stable only if it also knows that a  *)
+(* quorum has it.                                                          *)
 (*                                                                         *)
-(* Each node is told of a removal on its own, and the operator may be      *)
+(* Each node learns of a removal on its own, and the operator may be       *)
 (* wrong: the two sides of a partition may remove each other.              *)
 (*                                                                         *)
 (* These are the messages of one origin, counted from 1.                   *)
@@ -22,7 +23,7 @@ CONSTANTS
 
 VARIABLES
     known,       \* known[p][q]: how many messages p credits to q; p knows
-                 \* what it has itself
+                 \* the messages that it has itself
     removed,     \* removed[p]: the nodes that p no longer waits for
     announced,   \* the highest number that any node has announced as stable
     delivered    \* delivered[p]: how many messages p has delivered
@@ -85,7 +86,8 @@ Remove(p, q) ==
     /\ removed' = [removed EXCEPT ![p] = @ \cup {q}]
     /\ UNCHANGED <<known, announced, delivered>>
 
-\* A crash loses what p was told.  The origin has all messages that p has.
+\* A crash loses the reports that p has received. The origin has all messages
+\* that p has.
 Crash(p) ==
     /\ known' = [known EXCEPT ![p] =
         [q \in Node |-> IF q \in {p, Origin} THEN Have(p) ELSE 0]]

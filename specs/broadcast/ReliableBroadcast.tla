@@ -10,8 +10,8 @@
 (*   "reliable"     Every node that has it passes it on.                   *)
 (*   "uniform"      And no node delivers it before a majority has it.      *)
 (*                                                                         *)
-(* To have a message is to have it on disk.  So a crash from which a node  *)
-(* comes back changes nothing here; a node that never comes back is gone.  *)
+(* To have a message is to have it on disk. So a crash from which a node   *)
+(* recovers changes nothing here; a node that never recovers is gone.      *)
 (*                                                                         *)
 (* Not modelled: the network.  A copy may be lost any number of times, but *)
 (* it is sent again until it has arrived; and it may be in flight when its *)
@@ -31,7 +31,7 @@ ASSUME Kind \in {"best effort", "reliable", "uniform"}
 VARIABLES
     held,        \* for each node, the messages that it has
     delivered,   \* for each node, the messages that it has delivered
-    gone         \* the nodes that never come back
+    gone         \* the nodes that have failed for good
 
 vars == <<held, delivered, gone>>
 

@@ -1,7 +1,7 @@
 --------------------------- MODULE BoundedObject ---------------------------
 (***************************************************************************)
-(* What clients are promised whose reads may be a little old: the object   *)
-(* of ReplicatedObject, and reads that lack at most so many of the newest  *)
+(* The specification for clients that accept stale reads: the object of    *)
+(* ReplicatedObject, and reads that lack at most so many of the newest     *)
 (* versions of their key as they ask for (k-atomicity: Aiyer, Alvisi and   *)
 (* Bazzi, On the Availability of Non-strict Quorum Systems, DISC 2005).    *)
 (* With a bound of 0 a read is a query like any other.                     *)

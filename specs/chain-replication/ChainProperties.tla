@@ -1,8 +1,8 @@
 -------------------------- MODULE ChainProperties ---------------------------
 (***************************************************************************)
-(* What must hold of ChainReplication: the two invariants by name of the   *)
-(* paper (section 3), what follows from them for clients, and              *)
-(* the refinement of the object that clients are promised (section 2).     *)
+(* The properties of ChainReplication: the two named invariants of the     *)
+(* paper (section 3), their consequences for clients, and the refinement   *)
+(* of the replicated object (section 2).                                   *)
 (***************************************************************************)
 EXTENDS ChainReplication
 
@@ -16,8 +16,8 @@ IsUpstream(s, t) ==
 UpdatePropagationInv ==
   \A s, t \in Server : IsUpstream(s, t) => IsPrefix(hist[t], hist[s])
 
-\* Inprocess Requests Invariant: what a server has, and a later one lacks, is
-\* in its Sent.
+\* Inprocess Requests Invariant: the updates that a server has and a later one
+\* lacks are in its Sent.
 InprocessInv ==
   \A s, t \in Server :
     IsUpstream(s, t) /\ IsComplete(t) =>
@@ -32,7 +32,7 @@ InFlightInv ==
     /\ Successor(view[s], s) = t
     => hist[t] \o Underway(s, t) = SubSeq(hist[s], 1, forwarded[s])
 
-\* No server takes an update for processed before the tail has processed it.
+\* No server considers an update committed before the tail has processed it.
 CommittedInv == \A s \in Server : committed[s] <= Len(Committed)
 
 \* An update is processed at most once, at one position.
@@ -40,8 +40,8 @@ ProcessedOnceInv ==
   \A m, n \in OfType("UpdateReply") :
     (m.request = n.request) <=> (m.position = n.position)
 
-\* An update that a client was told of is with every server that has caught
-\* up: it survives as long as one of them does.
+\* Every server that has caught up has each acknowledged update, which survives
+\* as long as one of them does.
 AckedDurableInv ==
   \A s \in Server : IsComplete(s) => IsPrefix(Committed, hist[s])
 
@@ -55,14 +55,14 @@ ReadsAtomicProp ==
   [][\A m \in OfType("QueryReply")' \ OfType("QueryReply") :
        m.answer = Answer(Committed, m.request.operation)]_messages
 
-\* A client never gives two requests the same number: else it would be told
-\* the answer of the older one.
+\* A client never gives two requests the same number: otherwise it would get
+\* the reply to the older one.
 NumbersGrowProp ==
   [][\A c \in Client : ~waiting[c] /\ waiting'[c] =>
        \A m \in OfType("Request") :
          m.request.client = c => m.request.number < number'[c]]_clientVars
 
-\* An update is processed at last, if one server survives, unless its client
+\* An update is eventually processed, if one server survives, unless its client
 \* has given up on it and made a later one.
 IsSettled(request) ==
   \E n \in DOMAIN Committed :
@@ -79,7 +79,7 @@ EveryWriteCommitsProp ==
 \* Only a crash can take away the last server that has caught up.
 SurvivorWithoutCrashInv == Dead = {} => HasSurvivor
 
-\* A query is answered at last, if one server survives.
+\* A query is eventually answered, if one server survives.
 EveryQueryAnsweredProp ==
   \A request \in Request :
     IsQuery(request.operation) =>

@@ -2,17 +2,16 @@
 (***************************************************************************)
 (* Chain replication, after Robbert van Renesse and Fred B. Schneider,     *)
 (* Chain Replication for Supporting High Throughput and Availability, OSDI *)
-(* 2004, section 3 in full. ChainState says what there is, ChainService    *)
-(* how the chain works; here it changes while it works: servers fail and   *)
-(* leave, a server is added at the end, and all is put together. What must *)
-(* hold of it is in ChainProperties.                                       *)
+(* 2004, section 3 in full. ChainState has the variables, and ChainService *)
+(* the normal operation. This module adds reconfiguration: servers fail,   *)
+(* retire, and join at the end. ChainProperties has the properties.        *)
 (* https://www.usenix.org/legacy/events/osdi04/tech/renesse.html           *)
 (*                                                                         *)
 (* The master issues configurations and servers learn of them late. A      *)
-(* server that acts on a new one Attaches to its predecessor, saying what  *)
-(* it has received last; only then does the predecessor send, from there   *)
-(* on. So the successor is always the first to know, as in figure 3 of the *)
-(* paper, and nothing of an older epoch is taken for news.                 *)
+(* server that acts on a new one Attaches to its predecessor, reporting    *)
+(* the last update that it has received; only then does the predecessor    *)
+(* send, from there on. So the successor is always the first to know, as   *)
+(* in figure 3 of the paper, and messages of an older epoch are ignored.   *)
 (***************************************************************************)
 EXTENDS ChainService
 
@@ -47,9 +46,10 @@ AdoptView(s, c) ==
   /\ UNCHANGED <<incarnation, hist, committed, masterVars, messages,
                  clientVars>>
 
-\* The successor t says where to go on, and s learns of its configuration if
-\* it has not heard of it. If t has not caught up, and its old predecessor is
-\* gone, then s is the last server that has caught up, and so the tail.
+\* The successor t reports how many updates it has, and s learns the
+\* configuration if it has missed it. If t has not caught up and its old
+\* predecessor has failed, s is the last server that has caught up, and so the
+\* tail.
 ReceiveAttach(s, t) ==
   /\ channel[t][s] # << >>
   /\ LET m == Head(channel[t][s])
@@ -69,8 +69,8 @@ ReceiveAttach(s, t) ==
                        ELSE emptied
   /\ UNCHANGED <<incarnation, hist, masterVars, messages, clientVars>>
 
-\* The tail has sent its whole history to a server that is joining, and
-\* leaves its office to it. From here on it answers nothing.
+\* The tail has sent its whole history to a server that is joining, and hands
+\* over its role. From here on it answers nothing.
 HandOver(s) ==
   /\ role[s] = "Tail"
   /\ HasSuccessor(view[s], s)
@@ -90,7 +90,7 @@ ReceiveHandOver(s, t) ==
   /\ UNCHANGED <<incarnation, view, hist, forwarded, announced, masterVars,
                  messages, clientVars>>
 
-\* A server that is taken out of service stops first and says so then.
+\* A retiring server stops first, and then reports that.
 ReceiveRetire(s, m) ==
   /\ m.server = s
   /\ m.incarnation = incarnation[s]
@@ -100,7 +100,7 @@ ReceiveRetire(s, m) ==
   /\ messages' = messages \cup {[m EXCEPT !.type = "Retired"]}
   /\ UNCHANGED <<incarnation, channel, masterVars, clientVars>>
 
-\* What comes from another epoch means nothing any more.
+\* Messages of another epoch are discarded.
 Discard(s, t) ==
   /\ channel[t][s] # << >>
   /\ LET m == Head(channel[t][s])
@@ -113,7 +113,7 @@ Discard(s, t) ==
 
 (***************************************************************************)
 (* The master. It issues one configuration after another; all of them are  *)
-(* announced, and servers take the newest they hear of.                    *)
+(* announced, and servers adopt the newest that they receive.              *)
 (***************************************************************************)
 Issue(chain, known) ==
   LET c == [epoch |-> config.epoch + 1, chain |-> chain, incarnation |-> known]
@@ -129,8 +129,8 @@ RemoveServer(s) ==
   /\ leaving' = IF leaving = s THEN Nil ELSE leaving
   /\ UNCHANGED <<role, incarnation, serverVars, channel, clientVars>>
 
-\* A server that is in no chain is added at the end. What it has said of
-\* itself may be old: it may have failed since.
+\* A server that is in no chain is added at the end. Its registration may be
+\* stale: it may have failed since.
 AddServer(s, life) ==
   /\ s \notin Range(config.chain)
   /\ Len(config.chain) < ChainLength
@@ -138,12 +138,12 @@ AddServer(s, life) ==
   /\ Issue(Append(config.chain, s), [config.incarnation EXCEPT ![s] = life])
   /\ UNCHANGED <<role, incarnation, serverVars, channel, leaving, clientVars>>
 
-\* The master has heard that t has caught up. It may have failed since.
+\* The master has learned that t has caught up. It may have failed since.
 MayHaveCaughtUp(t) == ~Names(config, t) \/ role[t] \notin {"Spare", "Joining"}
 
-\* Nobody is told of the shorter chain before the server that leaves has
-\* stopped: a tail needs no other server to answer a query. Another server
-\* must have the history (SurvivorWithoutCrashInv).
+\* The shorter chain is announced only after the retiring server has stopped: a
+\* tail needs no other server to answer a query. Another server must have the
+\* history (SurvivorWithoutCrashInv).
 Retire(s) ==
   /\ leaving = Nil
   /\ s \in Range(config.chain) \cap Retirable
@@ -163,7 +163,7 @@ ReceiveRetired(m) ==
   /\ UNCHANGED <<role, incarnation, serverVars, channel, clientVars>>
 
 (***************************************************************************)
-(* Failures. A crash takes everything but the count of incarnations.       *)
+(* Failures. A crash loses everything but the incarnation number.          *)
 (***************************************************************************)
 Dead ==
   {<<s, life>> \in Server \X (1 .. MaxCrash) :
@@ -178,9 +178,9 @@ Crash(s) ==
   /\ channel' = [t \in Server |-> [channel[t] EXCEPT ![s] = << >>]]
   /\ UNCHANGED <<incarnation, masterVars, messages, clientVars>>
 
-\* What a server sent last may not have left it when it crashed: a prefix of
-\* each channel is left. Nobody can see the end of a channel, so it does not
-\* matter that this is a step of its own, for each message.
+\* A crash may lose the last messages that a server has sent, so a prefix of
+\* each channel remains. No action reads the end of a channel, so each loss can
+\* be a step of its own.
 LoseUnsent(s, t) ==
   /\ role[s] = "Crashed"
   /\ channel[s][t] # << >>
@@ -228,8 +228,8 @@ Fail ==
 
 Next == Serve \/ Reconfigure \/ Administer \/ Fail
 
-\* What servers and the master do by themselves is done at last. Nobody has
-\* to request, give up, crash, come back, retire or be added.
+\* The internal actions of the servers and the master are fair. Requests,
+\* giving up, crashes, restarts, retirements and additions are not.
 Fairness ==
   /\ \A s \in Server :
        /\ WF_vars(Forward(s)) /\ WF_vars(Commit(s))

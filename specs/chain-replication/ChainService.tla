@@ -40,7 +40,7 @@ Abandon(c) ==
   /\ UNCHANGED <<role, incarnation, serverVars, channel, masterVars, messages,
                  number>>
 
-\* The client crashes, and will go on behind all numbers that it has taken.
+\* The client crashes, and restarts after all numbers that it has reserved.
 CrashClient(c) ==
   /\ \E last \in AfterCrash(number[c]) \ {0} :
        /\ last <= MaxRequest
@@ -51,7 +51,7 @@ CrashClient(c) ==
 (***************************************************************************)
 (* The update path. Clients make one request after another, so a request   *)
 (* is new if the client has none with its number or a later one in Hist:   *)
-(* the table that finds retries out is replicated with the history.        *)
+(* the deduplication table is replicated with the history.                 *)
 (***************************************************************************)
 IsNew(requests, request) ==
   \A n \in DOMAIN requests :
@@ -86,9 +86,9 @@ ReceiveUpdate(s, t) ==
   /\ UNCHANGED <<role, incarnation, view, forwarded, committed, announced,
                  masterVars, messages, clientVars>>
 
-\* The tail processes its next update and answers it. One that has become
-\* the tail processes again what its predecessor in office may have
-\* processed: the position and so the answer are the same.
+\* The tail processes its next update and answers it. One that has become the
+\* tail processes again what the old tail may have processed: the position and
+\* so the answer are the same.
 Commit(s) ==
   /\ role[s] = "Tail"
   /\ committed[s] < Len(hist[s])
@@ -124,8 +124,8 @@ ReceiveAck(s, t) ==
                  masterVars, messages, clientVars>>
 
 (***************************************************************************)
-(* The query path. A new tail first works off what it has: an update that  *)
-(* its predecessor in office has answered must not be missing.             *)
+(* The query path. A new tail first processes its backlog, so that no      *)
+(* update that the old tail has acknowledged is missing.                   *)
 (***************************************************************************)
 AnswerQuery(s, m) ==
   /\ role[s] = "Tail"

@@ -1,16 +1,16 @@
 ----------------------------- MODULE ChainState -----------------------------
 (***************************************************************************)
-(* What there is in chain replication: constants, variables and the terms  *)
-(* in which ChainService and ChainReplication speak.                       *)
+(* The constants, variables and definitions of chain replication, which    *)
+(* ChainService and ChainReplication use.                                  *)
 (*                                                                         *)
 (* Assumed, as in the paper: servers are fail-stop and their failure is    *)
 (* detected without error (RemoveServer sees the truth); the master never  *)
 (* fails; links between servers are FIFO connections. A connection is lost *)
-(* with the server at its end, and a server that crashes may take with it  *)
-(* what it sent last. Messages of clients and of the master are a growing  *)
-(* set: lost, repeated and overtaken for free.                             *)
+(* with the server at its end, and a server that crashes may lose its last *)
+(* messages. Messages of clients and of the master are a growing set: they *)
+(* may be lost, duplicated and reordered.                                  *)
 (*                                                                         *)
-(* Stronger than the paper: a crashed server may come back, empty and as a *)
+(* Stronger than the paper: a crashed server may restart, empty and as a   *)
 (* new incarnation; and a server may be taken out of service alive. So a   *)
 (* server may be up and not in the chain, and something has to fence it.   *)
 (*                                                                         *)
@@ -25,7 +25,7 @@ CONSTANTS
   Client,
   Founder,      \* the first chain, head first
   ChainLength,  \* the master adds a server while the chain is shorter
-  Retirable,    \* the servers an operator may take out of service alive
+  Retirable,    \* the servers that an operator may retire
   Workload,     \* for each client, the operations it may request
   MaxRequest,   \* the largest number of a client's request
   MaxCrash      \* how many crashes there are, of all servers together
@@ -37,13 +37,13 @@ ASSUME
   /\ {ChainLength, MaxRequest, MaxCrash} \subseteq Nat
 
 VARIABLES
-  role,         \* what each server is to the chain, see Role
+  role,         \* each server's role in the chain, see Role
   incarnation,  \* how often each server has started; its only durable data
   view,         \* the configuration each server acts on
   hist,         \* Hist_s: the updates each server has received, in order
   forwarded,    \* how many of them went to the successor; -1: not attached
   committed,    \* how many of them it knows to be processed by the tail
-  announced,    \* how many of these it has told its predecessor
+  announced,    \* how many of these it has acknowledged
   channel,      \* channel[s][t]: messages from s to t, oldest first
   config,       \* the newest configuration; the master's
   leaving,      \* the server that is being retired, or Nil; the master's
@@ -91,8 +91,8 @@ Request == [client : Client, number : 1 .. MaxRequest,
             operation : UNION {Workload[c] : c \in Client}]
 
 (***************************************************************************)
-(* What has been promised: the updates that clients have been told of, in  *)
-(* the order of their positions. This is the paper's Hist of the object.   *)
+(* The updates that were acknowledged to clients, in the order of their    *)
+(* positions. This is the paper's Hist of the object.                      *)
 (***************************************************************************)
 OfType(type) == {m \in messages : m.type = type}
 Replies ==
@@ -156,7 +156,7 @@ Send(channels, s, t, m) ==
   ELSE [channels EXCEPT ![s][t] = Append(@, m)]
 Receive(channels, s, t) == [channels EXCEPT ![t][s] = Tail(@)]
 
-\* The updates on their way from s to t in the epoch of both, in order.
+\* The updates in flight from s to t in the epoch of both, in order.
 Underway(s, t) ==
   LET updates == SelectSeq(channel[s][t], LAMBDA m :
                    m.type = "Update" /\ m.epoch = view[t].epoch)

@@ -21,7 +21,7 @@
 (* versions, and a bound that is never reached is eventual consistency.    *)
 (*                                                                         *)
 (* Version queries and their replies do not travel on the connections of   *)
-(* the chain: they may be lost, repeated and overtaken. They carry no      *)
+(* the chain: they may be lost, duplicated and reordered. They carry no    *)
 (* epoch: a version that is committed is the same in every one.            *)
 (***************************************************************************)
 EXTENDS ChainProperties
@@ -61,7 +61,7 @@ ReadClean(s, m) ==
      IN  /\ Cardinality(Dirty(s, operation.key)) <= operation.bound
          /\ Say(ReadReply(s, m.request, Clean(s, operation.key)))
 
-\* A tail does not ask: what is dirty there will be clean in a moment.
+\* A tail sends no version query: its dirty versions are about to be clean.
 QueryVersion(s, m) ==
   /\ role[s] = "Member"
   /\ IsRead(m)
@@ -70,8 +70,8 @@ QueryVersion(s, m) ==
   /\ Say([type |-> "VersionQuery", server |-> s, tail |-> Last(view[s].chain),
           request |-> m.request])
 
-\* A new tail first makes clean what it has of the key: its predecessor in
-\* office may have told of a later version than it knows to be committed.
+\* A new tail first commits its versions of the key: the old tail may have
+\* reported a later version than the new one knows to be committed.
 ReceiveVersionQuery(s, m) ==
   /\ m.tail = s
   /\ role[s] = "Tail"
@@ -79,7 +79,7 @@ ReceiveVersionQuery(s, m) ==
   /\ Say([type |-> "VersionReply", server |-> m.server, request |-> m.request,
           version |-> Clean(s, m.request.operation.key)])
 
-\* If the version is kept no more, a newer one is clean: the client will ask
+\* If the version was discarded, a newer one is clean: the client will ask
 \* again.
 ReceiveVersionReply(s, m) ==
   /\ m.server = s
@@ -123,8 +123,8 @@ StrongReadsAtomicProp ==
   [][\A c \in Chosen' \ Chosen : c.request.operation.bound = 0 =>
        c.version = Newest(Committed, c.request.operation.key)]_messages
 
-\* It never goes back: no version is older than one that was returned before,
-\* to whomever and by whatever server.
+\* Reads are monotonic: no version is older than one that any server has
+\* returned to any client before.
 ReadsNeverGoBackProp ==
   [][\A c \in Chosen' \ Chosen, m \in OfType("ReadReply") :
        /\ c.request.operation.bound = 0
@@ -138,7 +138,7 @@ StalenessBoundedProp ==
          Committed[n].operation.key = c.request.operation.key})
            <= c.request.operation.bound]_messages
 
-\* A read is answered at last, if one server survives.
+\* A read is eventually answered, if one server survives.
 EveryReadAnsweredProp ==
   \A request \in Request :
     request.operation.type = "read" =>

@@ -3,18 +3,18 @@
 (* The sequential object that the chain replicates: a map from keys to     *)
 (* values with get, read, put and compare-and-set. The protocol looks at   *)
 (* an operation to tell queries from updates, and CRAQ looks at its key;   *)
-(* everything else about it is said here.                                  *)
+(* everything else about it is defined here.                               *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 CONSTANTS
   Key,        \* what may be read and written
-  Nil         \* what an absent key reads as, and the answer of a put
+  Nil         \* the value of an absent key, and the reply to a put
 
 \* A query changes nothing. A get is for the tail; a read is for any server
 \* (Craq), and may lack the newest `bound` versions of its key. A
-\* compare-and-set is an update even where it turns out to change nothing:
-\* nobody but the tail knows that in advance.
+\* compare-and-set is an update even where it turns out to change nothing: only
+\* the tail knows that in advance.
 IsQuery(operation) == operation.type \in {"get", "read"}
 
 Apply(store, operation) ==

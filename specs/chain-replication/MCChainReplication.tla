@@ -5,7 +5,7 @@
 EXTENDS ChainProperties
 
 CONSTANTS
-  a, b, c, d,   \* servers, so that chains can be written down here
+  a, b, c, d,   \* servers, so that chains can be listed here
   Writer,       \* clients that put; each puts its own name
   Reader,       \* clients that get
   Value         \* what clients may put and compare with, where they do all
@@ -29,17 +29,17 @@ Everything ==
       \cup {Cas(key, from, to) :
               key \in Key, from \in Value \cup {Nil}, to \in Value}]
 
-\* Numbers of requests are taken by twos.
+\* Request numbers are reserved in blocks of two.
 SmallBlock == 2
 
 (***************************************************************************)
 (* Negative controls: none of these holds, and the traces show why.        *)
 (***************************************************************************)
-\* False while a server is joining: it lacks what was acknowledged long ago.
+\* False while a server is joining: it lacks acknowledged updates.
 DurableEverywhereInv ==
   \A s \in Server : IsActive(s) => IsPrefix(Committed, hist[s])
 
-\* A new tail takes over in the end.
+\* A new tail takes over eventually.
 DebugHandedOver ==
   \A s \in Server : s \notin Range(Founder) => role[s] # "Tail"
 
@@ -47,7 +47,7 @@ DebugHandedOver ==
 DebugRepaired ==
   ~(config.chain = <<a, c>> /\ forwarded[a] = 1 /\ Len(Committed) = 1)
 
-\* Without a survivor nothing is promised.
+\* Without a survivor there is no guarantee.
 EveryWriteCommitsAnywayProp ==
   \A request \in Request :
     ~IsQuery(request.operation) =>
@@ -66,7 +66,7 @@ CrashClientForgetting(client) ==
   /\ waiting' = [waiting EXCEPT ![client] = FALSE]
   /\ UNCHANGED <<role, incarnation, serverVars, channel, masterVars, messages>>
 
-\* The head answers what it has accepted, before the tail has it.
+\* The head acknowledges an update before the tail has it.
 CommitAtHead(s) ==
   /\ IsComplete(s)
   /\ role[s] = "Tail" \/ ~HasPredecessor(view[s], s)
@@ -76,7 +76,7 @@ CommitAtHead(s) ==
   /\ UNCHANGED <<role, incarnation, view, hist, forwarded, announced, channel,
                  masterVars, clientVars>>
 
-\* Any server answers queries from what it has.
+\* Any server answers queries from its own history.
 AnswerQueryAnywhere(s, m) ==
   /\ IsComplete(s)
   /\ IsQuery(m.request.operation)
@@ -86,7 +86,7 @@ AnswerQueryAnywhere(s, m) ==
   /\ UNCHANGED <<role, incarnation, serverVars, channel, masterVars,
                  clientVars>>
 
-\* A new tail answers queries before it has worked off its backlog.
+\* A new tail answers queries before it has processed its backlog.
 AnswerQueryAtOnce(s, m) ==
   /\ role[s] = "Tail"
   /\ IsQuery(m.request.operation)
@@ -97,7 +97,7 @@ AnswerQueryAtOnce(s, m) ==
   /\ UNCHANGED <<role, incarnation, serverVars, channel, masterVars,
                  clientVars>>
 
-\* A successor that has caught up is taken to have all that was ever sent.
+\* A successor that has caught up is assumed to have every forwarded update.
 ReceiveAttachWithoutResend(s, t) ==
   /\ channel[t][s] # << >>
   /\ LET m == Head(channel[t][s])
@@ -141,7 +141,7 @@ HandOverTooSoon(s) ==
         committed |-> forwarded[s]])
   /\ UNCHANGED <<incarnation, serverVars, masterVars, messages, clientVars>>
 
-\* The old tail goes on answering after it has handed over.
+\* The old tail continues answering after it has handed over.
 HandOverAndStay(s) ==
   /\ role[s] = "Tail"
   /\ HasSuccessor(view[s], s)
@@ -152,7 +152,7 @@ HandOverAndStay(s) ==
   /\ UNCHANGED <<role, incarnation, serverVars, masterVars, messages,
                  clientVars>>
 
-\* The removed tail says that it has stopped, and goes on.
+\* The removed tail reports that it has stopped, and keeps answering.
 ReceiveRetireAndStay(s, m) ==
   /\ m.server = s
   /\ m.incarnation = incarnation[s]
@@ -173,15 +173,15 @@ RetireAtOnce(s) ==
 \* Any other server will do for a retirement, even one that is still joining.
 AnyServer(t) == t \in Server
 
-\* Messages of an older epoch are taken for news.
+\* Messages of an older epoch are accepted.
 IsCurrentInAnyEpoch(s, t, type) ==
   /\ IsActive(s)
   /\ channel[t][s] # << >>
   /\ Head(channel[t][s]).type = type
 
-\* There is no table of what was already done.
+\* There is no deduplication table.
 IsAlwaysNew(requests, request) == TRUE
 
-\* A configuration is taken for one's own whatever incarnation it names.
+\* A server accepts a configuration that names another incarnation of it.
 NamesAnyIncarnation(chain, s) == s \in Range(chain.chain)
 =============================================================================

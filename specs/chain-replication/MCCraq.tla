@@ -37,7 +37,7 @@ BoundedReadsAtomicProp ==
   [][\A one \in Chosen' \ Chosen :
        one.version = Newest(Committed, one.request.operation.key)]_messages
 
-\* Without a survivor nothing is promised.
+\* Without a survivor there is no guarantee.
 EveryReadAnsweredAnywayProp ==
   \A request \in Request :
     request.operation.type = "read" =>
@@ -53,7 +53,7 @@ ReadDirty(s, m) ==
   /\ IsRead(m)
   /\ Say(ReadReply(s, m.request, Newest(hist[s], m.request.operation.key)))
 
-\* The newest clean version is returned, whatever is dirty.
+\* The newest clean version is returned, even if the key is dirty.
 ReadWithoutAsking(s, m) ==
   /\ IsComplete(s)
   /\ IsRead(m)
@@ -67,7 +67,7 @@ ReadWhileJoining(s, m) ==
      IN  /\ Cardinality(Dirty(s, operation.key)) <= operation.bound
          /\ Say(ReadReply(s, m.request, Clean(s, operation.key)))
 
-\* A new tail tells of versions before it has worked off its backlog.
+\* A new tail names versions before it has processed its backlog.
 ReceiveVersionQueryAtOnce(s, m) ==
   /\ m.tail = s
   /\ role[s] = "Tail"
@@ -76,7 +76,7 @@ ReceiveVersionQueryAtOnce(s, m) ==
 
 OnlyTheTailCrashes == {role[a], role[b]} \cap {"Crashed"} = {}
 
-\* An acknowledgement makes everything clean, not what it acknowledges.
+\* An acknowledgement makes all versions clean, also the later ones.
 ReceiveAckOfAll(s, t) ==
   /\ IsCurrent(s, t, "Ack")
   /\ committed' = [committed EXCEPT ![s] = Len(hist[s])]

@@ -1,16 +1,16 @@
 -------------------------- MODULE ReplicatedObject --------------------------
 (***************************************************************************)
-(* What clients are promised: section 2 and figure 1 of Robbert van        *)
+(* The specification for clients: section 2 and figure 1 of Robbert van    *)
 (* Renesse and Fred B. Schneider, Chain Replication for Supporting High    *)
 (* Throughput and Availability, OSDI 2004. An object is the sequence of    *)
 (* updates made to it and the set of requests that wait, and a request is  *)
-(* answered at one instant from the history of that instant. No server, no *)
-(* chain and no failure is to be seen.                                     *)
+(* answered at one instant from the history of that instant. Servers,      *)
+(* chains and failures are not visible.                                    *)
 (*                                                                         *)
-(* The figure leaves out what is answered and when a request may come      *)
-(* twice. Here answers are kept, and an update is processed at most once;  *)
-(* a query goes on waiting, since the network may deliver it again, and    *)
-(* each time it is answered from the history of that time.                 *)
+(* The figure leaves out replies and duplicate requests. Here answers are  *)
+(* kept, and an update is processed at most once; a query continues        *)
+(* waiting, since the network may deliver it again, and each time it is    *)
+(* answered from the history of that time.                                 *)
 (***************************************************************************)
 EXTENDS KeyValue
 
@@ -20,7 +20,7 @@ CONSTANT
 VARIABLES
   hist,       \* the updates processed, in order
   pending,    \* the requests that have arrived and may still be processed
-  replies     \* what clients have been told: a request with its answer
+  replies     \* the replies: each a request with its answer
 
 vars == <<hist, pending, replies>>
 
@@ -57,7 +57,7 @@ ProcessQuery(request) ==
        {[request |-> request, answer |-> Answer(hist, request.operation)]}
   /\ UNCHANGED <<hist, pending>>
 
-\* T3, for an update: the history grows, and the client is told.
+\* T3, for an update: the history grows, and the client gets a reply.
 ProcessUpdate(request) ==
   /\ request \in pending
   /\ ~IsQuery(request.operation)

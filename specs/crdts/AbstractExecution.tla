@@ -14,8 +14,8 @@ CONSTANT Replica
 
 VARIABLES
   seen,         \* the updates that each replica sees
-  obs,          \* of each update what it was, and what its author saw
-  value         \* what each replica tells, object by object
+  obs,          \* each update, with what its author saw
+  value         \* the value of each object at each replica
 
 vars == <<seen, obs, value>>
 

@@ -32,7 +32,7 @@ VARIABLES
   state,        \* what each replica stores, object by object
   seen,         \* the tags of the updates that each has seen
   buffer,       \* the individual deltas that each keeps
-  known,        \* what each knows that another one has seen
+  known,        \* each replica's knowledge of what another has seen
   net,          \* every message that was ever sent
   mode,         \* "down", "nameless", or "named": with an incarnation
   crashes,      \* of each replica
@@ -87,16 +87,16 @@ Update(r, o, u) ==
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Anti-entropy. To each other replica its deltas are sent that seem to be *)
-(* missing there, none at all as an acknowledgement of what was heard; and *)
-(* the whole state where deltas do not suffice, and now and then.          *)
+(* Anti-entropy. A replica sends each peer the deltas that it seems to     *)
+(* lack. A message without deltas is an acknowledgement. The whole state   *)
+(* is sent where deltas do not suffice, and periodically.                  *)
 (***************************************************************************)
 Missing(r, p) == seen[r] \ known[r][p]
 
 Group(r, p) == Unseen(buffer[r], known[r][p])
 
-\* A deleted element may have been discarded where this delta arrives, and
-\* then nothing can be put behind it there.
+\* A deleted element may have been discarded where this delta arrives, and then
+\* nothing can be inserted after it there.
 Stands(r, o, d) ==
   Schema[o] = "Rga" =>
     \A t \in DOMAIN d.state :
@@ -136,18 +136,18 @@ DeltaSend(r, p) ==
   /\ net' = net \cup {DeltaMessage(r, p)}
   /\ UNCHANGED <<diskVars, known, mode, faultVars>>
 
-\* What its sender had seen when it sent m.
+\* The causal context of m's sender.
 SeenBy(m) ==
   IF m.type = "State" THEN m.seen ELSE m.since \cup TagsOf(m.deltas)
 
-\* What r's store becomes by m.
+\* The store of r after it has merged m.
 Joined(r, m) ==
   IF m.type = "State"
   THEN JoinStores(Store(r), [state |-> m.state, seen |-> m.seen])
   ELSE WithDeltas(Store(r), m.deltas)
 
-\* Deltas join to what has seen all that their authors had, and has the place
-\* for each element.
+\* A delta is merged only if the receiver has seen its causal past, and has the
+\* parent of each inserted element.
 Fits(r, m, after) ==
   m.type = "State" \/ (m.since \subseteq seen[r] /\ IsWholeStore(after))
 

@@ -1,9 +1,9 @@
 ----------------------------- MODULE CrdtHistory ------------------------------
 (***************************************************************************)
-(* CrdtCore with a memory: `obs` holds of each update what it was, what    *)
-(* its author had seen, and what it had made. No replica reads it. With it *)
-(* can be said what the visible updates mean, and that every run of the    *)
-(* replicas is an abstract execution.                                      *)
+(* CrdtCore with a history variable: `obs` holds each update, what its     *)
+(* author had seen, and its delta. No replica reads it. It serves to       *)
+(* define the meaning of the visible updates, and to state that every run  *)
+(* of the replicas is an abstract execution.                               *)
 (***************************************************************************)
 EXTENDS CrdtProperties
 
@@ -67,9 +67,9 @@ Execution == INSTANCE AbstractExecution WITH
 RefinesAbstractExecution == Execution!Spec
 
 ----------------------------------------------------------------------------
-\* For models that look for a way to a state; each is expected to fail.
-\* Two runs of elements, each typed by one replica that saw nothing of the
-\* other's, are read one after the other.
+\* Reachability checks; each is expected to fail. Two runs of elements, each
+\* typed by one replica that saw nothing of the other's, are read one after the
+\* other.
 RunOf(list, r) == {i \in DOMAIN list : list[i][1] = r}
 IsWithoutGap(places) ==
   \A i, j \in places : \A k \in i .. j : k \in places

@@ -1,7 +1,7 @@
 ---------------------------- MODULE CrdtProperties ----------------------------
 (***************************************************************************)
-(* What must hold of CrdtCore, as far as it can be said of the replicas    *)
-(* alone. What needs a memory of the updates is in CrdtHistory.tla.        *)
+(* The properties of CrdtCore that need only the state of the replicas.    *)
+(* Those that need a history variable are in CrdtHistory.tla.              *)
 (***************************************************************************)
 EXTENDS CrdtCore
 
@@ -35,14 +35,13 @@ TypeOK ==
 SecInv ==
   \A r, s \in Replica : seen[r] = seen[s] => Values(r) = Values(s)
 
-\* Nothing but an old backup makes a replica forget: what it had is below
-\* what it has.
+\* A replica's state only grows in the lattice, except by an old backup.
 Below(a, b) == JoinStores(a, b) = b
 InflationProp ==
   [][restores' = restores =>
       \A r \in Replica : Below(Store(r), Store(r)')]_vars
 
-\* The laws of joining, of all stores that there are and that were sent.
+\* The semilattice laws, for all current and all sent stores.
 Stores ==
   {Store(r) : r \in Replica}
     \cup {[state |-> m.state, seen |-> m.seen] :
@@ -69,7 +68,7 @@ Lists ==
      o \in {p \in Object : Schema[p] = "Rga"}}
 ListOrderAgreementInv == \A list, other \in Lists : RGA!Agree(list, other)
 
-\* No replica has discarded an element behind which another may still insert:
+\* No replica has discarded an element after which another may still insert:
 \* unless a backup was restored, every causally ready delta can be merged.
 GcSafeInv ==
   restores = 0 =>
@@ -77,12 +76,12 @@ GcSafeInv ==
       (m.type = "Delta" /\ m.since \subseteq seen[r]) =>
         IsWholeStore(Joined(r, m))
 
-\* When updates stop, all replicas come to have seen the same, for ever.
+\* When updates stop, all replicas converge, and stay so.
 ConvergesProp ==
   <>[](\A r, s \in Replica : seen[r] = seen[s] /\ Values(r) = Values(s))
 
 ----------------------------------------------------------------------------
-\* For models that look for a way to a state; each is expected to fail.
+\* Reachability checks; each is expected to fail.
 DebugDeltaRefused ==
   \A m \in net : \A r \in Replica :
     (m.type = "Delta" /\ m.source # r) => Fits(r, m, Joined(r, m))

@@ -1,8 +1,8 @@
 ------------------------------ MODULE CrdtTypes -------------------------------
 (***************************************************************************)
 (* The objects of a store and their types. Each type is a module with the  *)
-(* same operators; here is chosen between them. A store is an element too: *)
-(* a state for each object, and one causal context for all of them.        *)
+(* same operators; this one dispatches on the type. A store is an element  *)
+(* too: a state for each object, and one causal context for all of them.   *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -18,7 +18,7 @@ RGA == INSTANCE Rga
 
 Object == DOMAIN Schema
 
-\* Apart, for models in which they are got wrong.
+\* Separate definitions, which the broken models override.
 JoinLww(a, b) == LWW!Join(a, b)
 MutateLww(state, update, moment) == LWW!Mutate(state, update, moment)
 
@@ -42,8 +42,7 @@ Updates(o, state) ==
     [] Schema[o] = "OrSet" -> ORS!Updates(state)
     [] Schema[o] = "Rga" -> RGA!Updates(state)
 
-\* An update here and now as an element: what it adds, and the tags that it
-\* takes the place of.
+\* An update as a lattice element: what it adds, and the tags that it replaces.
 Mutate(o, state, update, moment) ==
   CASE Schema[o] = "GCounter" -> GC!Mutate(state, update, moment)
     [] Schema[o] = "PnCounter" -> PN!Mutate(state, update, moment)
@@ -87,8 +86,8 @@ JoinStores(a, b) ==
   [state |-> [o \in Object |-> Join(o, Part(a, o), Part(b, o))],
    seen |-> JoinContexts(a.seen, b.seen)]
 
-\* Deltas: each of one update, kept object by object. Of some of them together
-\* the element, whatever their order.
+\* Each delta is one update of one object. The join of several does not depend
+\* on their order.
 RECURSIVE Together(_, _)
 Together(o, deltas) ==
   IF deltas = {} THEN [state |-> Bottom(o), seen |-> {}]

@@ -1,7 +1,7 @@
 ------------------------------- MODULE DotStore -------------------------------
 (***************************************************************************)
-(* Dot stores: what is there, each item under the tag of the event that    *)
-(* put it there, and nothing about what was removed (Bieniusa et al., An   *)
+(* Dot stores: the present items, each under the tag of the event that put *)
+(* it there, and nothing about what was removed (Bieniusa et al., An       *)
 (* optimized conflict-free replicated set, INRIA RR-8083, 2012). An item   *)
 (* that one side lacks although it has seen its tag was removed there.     *)
 (***************************************************************************)

@@ -1,13 +1,13 @@
 ----------------------------- MODULE LwwRegister ------------------------------
 (***************************************************************************)
-(* LWW register: the last writer wins, by clocks that may show anything    *)
+(* LWW register: the last writer wins, by arbitrarily wrong clocks         *)
 (* (Shapiro et al., INRIA RR-7506, 2011, specification 8). A write is      *)
 (* stamped later than the write that it replaces (Kulkarni et al., OPODIS  *)
 (* 2014), and the actor is a part of the stamp.                            *)
 (***************************************************************************)
 EXTENDS Tags
 
-CONSTANTS Elem,     \* what is written
+CONSTANTS Elem,     \* the values that may be written
           Clock,    \* what clocks may show
           None      \* nothing was written
 

@@ -1,7 +1,7 @@
 ------------------------------ MODULE MCCrdtCore ------------------------------
 (***************************************************************************)
-(* For the models in MCCrdtCore*.cfg: what bounds them, and the bugs that  *)
-(* the MCCrdtCoreBroken*.cfg put in the place of a definition.             *)
+(* For the models in MCCrdtCore*.cfg: their bounds, and the bugs that the  *)
+(* MCCrdtCoreBroken*.cfg put in place of a definition.                     *)
 (***************************************************************************)
 EXTENDS CrdtHistory, TLC
 
@@ -33,7 +33,7 @@ OneRga == [x |-> "Rga"]
 \* Without causal contexts, a removed element looks like an unknown one.
 PartWithoutContext(store, o) == [state |-> store.state[o], seen |-> {}]
 
-\* What only one side has seen is forgotten.
+\* The merge drops items that only one side has seen.
 Intersection(x, y) == x \cap y
 
 \* Of two writes with the same time each replica keeps its own.
@@ -41,7 +41,7 @@ JoinByTimeAlone(x, y) ==
   IF x.state = None THEN y.state ELSE IF y.state = None THEN x.state
   ELSE IF x.state.time < y.state.time THEN y.state ELSE x.state
 
-\* A write is stamped with what the clock shows, whatever it replaces.
+\* A write is stamped with the local clock, even if it replaces a later write.
 MutateByWallClock(old, update, moment) ==
   LWW!Mutate(None, update, moment)
 
@@ -49,7 +49,7 @@ MutateByWallClock(old, update, moment) ==
 (***************************************************************************)
 (* Bugs of the replicas.                                                   *)
 (***************************************************************************)
-\* Who starts again goes on under the name that is on its disk.
+\* A restarted replica keeps the incarnation that is on its disk.
 SameIncarnation(r) == 1
 
 \* An update that was seen here counts as seen by all.

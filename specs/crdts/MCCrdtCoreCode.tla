@@ -1,7 +1,7 @@
 ---------------------------- MODULE MCCrdtCoreCode ----------------------------
 (***************************************************************************)
-(* What the code is compared with: the replicas, without any memory of     *)
-(* what they did. Objects and elements are those of models/crdts.          *)
+(* The module that the code is compared with: the replicas, without a      *)
+(* history variable. Objects and elements are those of models/crdts.       *)
 (***************************************************************************)
 EXTENDS CrdtProperties
 
@@ -10,20 +10,20 @@ CONSTANTS a, b, c,
 
 FewMessages == Cardinality(net) <= NetMax
 
-\* Types have nothing to do with each other: one at a time is enough.
+\* The types are independent, so one at a time is enough.
 OneObject ==
   Cardinality({o \in Object : \E r \in Replica : buffer[r][o] # {}}) <= 1
 
 Ranks == [r \in Replica |-> IF r = a THEN 1 ELSE IF r = b THEN 2 ELSE 3]
 
-\* The type with the most to go wrong: an order, tombstones, their collection.
+\* The most complex type: it has an order, tombstones, and their collection.
 One == [text |-> "Rga"]
 Five == [clicks |-> "GCounter", stock |-> "PnCounter", title |-> "LwwRegister",
          shape |-> "MvRegister", labels |-> "OrSet"]
 Six == [clicks |-> "GCounter", stock |-> "PnCounter", title |-> "LwwRegister",
         shape |-> "MvRegister", labels |-> "OrSet", text |-> "Rga"]
 
-\* Of two replicas that are alike one has a bad disk.
+\* The two replicas are symmetric, so only one has a bad disk.
 FaultsOfA(r) ==
   \E s \in {r} \cap {a} :
     Crash(s) \/ \E k \in DOMAIN saved[s] : RestoreOldBackup(s, k)

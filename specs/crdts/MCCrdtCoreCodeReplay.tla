@@ -1,6 +1,6 @@
 ----------------------- MODULE MCCrdtCoreCodeReplay ------------------------
 (***************************************************************************)
-(* What random histories are compared with: CrdtCore with the eviction of  *)
+(* The module for random histories: CrdtCore with the eviction of          *)
 (* DeltaBuffer.tla.                                                        *)
 (***************************************************************************)
 EXTENDS MCCrdtCoreCode, DeltaBuffer

@@ -8,7 +8,7 @@ EXTENDS MCCrdtCoreCode
 
 HasUpdated(r) == \E t \in seen[r] : t[1] = r
 
-\* The search goes on only if both updates come before the first message.
+\* The search continues only if both updates come before the first message.
 ConcurrentUpdates ==
   /\ mode[c] = "nameless"
   /\ net # {} => HasUpdated(a) /\ HasUpdated(b)

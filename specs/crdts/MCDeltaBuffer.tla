@@ -1,7 +1,7 @@
 --------------------------- MODULE MCDeltaBuffer ---------------------------
 (***************************************************************************)
 (* For the models in MCDeltaBuffer*.cfg: bounds, and the bug that          *)
-(* MCDeltaBufferBrokenGap.cfg puts in the place of a definition.           *)
+(* MCDeltaBufferBrokenGap.cfg puts in place of a definition.               *)
 (***************************************************************************)
 EXTENDS DeltaBuffer
 

@@ -7,7 +7,7 @@
 (***************************************************************************)
 EXTENDS DotStore
 
-CONSTANT Elem       \* what is written
+CONSTANT Elem       \* the values that may be written
 
 Updates(state) == {[type |-> "write", value |-> v] : v \in Elem}
 

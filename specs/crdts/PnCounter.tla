@@ -1,7 +1,7 @@
 ------------------------------ MODULE PnCounter -------------------------------
 (***************************************************************************)
-(* PN-Counter: what was counted up and what was counted down, each growing *)
-(* for itself (Shapiro et al., INRIA RR-7506, 2011, specification 7).      *)
+(* PN-Counter: one G-Counter for increments, and one for decrements        *)
+(* (Shapiro et al., INRIA RR-7506, 2011, specification 7).                 *)
 (***************************************************************************)
 EXTENDS Tags
 

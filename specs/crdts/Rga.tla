@@ -1,21 +1,21 @@
 --------------------------------- MODULE Rga ----------------------------------
 (***************************************************************************)
 (* RGA, the replicated growable array: a sequence as a tree in which each  *)
-(* element hangs under the one that it was inserted behind (Roh, Jeon, Kim *)
-(* and Lee, JPDC 2011; as a tree: Attiya et al., PODC 2016). It is read    *)
-(* depth first, the younger of two siblings first. A deleted element stays *)
-(* as a tombstone until its deletion is causally stable (Discard).         *)
+(* element is a child of the one that it was inserted after (Roh, Jeon,    *)
+(* Kim and Lee, JPDC 2011; as a tree: Attiya et al., PODC 2016). It is     *)
+(* read depth first, the younger of two siblings first. A deleted element  *)
+(* stays as a tombstone until its deletion is causally stable (Discard).   *)
 (***************************************************************************)
 EXTENDS Tags
 
-CONSTANTS Elem,     \* what is inserted
+CONSTANTS Elem,     \* the elements that may be inserted
           Root      \* the predecessor of the first element
 
 Bottom == << >>
 
 IsTombstone(state, tag) == state[tag].deleted # {}
 
-\* The nearest ancestors first; an element that is not there ends the way.
+\* The nearest ancestors first, up to the root or a missing element.
 RECURSIVE Ancestors(_, _)
 Ancestors(nodes, tag) ==
   IF tag \notin DOMAIN nodes THEN {}
@@ -83,7 +83,7 @@ Walk(state, siblings) ==
 \* All elements in their order, tombstones too.
 Order(state) == Walk(state, Children(state, Root))
 
-\* The elements that can be seen, by their tags.
+\* The visible elements, by their tags.
 Value(state) ==
   SelectSeq(Order(state), LAMBDA t : ~IsTombstone(state, t))
 
@@ -91,7 +91,7 @@ Place(list, x) == CHOOSE i \in DOMAIN list : list[i] = x
 
 IsIn(list, x) == \E i \in DOMAIN list : list[i] = x
 
-\* Those that were inserted and not deleted, each behind its predecessor.
+\* Those that were inserted and not deleted, each after its predecessor.
 Allowed(value, visible, obs) ==
   LET inserted == {t \in visible : obs[t].update.type = "insert"}
       deleted == {obs[t].update.target : t \in visible \ inserted}
@@ -101,7 +101,7 @@ Allowed(value, visible, obs) ==
            LET after == obs[t].update.after
            IN  IsIn(value, after) => Place(value, after) < Place(value, t)
 
-\* Two lists have what both of them have in the same order.
+\* Two lists have their common elements in the same order.
 Agree(list, other) ==
   \A i, j \in DOMAIN list :
     (i < j /\ IsIn(other, list[i]) /\ IsIn(other, list[j])) =>

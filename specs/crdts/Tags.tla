@@ -1,11 +1,12 @@
 --------------------------------- MODULE Tags ---------------------------------
 (***************************************************************************)
-(* Names of events. A tag <<r, life, n>> is the n-th update of one life of *)
-(* replica r; that life is the actor. Tags are dots of Almeida, Shoker and *)
-(* Baquero (Delta state replicated data types, JPDC 2018, section 7.1).    *)
+(* Names of events. A tag <<r, life, n>> is the n-th update of one         *)
+(* incarnation (life) of replica r, which is the actor. Tags are dots of   *)
+(* Almeida, Shoker and Baquero (Delta state replicated data types, JPDC    *)
+(* 2018, section 7.1).                                                     *)
 (*                                                                         *)
 (* An element of a lattice is a record: `state`, and `seen`, the set of    *)
-(* the tags that it tells of (a causal context). What has been seen and is *)
+(* the tags that it covers (a causal context). What has been seen and is   *)
 (* not in the state was removed.                                           *)
 (***************************************************************************)
 EXTENDS Naturals, Integers, Sequences, FiniteSets

@@ -1,6 +1,6 @@
 --------------------------- MODULE DynamoClients ---------------------------
 (***************************************************************************)
-(* What DynamoQuorum.tla guarantees its clients.  This module adds no      *)
+(* The guarantees of DynamoQuorum.tla to its clients. This module adds no  *)
 (* steps. It records which operations had ended when each one began.       *)
 (***************************************************************************)
 EXTENDS DynamoQuorum
@@ -16,7 +16,7 @@ ClientSpec ==
     /\ Init /\ before = [o \in Operation |-> {}]
     /\ [][Next /\ NoteBefore]_clientVars
 
-\* What o has seen or written.
+\* The writes that o has seen or made.
 Known(o) == view[o] \cup ({o} \cap Write)
 
 \* Any read sees the strong writes that had ended before it began.
@@ -43,7 +43,7 @@ RefinesAtomicRegister == AtomicRegister!Spec
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Liveness.  Clients may die at any time.  It is enough that replicas     *)
+(* Liveness. Clients may crash at any time. It is enough that replicas     *)
 (* send each other what they have, and that hints are handed off.          *)
 (***************************************************************************)
 Fairness ==

@@ -1,14 +1,15 @@
 ---------------------------- MODULE DynamoQuorum ----------------------------
 (***************************************************************************)
 (* A replicated store without a leader: any quorum of replicas can serve   *)
-(* an operation.  DeCandia et al., "Dynamo", SOSP 2007, sections 4.3 to    *)
-(* 4.7.  A client asks all replicas and goes on when enough have answered. *)
+(* an operation. DeCandia et al., "Dynamo", SOSP 2007, sections 4.3 to     *)
+(* 4.7. A client asks all replicas and continues when enough have          *)
+(* answered.                                                               *)
 (*                                                                         *)
-(* Strong operations are linearizable.  A strong read writes back what it  *)
-(* returns: Attiya, Bar-Noy and Dolev (1995).  With several writers, a     *)
-(* strong write must read first: Lynch and Shvartsman (1997).  Weak writes *)
-(* are Dynamo's.  A hint on a spare node counts for a replica that is      *)
-(* away, and concurrent writes are kept side by side.                      *)
+(* Strong operations are linearizable. A strong read writes back what it   *)
+(* returns: Attiya, Bar-Noy and Dolev (1995). With several writers, a      *)
+(* strong write must read first: Lynch and Shvartsman (1997). Weak writes  *)
+(* are Dynamo's. A hint on a spare node counts for a replica that is       *)
+(* unreachable, and concurrent writes are kept side by side.               *)
 (*                                                                         *)
 (* This is one key.  A replica knows which writes it has seen, and which   *)
 (* of them no later write has replaced: these are siblings.  A message     *)
@@ -36,9 +37,9 @@ VARIABLES
     ended,     \* ... and those that have ended
     answers,   \* what replicas have answered to operations
     view,      \* view[o]: the writes that o has seen, or None
-    store,     \* store[n]: what the replica n knows
-    sent,      \* what is on its way to replicas
-    hint       \* hint[n]: what a spare node keeps for n
+    store,     \* store[n]: the entry of the replica n
+    sent,      \* the entries in flight to replicas
+    hint       \* hint[n]: the hint that a spare node keeps for n
 
 vars == <<begun, ended, answers, view, store, sent, hint>>
 
@@ -164,12 +165,13 @@ Store(n, known) ==
     /\ store' = [store EXCEPT ![n] = Join({@, known})]
     /\ UNCHANGED <<begun, ended, answers, view, sent, hint>>
 
-\* All that a replica knows is on its disk.
+\* The whole state of a replica is on its disk.
 Crash == UNCHANGED vars
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Hinted handoff: spare nodes keep weak writes for replicas that are away.*)
+(* Hinted handoff: spare nodes keep weak writes for replicas that are      *)
+(* unreachable.                                                            *)
 (***************************************************************************)
 KeepHint(n, known) ==
     /\ known \in sent

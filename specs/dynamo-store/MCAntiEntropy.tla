@@ -1,7 +1,7 @@
 --------------------------- MODULE MCAntiEntropy ---------------------------
 (***************************************************************************)
 (* For the models in MCAntiEntropy*.cfg: their bounds, and a bug that      *)
-(* MCAntiEntropyBrokenStaleRoot.cfg puts in the place of an action.        *)
+(* MCAntiEntropyBrokenStaleRoot.cfg puts in place of an action.            *)
 (***************************************************************************)
 EXTENDS AntiEntropy, FiniteSets
 

@@ -1,7 +1,7 @@
 --------------------------- MODULE MCDynamoQuorum ---------------------------
 (***************************************************************************)
 (* For the models in MCDynamoQuorum*.cfg: symmetry, and the bugs that the  *)
-(* MCDynamoQuorumBroken*.cfg put in the place of a definition.             *)
+(* MCDynamoQuorumBroken*.cfg put in place of a definition.                 *)
 (***************************************************************************)
 EXTENDS DynamoClients, TLC
 

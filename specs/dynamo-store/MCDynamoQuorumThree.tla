@@ -1,8 +1,9 @@
 ------------------------ MODULE MCDynamoQuorumThree ------------------------
 (***************************************************************************)
-(* For the comparison with the code on three replicas.  The search goes on *)
-(* only while the writer hears from n1 and n2, and the reader from n2 and  *)
-(* n3, each once.  So their quorums overlap in one replica.                *)
+(* For the comparison with the code on three replicas. The search          *)
+(* continues only while the writer gets answers from n1 and n2, and the    *)
+(* reader from n2 and n3, each once. So their quorums overlap in one       *)
+(* replica.                                                                *)
 (***************************************************************************)
 EXTENDS DynamoQuorum
 

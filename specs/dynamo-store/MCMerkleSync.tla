@@ -1,7 +1,7 @@
 ---------------------------- MODULE MCMerkleSync ----------------------------
 (***************************************************************************)
 (* For the models in MCMerkleSync*.cfg, and the bugs that the              *)
-(* MCMerkleSyncBroken*.cfg put in the place of a definition.               *)
+(* MCMerkleSyncBroken*.cfg put in place of a definition.                   *)
 (***************************************************************************)
 EXTENDS MerkleSync, TLC
 
@@ -13,7 +13,7 @@ CollectAtOnce(n, k) ==
     /\ Change(n, k, Nothing)
     /\ UNCHANGED <<open, common>>
 
-\* A tree of the keys that are there: it cannot tell what was deleted.
+\* A tree of only the present keys, which cannot show a deletion.
 HashOfValues(n, range) == {k \in range : tree[n][k] = Value}
 
 ============================================================================

@@ -25,7 +25,7 @@ AnyKey == Seq(Nat)
 AnyWrite == [key : Key, dot : STRING]
 AnyQuery == [from : Key, to : Key, limit : Nat]
 
-\* A truncated page is taken for complete.
+\* A truncated page is mistaken for complete.
 NoHorizon(q, ps) == q.to
 
 ============================================================================

@@ -1,7 +1,7 @@
 ---------------------------- MODULE MCTombstones ----------------------------
 (***************************************************************************)
 (* For the models in MCTombstones*.cfg, and the bugs that the              *)
-(* MCTombstonesBroken*.cfg put in the place of a definition.               *)
+(* MCTombstonesBroken*.cfg put in place of a definition.                   *)
 (***************************************************************************)
 EXTENDS Tombstones, TLC
 

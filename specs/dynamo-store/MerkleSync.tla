@@ -170,7 +170,7 @@ Fairness == \A n, m \in Replica :
 
 FairSpec == Spec /\ Fairness
 
-\* In the end all replicas have the same ...
+\* Eventually all replicas have the same ...
 ConvergeProp == <>[](\A n, m \in Replica : tree[n] = tree[m])
 
 \* ... and all tombstones are gone.

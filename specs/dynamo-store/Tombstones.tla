@@ -124,10 +124,10 @@ FloorInv == \A n \in Replica : floor[n] \subseteq Stable
 NoResurrectionProp ==
     [][\A n \in Replica : Seen(n) \subseteq Seen(n)']_vars
 
-\* In the end all contexts are equal, so anti-entropy comes to rest.
+\* Eventually all contexts are equal, so anti-entropy comes to rest.
 ContextsConvergeProp == <>[](\A n, m \in Replica : context[n] = context[m])
 
-\* In the end a deleted key takes no space.
+\* Eventually a deleted key takes no space.
 CollectedProp == <>[](\A n \in Replica : values[n] = {} => context[n] = {})
 
 ============================================================================

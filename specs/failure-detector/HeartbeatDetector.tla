@@ -5,9 +5,9 @@
 (* Every process sends heartbeats.  An observer suspects a process whose   *)
 (* silence has reached a timeout.                                          *)
 (*                                                                         *)
-(* Any estimator may choose the timeouts; the code uses phi accrual.  The  *)
+(* Any estimator may choose the timeouts; the code uses phi accrual. The   *)
 (* one rule is that a timeout exceeds the number of false positives so     *)
-(* far, so that false positives cannot go on for ever.                     *)
+(* far, so that false positives cannot continue forever.                   *)
 (*                                                                         *)
 (* The network is partially synchronous: from the global stabilization     *)
 (* time on, at most Gap ticks pass between two heartbeats of a live        *)
@@ -25,7 +25,7 @@ VARIABLES
     up,         \* the processes that are running
     inc,        \* inc[p]: the incarnation of p, which counts its starts
     isStable,   \* whether the global stabilization time has come
-    known,      \* known[p]: the incarnation that the observer last heard, or 0
+    known,      \* known[p]: the last incarnation that was received, or 0
     silence,    \* silence[p]: ticks since the last heartbeat of p
     timeout,    \* timeout[p]: the silence at which p is suspected
     mistakes,   \* mistakes[p]: the false positives about p
@@ -125,7 +125,7 @@ Fairness ==
 Spec == Init /\ [][Next]_vars /\ Fairness
 
 ----------------------------------------------------------------------------
-\* Eventually every crashed process is suspected for ever.
+\* Eventually every crashed process is suspected forever.
 StrongCompletenessProp ==
     \A p \in Process : <>[](p \notin up => p \in suspected)
 

@@ -1,7 +1,7 @@
 ------------------------------- MODULE MCSwim -------------------------------
 (***************************************************************************)
-(* For the models in MCSwim*.cfg: symmetry, what is left out of a model,   *)
-(* and the bugs that MCSwimBroken*.cfg put in the place of an action.      *)
+(* For the models in MCSwim*.cfg: symmetry, restrictions, and the bugs     *)
+(* that MCSwimBroken*.cfg put in place of an action.                       *)
 (***************************************************************************)
 EXTENDS Swim, TLC
 
@@ -40,7 +40,7 @@ JoinAnew(j) ==
     /\ view' = [view EXCEPT ![j][j] = [status |-> "alive", inc |-> 1]]
     /\ UNCHANGED told
 
-\* A node that hears from a suspect raises its incarnation for it.
+\* An observer raises the incarnation of a suspect that has answered.
 HearAndRaise(i, j, news) ==
     /\ IsUp(i)
     /\ i # j

@@ -31,7 +31,7 @@ WatcherConfirms(i, j) ==
     /\ Say(i, j, "dead", view[i][j].inc)
     /\ UNCHANGED inc
 
-\* b can hear of a suspicion only from the helper.
+\* b can learn of a suspicion only from the helper.
 RefuteAfterHelper(j) ==
     /\ j = b
     /\ view[c][b].status \in {"suspect", "dead"}

@@ -1,11 +1,11 @@
 ----------------------------- MODULE Membership -----------------------------
 (***************************************************************************)
-(* What a group of failure detectors guarantees at every moment.  Each     *)
-(* node numbers its own incarnations, and no other node may begin one.  A  *)
-(* node that has news of another one never goes back to older news, unless *)
-(* it crashes and forgets everything.                                      *)
+(* The safety specification of a group of failure detectors. Each node     *)
+(* numbers its own incarnations, and no other node may begin one. A node's *)
+(* view of another never goes back to older information, unless it crashes *)
+(* and forgets everything.                                                 *)
 (*                                                                         *)
-(* That detectors are right in the end is a liveness property, in          *)
+(* That detectors are right eventually is a liveness property, in          *)
 (* Swim.tla.                                                               *)
 (***************************************************************************)
 EXTENDS Naturals
@@ -14,7 +14,7 @@ CONSTANT Node
 
 VARIABLES
     inc,  \* inc[j]: the incarnation of j, which its disk keeps
-    view  \* view[i][j]: what i believes of j, and of which incarnation
+    view  \* view[i][j]: the status and incarnation of j, as i lists it
 
 vars == <<inc, view>>
 
@@ -33,7 +33,7 @@ Init ==
     /\ view = [i \in Node |->
         [j \in Node |-> IF i = j THEN Own(j, 1) ELSE Unknown]]
 
-\* A node starts, or refutes what was said of it.
+\* A node starts, or refutes a claim about itself.
 Renew(j) ==
     /\ inc' = [inc EXCEPT ![j] = @ + 1]
     /\ view' = [view EXCEPT ![j][j] = Own(j, inc[j] + 1)]

@@ -8,9 +8,9 @@
 (* the accusation arrives within two beats, and the refutation one beat    *)
 (* later.                                                                  *)
 (*                                                                         *)
-(* An observer may fall asleep, as in a long garbage collection.  While it *)
-(* sleeps it hears nothing and counts nothing.  When it wakes up, the      *)
-(* overdue beat fires before it reads its messages.  That costs one beat   *)
+(* An observer may be paused, as in a long garbage collection. While it is *)
+(* paused it receives nothing and counts nothing. When it wakes up, the    *)
+(* overdue beat fires before it reads its messages. That costs one beat    *)
 (* more. Dadgar, Phillips and Currey, "Lifeguard", 2017, on slow           *)
 (* observers.                                                              *)
 (***************************************************************************)
@@ -25,7 +25,7 @@ VARIABLES
     beats,   \* beats[i][j]: how many beats i has suspected j
     asleep,  \* the nodes that sleep
     naps,    \* how often a node has fallen asleep
-    due      \* what had been said at the last beat: it arrives before the next
+    due      \* the claims of the last beat, which arrive before the next
 
 clocks == <<beats, asleep, naps, due>>
 
@@ -48,7 +48,7 @@ Older(i) == [j \in Node |->
     IF view[i][j].status = "suspect" /\ beats[i][j] < Window
         THEN beats[i][j] + 1 ELSE beats[i][j]]
 
-\* All that was due has arrived at i, and i has refuted what was said of it.
+\* All due claims have arrived at i, and i has refuted those about itself.
 HasHeard(i) ==
     /\ \A j \in Node : view[i][j].inc >= due.inc[j]
     /\ \A claim \in due.told : claim.node = i => claim.inc < inc[i]

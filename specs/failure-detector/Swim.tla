@@ -6,18 +6,17 @@
 (* Group Membership Protocol", DSN 2002, with the suspicions and           *)
 (* incarnations of its section 4.2.                                        *)
 (*                                                                         *)
-(* A node that does not answer is first suspected, and is told so.  If it  *)
-(* is alive, it refutes that with a higher incarnation.  If nothing is     *)
-(* heard of it for long enough, it is declared dead.  It can refute that,  *)
-(* too.                                                                    *)
+(* A node that does not answer is first suspected, and is notified. If it  *)
+(* is alive, it refutes that with a higher incarnation. If no refutation   *)
+(* arrives in time, it is declared dead. It can refute that, too.          *)
 (*                                                                         *)
 (* There is no time here.  A probe may fail at any moment, and a suspicion *)
 (* may end at once, as in a network that loses every message.              *)
 (* RefutationWindow.tla adds time.                                         *)
 (*                                                                         *)
 (* Not modelled: which node probes which, and which message carries a      *)
-(* claim.  Every claim can be heard at any later time, any number of       *)
-(* times.  That covers loss, duplication, reordering and gossip.           *)
+(* claim. Every claim can be received at any later time, any number of     *)
+(* times. That covers loss, duplication, reordering and gossip.            *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -27,7 +26,7 @@ CONSTANTS
 
 VARIABLES
     inc,   \* inc[j]: the incarnation of j, which its disk keeps
-    view,  \* view[i][j]: what i believes of j; while i is down, all of view[i]
+    view,  \* view[i][j]: i's entry for j; while i is down, all of view[i]
            \* is Unknown
     told   \* all claims so far that a node is suspect or dead, or has left
 
@@ -49,10 +48,10 @@ Init == Membership!Init /\ told = {}
 
 IsUp(i) == view[i][i].status # "unknown"
 
-\* It is up and has not left.
+\* The node is up and has not left.
 IsMember(i) == view[i][i].status = "alive"
 
-\* i changes what it believes of j, and tells others.
+\* i changes its entry for j, and gossips the change.
 Say(i, j, status, n) ==
     /\ view' = [view EXCEPT ![i][j] = [status |-> status, inc |-> n]]
     /\ told' = told \cup {[node |-> j, status |-> status, inc |-> n]}
@@ -83,7 +82,7 @@ IsSaid(j, news) ==
     \/ news.status = "alive" /\ news.inc <= inc[j]
     \/ [node |-> j, status |-> news.status, inc |-> news.inc] \in told
 
-\* i hears newer news of j, from any node.
+\* i receives a newer claim about j, from any node.
 Hear(i, j, news) ==
     /\ IsUp(i)
     /\ i # j
@@ -104,14 +103,14 @@ Begin(j) ==
     /\ view' = [view EXCEPT ![j][j] = [status |-> "alive", inc |-> inc[j] + 1]]
     /\ UNCHANGED told
 
-\* j hears that it is suspect, or dead.
+\* j learns that it is suspect, or dead.
 Refute(j) ==
     /\ IsMember(j)
     /\ \E claim \in told :
         claim.node = j /\ claim.inc = inc[j] /\ claim.status # "left"
     /\ Begin(j)
 
-\* j starts again.  Its new incarnation beats all that was said of earlier ones.
+\* j starts again. Its new incarnation overrides all claims about earlier ones.
 Join(j) ==
     /\ ~IsUp(j)
     /\ Begin(j)
@@ -153,11 +152,11 @@ RefinesMembership == Membership!Spec
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* If the network is good enough from some moment on, the detectors are    *)
-(* right in the end.  MCSwim.tla models such a network with a Suspect that *)
-(* cannot go on for ever.                                                  *)
+(* right eventually. MCSwim.tla models such a network with a Suspect that  *)
+(* cannot continue forever.                                                *)
 (***************************************************************************)
-\* Only members probe and are probed.  So a node that has left need not hear
-\* any more news, and no node need hear that a node has left once more.
+\* Only members probe and are probed. So a node that has left need not receive
+\* any more updates, and no node need learn that a node has left again.
 IsWatching(i, j) ==
     IsMember(i) /\ ~(view[i][j].status = "left" /\ view[j][j].status = "left")
 
@@ -170,18 +169,18 @@ Fairness ==
 
 FairSpec == Spec /\ Fairness
 
-\* If a node has crashed for good, no member believes in the end that it lives.
+\* If a node has crashed for good, eventually no member lists it as alive.
 StrongCompletenessProp ==
     \A i, j \in Node :
         <>[](IsMember(i) /\ ~IsUp(j)
                 => view[i][j].status \notin {"alive", "suspect"})
 
-\* In the end all members believe of a live node what it says of itself.
+\* Eventually every member's view of a live node equals that node's own.
 ConvergesProp ==
     \A i, j \in Node :
         <>[](IsWatching(i, j) /\ IsUp(j) => view[i][j] = view[j][j])
 
-\* Expected to fail: a node hears of its own death, and is alive again.
+\* Expected to fail: a node refutes its own death, and is alive again.
 DebugNobodyComesBack ==
     \A i, j \in Node :
         ~(view[i][j] = [status |-> "alive", inc |-> 2]

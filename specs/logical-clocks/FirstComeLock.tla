@@ -11,8 +11,8 @@ CONSTANTS
     IsBefore(_, _)    \* a total order of the tickets
 
 VARIABLES
-    asked,   \* the tickets of those who want to be inside, or are
-    inside   \* the ticket of who is inside, if anybody is
+    asked,   \* the tickets of the waiting processes and the holder
+    inside   \* the ticket of the holder, if there is one
 
 vars == <<asked, inside>>
 
@@ -30,7 +30,7 @@ Enter(ticket) ==
     /\ inside' = {ticket}
     /\ UNCHANGED asked
 
-\* Also before it was granted: no client has to wait for ever.
+\* A request may be withdrawn before it is granted.
 Leave(ticket) ==
     /\ ticket \in asked
     /\ asked' = asked \ {ticket}

@@ -2,26 +2,26 @@
 (***************************************************************************)
 (* A hybrid logical clock is a logical clock that stays near to real time. *)
 (* Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical Physical Clocks", *)
-(* OPODIS 2014.  It shows the largest physical time that its process knows *)
-(* of, and counts the events for which that time stands still.             *)
+(* OPODIS 2014. It shows the largest physical time that its process knows  *)
+(* of, and counts the events with that same time.                          *)
 (*                                                                         *)
-(* Physical clocks are near to each other, but for those that are wrong.   *)
-(* A process does not believe a time that no right clock can show yet.  It *)
-(* takes the message, and not its time.                                    *)
+(* Correct physical clocks have a bounded skew. A process ignores a time   *)
+(* that is too far ahead for any correct clock, but accepts the message    *)
+(* that carries it.                                                        *)
 (***************************************************************************)
 EXTENDS Naturals
 
 CONSTANTS
     Process,
-    Wrong,      \* the processes whose physical clocks show anything
-    Drift,      \* right clocks differ by no more than this
+    Wrong,      \* the processes with faulty physical clocks
+    Drift,      \* the largest skew between correct clocks
     MaxTime,    \* bounds: the last time that a physical clock shows,
     MaxCount    \* and the largest count
 
 VARIABLES
     now,     \* now[p]: the physical clock of p
     hybrid,  \* hybrid[p]: the hybrid clock of the last event of p
-    sent     \* the hybrid clocks that messages carry; they stay under way
+    sent     \* the hybrid clocks of all messages ever sent
 
 vars == <<now, hybrid, sent>>
 
@@ -52,7 +52,7 @@ After(last, t) ==
 IsBelieved(p, heard) == heard.time <= now[p] + Drift
 
 ----------------------------------------------------------------------------
-\* Right clocks do not leave each other behind.
+\* Correct clocks stay within the skew of each other.
 Tick(p) ==
     /\ now[p] < MaxTime
     /\ p \in Right => \A q \in Right : now[p] < now[q] + Drift
@@ -80,7 +80,7 @@ Take(p, heard) ==
         /\ hybrid' = [hybrid EXCEPT ![p] = next]
         /\ UNCHANGED <<now, sent>>
 
-\* The hybrid clock goes on where it was: its last time is on disk.
+\* The hybrid clock survives a crash: its last time is on disk.
 Restart(p) == UNCHANGED vars
 
 Next ==
@@ -97,12 +97,13 @@ HasEvent(p) == hybrid'[p] # hybrid[p]
 MonotoneProp == [][\A p \in Process : HasEvent(p) =>
     IsBefore(hybrid[p], hybrid'[p])]_vars
 
-\* An event is later than the message that it takes, if that is believed.
+\* An event is later than the message that it receives, unless the time of that
+\* message is ignored.
 CausalProp == [][\A p \in Process : \A heard \in sent :
     Take(p, heard) /\ IsBelieved(p, heard) => IsBefore(heard, hybrid'[p])]_vars
 
-\* At each event of a process whose clock is right, its hybrid clock shows
-\* its physical time, or a later one that a right clock may already show.
+\* At each event of a process whose clock is correct, its hybrid clock shows
+\* its physical time, or a later one that a correct clock may already show.
 BoundProp == [][\A p \in Right : HasEvent(p) =>
     hybrid'[p].time \in now[p]..(now[p] + Drift)]_vars
 

@@ -13,8 +13,8 @@
 (* There are many locks.  Each message tells the time of its sender, so a  *)
 (* reply about one lock also counts for the requests for all others.       *)
 (*                                                                         *)
-(* Not modelled: what is done inside; processes that come and go.  One     *)
-(* that is down for ever keeps all others waiting.                         *)
+(* Not modelled: the critical section; processes that join or leave. One   *)
+(* that is down forever keeps all others waiting.                          *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -26,7 +26,7 @@ CONSTANTS
 VARIABLES
     clock,  \* clock[p]: the time of the last event of p
     queue,  \* queue[p]: the requests that p knows of
-    heard,  \* heard[p][q]: the time of the last message of q that p has taken
+    heard,  \* heard[p][q]: the time of q's last message that p received
     net     \* net[p][q]: the messages in flight from p to q
 
 vars == <<clock, queue, heard, net>>
@@ -62,7 +62,7 @@ IsBefore(a, b) ==
     \/ a.time < b.time
     \/ a.time = b.time /\ Place(a.process) < Place(b.process)
 
-\* The time of an event in which p takes a message.
+\* The time of an event in which p receives a message.
 TimeAfter(p, message) ==
     1 + IF message.time > clock[p] THEN message.time ELSE clock[p]
 
@@ -73,8 +73,8 @@ TimeAfter(p, message) ==
 OwnRequests(p, lock) ==
     {request \in queue[p] : request.process = p /\ request.lock = lock}
 
-\* The fifth rule: p is inside when its request is before all others that it
-\* knows of, and before the last message of every other process.
+\* The fifth rule: p holds the lock when its request is before all others that
+\* it knows of, and before the last message of every other process.
 Inside(p, lock) ==
     \E own \in OwnRequests(p, lock) :
         /\ \A other \in queue[p] \ {own} :
@@ -82,7 +82,7 @@ Inside(p, lock) ==
         /\ \A q \in Process \ {p} :
             IsBefore(own, [time |-> heard[p][q], process |-> q])
 
-\* A process may take back its request before it is inside: its client has
+\* A process may withdraw its request before it is granted: its client has
 \* timed out, or it has crashed.
 MayGiveUp == TRUE
 
@@ -147,7 +147,7 @@ TakeRelease(p, q) ==
            /\ heard' = [heard EXCEPT ![p][q] = message.time]
            /\ net' = [net EXCEPT ![q][p] = Tail(@)]
 
-\* Everything is on disk.  After its restart p gives back what it had.
+\* Everything is on disk. After its restart p releases its lock or request.
 Crash(p) == UNCHANGED vars
 
 Next ==
@@ -159,7 +159,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* Messages arrive, and no process stays inside for ever.
+\* Messages arrive, and no process stays inside forever.
 Fairness ==
     \A p \in Process :
         /\ \A q \in Process \ {p} :
@@ -169,7 +169,7 @@ Fairness ==
 FairSpec == Spec /\ Fairness
 
 ----------------------------------------------------------------------------
-\* One process at a time is inside.
+\* At most one process is in the critical section.
 MutualExclusionInv ==
     \A lock \in Lock : \A p, q \in Process :
         Inside(p, lock) /\ Inside(q, lock) => p = q
@@ -182,7 +182,7 @@ RequestOrderInv ==
     \A lock \in Lock : \A request \in Granted(lock) :
         \A other \in AllRequests(lock) \ {request} : IsBefore(request, other)
 
-\* A message is taken at a later time than it was sent: the clock condition.
+\* A message is received at a later time than it was sent: the clock condition.
 ClockConditionProp ==
     [][\A p, q \in Process : heard'[p][q] # heard[p][q] =>
         clock'[p] > heard'[p][q]]_vars

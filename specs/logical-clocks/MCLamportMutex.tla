@@ -1,7 +1,7 @@
 --------------------------- MODULE MCLamportMutex ---------------------------
 (***************************************************************************)
 (* For the models in MCLamportMutex*.cfg: the processes, and the bugs that *)
-(* the MCLamportMutexBroken*.cfg put in the place of a definition.         *)
+(* the MCLamportMutexBroken*.cfg put in place of a definition.             *)
 (***************************************************************************)
 EXTENDS LamportMutex
 
@@ -21,10 +21,10 @@ InsideAlone(p, lock) ==
     \E own \in OwnRequests(p, lock) : \A other \in queue[p] \ {own} :
         other.lock = lock => IsBefore(own, other)
 
-\* A process that takes a message does not put its clock forward.
+\* A process does not advance its clock when it receives a message.
 TimeOfOwn(p, message) == clock[p] + 1
 
-\* The link is no queue: a reply overtakes the request that was sent before.
+\* The link is not FIFO: a reply overtakes the request that was sent before.
 TakeReplyEarly(p, q) ==
     \E i \in DOMAIN net[q][p] :
         LET link == net[q][p]
@@ -43,7 +43,7 @@ CrashForgetting(p) ==
     /\ heard' = [heard EXCEPT ![p] = [q \in Process |-> 0]]
     /\ UNCHANGED net
 
-\* Bob is down for ever.
+\* Bob is down forever.
 DeadSpec ==
     /\ Spec
     /\ \A q \in Process \ {alice} :

@@ -1,13 +1,13 @@
 --------------------------- MODULE MCVectorClock ---------------------------
 (***************************************************************************)
 (* For the models in MCVectorClock*.cfg: symmetry, and the bugs that the   *)
-(* MCVectorClockBroken*.cfg put in the place of an action.                 *)
+(* MCVectorClockBroken*.cfg put in place of an action.                     *)
 (***************************************************************************)
 EXTENDS VectorClock, TLC
 
 Symmetric == Permutations(Process)
 
-\* Taking a message is not counted as an event.  So two events that know of
+\* Receiving a message is not counted as an event. So two events that know of
 \* the same others have the same vector.
 TakeUncounted(p, q, n) ==
     /\ Len(vector[p]) < MaxEvents
@@ -19,7 +19,7 @@ TakeUncounted(p, q, n) ==
     /\ past' = [past EXCEPT ![p] = Append(@,
             PastOf(p) \cup past[q][n] \cup {<<p, Len(vector[p]) + 1>>})]
 
-\* p comes back with an old vector and counts the same numbers once more.
+\* p restarts with an old vector, and reuses its numbers.
 ActAgain(p) ==
     /\ Len(vector[p]) < MaxEvents
     /\ vector' = [vector EXCEPT ![p] =

@@ -16,8 +16,8 @@ CONSTANTS
 VARIABLES
     sent,    \* how many messages were sent; durable
     acked,   \* how many the sender no longer retransmits
-    buffer,  \* the messages that have arrived, and are not taken yet
-    taken    \* how many the receiver has taken; durable
+    buffer,  \* the messages that have arrived, and are not delivered yet
+    taken    \* how many the receiver has delivered; durable
 
 vars == <<sent, acked, buffer, taken>>
 
@@ -45,7 +45,7 @@ Take ==
     /\ buffer' = buffer \ {taken + 1}
     /\ UNCHANGED <<sent, acked>>
 
-\* The buffer is volatile, so only what is taken may be acknowledged.
+\* The buffer is volatile, so only delivered messages may be acknowledged.
 MayAcknowledge(n) == n <= taken
 
 Acknowledge(n) ==
@@ -71,7 +71,7 @@ Spec == Init /\ [][Next]_vars /\ Fairness
 \* The sender keeps every message that the receiver may still need.
 NothingLostInv == acked <= taken
 
-\* Every message is taken eventually.
+\* Every message is delivered eventually.
 AllTakenProp == <>[](taken = sent)
 
 =============================================================================

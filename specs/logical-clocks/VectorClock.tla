@@ -6,8 +6,8 @@
 (* Global States of Distributed Systems", 1989.  Lamport's clocks tell     *)
 (* less: the event with the later time did not happen before the other.    *)
 (*                                                                         *)
-(* Any event may tell others of itself, and a message may come at any      *)
-(* time, more than once, or never.                                         *)
+(* Any event may send a message, which may arrive at any time, more than   *)
+(* once, or never.                                                         *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -38,14 +38,14 @@ Init ==
     /\ time = [p \in Process |-> <<>>]
     /\ past = [p \in Process |-> <<>>]
 
-\* What p knows before its next event.
+\* The causal past of p before its next event.
 Last(p, history, first) ==
     IF history[p] = <<>> THEN first ELSE history[p][Len(history[p])]
 VectorOf(p) == Last(p, vector, [q \in Process |-> 0])
 TimeOf(p) == Last(p, time, 0)
 PastOf(p) == Last(p, past, {})
 
-\* p does something by itself.
+\* An internal event of p.
 Act(p) ==
     LET own == Len(vector[p]) + 1
     IN  /\ own <= MaxEvents
@@ -54,7 +54,7 @@ Act(p) ==
         /\ time' = [time EXCEPT ![p] = Append(@, TimeOf(p) + 1)]
         /\ past' = [past EXCEPT ![p] = Append(@, PastOf(p) \cup {<<p, own>>})]
 
-\* p takes a message that q sent with its n-th event.
+\* p receives a message that q sent with its n-th event.
 Take(p, q, n) ==
     LET own == Len(vector[p]) + 1
         heard == vector[q][n]
@@ -68,7 +68,7 @@ Take(p, q, n) ==
         /\ past' = [past EXCEPT ![p] =
                         Append(@, PastOf(p) \cup past[q][n] \cup {<<p, own>>})]
 
-\* p goes on where it was: its clocks are on disk.
+\* p restarts with its clocks, which are on disk.
 Restart(p) == UNCHANGED vars
 
 Next ==
@@ -89,7 +89,7 @@ VectorIffInv ==
     \A e, f \in Happened :
         HappenedBefore(e, f) <=> IsLess(vector[e[1]][e[2]], vector[f[1]][f[2]])
 
-\* What happened before has an earlier Lamport time ...
+\* An event that happened before another has an earlier Lamport time ...
 ClockConditionInv ==
     \A e, f \in Happened :
         HappenedBefore(e, f) => time[e[1]][e[2]] < time[f[1]][f[2]]

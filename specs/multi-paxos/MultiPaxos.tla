@@ -85,8 +85,9 @@ Promise(s, b) ==
 Latest(reported) ==
   (CHOOSE v \in reported : \A w \in reported : w.ballot <= v.ballot).command
 
-\* What the owner of b must propose after the promises of Q.  A slot without
-\* a vote cannot be chosen, and gets a no-op so that later ones can be applied.
+\* The values that the owner of b must propose after the promises of Q. A slot
+\* without a vote cannot be chosen, and gets a no-op so that later ones can be
+\* applied.
 Recovered(b, Q) ==
   LET reported == {v \in UNION {votes[s] : s \in Q} : v.ballot < b}
       In(slot) == {v \in reported : v.slot = slot}
@@ -175,7 +176,7 @@ Fairness ==
 
 FairSpec == Spec /\ Fairness
 
-\* Progress also needs one leader that is left alone: that of the last ballot.
+\* Progress also needs one leader without a rival: that of the last ballot.
 StableLeader ==
   /\ WF_vars(Campaign(MaxBallot))
   /\ WF_vars(Lead(MaxBallot))

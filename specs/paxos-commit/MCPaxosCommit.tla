@@ -1,14 +1,14 @@
 --------------------------- MODULE MCPaxosCommit ---------------------------
 (***************************************************************************)
 (* For the models in MCPaxosCommit*.cfg: symmetry, and the bugs that the   *)
-(* MCPaxosCommitBroken*.cfg put in the place of a definition.              *)
+(* MCPaxosCommitBroken*.cfg put in place of a definition.                  *)
 (***************************************************************************)
 EXTENDS PaxosCommitProperties, TLC
 
 Acceptors == Permutations(Acceptor)
 All == Permutations(RM) \cup Permutations(Acceptor)
 
-\* The leader does not look at what has been accepted.
+\* The leader ignores the accepted votes.
 SafeForgotten(promises) == "aborted"
 
 \* Takes the vote of the lowest ballot, or of none.
@@ -18,13 +18,13 @@ SafeLowest(promises) ==
                         m.last.ballot <= other.last.ballot
     IN  IF bottom.last = None THEN "aborted" ELSE bottom.last.vote
 
-\* A leader that finds nothing hopes for the best.
+\* A leader that finds no vote proposes "prepared".
 SafeHopeful(promises) ==
     LET top == CHOOSE m \in promises :
                   \A other \in promises : other.last.ballot <= m.last.ballot
     IN  IF top.last = None THEN "prepared" ELSE top.last.vote
 
-\* Two of them need not meet.
+\* Two quorums need not intersect.
 MajorityTooSmall == {Q \in SUBSET Acceptor : Cardinality(Q) = 1}
 
 \* An acceptor that takes part in a ballot below its promise.
@@ -57,27 +57,27 @@ ProposeAgain(ballot, rm) ==
                      vote |-> Safe(heard)])
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
-\* The vote is said, and the work is lost.
+\* The vote is sent, and the work is lost.
 PrepareUnlogged(rm) ==
     /\ phase[rm] = "working"
     /\ CastVote(rm, "prepared")
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
-\* Commits without the vote of one.
+\* A leader commits without the vote of one participant.
 DecideCommitEarly ==
     /\ [type |-> "Commit"] \notin messages
     /\ \E absent \in RM : \A rm \in RM \ {absent} : Chosen(rm, "prepared")
     /\ Send([type |-> "Commit"])
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
-\* All are prepared, and it aborts: nothing else that is promised forbids it.
+\* All are prepared, and it aborts, which no other property forbids.
 DecideCommitNever ==
     /\ [type |-> "Abort"] \notin messages
     /\ \A rm \in RM : Chosen(rm, "prepared")
     /\ Send([type |-> "Abort"])
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
-\* Aborts because a vote has not been heard of, as if that decided it.
+\* The leader aborts because a vote is late, without a ballot.
 DecideAbortImpatient ==
     /\ [type |-> "Abort"] \notin messages
     /\ \E rm \in RM : ~Chosen(rm, "prepared")

@@ -2,19 +2,19 @@
 (***************************************************************************)
 (* Transaction commit that does not block: each participant's vote is      *)
 (* chosen by an instance of Paxos of its own, and the transaction commits  *)
-(* if "prepared" is chosen in every one of them.  Gray and Lamport,        *)
+(* if "prepared" is chosen in every one of them. Gray and Lamport,         *)
 (* "Consensus on Transaction Commit", ACM TODS 31(1), 2006, section 4.     *)
-(* Two-phase commit is what is left of it with one acceptor, and nobody    *)
-(* to take over (section 5).                                               *)
+(* Two-phase commit is the special case with one acceptor and one leader   *)
+(* (section 5).                                                            *)
 (*                                                                         *)
 (* Ballot 0 of a participant's instance is its own: it has no first phase, *)
 (* and the vote is the proposal.  Higher ballots belong to leaders.  One   *)
 (* that finds that nothing can have been chosen proposes "aborted".        *)
 (*                                                                         *)
 (* `messages' holds every message ever sent, so that loss, duplication and *)
-(* reordering need no actions.  What an acceptor promised and accepted,    *)
-(* and whether a participant is prepared, is durable before it is said: a  *)
-(* crash and recovery is a pause, and a node that never comes back simply  *)
+(* reordering need no actions. What an acceptor promised and accepted, and *)
+(* whether a participant is prepared, is durable before it is sent: a      *)
+(* crash and recovery is a pause, and a node that never recovers simply    *)
 (* takes no more steps.                                                    *)
 (*                                                                         *)
 (* Not modelled: who leads and how one is elected (any ballot can begin at *)
@@ -27,7 +27,7 @@ CONSTANTS
     RM,            \* the participants ("resource managers")
     Acceptor,      \* they store the votes; a majority survives
     MaxBallot,     \* the ballots are 0..MaxBallot
-    Doubted        \* whose votes are waited for in vain: RM, but for bounds
+    Doubted        \* whose votes may time out: RM, except to bound a model
 
 ASSUME MaxBallot \in Nat /\ Acceptor # {} /\ Doubted \subseteq RM
 
@@ -39,8 +39,8 @@ Majority == {Q \in SUBSET Acceptor : 2 * Cardinality(Q) > Cardinality(Acceptor)}
 
 VARIABLES
     phase,         \* phase[rm]: how far participant rm has got
-    answer,        \* what the client has been told
-    promised,      \* promised[acc][rm]: no ballot below it is joined any more
+    answer,        \* the outcome that the client has learned
+    promised,      \* promised[acc][rm]: lower ballots are refused
     accepted,      \* accepted[acc][rm]: the last proposal accepted
     messages       \* every message ever sent
 
@@ -112,7 +112,7 @@ Abort(rm) ==
 (***************************************************************************)
 (* The acceptors.                                                          *)
 (***************************************************************************)
-\* Phase 1b: joins the ballot, and says what it has accepted before.
+\* Phase 1b: promises the ballot, and reports the last accepted vote.
 Promise(acc, rm, ballot) ==
     /\ [type |-> "Phase1a", rm |-> rm, ballot |-> ballot] \in messages
     /\ promised[acc][rm] < ballot
@@ -148,8 +148,8 @@ BeginBallot(ballot, rm) ==
 Promises(ballot, rm) ==
     {m \in messages : m.type = "Phase1b" /\ m.rm = rm /\ m.ballot = ballot}
 
-\* What the leader must propose, by what these promises say: the vote of the
-\* highest ballot, and its own choice only if there is none.
+\* The vote that the leader must propose: that of the highest reported ballot,
+\* or its own choice if there is none.
 Safe(promises) ==
     LET top == CHOOSE m \in promises :
                   \A other \in promises : other.last.ballot <= m.last.ballot
@@ -193,7 +193,7 @@ LearnOutcome ==
        \/ [type |-> "Abort"] \in messages /\ answer' = "aborted"
     /\ UNCHANGED <<phase, promised, accepted, messages>>
 
-\* Nothing is left to do.  Said so that a deadlock is a deadlock.
+\* Termination stutters, so that any other deadlock is reported.
 Finish ==
     /\ answer # "none"
     /\ \A rm \in RM : phase[rm] = answer

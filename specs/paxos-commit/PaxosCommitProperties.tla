@@ -1,8 +1,8 @@
 ----------------------- MODULE PaxosCommitProperties -----------------------
 (***************************************************************************)
-(* What Paxos Commit promises: all that TCommit does, and that it does not *)
-(* block, whichever nodes are down for ever, as long as a majority         *)
-(* of the acceptors and one leader are up.                                 *)
+(* The guarantees of Paxos Commit: it refines TCommit, and it does not     *)
+(* block, whichever nodes are down forever, as long as a majority of the   *)
+(* acceptors and one leader are up.                                        *)
 (***************************************************************************)
 EXTENDS PaxosCommit
 
@@ -10,7 +10,7 @@ EXTENDS PaxosCommit
 ConsistentInv ==
     \A a, b \in RM : ~(phase[a] = "committed" /\ phase[b] = "aborted")
 
-\* The client is never told what did not, or will not, happen.
+\* The client never learns a wrong outcome.
 ClientTruthInv ==
     /\ answer = "committed" => \A rm \in RM : phase[rm] # "aborted"
     /\ answer = "aborted" => \A rm \in RM : phase[rm] # "committed"
@@ -31,7 +31,7 @@ NontrivialInv ==
             \/ \E ballot \in Ballot :
                 [type |-> "Phase1a", rm |-> rm, ballot |-> ballot] \in messages
 
-\* An acceptor takes back neither its promise nor what it has accepted.
+\* An acceptor never revokes its promise or its accepted vote.
 AcceptorProp ==
     [][\A acc \in Acceptor, rm \in RM :
         /\ promised'[acc][rm] >= promised[acc][rm]
@@ -43,12 +43,12 @@ RefinesTCommit == Problem!Spec
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Liveness.  Nothing is asked of Gone: they may stop at any step, which   *)
-(* is how a crash looks to the others.  A vote that never comes is not     *)
-(* waited for, because leaders begin ballots.  The last ballot is not      *)
-(* disturbed by another: a leader that everybody agrees upon, in the end.  *)
+(* Liveness. No fairness is assumed for Gone: those nodes may stop at any  *)
+(* step, which is how a crash looks to the others. A vote that never comes *)
+(* is not waited for, because leaders begin ballots. The last ballot is    *)
+(* not disturbed by another: this is an eventual leader.                   *)
 (***************************************************************************)
-CONSTANT Gone      \* participants and acceptors of which nothing is asked
+CONSTANT Gone      \* participants and acceptors without fairness
 
 Fairness ==
     /\ \A rm \in RM \ Gone :

@@ -5,15 +5,14 @@
 (* from the old value to the new one: a write, a compare-and-set, a read,  *)
 (* which changes nothing.                                                  *)
 (*                                                                         *)
-(* So there are no values here.  All that matters is the order in which    *)
-(* requests are carried out: what each of them is answered follows from    *)
-(* those before it.                                                        *)
+(* So there are no values here. All that matters is the order in which     *)
+(* requests are executed: the result of each follows from those before it. *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
 VARIABLES
     asked,   \* the requests that clients have begun
-    done     \* those that were carried out, in this order
+    done     \* those that were executed, in this order
 
 vars == <<asked, done>>
 
@@ -27,8 +26,8 @@ Ask(request) ==
     /\ UNCHANGED done
 
 \* One request, or several in one step: each of them once, and behind all that
-\* were carried out before.  So a request that begins after the answer to
-\* another one comes later than that one.
+\* were executed before. So a request that begins after the answer to another
+\* one comes later than that one.
 CarryOut ==
     /\ done' \in Seq(asked)
     /\ Len(done') > Len(done)

@@ -120,7 +120,8 @@ Answer(b) ==
     /\ ended' = ended \cup {Owner(b)}
     /\ UNCHANGED <<begun, promised, proposed, accepted>>
 
-\* The client crashes or runs out of attempts.  Its request may still be done.
+\* The client crashes or runs out of attempts. Its request may still take
+\* effect.
 GiveUp(r) ==
     /\ r \in {Owner(b) : b \in begun} \ ended
     /\ ended' = ended \cup {r}
@@ -147,8 +148,8 @@ FairSpec == Spec /\ Fairness
 ----------------------------------------------------------------------------
 Chosen == {b \in DOMAIN proposed : IsChosen(b)}
 
-\* The requests that were carried out.  A request is answered when its ballot
-\* is chosen.
+\* The requests that were executed. A request is answered when its ballot is
+\* chosen.
 Done == IF Chosen = {} THEN <<>> ELSE proposed[Max(Chosen)]
 
 AtomicRegister == INSTANCE AtomicRegister
@@ -167,7 +168,7 @@ ObstructionFreeProp ==
     \A b \in Ballot :
         b \in begun ~> (Owner(b) \in ended \/ \E c \in begun : c > b)
 
-\* No request is carried out twice, however often it is tried.
+\* No request is executed twice, however often it is tried.
 OnceInv ==
     \A b \in DOMAIN proposed : \A i, j \in DOMAIN proposed[b] :
         proposed[b][i] = proposed[b][j] => i = j

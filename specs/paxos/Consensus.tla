@@ -25,7 +25,7 @@ Spec == Init /\ [][Next]_chosen
 \* At most one value is ever chosen.
 AgreementInv == Cardinality(chosen) <= 1
 
-\* In the end, there is one.
+\* Eventually there is one.
 TerminationProp == <>(chosen # {})
 
 ============================================================================

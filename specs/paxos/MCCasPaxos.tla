@@ -1,7 +1,7 @@
 ----------------------------- MODULE MCCasPaxos -----------------------------
 (***************************************************************************)
 (* For the models in MCCasPaxos*.cfg: symmetry, bounds, and the bugs that  *)
-(* the MCCasPaxosBroken*.cfg put in the place of a definition.             *)
+(* the MCCasPaxosBroken*.cfg put in place of a definition.                 *)
 (***************************************************************************)
 EXTENDS CasPaxos, TLC
 
@@ -39,13 +39,13 @@ AcceptBelow(a, b) ==
     /\ accepted' = [accepted EXCEPT ![a] = @ \cup {b}]
     /\ UNCHANGED <<begun, proposed, ended>>
 
-\* One acceptor is taken for a quorum.
+\* One acceptor is mistaken for a quorum.
 IsChosenByOne(b) == \E a \in Acceptor : b \in accepted[a]
 
-\* A request that is tried again is carried out again.
+\* A request that is tried again is executed again.
 WithAgain(state, request) == Append(state, request)
 
-\* A client that has crashed uses the ballot once more.
+\* A client that has crashed uses the ballot again.
 ProposeAgain(b) ==
     /\ b \in begun
     /\ \E Q \in PrepareQuorum :
@@ -55,7 +55,7 @@ ProposeAgain(b) ==
                                 IF c = b THEN state ELSE proposed[c]]
     /\ UNCHANGED <<begun, promised, accepted, ended>>
 
-\* Expected to fail: a request is carried out only by a ballot of its own.
+\* Expected to fail: a request is executed only by a ballot of its own.
 DebugNoHelp ==
     \A b \in Chosen : Range(proposed[b]) \subseteq {Owner(c) : c \in Chosen}
 

@@ -1,7 +1,7 @@
 ------------------------------- MODULE MCPaxos -------------------------------
 (***************************************************************************)
 (* For the models in MCPaxos*.cfg: symmetry, and the bugs that the         *)
-(* MCPaxosBroken*.cfg put in the place of a definition.                    *)
+(* MCPaxosBroken*.cfg put in place of a definition.                        *)
 (***************************************************************************)
 EXTENDS Paxos, TLC
 
@@ -10,14 +10,14 @@ Symmetric == Permutations(Acceptor) \cup Permutations(Value)
 \* The proposer proposes its own value, whatever the acceptors report.
 FreeAlways(answers) == Value
 
-\* An acceptor comes back with an empty disk, and takes part as if it were new.
+\* An acceptor restarts with an empty disk, and takes part as if it were new.
 RestartEmpty(a) ==
     /\ accepted[a] # None
     /\ promised' = [promised EXCEPT ![a] = 0]
     /\ accepted' = [accepted EXCEPT ![a] = None]
     /\ UNCHANGED messages
 
-\* The proposer of the last ballot outbids the other one, and then it dies.
+\* The proposer of the last ballot outbids the other one, and then it crashes.
 FairnessToOthers ==
     /\ \A b \in Ballot \ {MaxBallot} :
         WF_vars(Prepare(b)) /\ WF_vars(Propose(b))

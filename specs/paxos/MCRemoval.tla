@@ -6,7 +6,7 @@ EXTENDS Removal, FiniteSets, TLC
 
 Symmetric == Permutations(Acceptor)
 
-\* A majority is taken for all acceptors.
+\* A majority is mistaken for all acceptors.
 AnnounceByMajority(b) ==
     /\ b \notin announced
     /\ 2 * Cardinality({a \in Acceptor : <<a, b>> \in reported})

@@ -5,9 +5,9 @@
 (* 2001, section 2.2, whose phases 1a, 1b, 2a, 2b are the four actions.    *)
 (*                                                                         *)
 (* `messages' holds every message ever sent, so that loss, duplication and *)
-(* reordering need no actions.  A ballot has one proposer, which has no    *)
-(* state but its messages.  An acceptor writes down what it promises and   *)
-(* accepts before it says so.                                              *)
+(* reordering need no actions. A ballot has one proposer, which has no     *)
+(* state but its messages. An acceptor persists its promises and votes     *)
+(* before it replies.                                                      *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -16,14 +16,14 @@ CONSTANTS
     Acceptor,
     Quorum,
     MaxBallot,   \* the ballots are 1..MaxBallot
-    Alive        \* acceptors that do not stop for ever: for liveness
+    Alive        \* acceptors that do not stop forever: for liveness
 
 ASSUME Alive \subseteq Acceptor
 
 Ballot == 1..MaxBallot
 
 VARIABLES
-    promised,    \* promised[a]: the last ballot that a has joined, or 0
+    promised,    \* promised[a]: the last ballot that a has promised, or 0
     accepted,    \* accepted[a]: the last proposal that a has accepted
     messages     \* every message ever sent
 
@@ -60,7 +60,7 @@ Prepare(b) ==
     /\ Send([type |-> "Prepare", ballot |-> b])
     /\ UNCHANGED <<promised, accepted>>
 
-\* Phase 1b: a joins, and says what it has accepted before.
+\* Phase 1b: a promises the ballot, and reports its last vote.
 Promise(a, b) ==
     /\ [type |-> "Prepare", ballot |-> b] \in messages
     /\ promised[a] < b
@@ -97,7 +97,7 @@ Accept(a, proposal) ==
     /\ accepted' = [accepted EXCEPT ![a] = proposal]
     /\ Send([type |-> "Accepted", source |-> a, proposal |-> proposal])
 
-\* An acceptor that crashes comes back with all that it has written down.
+\* An acceptor that crashes recovers its whole state from disk.
 Restart(a) == UNCHANGED vars
 
 Next ==
@@ -121,9 +121,9 @@ RefinesVoting == Voting!Spec
 
 AgreementInv == Voting!AgreementInv
 
-\* Proposers can outbid each other for ever.  No deterministic algorithm is
-\* free of such runs (Fischer, Lynch and Paterson 1985).  So one proposer has
-\* to be left alone in the end.  Here that is the one of the last ballot.
+\* Proposers can outbid each other forever. No deterministic algorithm is free
+\* of such runs (Fischer, Lynch and Paterson 1985). So one proposer must
+\* eventually be the only one. Here that is the one of the last ballot.
 Fairness ==
     /\ WF_vars(Prepare(MaxBallot))
     /\ WF_vars(Propose(MaxBallot))

@@ -24,7 +24,7 @@ VARIABLES
     accepted,    \* accepted[a]: the ballot of the state in a's cell, or 0
     floor,       \* floor[a]: the highest ballot of a cell that a has dropped
     lost,        \* the acceptors that have lost their disks
-    reported,    \* <<a, b>>: a has said that it holds nothing older than b
+    reported,    \* <<a, b>>: a has reported that it holds nothing older than b
     announced    \* the ballots whose cells may be dropped
 
 vars == <<promised, accepted, floor, lost, reported, announced>>
@@ -117,7 +117,7 @@ Spec == Init /\ [][Next]_vars
 NoResurrectionInv ==
     \A b \in announced, a \in Acceptor : accepted[a] = 0 \/ b <= accepted[a]
 
-\* An acceptor with a disk never takes a promise back.
+\* An acceptor with a disk never revokes a promise.
 PromiseKeptProp == [][\A a \in Acceptor \ lost' : Bar(a) <= Bar(a)']_vars
 
 ============================================================================

@@ -8,7 +8,7 @@
 (* votes only for what a quorum shows to be safe.  Lamport, "Paxos Made    *)
 (* Simple", 2001, section 2.2.                                             *)
 (*                                                                         *)
-(* Here everybody sees all votes at once.  Paxos.tla has messages.         *)
+(* Here every acceptor sees all votes at once. Paxos.tla has messages.     *)
 (***************************************************************************)
 EXTENDS Naturals, FiniteSets
 
@@ -100,7 +100,7 @@ CanBeChosen(value, b) ==
         \/ a \in Count(value, b)
         \/ promised[a] <= b /\ \A vote \in votes[a] : vote.ballot # b
 
-\* Why it works: where somebody has voted for a value, no other value was
+\* The key invariant: if an acceptor has voted for a value, no other value was
 \* chosen in an earlier ballot, and none ever will be.
 VotesSafeInv ==
     \A a \in Acceptor : \A vote \in votes[a] :

@@ -129,7 +129,7 @@ GiveUp(c) ==
     /\ End(c)
     /\ UNCHANGED <<latest, token>>
 
-\* A client that crashes comes back with an empty token.
+\* A client that crashes restarts with an empty token.
 Forget(c) ==
     /\ End(c)
     /\ token' = [token EXCEPT ![c] = 0]

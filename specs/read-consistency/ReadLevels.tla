@@ -1,12 +1,11 @@
 ----------------------------- MODULE ReadLevels -----------------------------
 (***************************************************************************)
-(* What clients are guaranteed.  The store goes through one sequence of    *)
-(* states, numbered by their revision.  A read shows one of them, and its  *)
-(* level says how early that one may be:                                   *)
-(*   strong    not before any revision that a client had seen when the     *)
-(*             read began (linearizable);                                  *)
-(*   session   not before any revision that this client has seen;          *)
-(*   any       any revision (a consistent prefix).                         *)
+(* The specification for clients. The store goes through one sequence of   *)
+(* states, numbered by their revision. A read shows one of them, and its   *)
+(* level says how early that one may be: strong not before any revision    *)
+(* that a client had seen when the read began (linearizable); session not  *)
+(* before any revision that this client has seen; any any revision (a      *)
+(* consistent prefix).                                                     *)
 (***************************************************************************)
 EXTENDS Naturals
 

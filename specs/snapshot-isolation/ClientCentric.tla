@@ -2,9 +2,9 @@
 (***************************************************************************)
 (* The problem, as clients see it (Crooks, Pu, Alvisi, Clement, "Seeing is *)
 (* Believing", PODC 2017): transactions are committed one after another    *)
-(* and for ever, and there is an execution of all of them in which each    *)
-(* passes the commit test of the level. What a store does to achieve that  *)
-(* is none of its business.                                                *)
+(* and forever, and there is an execution of all of them in which each     *)
+(* passes the commit test of the level. How a store achieves that is left  *)
+(* open.                                                                   *)
 (***************************************************************************)
 EXTENDS Isolation
 

@@ -10,7 +10,7 @@ NoTimeoutSpec == Spec /\ WF_vars(ForgetReaders)
 
 TimeoutSpec == NoTimeoutSpec /\ \A t \in Tx : WF_vars(Abort(t))
 
-\* In the end each key has at most one version, and no SIREAD lock.
+\* Eventually each key has at most one version, and no SIREAD lock.
 GarbageCollectedProp ==
   <>[](\A k \in Key : Len(vers[k]) <= 1 /\ siread[k] = 0)
 

@@ -1,14 +1,14 @@
 -------------------------- MODULE IsolationHistory --------------------------
 (***************************************************************************)
-(* What must hold of SnapshotIsolation. Who commits is written down with   *)
-(* what it saw and wrote (a history variable: no step depends on it), and  *)
-(* the definitions of the theory are evaluated on that.                    *)
+(* The properties of SnapshotIsolation. A history variable, on which no    *)
+(* step depends, records the reads and writes of each committed            *)
+(* transaction. The definitions of the theory are evaluated on it.         *)
 (***************************************************************************)
 EXTENDS SnapshotIsolationProperties, TLC
 
 VARIABLE
-  hist    \* who has committed, in this order: [snap, reads, writes, cts],
-          \* where cts is 0 for those who wrote nothing
+  hist    \* the commits in their order: [snap, reads, writes, cts],
+          \* where cts is 0 for read-only transactions
 
 historyVars == <<vars, hist>>
 
@@ -29,8 +29,8 @@ HistoryFairSpec == HistorySpec /\ Fairness
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Of what has committed. The direct serialization graph is Adya's (1999), *)
-(* with all later writers in the place of the next.                        *)
+(* Properties of the committed transactions. The direct serialization      *)
+(* graph is Adya's (1999), with all later writers in place of the next.    *)
 (***************************************************************************)
 WrittenThenRead(a, b) == a.cts # 0 /\ \E read \in b.reads : read[2] = a.cts
 WrittenTwice(a, b) == a.writes \cap b.writes # {} /\ a.cts < b.cts
@@ -47,13 +47,13 @@ Acyclic(H) ==
 
 SerializableInv == mode \in {"OCC", "SSI"} => Acyclic(hist)
 
-\* Of two transactions that write the same key the second saw the first.
+\* If two transactions write the same key, the second saw the first.
 FirstCommitterWinsInv ==
   mode \in {"SI", "SSI"} =>
     \A i, j \in DOMAIN hist :
       WrittenTwice(hist[i], hist[j]) => hist[i].cts <= hist[j].snap
 
-\* What was read and then written had not been written by others meanwhile.
+\* No other transaction wrote a key between a transaction's read and its write.
 NoLostUpdateInv ==
   \A i, j \in DOMAIN hist :
     WrittenTwice(hist[i], hist[j]) =>
@@ -71,8 +71,8 @@ ReadOnlySafeInv ==
     st[t] = "safe" => CanCommit(t) /\ Acyclic(Append(hist, SeesAll(t)))
 
 (***************************************************************************)
-(* The numbers of SSI say what the definition says of all transactions,    *)
-(* also of those that are forgotten: t1 -> t2 -> t3, t3 first.             *)
+(* The summaries of SSI agree with the definition for all transactions,    *)
+(* also the forgotten ones: t1 -> t2 -> t3, where t3 commits first.        *)
 (***************************************************************************)
 Never == Len(log) + 1
 
@@ -133,11 +133,11 @@ Seen == INSTANCE ClientCentric WITH committed <- Clients
 
 RefinesClientCentric == Seen!Spec
 
-\* What the refinement says of a state, for models that check its steps not.
+\* The refinement as an invariant, for models that do not check its steps.
 ClientCentricInv == Seen!Passes(Clients)
 
 ----------------------------------------------------------------------------
-\* What snapshot isolation allows; each is expected to fail.
+\* The anomalies that snapshot isolation allows; each is expected to fail.
 WriteSkewPossible == Acyclic(hist)
 
 Without1(H, n) ==

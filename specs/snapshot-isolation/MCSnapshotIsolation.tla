@@ -1,7 +1,7 @@
 ------------------------- MODULE MCSnapshotIsolation -------------------------
 (***************************************************************************)
 (* Bounds for the models, and the bugs that MCSnapshotIsolationBroken*.cfg *)
-(* put in the place of a definition.                                       *)
+(* put in place of a definition.                                           *)
 (***************************************************************************)
 EXTENDS IsolationHistory
 
@@ -14,14 +14,14 @@ SymmetryOfWriters == Permutations(Tx \ ReadOnly) \cup Permutations(Key)
 \* Any transaction may commit, whatever others have written since.
 Anybody(t) == TRUE
 
-\* Tested against what is installed, while others are between validation and
-\* installation.
+\* Validation uses only installed versions, while others are between validation
+\* and installation.
 FirstInstalled(t) ==
   \A k \in ws[t] : \A v \in Elements(vers[k]) : v.ts <= snap[t]
 
 InstalledIsCurrent(t) == \A read \in rs[t] : Latest(read[1]) = read[2]
 
-\* Reads see what is there now.
+\* Reads return the current version.
 VisibleNow(t, k) == Latest(k)
 
 \* Dangerous structures are looked for only around the one that commits as the
@@ -43,7 +43,7 @@ NoBound(t) == 0
 \* Locks of readers are released when they commit, as all other locks are.
 Released(t) == 0
 
-\* A snapshot is taken for safe although writers that began earlier still run.
+\* A snapshot counts as safe although writers that began earlier still run.
 SafeAtOnce(t) ==
   /\ mode = "SSI"
   /\ t \in ReadOnly
@@ -64,7 +64,7 @@ HorizonOfWriters ==
 FairnessOfVacuum == \A k \in Key : WF_vars(Vacuum(k))
 FairnessOfCommits == WF_vars(\E t \in Tx : Commit(t)) /\ WF_vars(Restart)
 
-\* The last record is taken for one that was not carried out before the crash.
+\* Recovery discards the last record of the log.
 AllButLast(k) == {i \in DOMAIN log : k \in log[i].keys /\ i < Len(log)}
 
 =============================================================================

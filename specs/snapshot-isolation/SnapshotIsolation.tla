@@ -1,6 +1,6 @@
 -------------------------- MODULE SnapshotIsolation --------------------------
 (***************************************************************************)
-(* One store of versions under three ways of isolating transactions:       *)
+(* A multiversion store with three modes of isolation:                     *)
 (*                                                                         *)
 (* OCC  backward validation: what was read must still be current when the  *)
 (*      transaction commits (Kung and Robinson, ACM TODS 6(2), 1981);      *)
@@ -15,10 +15,10 @@
 (* step, and its versions are installed later, in the order of the log: in *)
 (* between others begin, read and validate, and the store may crash.       *)
 (*                                                                         *)
-(* What SSI must know of transactions that have committed is summarised in *)
-(* numbers at once. Which pairs are lost by that makes no difference       *)
-(* (PreciseInv): of all readers the last commit is the worst, of all whom  *)
-(* one has overtaken the first.                                            *)
+(* SSI summarises each committed transaction at once, in commit numbers.   *)
+(* That loses no precision (PreciseInv): only the last commit among its    *)
+(* readers matters, and the first among the transactions that have         *)
+(* overtaken it.                                                           *)
 (*                                                                         *)
 (* Not modelled: values (a version is known by its commit), savepoints,    *)
 (* and that a transaction is rejected before it asks to commit.            *)
@@ -99,7 +99,7 @@ Write(t, k) ==
 (***************************************************************************)
 Without(t) == {pair \in conflicts : pair[1] # t /\ pair[2] # t}
 
-\* Nothing is left of a transaction that ended, but for what it overtook.
+\* An ended transaction leaves only its rw-antidependencies.
 Forget(t) ==
   /\ snap' = [snap EXCEPT ![t] = 0]
   /\ rs' = [rs EXCEPT ![t] = {}]
@@ -172,7 +172,7 @@ Abort(t) ==
   /\ End(t)
 
 (***************************************************************************)
-(* What the store does by itself.                                          *)
+(* The internal actions of the store.                                      *)
 (***************************************************************************)
 \* No transaction that runs, or has committed since, can be a pivot between
 \* this reader and one that it sees: the reader need not be watched.
@@ -206,11 +206,11 @@ ForgetReaders ==
   /\ UNCHANGED <<mode, up, log, clock, vers, txVars, ssiVars, crashes>>
 
 (***************************************************************************)
-(* Faults: everything but the log is forgotten, also what was validated    *)
-(* and not yet installed. That a reader takes long needs no action: nobody *)
-(* has to end.                                                             *)
+(* Faults: a crash loses everything but the log, also validated commits    *)
+(* that are not installed yet. A long reader needs no action, since no     *)
+(* transaction has to end.                                                 *)
 (***************************************************************************)
-\* It has committed, or its session has gone past it; the log knows.
+\* The log shows that it has committed, or that its session has gone past it.
 IsUsedUp(t) ==
   \E i \in DOMAIN log : log[i].tx = t \/ <<t, log[i].tx>> \in Older
 

@@ -1,7 +1,7 @@
 --------------------- MODULE SnapshotIsolationProperties ---------------------
 (***************************************************************************)
-(* What must hold of the store. What must hold of those that have          *)
-(* committed is in IsolationHistory.tla.                                   *)
+(* The properties of the store. Those of the committed transactions are in *)
+(* IsolationHistory.tla.                                                   *)
 (***************************************************************************)
 EXTENDS SnapshotIsolation
 
@@ -24,7 +24,7 @@ TypeOK ==
   /\ outSecond \in [Tx -> Timestamp]
   /\ crashes \in 0 .. MaxCrash
 
-\* What a snapshot holds is said by the log, not by what is left in memory.
+\* The contents of a snapshot are defined by the log, not by memory.
 InSnapshot(k, ts) == Max({0} \cup {i \in Commits(k) : i <= ts})
 
 \* All reads of a transaction are of one snapshot: of its beginning.
@@ -42,16 +42,16 @@ VacuumKeepsVisibleInv ==
            /\ {v.ts : v \in {w \in Elements(vers[k]) : w.ts > snap[t]}}
                 = {i \in Commits(k) : i > snap[t] /\ i <= clock}
 
-\* What is durable becomes visible.
+\* Every durable commit becomes visible.
 EventuallyInstalledProp ==
   \A t \in Tx : st[t] = "validated" ~> st[t] = "ended"
 
-\* A long reader keeps what it sees, and nothing older than that.
+\* A long reader keeps the versions that it sees, and no older ones.
 CollectedProp ==
   \A k \in Key :
     (up /\ Kept(k, Horizon) # vers[k]) ~> (Kept(k, Horizon) = vers[k])
 
-\* For models that look for a way to a state; each is expected to fail.
+\* Reachability checks; each is expected to fail.
 DebugSafe == \A t \in Tx : st[t] = "safe" => snap[t] = 0
 DebugRejected == \A t \in Tx : st[t] = "active" => ~Dangerous(t)
 DebugRecovered == ~(up /\ crashes > 0 /\ clock > 0)

@@ -1,8 +1,8 @@
 ---------------------------- MODULE VersionStore ----------------------------
 (***************************************************************************)
-(* The state of a store of versions, and what can be asked of it: what a   *)
-(* transaction sees, who has overtaken whom, and whether it may commit.    *)
-(* The steps are in SnapshotIsolation.tla.                                 *)
+(* The state of a multiversion store, and its predicates: visibility,      *)
+(* rw-antidependencies, and whether a transaction may commit. The steps    *)
+(* are in SnapshotIsolation.tla.                                           *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -10,9 +10,9 @@ CONSTANTS
   Tx,
   Key,
   Range,      \* the sets of keys that a predicate read can ask for
-  ReadOnly,   \* transactions that say at their beginning that they only read
+  ReadOnly,   \* transactions that are declared read-only
   Older,      \* pairs of transactions of one session, in their order
-  Modes,      \* what the store may be configured as
+  Modes,      \* the modes that the store may have
   OpsMax,     \* how many keys one transaction reads and writes
   MaxCrash,
   None
@@ -27,7 +27,7 @@ VARIABLES
   clock,      \* commits up to here are installed
   vers,       \* [Key -> chain of [ts, out]], the oldest first; out: the
               \* first commit of those that had overtaken the writer, or 0
-  siread,     \* [Key -> the last commit of those who have read it and ended]
+  siread,     \* [Key -> the last commit of its ended readers]
   st,         \* [Tx -> "idle", "active", "safe", "validated", "ended"]
   snap,       \* [Tx -> the commit up to which it sees]
   rs,         \* [Tx -> what it has read, <<key, timestamp>>, 0: no version]

@@ -1,7 +1,7 @@
 -------------------------- MODULE MCTwoPhaseCommit --------------------------
 (***************************************************************************)
-(* For the models in MCTwoPhaseCommit*.cfg: what bounds them, and the bugs *)
-(* that the MCTwoPhaseCommitBroken*.cfg put in the place of an action.     *)
+(* For the models in MCTwoPhaseCommit*.cfg: their bounds, and the bugs     *)
+(* that the MCTwoPhaseCommitBroken*.cfg put in place of an action.         *)
 (***************************************************************************)
 EXTENDS TwoPhaseCommitProperties
 
@@ -34,7 +34,7 @@ DecideCommitEarly(rm) ==
     /\ votes' = {}
     /\ UNCHANGED acks
 
-\* All agree, and it aborts: nothing that is said of safety forbids it.
+\* All agree, and it aborts, which no safety property forbids.
 DecideCommitNever(rm) ==
     /\ phase[TM] = "collecting"
     /\ Voted(rm)
@@ -43,7 +43,7 @@ DecideCommitNever(rm) ==
     /\ votes' = Readers(RM)
     /\ UNCHANGED <<acks, log>>
 
-\* A commit is forgotten like an abort, without waiting for anybody.
+\* A commit is forgotten like an abort, without any acknowledgement.
 ForgetWithoutAcks ==
     /\ phase[TM] \in Decision
     /\ IF phase[TM] = "committed" THEN Write(TM, "forgotten") ELSE UNCHANGED log
@@ -51,7 +51,7 @@ ForgetWithoutAcks ==
     /\ acks' = {}
     /\ UNCHANGED votes
 
-\* The participants have acknowledged; the client is no party.
+\* The participants have acknowledged, and the client is not waited for.
 ForgetTheClient ==
     /\ \/ phase[TM] = "aborted" /\ UNCHANGED log
        \/ phase[TM] = "committed" /\ RM \subseteq acks /\ Write(TM, "forgotten")
@@ -59,13 +59,13 @@ ForgetTheClient ==
     /\ acks' = {}
     /\ UNCHANGED votes
 
-\* Not decided is taken for not known.
+\* An undecided transaction is treated as unknown.
 PresumeAbortTooSoon(party) ==
     /\ phase[TM] \in {"forgotten", "collecting"}
     /\ Sent("Inquiry", party, TM)
     /\ Send("Abort", TM, party)
 
-\* The log is there, and is not read.
+\* Recovery ignores the log.
 RecoverCoordinatorForgetful(node) ==
     /\ phase[node] = "down"
     /\ Enter(node, IF node = TM THEN "forgotten" ELSE Recovered(node))
@@ -82,14 +82,14 @@ PrepareUnlogged(rm) ==
     /\ Enter(rm, "prepared")
     /\ UNCHANGED <<votes, acks, log>>
 
-\* Times out in doubt, as it may before.
+\* A prepared participant aborts after a timeout.
 RefuseInDoubt(rm) ==
     /\ phase[rm] \in {"working", "prepared"}
     /\ Enter(rm, "aborted")
     /\ IF phase[rm] = "prepared" THEN Write(rm, "aborted") ELSE UNCHANGED log
     /\ UNCHANGED <<votes, acks>>
 
-\* Is in doubt after a crash, and aborts to be on the safe side.
+\* A prepared participant aborts when it recovers.
 RecoverAborting(node) ==
     /\ phase[node] = "down"
     /\ IF Durable(node) = "prepared"
@@ -97,13 +97,13 @@ RecoverAborting(node) ==
        ELSE Enter(node, Recovered(node)) /\ UNCHANGED log
     /\ UNCHANGED <<votes, acks>>
 
-\* Has lost its work, and goes on as if there had been none.
+\* A participant has lost its work, and continues as if there had been none.
 RecoverWorking(node) ==
     /\ phase[node] = "down"
     /\ Enter(node, IF node # TM THEN Durable(node) ELSE Recovered(node))
     /\ UNCHANGED <<votes, acks, log>>
 
-\* Obeys an abort that is late.
+\* A committed participant obeys a late abort.
 AbortLate(rm) ==
     /\ phase[rm] \in {"prepared", "committed"}
     /\ Told(rm, "aborted")
@@ -111,7 +111,7 @@ AbortLate(rm) ==
     /\ Write(rm, "aborted")
     /\ UNCHANGED <<votes, acks>>
 
-\* In doubt itself, it answers a peer as if undecided meant aborted.
+\* A participant in doubt answers a peer as if undecided meant aborted.
 AdviseInDoubt(rm, peer) ==
     /\ phase[rm] \in Decision \cup {"prepared"}
     /\ Sent("Inquiry", peer, rm)
@@ -121,20 +121,20 @@ AdviseInDoubt(rm, peer) ==
 (***************************************************************************)
 (* Bugs of, and with, participants that only read.                         *)
 (***************************************************************************)
-\* Votes read-only, and is gone, although it has written.
+\* A participant votes read-only and leaves, although it has written.
 LeaveWithWork(rm) ==
     /\ phase[rm] \in {"working", "reading"}
     /\ Sent("Prepare", TM, rm)
     /\ Enter(rm, "left")
     /\ UNCHANGED <<votes, acks, log>>
 
-\* It has lost its locks, and votes as if it had them.
+\* A reader has lost its locks, and votes as if it had them.
 RecoverReading(node) ==
     /\ phase[node] = "down"
     /\ Enter(node, IF node \in Reader THEN "reading" ELSE Recovered(node))
     /\ UNCHANGED <<votes, acks, log>>
 
-\* It has left, and takes the lack of a record for an abort.
+\* A reader has left, and treats the lack of a record as an abort.
 RecoverReaderAborting(node) ==
     /\ phase[node] = "down"
     /\ Enter(node, IF node \in Reader THEN "aborted" ELSE Recovered(node))
@@ -155,7 +155,7 @@ CrashNameless(node) ==
 (***************************************************************************)
 (* A bug of the client.                                                    *)
 (***************************************************************************)
-\* Confirms what it has only in memory.
+\* The client confirms an outcome that it has only in memory.
 LearnOutcomeUnlogged(decision) ==
     /\ phase[Client] = "waiting"
     /\ Told(Client, decision)

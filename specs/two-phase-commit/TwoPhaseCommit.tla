@@ -8,11 +8,11 @@
 (* 11(4), 1986, sections 2 and 3.                                          *)
 (*                                                                         *)
 (* `messages' holds every message ever sent; each can be received at any   *)
-(* time, any number of times: loss, duplication and reordering at once.    *)
-(* A step writes (its node's memory and log) or sends, never both, so that *)
-(* a crash can fall between the two.  What must be heard is sent again and *)
-(* again, which changes nothing in a set.  The client is a party, too: it  *)
-(* can be in doubt, it asks, and a commit is remembered until it knows.    *)
+(* time, any number of times: loss, duplication and reordering at once. A  *)
+(* step writes (its node's memory and log) or sends, never both, so that a *)
+(* crash can fall between the two. Retransmissions change nothing in a     *)
+(* set. The client is a party, too: it can be in doubt, it asks, and a     *)
+(* commit is remembered until it knows.                                    *)
 (*                                                                         *)
 (* Not modelled: the work itself (every participant knows of the one       *)
 (* transaction from the start), records that are not forced (losing one is *)
@@ -22,7 +22,7 @@ EXTENDS Naturals, Sequences
 
 CONSTANTS
     RM,            \* the participants ("resource managers")
-    Reader,        \* those of them whose work was reading, and no more
+    Reader,        \* the read-only participants
     TM,            \* the coordinator ("transaction manager")
     Client,        \* the application that asks for the commit
     Cooperative,   \* whether participants in doubt ask each other, too
@@ -103,7 +103,7 @@ RequestCommit ==
     /\ phase[Client] = "waiting"
     /\ Send("Request", Client, TM)
 
-\* How did it end?  Asks for nothing to be done.
+\* A query for the outcome, which requests no commit.
 QueryOutcome ==
     /\ phase[Client] = "waiting"
     /\ Send("Inquiry", Client, TM)
@@ -137,7 +137,7 @@ RequestVote(rm) ==
 
 Voted(rm) == Sent("Yes", rm, TM) \/ Sent("ReadOnly", rm, TM)
 
-\* They have left, and need not hear how it ended.
+\* The readers have left, and need no decision.
 Readers(voters) == {rm \in voters : Sent("ReadOnly", rm, TM)}
 
 \* A yes, or a read-only vote, that is not the last.
@@ -148,7 +148,7 @@ CountVote(rm) ==
     /\ votes' = votes \cup {rm}
     /\ UNCHANGED <<phase, acks, log, messages, crashes>>
 
-\* The last of them.  The record is the commit point, and names the readers.
+\* The last vote. The record is the commit point, and names the readers.
 DecideCommit(rm) ==
     /\ phase[TM] = "collecting"
     /\ Voted(rm)
@@ -158,11 +158,11 @@ DecideCommit(rm) ==
     /\ votes' = Readers(RM)
     /\ UNCHANGED acks
 
-\* Whether it waits for whatever is late.  Only where NontrivialProp is checked.
+\* Whether it never times out. Only where NontrivialProp is checked.
 Patient == FALSE
 
-\* A no has arrived, or something has not: the request, a vote.  No record:
-\* that nothing is known says it all.
+\* A no has arrived, or the request or a vote has timed out. An abort needs no
+\* record, since it is presumed.
 DecideAbort ==
     /\ phase[TM] \in {"working", "collecting"}
     /\ Patient => \E rm \in RM : Sent("No", rm, TM)
@@ -181,7 +181,7 @@ CountAck(party) ==
     /\ acks' = acks \cup {party}
     /\ UNCHANGED <<phase, votes, log, messages, crashes>>
 
-\* An abort is forgotten at will, a commit when every party has it for ever.
+\* An abort is forgotten at will, a commit when every party has it forever.
 Forget ==
     /\ \/ phase[TM] = "aborted" /\ UNCHANGED log
        \/ /\ phase[TM] = "committed" /\ acks \cup votes = Party
@@ -189,7 +189,7 @@ Forget ==
     /\ Enter(TM, "forgotten")
     /\ acks' = {} /\ votes' = {}
 
-\* The presumption: a transaction of which nothing is known was aborted.
+\* Presumed abort: an unknown transaction was aborted.
 PresumeAbort(party) ==
     /\ phase[TM] = "forgotten"
     /\ Sent("Inquiry", party, TM) \/ Sent("Request", party, TM)
@@ -207,8 +207,8 @@ Prepare(rm) ==
     /\ Write(rm, "prepared")
     /\ UNCHANGED <<votes, acks>>
 
-\* It gives up: its work failed, it has waited too long, a peer in doubt asks,
-\* the coordinator has aborted.
+\* A participant aborts: its work failed, it has waited too long, a peer in
+\* doubt asks, the coordinator has aborted.
 Refuse(rm) ==
     /\ phase[rm] \in {"working", "reading"}
     /\ Enter(rm, "aborted")
@@ -218,7 +218,7 @@ VoteYes(rm) ==
     /\ phase[rm] = "prepared"
     /\ Send("Yes", rm, TM)
 
-\* A reader has nothing to undo or to redo: it votes and is gone.
+\* A reader has nothing to undo or to redo: it votes and leaves.
 Leave(rm) ==
     /\ phase[rm] = "reading"
     /\ Sent("Prepare", TM, rm)
@@ -260,7 +260,7 @@ Abort(rm) ==
     /\ Write(rm, "aborted")
     /\ UNCHANGED <<votes, acks>>
 
-\* Commits only: nobody waits to hear that an abort has arrived.
+\* Only commits are acknowledged: no node waits for that after an abort.
 Acknowledge(rm) ==
     /\ phase[rm] = "committed"
     /\ Send("Ack", rm, TM)
@@ -309,7 +309,7 @@ ParticipantNext(rm) ==
     \/ \E node \in (RM \ {rm}) \cup {TM} : Inquire(rm, node)
     \/ \E peer \in RM \ {rm} : Advise(rm, peer)
 
-\* Nothing is left to do.  Said so that a deadlock is a deadlock.
+\* Termination stutters, so that any other deadlock is reported.
 Finish ==
     /\ phase[TM] = "forgotten"
     /\ \A party \in Party : phase[party] \in Decision \cup {"left", "forgotten"}

@@ -1,6 +1,6 @@
 ---------------------- MODULE TwoPhaseCommitProperties ----------------------
 (***************************************************************************)
-(* What two-phase commit promises, and what it cannot: the properties of   *)
+(* The guarantees and limits of two-phase commit: the properties of        *)
 (* TwoPhaseCommit.tla, its fairness, and its refinement of TCommit.tla.    *)
 (* Nothing here takes a step.                                              *)
 (***************************************************************************)
@@ -11,8 +11,8 @@ EXTENDS TwoPhaseCommit
 (* Safety.                                                                 *)
 (***************************************************************************)
 
-\* The phase a node is in, or will be in when it is back.  A crash hides what
-\* a node has promised; it does not take it back.
+\* The phase of a node, or the one in which it will recover. A crash does not
+\* revoke a vote or a decision that is in the log.
 Fate(node) == IF phase[node] = "down" THEN Recovered(node) ELSE phase[node]
 
 HasWritten(node, record) ==
@@ -22,7 +22,7 @@ HasWritten(node, record) ==
 ConsistentInv ==
     \A a, b \in RM : ~(Fate(a) = "committed" /\ Fate(b) = "aborted")
 
-\* Nobody commits, or hears of a commit, unless all had prepared.
+\* No node commits, or learns of a commit, unless all had prepared.
 CommitOnlyIfAllPreparedInv ==
     (\E node \in Node : Fate(node) = "committed" \/ Told(node, "committed"))
         => \A rm \in RM :
@@ -38,7 +38,7 @@ ClientTruthInv ==
     /\ Fate(Client) = "aborted" => \A rm \in RM : Fate(rm) # "committed"
 
 \* When the coordinator has forgotten a commit, every party has logged it: a
-\* late inquiry may get the wrong answer, but nobody acts on it.
+\* late inquiry may get the wrong answer, but no node acts on it.
 ForgetSafeInv ==
     HasWritten(TM, "committed") /\ Fate(TM) # "committed"
         => \A party \in Party \ Reader : Durable(party) = "committed"
@@ -50,14 +50,14 @@ WriteAheadInv ==
         /\ Sent("Commit", TM, party) => HasWritten(TM, "committed")
         /\ Sent("Ack", party, TM) => HasWritten(party, "committed")
 
-\* A reader writes nothing, and there is no second phase for it: it is
-\* told of no commit.
+\* A reader writes nothing, and there is no second phase for it: it receives no
+\* decision.
 ReadersLeaveInv ==
     \A rm \in Reader :
         Len(log[rm]) = 1 /\ ~Sent("Commit", TM, rm) /\ ~Sent("Ack", rm, TM)
 
-\* A participant in doubt decides by what it is told and by nothing else:
-\* this is why two-phase commit blocks.
+\* A participant in doubt decides only when it receives the decision: this is
+\* why two-phase commit blocks.
 NoUnilateralProp ==
     [][\A rm \in RM :
         phase[rm] = "prepared" /\ phase'[rm] \in Decision
@@ -80,7 +80,7 @@ Fairness == NodeFairness /\ WF_vars(Recover(TM))
 
 FairSpec == Spec /\ Fairness
 
-\* A coordinator that crashes stays down for ever.
+\* A coordinator that crashes stays down forever.
 BlockingSpec == Spec /\ NodeFairness
 
 \* Every participant decides.  True of FairSpec, and false of BlockingSpec.
@@ -93,20 +93,20 @@ EventuallyDecidedProp ==
 EventuallyAnsweredProp ==
     Sent("Request", Client, TM) ~> phase[Client] \in Decision
 
-\* If nothing fails and nobody is suspected, a transaction that all agree to
-\* commits.  So it is true of a Patient coordinator, and without crashes.
+\* If nothing fails and nothing times out, a transaction that all agree to
+\* commits. So it is true of a Patient coordinator, and without crashes.
 NontrivialProp ==
     Sent("Request", Client, TM) ~>
         phase[Client] = "committed" \/ \E rm \in RM : Sent("No", rm, TM)
 
-\* No transaction is remembered for ever.
+\* No transaction is remembered forever.
 EventuallyForgottenProp == <>[](phase[TM] = "forgotten")
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* Refinement: the participants are those of TCommit, and the client's     *)
-(* durable knowledge is the answer.  By its vote a reader agrees, and that *)
-(* is the last that TCommit hears of it.                                   *)
+(* durable knowledge is the answer. By its vote a reader agrees, and       *)
+(* TCommit sees no later step of it.                                       *)
 (***************************************************************************)
 TCommit == INSTANCE TCommit WITH
     phase  <- [rm \in RM |-> CASE Sent("ReadOnly", rm, TM) -> "prepared"
@@ -122,21 +122,21 @@ RefinesTCommit == TCommit!Spec
 (* Expected to fail: each shows that something can happen.                 *)
 (***************************************************************************)
 
-\* A commit is carried out, acknowledged by everyone, and forgotten.
+\* A commit is executed, acknowledged by everyone, and forgotten.
 DebugForgotten == ~HasWritten(TM, "forgotten")
 
-\* The blocking witness: the coordinator is down, everybody else is in doubt.
+\* The blocking witness: the coordinator is down, all others are in doubt.
 DebugBlocked ==
     ~(phase[TM] = "down" /\ \A rm \in RM : phase[rm] = "prepared")
 
-\* A participant is told of a commit by a peer while the coordinator is down.
+\* A participant learns of a commit from a peer while the coordinator is down.
 DebugAdvised ==
     ~(/\ phase[TM] = "down"
       /\ \E rm \in RM :
             /\ phase[rm] = "committed" /\ ~Sent("Commit", TM, rm))
 
-\* A participant hears of an abort after it has committed, from a coordinator
-\* that has forgotten: harmless, as long as nobody obeys.
+\* A participant receives an abort after it has committed, from a coordinator
+\* that has forgotten: harmless, as long as it is ignored.
 DebugStalePresumption ==
     ~(\E rm \in RM : phase[rm] = "committed" /\ Told(rm, "aborted"))
 

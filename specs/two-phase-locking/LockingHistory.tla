@@ -1,7 +1,7 @@
 --------------------------- MODULE LockingHistory ---------------------------
 (***************************************************************************)
-(* What the transactions of TwoPhaseLocking read, and what must hold of    *)
-(* it.  History variables: no step of the store depends on them.           *)
+(* The reads of the transactions of TwoPhaseLocking, and their properties. *)
+(* These are history variables: no step of the store depends on them.      *)
 (***************************************************************************)
 EXTENDS TwoPhaseLocking
 
@@ -24,8 +24,8 @@ Seen(entries, keys) == {<<k, WriterIn(entries, k)>> : k \in keys}
 
 HistoryInit == Init /\ reads = [t \in Tx |-> {}] /\ done = {}
 
-\* Reads that waited for t are carried out in the step in which t ends.  They
-\* see what t has written.
+\* Reads that waited for t are executed in the step in which t ends. They see
+\* what t has written.
 ReadWhenServed(keys) == Seen(log', keys)
 
 ReadsAfter(t, own) ==
@@ -54,7 +54,7 @@ HistoryNext ==
 HistorySpec == HistoryInit /\ [][HistoryNext]_historyVars
 
 ----------------------------------------------------------------------------
-\* What a running transaction has read stays as it is until it ends.
+\* A value that a running transaction has read does not change until it ends.
 RepeatableReadInv ==
   \A t \in Tx \ done : \A read \in reads[t] : read[2] = WriterIn(log, read[1])
 
@@ -89,8 +89,8 @@ NoWriteSkewInv ==
   \A t, u \in done : \A j, k \in Key :
     j # k => ~(Overlooks(t, u, j) /\ Overlooks(u, t, k))
 
-\* Nobody reads a key and overwrites it when another transaction has written
-\* it in between.
+\* No transaction reads a key and overwrites it if another one has written it
+\* in between.
 NoLostUpdateInv ==
   \A t, u \in done : \A k \in Key :
     Overlooks(t, u, k) =>

@@ -1,7 +1,7 @@
 -------------------------- MODULE MCLockingHistory --------------------------
 (***************************************************************************)
 (* Bounds for the models of what transactions read, and the bugs that      *)
-(* MCLockingHistoryBroken*.cfg put in the place of a definition.           *)
+(* MCLockingHistoryBroken*.cfg put in place of a definition.               *)
 (***************************************************************************)
 EXTENDS LockingHistory, TLC
 

@@ -1,7 +1,7 @@
 ------------------------- MODULE MCTwoPhaseLocking -------------------------
 (***************************************************************************)
 (* Bounds for the models of the locks, and the bugs that                   *)
-(* MCTwoPhaseLockingBroken*.cfg put in the place of a definition.          *)
+(* MCTwoPhaseLockingBroken*.cfg put in place of a definition.              *)
 (***************************************************************************)
 EXTENDS TwoPhaseLocking, TLC
 

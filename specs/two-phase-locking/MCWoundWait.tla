@@ -1,7 +1,7 @@
 ---------------------------- MODULE MCWoundWait ----------------------------
 (***************************************************************************)
 (* Bounds for the models of wound-wait, and the bugs that                  *)
-(* MCWoundWaitBroken*.cfg put in the place of a definition.                *)
+(* MCWoundWaitBroken*.cfg put in place of a definition.                    *)
 (***************************************************************************)
 EXTENDS WoundWait, TLC
 

@@ -1,8 +1,8 @@
 ---------------------------- MODULE SerialStore ----------------------------
 (***************************************************************************)
-(* What clients may rely on: each transaction happens in one step.  It     *)
-(* reads what is there, and then writes.  Since the step lies between the  *)
-(* first request and the answer, this is strict serializability.           *)
+(* The specification for clients: each transaction happens in one step. It *)
+(* reads the current values, and then writes. Since the step lies between  *)
+(* the first request and the answer, this is strict serializability.       *)
 (***************************************************************************)
 CONSTANTS Tx, Key, None
 

@@ -6,8 +6,9 @@
 (* others call it rigorous.  Many transactions may read a key at once, or  *)
 (* one may write it.  The others wait in a queue.                          *)
 (*                                                                         *)
-(* A lock is on keys, whether they exist or not.  So a scan also locks the *)
-(* gaps between the keys that it finds, and nobody can insert a phantom.   *)
+(* A lock is on keys, whether they exist or not. So a scan also locks the  *)
+(* gaps between the keys that it finds, and no transaction can insert a    *)
+(* phantom.                                                                *)
 (*                                                                         *)
 (* A transaction that would close a cycle in the wait-for graph is aborted *)
 (* instead; WoundWait.tla has the alternative.  A client may fail at any   *)
@@ -169,7 +170,7 @@ BreakDeadlock(t, mode, keys) ==
 (***************************************************************************)
 (* Ends.                                                                   *)
 (***************************************************************************)
-\* What was written is durable before anybody else gets the locks.
+\* The writes are durable before another transaction gets the locks.
 Commit(t) ==
   /\ Free(t)
   /\ t \in Holding

@@ -160,8 +160,8 @@ Next ==
        \/ Begin(t) \/ Prepare(t) \/ Commit(t) \/ Abort(t) \/ Expire(t)
   \/ Crash
 
-\* A wounded client retries, and a client that is not blocked commits in the
-\* end.  Nothing has to abort.
+\* A wounded client retries, and a client that is not blocked commits
+\* eventually. Nothing has to abort.
 Fairness ==
   \A t \in Tx : WF_vars(status[t] = "wounded" /\ Begin(t)) /\ WF_vars(Commit(t))
 

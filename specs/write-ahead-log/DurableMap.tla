@@ -1,8 +1,8 @@
 ----------------------------- MODULE DurableMap -----------------------------
 (***************************************************************************)
-(* What a write-ahead log is for: transactions on a map that take effect   *)
-(* at once and as a whole, or not at all, and for ever. There is no disk,  *)
-(* and no crash but this: what has not been committed may vanish.          *)
+(* The abstract specification of a write-ahead log: transactions on a map  *)
+(* are atomic and durable. There is no disk. The only effect of a crash is *)
+(* that uncommitted writes may vanish.                                     *)
 (***************************************************************************)
 EXTENDS FiniteSets
 
@@ -25,9 +25,9 @@ Write(t, p) ==
   /\ writes' = [writes EXCEPT ![t] = @ \cup {p}]
   /\ UNCHANGED <<store, committed>>
 
-\* Those of T, which have no page in common, take effect at once; the others
-\* may lose of what they have written. That T is what is committed from now
-\* on, Next says before it looks for `left`: TLC would ask again each time.
+\* The transactions in T, which have no page in common, commit at once. The
+\* others may lose some of their writes. Next fixes the committed set before it
+\* chooses `left`, or TLC would evaluate it for each choice.
 CommitAndForget(T, left) ==
   /\ writes' = left
   /\ \A t, u \in T : t = u \/ writes[t] \cap writes[u] = {}

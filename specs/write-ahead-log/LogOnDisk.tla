@@ -1,7 +1,7 @@
 ----------------------------- MODULE LogOnDisk -----------------------------
 (***************************************************************************)
-(* What lies on the disk of WriteAheadLog, and how it is read. Recovery is *)
-(* a function of what is read, and of nothing else.                        *)
+(* The contents of the disk of WriteAheadLog, and how they are read.       *)
+(* Recovery depends only on the data that is read.                         *)
 (*                                                                         *)
 (* The log is a ring of frames in a few segments. A frame carries its own  *)
 (* number (its LSN) and the whole content of the page that it changes,     *)
@@ -15,9 +15,9 @@ CONSTANTS
   Page,
   None,          \* no transaction, no page, no frame
   Older,         \* <<t, u>>: the session of t has gone on to u
-  Segments,      \* so many files make the ring
-  SegmentFrames, \* so many frames in each of them
-  MaxLog         \* so many frames are ever written
+  Segments,      \* the number of files in the ring
+  SegmentFrames, \* the number of frames in each of them
+  MaxLog         \* a bound on the frames that are ever written
 
 ASSUME None \notin Tx \cup Page
 
@@ -57,8 +57,8 @@ Once(Op(_), x) == CHOOSE result \in {Op(value) : value \in {x}} : TRUE
 IsFrame(content, n) ==
   content \notin {None, Torn} /\ content.lsn = n
 
-\* The log ends at the first place that does not hold the frame that should
-\* be there. What was before the start is gone, and not looked at.
+\* The log ends at the first place without the expected frame. Frames before
+\* the start are ignored.
 RECURSIVE ReadFrom(_, _, _, _)
 ReadFrom(content, n, end, frames) ==
   IF n > end \/ ~IsFrame(content[Slot(n)], n) THEN frames
@@ -74,8 +74,8 @@ ReadLog(content) ==
   IN  ReadFrom(content, start, Min({MaxLog, start - 1 + Capacity}),
                [n \in 1 .. start - 1 |-> Gone])
 
-\* What is in the log of a transaction. One that was rolled back may begin
-\* again, under its name; what it did before is done with.
+\* The log records of a transaction. One that was rolled back may begin again
+\* under its name, and its earlier records then no longer count.
 Frames(frames, t, type) ==
   {n \in DOMAIN frames : frames[n].type = type /\ frames[n].tx = t}
 Of(frames, t) ==
@@ -97,7 +97,7 @@ IsLoser(frames, t) ==
 ToUndo(frames, t) ==
   Updates(frames, t) \ {frames[n].undoes : n \in Frames(frames, t, "undo")}
 
-\* Those whose sessions have gone on are known to have ended, no more.
+\* A transaction whose session has moved on is only known to have ended.
 Committed(frames, ended) ==
   LET known == ended \cup {t \in Tx : HasCommitted(frames, t)}
   IN  known \cup {t \in Tx : \E u \in known : <<t, u>> \in Older}
@@ -108,9 +108,8 @@ Images(content) ==
   [p \in Page |->
     IF content[Home(p)] = Torn THEN Blank ELSE content[Home(p)]]
 
-\* History repeats itself: whatever the images say, every frame is applied.
-\* To skip a frame because the page has a larger number would be to believe
-\* that what is read is durable.
+\* Redo repeats history: every frame is applied. Skipping a frame because the
+\* page has a larger LSN would assume that the image is durable.
 RECURSIVE Redo(_, _, _)
 Redo(frames, n, pages) ==
   IF n > Len(frames) THEN pages
@@ -134,7 +133,7 @@ RecoveredFrom(frames, images) ==
       redone == Redo(frames, 1, images)
   IN  UndoAll(frames, updates, [p \in Page |-> redone[p].value])
 
-\* The values that recovery comes to.
+\* The values after recovery.
 Recovered(content) ==
   Once(LAMBDA frames : RecoveredFrom(frames, Images(content)),
        ReadLog(content))

@@ -7,9 +7,9 @@ EXTENDS LogOnDisk
 
 CONSTANTS
   UpdatesMax,   \* of one transaction
-  MaxCrash,     \* so often the process stops
+  MaxCrash,     \* a bound on the stops of the process
   MaxFailure,   \* so many syncs fail
-  TornMax       \* so many places are torn in one power failure
+  TornMax       \* a bound on the torn places in one power failure
 
 VARIABLES
   disk,       \* [Place -> [durable, cached, dropped]]
@@ -19,11 +19,11 @@ VARIABLES
   log,        \* the frames from 1 on, as the process knows them
   synced,     \* frames up to here are known to be durable
   syncing,    \* the sync in progress: of the log up to here, or, while the
-              \* ring is written once more, of this segment
+              \* ring is rewritten, of this segment
   mem,        \* [Page -> [value, lsn]], the buffer pool
   home,       \* [Page -> lsn], the image that is known to be durable
   flushing,   \* the page that is being written and its image, or None
-  cutting,    \* what is being given to the control file, or None
+  cutting,    \* the control file that is being written, or None
   st,         \* [Tx -> "idle", "active", "committing", "rolling back"]
   crashes,
   failures
@@ -107,8 +107,8 @@ EndAbort(t) ==
 
 (***************************************************************************)
 (* Group commit: one sync makes all written records durable, and their     *)
-(* commits are acknowledged. A sync is of a whole file: where the          *)
-(* ring has come round, newer frames in it may become durable before their *)
+(* commits are acknowledged. A sync is of a whole file: where the ring has *)
+(* wrapped around, newer frames in it may become durable before their      *)
 (* turn, and the process does not count on them.                           *)
 (***************************************************************************)
 ComeRound ==
@@ -140,7 +140,8 @@ LogSynced ==
   /\ UNCHANGED <<mode, controlVars, log, pageVars, faultVars>>
 
 (***************************************************************************)
-(* Pages, one at a time. Steal: also that of a transaction that is open.   *)
+(* Pages are flushed one at a time. Steal: also those of open              *)
+(* transactions.                                                           *)
 (***************************************************************************)
 Flush(p) ==
   /\ mode = "running"
@@ -160,11 +161,11 @@ PageSynced ==
   /\ UNCHANGED <<mode, controlVars, logVars, mem, st, faultVars>>
 
 (***************************************************************************)
-(* A checkpoint: recovery will read from where something is still needed,  *)
-(* to redo a page or to undo a transaction. What has committed before that *)
-(* is remembered, so that nothing is done twice. The control file is       *)
-(* written under another name, synced, renamed, and durable when the       *)
-(* directory is; what precedes the new start is overwritten only then.     *)
+(* A checkpoint: recovery will begin at the first record that is still     *)
+(* needed, to redo a page or to undo a transaction. Earlier commits are    *)
+(* remembered, so that none is executed twice. The control file is written *)
+(* under another name, synced, renamed, and durable when the directory is. *)
+(* Only then are the frames before the new start overwritten.              *)
 (***************************************************************************)
 \* A transaction may have to be undone until its end is durable.
 MayBeUndone(t) ==
@@ -197,7 +198,7 @@ Checkpoint ==
                  phase |-> "file"]
   /\ UNCHANGED <<disk, mode, start, ended, logVars, pageVars, st, faultVars>>
 
-\* The new file is durable under its other name: it takes the old one's.
+\* The new file is durable under its temporary name, and is renamed.
 ControlWritten ==
   /\ cutting # None
   /\ cutting.phase = "file"
@@ -205,7 +206,7 @@ ControlWritten ==
   /\ disk' = Put(disk, Control, cutting.control)
   /\ UNCHANGED <<mode, start, ended, logVars, pageVars, st, faultVars>>
 
-\* A process that is just opening then writes its log once more.
+\* A process that is opening then rewrites its log.
 ControlSynced ==
   /\ cutting # None
   /\ cutting.phase = "name"

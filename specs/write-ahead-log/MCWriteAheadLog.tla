@@ -1,7 +1,7 @@
 -------------------------- MODULE MCWriteAheadLog --------------------------
 (***************************************************************************)
-(* For the models in MCWriteAheadLog*.cfg: what bounds them, and the bugs  *)
-(* that the MCWriteAheadLogBroken*.cfg put in the place of a definition.   *)
+(* For the models in MCWriteAheadLog*.cfg: their bounds, and the bugs that *)
+(* the MCWriteAheadLogBroken*.cfg put in place of a definition.            *)
 (***************************************************************************)
 EXTENDS WriteAheadLogProperties, TLC
 
@@ -12,7 +12,7 @@ EachAlone == {}
 (***************************************************************************)
 (* Bugs of the running process.                                            *)
 (***************************************************************************)
-\* A page is written before the frames that it is made of.
+\* A page is written before its log records are durable.
 FlushTooSoon(p) ==
   /\ mode = "running"
   /\ flushing = None
@@ -21,7 +21,7 @@ FlushTooSoon(p) ==
   /\ disk' = Put(disk, Home(p), mem[p])
   /\ UNCHANGED <<mode, controlVars, logVars, mem, home, st, faultVars>>
 
-\* The client hears of a commit that is only written.
+\* A commit is acknowledged before it is synced.
 CommitAndTell(t) ==
   /\ CanAppend
   /\ st[t] = "active"
@@ -29,7 +29,7 @@ CommitAndTell(t) ==
   /\ st' = [st EXCEPT ![t] = "idle"]
   /\ UNCHANGED <<mode, controlVars, synced, syncing, pageVars, faultVars>>
 
-\* Newer frames that have come round to the file are taken for durable, too.
+\* Newer frames that have wrapped around to the file count as durable too.
 NewerSynced ==
   /\ mode = "running"
   /\ syncing # 0
@@ -42,15 +42,15 @@ NewerSynced ==
        THEN "idle" ELSE st[t]]
   /\ UNCHANGED <<mode, controlVars, log, pageVars, faultVars>>
 
-\* The log is cut where no transaction needs it; the pages are forgotten.
+\* The log is cut where no transaction needs it, ignoring dirty pages.
 NeededByTransactions ==
   Min({synced + 1}
       \cup UNION {Of(log, t) : t \in {u \in Tx : MayBeUndone(u)}})
 
-\* A rolled back transaction is done with as soon as that is written.
+\* A rollback counts as complete before its abort record is durable.
 OpenAlone(t) == IsOpen(t)
 
-\* The cut forgets who has committed.
+\* The checkpoint forgets which transactions have committed.
 EndedNobody(n) == {}
 
 \* The ring is used again as soon as the new control file has its name, which
@@ -68,7 +68,7 @@ ControlRenamed ==
           /\ UNCHANGED <<start, ended, log>>
   /\ UNCHANGED <<mode, synced, syncing, pageVars, st, faultVars>>
 
-\* After a failed sync the process asks for another one, and goes on.
+\* A failed sync is retried, and the process continues.
 SyncFailsAndIsRetried(places) ==
   /\ mode # "down"
   /\ failures < MaxFailure
@@ -81,16 +81,16 @@ SyncFailsAndIsRetried(places) ==
 (***************************************************************************)
 (* Bugs of recovery.                                                       *)
 (***************************************************************************)
-\* Nobody is undone.
+\* Losers are not undone.
 NobodyLost(frames, t) == FALSE
 
-\* The images are taken for what they say they are.
+\* Redo is skipped, and the images are trusted.
 NoRedo(frames, n, pages) == pages
 
-\* What was read is not written once more: it may not be durable.
+\* The log is not rewritten, although it may not be durable.
 NotRewritten(d) == d
 
-\* What survived behind the end of the log is left there.
+\* Stale frames after the end of the log are not erased.
 NotErased(d) ==
   [place \in Place |->
     LET held == {n \in start .. Len(log) : Slot(n) = place}

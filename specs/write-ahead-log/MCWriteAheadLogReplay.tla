@@ -1,7 +1,7 @@
 ----------------------- MODULE MCWriteAheadLogReplay -----------------------
 (***************************************************************************)
 (* Sessions with their transactions, for the histories of the code that    *)
-(* MCWriteAheadLogReplay.cfg judges.                                       *)
+(* MCWriteAheadLogReplay.cfg checks.                                       *)
 (***************************************************************************)
 EXTENDS MCWriteAheadLog, IdleTimeout
 

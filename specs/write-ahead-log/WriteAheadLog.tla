@@ -6,8 +6,8 @@
 (* that may crash and begin again. The disk is that of Disk.tla; what lies *)
 (* on it, and how it is read, is in LogOnDisk.tla.                         *)
 (*                                                                         *)
-(* After a failed sync the process stops. On its restart it writes what    *)
-(* it has read once more, since reading does not prove it durable: first   *)
+(* After a failed sync the process stops. On its restart it rewrites the   *)
+(* data that it has read, since reading does not prove it durable: first   *)
 (* the control file, then all of the ring, and with it the erasure of      *)
 (* frames that survived behind a hole. Only then is anything new written.  *)
 (*                                                                         *)
@@ -17,8 +17,8 @@
 EXTENDS LogProcess
 
 (***************************************************************************)
-(* Recovery: analysis and redo at once, from what is read; then the disk   *)
-(* is made to hold what was read; losers are undone by the way (Undo).     *)
+(* Recovery: analysis and redo in one step. The data that was read is then *)
+(* rewritten, and losers are undone in the background (Undo).              *)
 (***************************************************************************)
 Idle ==
   /\ start' = 1
@@ -42,7 +42,7 @@ Open(content) ==
       /\ synced' = StartOf(content) - 1
       /\ syncing' = 0
       /\ mem' = redone
-      \* What the log no longer speaks of was durable when the log was cut.
+      \* A page without a log record was durable when the log was cut.
       /\ home' = [p \in Page |->
            IF Changes(frames, p) = {} THEN redone[p].lsn ELSE 0]
       /\ flushing' = None
@@ -50,7 +50,7 @@ Open(content) ==
       /\ st' = [t \in Tx |->
            IF IsLoser(frames, t) THEN "rolling back" ELSE "idle"]
 
-\* Without a control file no process has ever got as far as to run.
+\* Without a control file, no process has ever reached the running mode.
 Restart ==
   /\ mode = "down"
   /\ IF disk[Control].cached = None
@@ -73,7 +73,7 @@ SegmentSynced ==
   /\ UNCHANGED <<controlVars, log, pageVars, st, faultVars>>
 
 (***************************************************************************)
-(* Faults. The process stops; what only it knew is forgotten.              *)
+(* Faults. The process stops, and loses its memory.                        *)
 (***************************************************************************)
 Stop ==
   /\ mode # "down"
@@ -90,7 +90,7 @@ PowerFails(kept, torn) ==
   /\ Stop
   /\ UNCHANGED failures
 
-\* The process alone: the machine goes on, and what it has cached is read.
+\* Only the process crashes, so the page cache survives.
 ProcessFails ==
   /\ crashes < MaxCrash
   /\ Unsynced(disk) # {}

@@ -1,6 +1,6 @@
 ---------------------- MODULE WriteAheadLogProperties ----------------------
 (***************************************************************************)
-(* What must hold of WriteAheadLog, and the map that it is for.            *)
+(* The properties of WriteAheadLog, and its refinement of DurableMap.      *)
 (***************************************************************************)
 EXTENDS WriteAheadLog
 
@@ -39,7 +39,7 @@ TypeOK ==
   /\ crashes \in 0 .. MaxCrash + MaxFailure
   /\ failures \in 0 .. MaxFailure
 
-\* What the loss of the machine at this moment would leave.
+\* The state after a power failure at this moment.
 Values == Once(Recovered, Durable(disk))
 CommittedIn(content) ==
   Once(LAMBDA frames : Committed(frames, EndedOf(content)), ReadLog(content))
@@ -54,17 +54,17 @@ DurableInv ==
   mode = "running" =>
     \A t \in Tx : (HasCommitted(log, t) /\ ~IsOpen(t)) => t \in CommittedNow
 
-\* What has been committed stays so, after any number of crashes.
+\* A committed transaction stays committed, after any number of crashes.
 DurableProp == [][CommittedNow \subseteq CommittedNow']_vars
 
-\* An image reaches the disk only after the frames that it is made of.
+\* An image reaches the disk only after its log records.
 WalRuleInv ==
   \A p \in Page :
     LET image == disk[Home(p)].durable
     IN  image = Torn \/ image.lsn <= Len(ReadLog(Durable(disk)))
 
-\* What would be read is the beginning of what was written: no frame that
-\* survived from an earlier life.
+\* Recovery would read a prefix of the written log, and no stale frame from
+\* before a crash.
 NoGarbageReplayedInv ==
   mode = "running" =>
     LET frames == ReadLog(Durable(disk))
@@ -77,7 +77,7 @@ CommitOrderKeptInv ==
     \A m \in Frames(log, u, "commit") :
       (n < m /\ u \in CommittedNow) => t \in CommittedNow
 
-\* Whatever page is torn, the log has the whole of it.
+\* If a page is torn, the log has a full image of it.
 TornPageInv ==
   \A p \in Page : disk[Home(p)].durable = Torn =>
     Changes(ReadLog(Durable(disk)), p) # {}
@@ -88,7 +88,8 @@ ReadsInv ==
     \A p \in Page :
       ~Locked(p, None) => mem[p].value = Values[p]
 
-\* Recovery begins again wherever it was interrupted, and comes to the same.
+\* Recovery is idempotent: it may be interrupted anywhere, with the same
+\* result.
 RecoveryIdempotentProp ==
   [][CommittedNow' = CommittedNow => Values' = Values]_vars
 
@@ -102,7 +103,7 @@ LogNow ==
   IF mode \in {"down", "formatting"} THEN Once(ReadLog, Cached(disk))
   ELSE log
 
-\* What may still commit: nothing of a transaction that is being undone.
+\* The writes that may still commit: none of a transaction in rollback.
 PagesIn(frames, t) ==
   IF st[t] = "active" \/ HasCommitted(frames, t)
   THEN {frames[n].page : n \in Updates(frames, t)} ELSE {}
@@ -117,7 +118,7 @@ Map == INSTANCE DurableMap WITH
 
 RefinesDurableMap == Map!Spec
 
-\* For models that look for a way to a state; each is expected to fail.
+\* Reachability checks; each is expected to fail.
 DebugCommitted == CommittedNow # Tx
 DebugStolen ==
   \A p \in Page :

@@ -25,7 +25,7 @@ export interface ProposerSetting {
 export interface Proposer {
   readonly self: NodeId;
   readonly setting: ProposerSetting;
-  /** The highest ballot that this proposer has begun or heard of. */
+  /** The highest ballot that this proposer has begun or seen. */
   readonly highest: number;
   readonly open: Attempt | undefined;
 }

@@ -4,7 +4,7 @@ import type { DiskRecord } from '../../../impl/broadcast/message.ts';
 import { causalBroadcast, settled } from '../../../models/broadcast/deliveries.ts';
 import { Stage } from './stage.ts';
 
-/** Alice asks twice and Bob answers; then Carol's disk is what this makes of it. */
+/** Alice broadcasts twice and Bob replies. The function then changes the records on Carol's disk. */
 function edited(edit: (records: readonly DiskRecord[]) => readonly DiskRecord[]): Stage {
   const stage = new Stage();
   stage.say('alice', 'one').settle().say('alice', 'two').settle().say('bob', 'answer').settle();
@@ -23,7 +23,7 @@ function judged(edit: (records: readonly DiskRecord[]) => readonly DiskRecord[])
 
 const isDelivery = ({ type }: DiskRecord) => type === 'delivered';
 
-/** What was held stays where it is, and the deliveries come in another order. */
+/** The stored messages are unchanged, and the deliveries are reordered. */
 function reordered(order: readonly number[]) {
   return (records: readonly DiskRecord[]) => {
     const deliveries = records.filter(isDelivery);
@@ -34,12 +34,12 @@ function reordered(order: readonly number[]) {
   };
 }
 
-test('a run that went well is judged ok', () => {
+test('a correct run passes the check', () => {
   expect(judged((records) => records)).toBe('ok');
   expect(judged(reordered([0, 1, 2]))).toBe('ok');
 });
 
-test('nothing is delivered that nobody has said', () => {
+test('nothing is delivered that was not broadcast', () => {
   const invented = (record: DiskRecord): DiskRecord =>
     record.type === 'held' ? { ...record, post: { ...record.post, value: 'three' } } : record;
   expect(judged((records) => records.map(invented))).toBe(
@@ -56,7 +56,7 @@ test('messages of one sender come in order, and an answer after its question', (
   expect(judged(reordered([0, 2, 1]))).toBe("causal order: carol was given 'answer' before 'two'");
 });
 
-test('in the end everybody has everything, and who was answered keeps it', () => {
+test('eventually all nodes have all messages, and acknowledged ones stay', () => {
   const stage = edited(reordered([0, 1]));
   expect(settled(stage.world, stage)).toBe(
     "carol was never given 'answer', and alice was: UniformAgreementProp",

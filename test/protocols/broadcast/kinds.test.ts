@@ -1,7 +1,7 @@
 /** Each kind and order of broadcast keeps its own promise, and breaks the next stronger one on a run that is kept here. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { PromiseName } from '../../../models/broadcast/deliveries.ts';
+import type { PropertyName } from '../../../models/broadcast/deliveries.ts';
 import { Stage } from './stage.ts';
 
 const always = ['no creation', 'no duplication', 'validity', 'FIFO order'] as const;
@@ -42,7 +42,7 @@ describe('uniform, in causal order', () => {
   const nodes = ['alice', 'bob', 'carol'];
   const choices = fc.array(fc.tuple(fc.nat(2), fc.nat(5)), { minLength: 3, maxLength: 20 });
 
-  /** A node says something, or hears one of the messages that are under way to it. */
+  /** A node broadcasts, or receives one of the messages in flight to it. */
   function play(list: readonly (readonly [number, number])[]): Stage {
     const stage = new Stage();
     for (const [index, choice] of list) {
@@ -54,10 +54,10 @@ describe('uniform, in causal order', () => {
     }
     return stage.settle();
   }
-  const keeps = (stage: Stage, ...names: readonly PromiseName[]) =>
+  const keeps = (stage: Stage, ...names: readonly PropertyName[]) =>
     stage.broken(...names) === undefined;
 
-  test('every generated run keeps what was promised', () => {
+  test('every generated run satisfies the guarantees of its kind', () => {
     for (const list of fc.sample(choices, { seed: 11, numRuns: 100 })) {
       expect(play(list).broken(...always, 'causal order', 'uniform agreement')).toBeUndefined();
     }

@@ -1,4 +1,4 @@
-/** A node in long use: any names and texts, bounded memory, restarts, and nodes that never come back. */
+/** A node in long use: any names and texts, bounded memory, restarts, and nodes that fail for good. */
 import { expect, test } from 'vitest';
 import { always } from '../../../models/broadcast/deliveries.ts';
 import { remove, say } from '../../../models/broadcast/workload.ts';
@@ -27,7 +27,7 @@ test('nothing is kept of many messages, though a node was down meanwhile', () =>
   expect(stage.broken(...always, 'uniform agreement')).toBeUndefined();
 });
 
-test('two nodes that never hear each other forget what a third one says everybody has', () => {
+test('two nodes without a link forget a message that a third one reports as stable', () => {
   const stage = new Stage();
   stage.take({ type: 'partition', from: ['bob'], to: ['carol'] });
   stage.take({ type: 'partition', from: ['carol'], to: ['bob'] });
@@ -58,7 +58,7 @@ test('messages that keep coming do not put off what repairs the lost ones', () =
   expect(timersOf('two')).toEqual([]);
 });
 
-test('a node that starts again knows what it kept, and not what others have', () => {
+test('a restarted node recovers its messages, and not its knowledge of others', () => {
   const stage = new Stage();
   stage.say('alice', 'hello').arrive('hello to bob');
   stage.take({ type: 'crash', node: 'bob' });
@@ -73,7 +73,7 @@ test('a node that starts again knows what it kept, and not what others have', ()
   ]);
 });
 
-test('a node keeps so many messages for others, and goes on when one of these is removed', () => {
+test('a node keeps so many messages for others, and continues when one of these is removed', () => {
   const stage = new Stage({ window: 1 });
   stage.take({ type: 'crash', node: 'carol' });
   stage.say('alice', 'one').arrive('one to bob');
@@ -87,7 +87,7 @@ test('a node keeps so many messages for others, and goes on when one of these is
   expect(stage.given('bob')).toEqual(['one', 'three']);
 });
 
-test('a node that was removed too soon is never told that it has what it lacks', () => {
+test('a node that was removed too soon is never credited with messages that it lacks', () => {
   const stage = new Stage();
   stage.take(remove('alice', 'carol'));
   stage.take(remove('bob', 'carol'));

@@ -1,4 +1,4 @@
-/** A stage for a group of any kind: events in a few words. */
+/** The test fixture for a group of any kind, with its moves. */
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
 import type { Member } from '../../../impl/broadcast/member.ts';
@@ -6,8 +6,8 @@ import type { Message, Setting } from '../../../impl/broadcast/message.ts';
 import {
   accountOf,
   brokenOf,
-  givenTo,
-  type PromiseName,
+  deliveredTo,
+  type PropertyName,
 } from '../../../models/broadcast/deliveries.ts';
 import { mapping } from '../../../models/broadcast/mapping.ts';
 import { remove, say } from '../../../models/broadcast/workload.ts';
@@ -46,13 +46,13 @@ export class Stage extends PlainStage {
     }
   }
 
-  /** Everything that is under way. */
+  /** Delivers all messages in flight. */
   lose(): this {
     for (const message of this.world.network.inFlight) this.take({ type: 'drop', message });
     return this;
   }
 
-  /** It never comes back, and everybody knows. */
+  /** The node fails for good, and is removed everywhere. */
   bury(node: string): this {
     this.take(remove(node, node));
     for (const teller of this.world.protocol.nodes)
@@ -60,12 +60,12 @@ export class Stage extends PlainStage {
     return this;
   }
 
-  /** What the application of a node was given. */
+  /** The messages that were delivered to the application of a node. */
   given(node: string): readonly string[] {
-    return givenTo(accountOf(this.world), node).map(({ value }) => value);
+    return deliveredTo(accountOf(this.world), node).map(({ value }) => value);
   }
 
-  broken(...names: readonly PromiseName[]): string | undefined {
+  broken(...names: readonly PropertyName[]): string | undefined {
     return brokenOf(this.world, names)?.join(': ');
   }
 

@@ -25,7 +25,7 @@ import {
 function reach(stage: Stage, server: string, client: string): Stage {
   const number = (stage.world.nodes.get(client)?.state as Client | undefined)?.number;
   const find = () =>
-    (stage.underway('Request') as readonly RequestMessage[]).find(
+    (stage.inTransit('Request') as readonly RequestMessage[]).find(
       ({ source, dest, request }) =>
         source === client && dest === server && request.number === number,
     );
@@ -45,7 +45,7 @@ const asks = (server: string, tail: string): readonly Move[] => [
   deliver('VersionReply', tail, server),
 ];
 
-/** `v1` is committed everywhere; `v2` is with a and b, and on its way to the tail. */
+/** `v1` is committed everywhere; `v2` is with a and b, and in flight to the tail. */
 function dirtyAtTwo(): Stage {
   const stage = new Stage({ servers: ['a', 'b', 'c'], clients: ['c1', 'c2'] });
   stage.play(put('c1', 'v1')).work();
@@ -66,7 +66,7 @@ describe('a read', () => {
       readAt(server, 'c2')(stage).play(deliver('ReadReply', server, 'c2'));
     }
     expect(stage.outcomes().slice(1)).toEqual(['c2 "v1"', 'c2 "v1"', 'c2 "v1"']);
-    expect(stage.underway('VersionQuery')).toEqual([]);
+    expect(stage.inTransit('VersionQuery')).toEqual([]);
   });
 
   test('of a dirty key asks the tail: the old version before it has processed the new one, the new one after', async () => {
@@ -80,7 +80,7 @@ describe('a read', () => {
     stage.play(deliver('Update', 'b', 'c'), timer('c', 'commit'));
     readAt('a', 'c2')(stage).play(...asks('a', 'c'), deliver('ReadReply', 'a', 'c2'));
     expect(stage.outcomes().slice(2)).toEqual(['c2 "v1"', 'c2 "v2"']);
-    // What it returned is dirty here still: the acknowledgement is not back yet.
+    // The returned version is still dirty here: the acknowledgement has not arrived.
     expect(versions(stage, 'a')).toEqual([2]);
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/dirty-read.txt');
   });
@@ -92,12 +92,12 @@ describe('a read', () => {
     expect(stage.outcomes().at(-1)).toBe('c2 "v2"');
   });
 
-  test('is not kept waiting by what is dirty of another key', () => {
+  test('is not delayed by dirty versions of another key', () => {
     const stage = reach(dirtyAtTwo().play(read('c2', 0, 'y')), 'b', 'c2');
-    expect(stage.underway('ReadReply')).toMatchObject([{ version: 0, answer: null }]);
+    expect(stage.inTransit('ReadReply')).toMatchObject([{ version: 0, answer: null }]);
   });
 
-  test('returns what a compare-and-set made of the version before it', () => {
+  test('returns the result of a compare-and-set on the version before it', () => {
     const stage = new Stage().play(put('c1', 'v1')).work();
     stage.play(cas('c1', 'v1', 'v2'), deliver('Request', 'c1', 'a'), timer('a', 'forward'));
     stage.play(deliver('Update', 'a', 'b'), ...pass('b', 'c'), timer('c', 'commit'));
@@ -109,15 +109,15 @@ describe('a read', () => {
     const stage = readAt('b', 'c2')(dirtyAtTwo()).play(deliver('VersionQuery', 'b', 'c'));
     stage.play(deliver('Update', 'b', 'c'), timer('c', 'commit'));
     stage.play(timer('c', 'acknowledge'), deliver('Ack', 'c', 'b'));
-    expect(stage.underway('VersionReply')).toMatchObject([{ version: 1 }]);
+    expect(stage.inTransit('VersionReply')).toMatchObject([{ version: 1 }]);
     stage.play(deliver('VersionReply', 'c', 'b'));
-    expect(stage.underway('ReadReply')).toEqual([]);
+    expect(stage.inTransit('ReadReply')).toEqual([]);
     reach(stage, 'b', 'c2').play(deliver('ReadReply', 'b', 'c2'));
     expect(stage.outcomes().at(-1)).toBe('c2 "v2"');
   });
 
   test('with a bound is answered at once while no more versions are dirty, and asks the tail beyond', async () => {
-    // The middle of the chain is slow: the head has two dirty versions in the end.
+    // The middle of the chain is slow: the head has two dirty versions eventually.
     const stage = new Stage({ servers: ['a', 'b', 'c'], clients: ['c1', 'c2', 'c3'] });
     stage.play(put('c1', 'v1'), deliver('Request', 'c1', 'a'), timer('a', 'forward'));
     readAt('a', 'c2', 1)(stage).play(deliver('ReadReply', 'a', 'c2'));
@@ -131,23 +131,23 @@ describe('a read', () => {
 });
 
 describe('a failure while versions are dirty', () => {
-  test('of the tail: the new one makes clean what it has, and tells of no version before', async () => {
+  test('of the tail: the new one commits its backlog, and names no version before that', async () => {
     const stage = dirtyAtTwo();
     stage.play(deliver('Update', 'b', 'c'), timer('c', 'commit'));
     readAt('b', 'c2')(stage).play(...asks('b', 'c'), deliver('ReadReply', 'b', 'c2'));
     stage.play(crash('c'), tellMaster('Failed', 'c'), deliver('Configure', 'master', 'b'));
     stage.play(deliver('Attach', 'b', 'a'));
-    // c has told of v2, and b does not know that it is committed.
+    // c has reported v2, and b does not know that it is committed.
     expect(versions(stage, 'b')).toEqual([2]);
     readAt('a', 'c2')(stage).play(deliver('VersionQuery', 'a', 'b'));
     expect(versions(stage, 'b')).toEqual([]);
-    expect(stage.underway('VersionReply')).toMatchObject([{ version: 2 }]);
+    expect(stage.inTransit('VersionReply')).toMatchObject([{ version: 2 }]);
     stage.play(deliver('VersionReply', 'b', 'a'), deliver('ReadReply', 'a', 'c2'));
     expect(stage.outcomes().slice(2)).toEqual(['c2 "v2"', 'c2 "v2"']);
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/dirty-tail-fails.txt');
   });
 
-  test('of the head: the version that nobody else has was never read, and never will be', () => {
+  test('of the head: a version that no other server has is never read', () => {
     const stage = new Stage().play(put('c1', 'v1')).work();
     stage.play(put('c1', 'v2'), deliver('Request', 'c1', 'a'));
     readAt('a', 'c2')(stage).play(...asks('a', 'c'), deliver('ReadReply', 'a', 'c2'));
@@ -173,15 +173,15 @@ describe('servers that do not answer reads', () => {
     stage.play(deliver('Configure', 'master', 'd'), deliver('Configure', 'master', 'c2'));
     expect(stage.server('d').role).toBe('Joining');
     readAt('d', 'c2')(stage);
-    expect(stage.underway('ReadReply')).toEqual([]);
+    expect(stage.inTransit('ReadReply')).toEqual([]);
     stage.play(tellMaster('Retire', 'a'), deliver('Retire', 'master', 'a'));
     reach(stage, 'a', 'c2');
-    expect(stage.underway('ReadReply')).toEqual([]);
+    expect(stage.inTransit('ReadReply')).toEqual([]);
   });
 
   test('a get is for the tail still', () => {
     const stage = new Stage().play(get('c1'), deliver('Request', 'c1', 'c'));
-    expect(stage.underway('QueryReply')).toMatchObject([{ source: 'c' }]);
+    expect(stage.inTransit('QueryReply')).toMatchObject([{ source: 'c' }]);
   });
 });
 

@@ -1,4 +1,4 @@
-/** The comparison in which servers leave alive finds what is planted there; that it finds nothing else, the models' suite says. */
+/** The refinement scope with retirements detects a planted fault. The models' suite checks that it passes otherwise. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Model } from '../../../harness/conformance/model.ts';

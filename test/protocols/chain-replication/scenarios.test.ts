@@ -55,11 +55,11 @@ describe('the chain at work', () => {
   test('only the tail answers, and only the head accepts', () => {
     const stage = new Stage().play(put('c1', 'v1'), deliver('Request', 'c1', 'a'));
     stage.play(get('c2'), timer('c2', 'retry'), timer('c2', 'retry'), timer('c2', 'retry'));
-    for (const { dest } of stage.underway('Request')) {
+    for (const { dest } of stage.inTransit('Request')) {
       if (dest !== 'c') stage.play(deliver('Request', 'c2', dest));
     }
-    expect(stage.underway('QueryReply')).toEqual([]);
-    expect(stage.play(deliver('Request', 'c2', 'c')).underway('QueryReply')).toMatchObject([
+    expect(stage.inTransit('QueryReply')).toEqual([]);
+    expect(stage.play(deliver('Request', 'c2', 'c')).inTransit('QueryReply')).toMatchObject([
       { source: 'c', answer: null },
     ]);
   });
@@ -79,7 +79,7 @@ describe('clients', () => {
     stage.play(deliver('Request', 'c1', 'a'));
     expect(stage.hist('a')).toEqual(['v1']);
     // Sooner or later it is the tail's turn to be asked.
-    while (!stage.underway('Request').some(({ dest }) => dest === 'c')) {
+    while (!stage.inTransit('Request').some(({ dest }) => dest === 'c')) {
       stage.play(timer('c1', 'retry'));
     }
     stage.play(deliver('Request', 'c1', 'c'), deliver('UpdateReply', 'c', 'c1'));
@@ -96,8 +96,8 @@ describe('clients', () => {
   test('an update that arrives after a later one of its client is not accepted', () => {
     const stage = new Stage({ attemptsMax: 1 }).play(put('c1', 'v1'), timer('c1', 'retry'));
     stage.play(put('c1', 'v2'));
-    const [first, second] = stage.underway('Request');
-    if (first === undefined || second === undefined) throw new Error('two requests are under way');
+    const [first, second] = stage.inTransit('Request');
+    if (first === undefined || second === undefined) throw new Error('two requests are in flight');
     const arrive = (message: typeof first) => stage.play(() => ({ type: 'deliver', message }));
     arrive(second);
     arrive(first);
@@ -148,7 +148,7 @@ describe('the failure', () => {
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/middle.txt');
   });
 
-  test('the successor is the first to act on the new configuration, and its predecessor hears of it so', () => {
+  test('the successor acts first on the new configuration, and its predecessor learns it from the successor', () => {
     const stage = new Stage().play(crash('b'), tellMaster('Failed', 'b'));
     stage.play(deliver('Configure', 'master', 'c'));
     expect([stage.server('a').view.epoch, stage.server('c').view.epoch]).toEqual([1, 2]);
@@ -159,23 +159,23 @@ describe('the failure', () => {
   test('in the middle of a step: the update is received or it is not', () => {
     const stage = new Stage().play(put('c1', 'v1'), deliver('Request', 'c1', 'a'));
     stage.play(cut(timer('a', 'forward'), 0));
-    expect(stage.underway('Update')).toEqual([]);
+    expect(stage.inTransit('Update')).toEqual([]);
     stage.play(tellMaster('Failed', 'a')).work();
     expect(stage.hist('b')).toEqual([]);
   });
 
-  test('of all but one: what was answered is still there', () => {
+  test('of all but one: acknowledged updates survive', () => {
     const stage = new Stage().play(put('c1', 'v1'), deliver('Request', 'c1', 'a')).work();
     expect(stage.outcomes()).toEqual(['c1 null']);
     stage.play(crash('a'), tellMaster('Failed', 'a'), crash('c'), tellMaster('Failed', 'c')).work();
     expect([stage.chain(), stage.hist('b')]).toEqual(['b:Tail', ['v1']]);
   });
 
-  test('a server that comes back is nobody, and becomes a new tail', () => {
+  test('a restarted server is a spare, and becomes a new tail', () => {
     const stage = new Stage({ servers: ['a', 'b', 'c'] }).play(put('c1', 'v1')).work();
     stage.play(crash('a'), restart('a'));
     expect(stage.server('a')).toMatchObject({ role: 'Spare', incarnation: 2, hist: new Map() });
-    // Its registration is the news of its failure; the next one is taken at its word.
+    // The first registration reveals its failure, and the next one is accepted.
     stage.play(timer('a', 'register'), deliver('Register', 'a', 'master')).work();
     expect(stage.chain()).toBe('b:Member c:Tail');
     stage.play(timer('a', 'register'), deliver('Register', 'a', 'master')).work();
@@ -196,7 +196,7 @@ describe('a new tail', () => {
       .play(timer('d', 'register'), deliver('Register', 'd', 'master'))
       .play(deliver('Configure', 'master', 'd'), deliver('Attach', 'd', 'b'));
 
-  test('gets the history while the old tail goes on, and takes over when it has all of it', async () => {
+  test('gets the history while the old tail continues, and takes over when it has all of it', async () => {
     const stage = extended();
     expect(stage.chain()).toBe('a:Member b:Tail d:Joining');
     stage.play(put('c2', 'v2'), deliver('Request', 'c2', 'a'), deliver('Configure', 'master', 'a'));
@@ -212,10 +212,10 @@ describe('a new tail', () => {
   test('does not answer before it has taken over, and the old one not after', () => {
     const stage = extended().play(...pass('b', 'd'), timer('b', 'handOver'), get('c2'));
     for (let n = 0; n < 5; n++) stage.play(timer('c2', 'retry'));
-    for (const { dest } of stage.underway('Request').filter(({ source }) => source === 'c2')) {
+    for (const { dest } of stage.inTransit('Request').filter(({ source }) => source === 'c2')) {
       stage.play(deliver('Request', 'c2', dest));
     }
-    expect(stage.underway('QueryReply')).toEqual([]);
+    expect(stage.inTransit('QueryReply')).toEqual([]);
   });
 
   test('is fed by the predecessor of a tail that fails meanwhile, which is the tail then', () => {
@@ -238,16 +238,16 @@ describe('a new tail', () => {
 });
 
 describe('servers that leave alive', () => {
-  test('the tail stops answering before anybody hears of the shorter chain', () => {
+  test('the tail stops answering before the shorter chain is announced', () => {
     const stage = new Stage().play(tellMaster('Retire', 'c'), deliver('Retire', 'master', 'c'));
     expect(stage.server('c').role).toBe('Retired');
-    expect(stage.underway('Configure')).toEqual([]);
+    expect(stage.inTransit('Configure')).toEqual([]);
     stage.play(get('c1'), deliver('Request', 'c1', 'c'));
-    expect(stage.underway('QueryReply')).toEqual([]);
+    expect(stage.inTransit('QueryReply')).toEqual([]);
     expect(stage.work().chain()).toMatch(/^a:Member b:/);
   });
 
-  test('one that was not heard says again that it has stopped', () => {
+  test('a server repeats a lost report that it has stopped', () => {
     const stage = new Stage().play(tellMaster('Retire', 'c'), deliver('Retire', 'master', 'c'));
     stage.play(drop('Retired', 'c', 'master'), timer('master', 'announce'));
     stage.play(deliver('Retire', 'master', 'c'), deliver('Retired', 'c', 'master')).work();
@@ -256,7 +256,7 @@ describe('servers that leave alive', () => {
 });
 
 describe('settled', () => {
-  test('complains of updates that are under way, and of configurations that are not known', () => {
+  test('reports updates in flight, and unknown configurations', () => {
     const stage = new Stage().play(put('c1', 'v1'), deliver('Request', 'c1', 'a'));
     const how = () => settled(stage.world, stage);
     expect(how()).toBe('a holds updates for uncommitted');

@@ -1,6 +1,6 @@
 /**
- * The next stronger condition fails: reads that may be one version behind are not linearizable, and a generated history
- * shows it. That they are one version behind at the most, and strong reads linearizable, is what replay judges.
+ * The next stronger condition fails: reads that may be one version behind are not linearizable, and a generated history shows it.
+ * That they are one version behind at the most, and strong reads linearizable, is checked by replay.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -85,7 +85,7 @@ describe('the object with bounded reads', () => {
     expect(judge(put('v1', 0), done, read(1, null, 4))).toBe('violation');
   });
 
-  test('knows nothing of what was never written', () => {
+  test('rejects a value that was never written', () => {
     expect(judge(put('v1', 0), read(2, 'v7', 2))).toBe('violation');
   });
 });

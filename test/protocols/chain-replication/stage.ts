@@ -1,6 +1,5 @@
 /**
- * A stage for scenarios of chain replication: moves in a few words, a world to make them in, and
- * the trace of a run.
+ * The test fixture for scenarios of chain replication: moves, the system state, and the trace of a run.
  */
 
 import { type Applied, applyDetailed } from '../../../harness/simulation/apply.ts';
@@ -22,7 +21,7 @@ import type { Envelope, NodeId } from '../../../impl/protocol.ts';
 import { mapping } from '../../../models/chain-replication/mapping.ts';
 import { model } from '../../../models/chain-replication/model.ts';
 
-/** What is to happen, once it is known in which world. */
+/** The next events, as a function of the system state. */
 export type Move = (world: World) => Event;
 
 export const call =
@@ -55,15 +54,15 @@ export const cut =
 /** The oldest copy of this type on this link. */
 export const deliver =
   (type: string, source: NodeId, dest: NodeId): Move =>
-  (world) => ({ type: 'deliver', message: underway(world, type, source, dest) });
+  (world) => ({ type: 'deliver', message: inTransit(world, type, source, dest) });
 export const drop =
   (type: string, source: NodeId, dest: NodeId): Move =>
-  (world) => ({ type: 'drop', message: underway(world, type, source, dest) });
+  (world) => ({ type: 'drop', message: inTransit(world, type, source, dest) });
 export const duplicate =
   (type: string, source: NodeId, dest: NodeId): Move =>
-  (world) => ({ type: 'duplicate', message: underway(world, type, source, dest) });
+  (world) => ({ type: 'duplicate', message: inTransit(world, type, source, dest) });
 
-function underway(world: World, type: string, source: NodeId, dest: NodeId): Envelope {
+function inTransit(world: World, type: string, source: NodeId, dest: NodeId): Envelope {
   const isIt = (one: Envelope) => one.type === type && one.source === source && one.dest === dest;
   const message = world.network.inFlight.find(isIt);
   if (message === undefined) throw new Error(`no ${type} is under way from ${source} to ${dest}`);
@@ -100,8 +99,7 @@ export class Stage {
   }
 
   /**
-   * Whatever the servers, the master and the network can do now is done, until only patience timers
-   * are left.
+   * Runs the servers, the master and the network until only retry timers are left.
    */
   work(): this {
     const patient = new Set(['retry', 'register', 'announce']);
@@ -145,7 +143,7 @@ export class Stage {
     });
   }
 
-  underway(type: string): readonly Envelope[] {
+  inTransit(type: string): readonly Envelope[] {
     return this.world.network.inFlight.filter((message) => message.type === type);
   }
 

@@ -1,4 +1,4 @@
-/** The implementation's object is the one that histories are judged against. */
+/** The implementation's object is the one that histories are checked against. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';

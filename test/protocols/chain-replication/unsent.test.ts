@@ -1,4 +1,4 @@
-/** A process that is killed takes with it what it had yet to send. The specification is asked about that, too. */
+/** A process that is killed loses its unsent messages. The specification is checked against that too. */
 import { mkdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stutter } from '../../../harness/conformance/mapping/mapping.ts';
@@ -10,7 +10,7 @@ import { runRecorded } from '../../../scripts/verify/parts.ts';
 import { temporaryFolder } from '../../runtime/temporary-folder.ts';
 import { crash, deliver, drop, pass, put, restart, Stage, timer } from './stage.ts';
 
-/** What the servers, the master and the clients would have noted: no crash, and no loss. */
+/** The events that the nodes would have recorded, without the crash and the loss. */
 function journalsOf({ steps, world }: Stage): string {
   const folder = temporaryFolder();
   for (const node of world.protocol.nodes) {
@@ -39,7 +39,7 @@ test('an update that never left a server that crashed is sent again by the one b
     crash('b'),
     drop('Update', 'b', 'c'),
     restart('b'),
-    // The master hears that b has failed, and then that it may be added.
+    // The master learns that b has failed, and then that it may be added.
     timer('b', 'register'),
     deliver('Register', 'b', 'master'),
     timer('b', 'register'),
@@ -67,7 +67,7 @@ test('an update that never left a server that crashed is sent again by the one b
   expect(other.repeated).toBeLessThan(other.steps);
 });
 
-/** What a process has written outlives it. */
+/** Messages that have left a process survive its crash. */
 function withKept(event: Stage['steps'][number]['event']): object {
   return event.type === 'crash' ? { ...event, kept: { writes: 'cache' } } : event;
 }

@@ -1,4 +1,4 @@
-/** What is sent and what is written survives the way through bytes: CBOR, and back into Maps. */
+/** Messages and records survive a round trip through CBOR, and back into Maps. */
 import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { keyOf } from '../../../harness/simulation/key.ts';
@@ -22,7 +22,7 @@ describe.each(typeNames)('%s', (type) => {
     }
   });
 
-  test.prop([choices], few)('a disk of a snapshot and deltas gives back what was there', (list) => {
+  test.prop([choices], few)('a snapshot and deltas on disk restore the same store', (list) => {
     const { schema, stores, deltas } = play(type, list);
     const all = deltas.map(plainDelta);
     const half = all.length >> 1;

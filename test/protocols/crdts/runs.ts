@@ -54,7 +54,7 @@ export interface Replay {
   /** Every store that was reached, in order. */
   readonly stores: readonly Store[];
   readonly deltas: readonly Delta[];
-  /** What was done, by its dot, as a specification sees it. */
+  /** Each update by its dot, as a specification sees it. */
   readonly updates: ReadonlyMap<Dot, VisibleUpdate>;
 }
 

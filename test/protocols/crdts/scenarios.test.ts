@@ -1,6 +1,6 @@
 /**
- * The famous failures, each with its whole trace in a file; `npx vitest run -u` rewrites. What must come of them, and that
- * the specification allows each step, is asked wherever the model's scenarios are played.
+ * The famous failures, each with its whole trace in a file; `npx vitest run -u` rewrites. Replay checks their results, and that
+ * the specification allows each step.
  */
 import { expect, test } from 'vitest';
 import type { Move } from '../../../harness/conformance/scenario.ts';

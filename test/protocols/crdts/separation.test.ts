@@ -39,7 +39,7 @@ function play(list: readonly Choice[]): Stage {
   return stage;
 }
 
-/** As what they are to somebody who knows registers and nothing of replicas. */
+/** The operations as those of plain registers, without replicas. */
 function asStore(stage: Stage): History {
   return toHistory(stage.world.history).map((operation): Operation => {
     const called = operation.input as Called;

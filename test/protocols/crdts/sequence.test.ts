@@ -124,7 +124,7 @@ test.prop([rounds], { numRuns: cases(80, 25), seed: 3 })(
 );
 
 describe('tombstones', () => {
-  test('stay while somebody may insert behind them, and go when their deletion is stable', () => {
+  test('stay while a replica may insert after them, and go when their deletion is stable', () => {
     const [a, b] = editors() as [Editor, Editor];
     a.insert(0, 'x');
     b.merge(a);
@@ -145,7 +145,7 @@ describe('tombstones', () => {
     expect(joinStores(schema, rest, a.store).objects.get('text')).toEqual(new Map());
   });
 
-  test('come back with the state of one who does not know that they are dead, and inserted there', () => {
+  test('return with the state of a replica that has missed their deletion, and inserted after them', () => {
     const [a, b] = editors() as [Editor, Editor];
     a.insert(0, 'x');
     b.merge(a);
@@ -158,7 +158,7 @@ describe('tombstones', () => {
     expect(joinStores(schema, b.store, a.store)).toEqual(joined);
   });
 
-  test('a delta that hangs under an element that is gone has no place', () => {
+  test('a delta whose parent element was discarded cannot be merged', () => {
     const [a, b] = editors() as [Editor, Editor];
     a.insert(0, 'x');
     b.merge(a);

@@ -1,4 +1,4 @@
-/** Options and keys come from strangers, other quorums count as they should, and late copies bring back nothing. */
+/** Invalid options and arbitrary keys, other quorum sizes, and late copies of deleted values. */
 import { describe, expect, test } from 'vitest';
 import { arrive, timer } from '../../../harness/conformance/moves.ts';
 import type { Event } from '../../../harness/simulation/event.ts';
@@ -98,10 +98,10 @@ test('if one replica is enough for a write, the one that makes the version ends 
   expect(stores.map(({ dest }) => dest)).toEqual(['n2', 'n3']);
 });
 
-test('a copy of what was deleted comes when the tombstones have gone, and nothing comes back', () => {
+test('a copy of a deleted value arrives after tombstone collection, and is ignored', () => {
   const stage = stageOf();
   stage.take(put('alice', 'old', strong));
-  // All that is under way arrives, but for what alice sends to n3: a copy of that comes at last.
+  // All messages in flight arrive, except Alice's to n3. A copy of that one arrives last.
   const late = () =>
     stage.world.network.inFlight.find(({ type, dest }) => type === 'Store' && dest === 'n3');
   while (late() === undefined) {

@@ -1,5 +1,5 @@
 /**
- * Where the promise of weak reads ends. With strong writes every generated history is one of a regular register; the next
+ * The limit of the guarantee of weak reads. With strong writes every generated history is one of a regular register; the next
  * stronger condition, one order of all operations, fails on some of them, and the smallest of these is kept.
  */
 import fc from 'fast-check';
@@ -13,7 +13,7 @@ import { openOperation } from '../../../harness/simulation/history.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import type { World } from '../../../harness/simulation/world.ts';
 import { dynamoStore } from '../../../impl/dynamo-store/dynamo-store.ts';
-import { judgedOf } from '../../../models/dynamo-store/condition.ts';
+import { checkedOf } from '../../../models/dynamo-store/condition.ts';
 import { get, put } from '../../../models/dynamo-store/workload.ts';
 import { isWhole } from '../../effort.ts';
 
@@ -23,7 +23,7 @@ const store = dynamoStore({ replicas: ['n1', 'n2', 'n3'], clients, compares: fal
 const turns = clients.flatMap((client) => ['n1', 'n2', 'n3'].map((node) => `${client} ${node}`));
 const choices = fc.array(fc.constantFrom(...turns), { minLength: 15, maxLength: 40 });
 
-/** A client goes on with a replica, or begins: Alice writes once, the others read. */
+/** A client continues with a replica, or begins: Alice writes once, the others read. */
 function eventOf(world: World, turn: string): Event | undefined {
   const [client = '', node = ''] = turn.split(' ');
   if (openOperation(world, client) === undefined) {
@@ -48,9 +48,9 @@ function play(list: readonly string[]): World {
 }
 
 const isRegular = (list: readonly string[]) =>
-  findIrregular(judgedOf(play(list).history)) === undefined;
+  findIrregular(checkedOf(play(list).history)) === undefined;
 const isLinearizable = (list: readonly string[]) =>
-  checkLinearizable(judgedOf(play(list).history), kv).verdict !== 'violation';
+  checkLinearizable(checkedOf(play(list).history), kv).verdict !== 'violation';
 
 describe('a weak read', () => {
   test('is that of a regular register on every generated history', () => {

@@ -1,4 +1,4 @@
-/** Groups of other sizes and names than those of the model, options of strangers, and a disk that is lost. */
+/** Groups of other sizes and names than those of the model, invalid options, and a lost disk. */
 import { describe, expect, test } from 'vitest';
 import { call, crash, reboot, restart, work } from '../../../harness/conformance/moves.ts';
 import type { Move } from '../../../harness/conformance/scenario.ts';

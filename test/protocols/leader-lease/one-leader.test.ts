@@ -1,6 +1,6 @@
 /**
  * One leader at a time: the check finds two leaders where clocks were steady, and reports nothing where a process paused. Without
- * that excuse the condition is more than leases can promise, and a generated history shows it.
+ * that exception the condition is more than leases can guarantee, and a generated history shows it.
  */
 import { expect, test } from 'vitest';
 import { arrive, loseAll } from '../../../harness/conformance/moves.ts';
@@ -27,7 +27,7 @@ const tooShort: Protocol = {
     (node === 'store' ? leaderLease({ ...nodes, beats: 1 }) : honest).program(node),
 };
 
-/** Alice leads for a beat. Her request for more time is lost, and the store gives the lease to Bob. */
+/** Alice leads for a beat. Her renewal is lost, and the store gives the lease to Bob. */
 function takeover(protocol: Protocol): PlainStage {
   const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
   const play = (...moves: readonly Move[]) => {
@@ -59,6 +59,6 @@ test('two leaders are a violation if no clock can be blamed', () => {
   });
 });
 
-test('whatever clocks do, there can be two leaders: a generated history shows it', () => {
+test('with arbitrary clocks there can be two leaders: a generated history shows it', () => {
   expect(brokenByChance(model.replay, whateverClocksDo)).toBe('mutual exclusion');
 });

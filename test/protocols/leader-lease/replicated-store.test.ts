@@ -47,7 +47,7 @@ test('a leader that is cut off from its followers renews nothing', () => {
   expect(sessionOf(world, 'alice')?.heard).toBe(0);
 });
 
-test('replicas that are added to a store go on from its last token', () => {
+test('replicas that are added to a store continue from its last token', () => {
   const single = createWorld(leaderLease({ ...nodes, clients }), { strict: true });
   const { records = [] } =
     after(single, acquire('alice'), all, release('alice', 1), all).nodes.get('store') ?? {};

@@ -58,7 +58,7 @@ interface Event {
   readonly vector: VectorClock;
 }
 
-/** `message`: an event of which this one hears, if it is of another process. */
+/** `message`: the event whose message this one receives, if it is of another process. */
 const act = fc.record({ process: fc.constantFrom(...names), message: fc.option(fc.nat()) });
 
 test.prop([fc.array(act, { minLength: 1, maxLength: 20 })], { seed: 1, numRuns: 40 })(

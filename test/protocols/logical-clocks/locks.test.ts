@@ -1,4 +1,4 @@
-/** What the locks promise and do not promise, and what strangers may call them. */
+/** The guarantees and limits of the locks, and arbitrary lock names. */
 import { describe, expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { createWorld } from '../../../harness/simulation/start.ts';
@@ -28,7 +28,7 @@ describe('the options', () => {
   });
 });
 
-test('any text may be the name of a lock, and nothing is kept of locks that nobody wants', () => {
+test('any text may be the name of a lock, and a lock without requests takes no memory', () => {
   const locks = ['', ' ', 'retry', 'constructor', '__proto__', 'Schloß\n'];
   const stage = new PlainStage(createWorld(logicalClocks(setting), { strict: true }), mapping);
   for (const act of [acquire, release]) {

@@ -4,7 +4,7 @@ import { toHistory } from '../../../harness/conformance/replay/operations.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { kv } from '../../../harness/consistency/objects/kv.ts';
 
-/** What a client believes that takes no answer for a failure. */
+/** The history as a client sees it that treats a missing reply as a failure. */
 export const answeredOrNever: Condition = {
   name: 'answered or never done',
   judge({ world }) {

@@ -24,7 +24,7 @@ describe('the options', () => {
     ['no acceptors', { acceptors: [] }],
     ['quorums that need not meet', { prepareQuorum: 2, acceptQuorum: 1 }],
     ['a quorum of more acceptors than there are', { prepareQuorum: 4 }],
-    ['a quorum of nobody', { prepareQuorum: 3, acceptQuorum: 0 }],
+    ['a quorum of zero', { prepareQuorum: 3, acceptQuorum: 0 }],
     ['half an acceptor', { acceptQuorum: 2.5 }],
     ['a register that remembers nothing', { remembered: 0 }],
     ['removals that are retried without a pause', { removalTicks: 0 }],
@@ -63,7 +63,7 @@ test('any text may be a key or a value, and registers do not know each other', (
   ]);
 });
 
-test('what a register remembers is bounded', () => {
+test('a register remembers a bounded number of requests', () => {
   const protocol = paxos({ ...nodes, remembered: 3 });
   const stage = new PlainStage(createWorld(protocol, { strict: true }), mapping);
   for (const acceptor of acceptors) stage.take(format(acceptor));

@@ -1,6 +1,7 @@
 /**
- * Where each level ends. On every generated history its reads keep its own promise; some history breaks the next stronger one.
- * What a lease does not promise depends on clocks, and a bound says nothing of own writes: scenarios of the model show that.
+ * The limit of each level. On every generated history its reads satisfy its own guarantee, and some history breaks the next
+ * stronger one. The model's scenarios show the limits of leases, which depend on clocks, and of bounded reads, which may miss a
+ * client's own writes.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -1,9 +1,9 @@
-/** What the store refuses to somebody who has it in the same process, and whom no client is like. */
+/** Inputs of embedded transactions that the store refuses, and that no client sends. */
 import { expect, test } from 'vitest';
 import { restart } from '../../../impl/snapshot-isolation/recovery.ts';
 import { begin, configure, write } from '../../../impl/snapshot-isolation/transactions.ts';
 
-test('who has said that it only reads cannot write', () => {
+test('a read-only transaction cannot write', () => {
   const { state: store } = configure(restart([]).state, { mode: 'SI' })!;
   for (const readOnly of [true, false]) {
     const { state } = begin(store, { tx: 'a1', readOnly })!;

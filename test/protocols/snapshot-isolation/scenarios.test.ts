@@ -20,7 +20,7 @@ import { Stage } from './stage.ts';
 const judged = ({ world, steps }: Stage, level: LevelName) =>
   isolation({ OCC: level, SI: level, SSI: level }).judge({ world, steps }).verdict;
 
-/** Begin and all accesses, up to the commit, which is under way. */
+/** Begin and all accesses, up to the commit, which is in progress. */
 const upToCommit = (client: string, accesses: number) => turns(client, 1 + accesses);
 
 const skew = (mode: Mode) =>
@@ -44,7 +44,7 @@ describe('write skew', () => {
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/write-skew.txt');
   });
 
-  test('is stopped under SSI and OCC: the second is carried out once more, and sees the first', async () => {
+  test('is stopped under SSI and OCC: the second is executed again, and sees the first', async () => {
     for (const mode of ['SSI', 'OCC'] as const) {
       const stage = skew(mode).settle();
       expect(stage.outcomes()).toEqual(['a [null,null]', 'b [["a1"],null]']);
@@ -119,7 +119,7 @@ describe('a lost update', () => {
 });
 
 describe('vacuum', () => {
-  test('leaves a long reader what it sees, and takes it when the reader has ended', async () => {
+  test('keeps the versions that a long reader sees, and removes them when the reader has ended', async () => {
     const stage = new Stage().play(configure('SI'), call('a', write('x', 'a1')), ...turns('a', 3));
     stage.play(install, ...turns('a', 1), call('r', read('y'), read('x')), ...turns('r', 2));
     for (const value of ['b1', 'b2']) {
@@ -142,7 +142,7 @@ describe('vacuum', () => {
 });
 
 describe('a phantom', () => {
-  test('is a conflict: whoever inserts into a range that was scanned overtakes the reader', () => {
+  test('is a conflict: an insert into a scanned range overtakes the reader', () => {
     const stage = new Stage().play(
       configure('SSI'),
       call('a', scan('x', 'zz'), append('x', 'a1')),
@@ -159,7 +159,7 @@ describe('a phantom', () => {
 });
 
 describe('a crash between validation and installation', () => {
-  test('loses no commit: the log has it, and the client that asks again is told', async () => {
+  test('loses no commit: the log has it, and a client that retries is acknowledged', async () => {
     const stage = new Stage().play(
       configure('SSI'),
       call('a', append('x', 'a1')),
@@ -178,7 +178,7 @@ describe('a crash between validation and installation', () => {
         ?.map(({ value }) => value),
     ).toEqual([['a1']]);
     expect(stage.store().transactions.size).toBe(0);
-    // b had not been validated: it is carried out once more.
+    // b had not been validated: it is executed again.
     expect(stage.settle().outcomes()).toEqual(['a [null]', 'b [null]']);
     expect(stage.store().sessions.get('b')?.number).toBe(2);
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/crash-before-install.txt');

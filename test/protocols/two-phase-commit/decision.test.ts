@@ -17,7 +17,7 @@ function verdictOf(...seen: readonly Seen[]): string {
 }
 
 describe('the decision object accepts', () => {
-  test('a commit, and that everybody sees it from then on', () => {
+  test('a commit, and that every later operation sees it', () => {
     const history: readonly Seen[] = [
       ['rm1', 'read', 0, 1, 'old'],
       ['client', 'commit', 2, 5, 'committed'],
@@ -35,7 +35,7 @@ describe('the decision object accepts', () => {
     expect(verdictOf(['client', 'commit', 0, 1], ["client'", 'query', 2, 3, 'aborted'])).toBe('ok');
   });
 
-  test('an abort that nobody asked for', () => {
+  test('an abort without a request', () => {
     expect(verdictOf(['client', 'query', 0, 1, 'aborted'])).toBe('ok');
   });
 });
@@ -67,7 +67,7 @@ describe('the decision object refuses', () => {
     ).toBe('violation');
   });
 
-  test('a commit that nobody asked for', () => {
+  test('a commit without a request', () => {
     expect(verdictOf(['client', 'query', 0, 1, 'committed'])).toBe('violation');
     expect(verdictOf(['rm1', 'read', 0, 1, 'new'])).toBe('violation');
   });

@@ -1,4 +1,4 @@
-/** What every handler of two-phase commit keeps to, in worlds that chance leads to. */
+/** Properties of every handler of two-phase commit, in randomly reached states. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chosenSteps } from '../../../harness/conformance/replay/choices.ts';
@@ -38,7 +38,7 @@ describe('in any world', () => {
             if (once === undefined) continue;
             const twice = applyDetailed(once.after, { type: 'deliver', message });
             if (twice === undefined) continue;
-            // A second hearing may make a node say something again, but it has decided what it will.
+            // A duplicate may make a node repeat a message, but changes no decision.
             expect(stateAndLog(twice.after, message.dest)).toBe(
               stateAndLog(once.after, message.dest),
             );

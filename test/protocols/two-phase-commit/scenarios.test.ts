@@ -16,7 +16,7 @@ import {
 } from './stage.ts';
 
 describe('traces', () => {
-  test('a commit is decided, carried out, acknowledged and forgotten', async () => {
+  test('a commit is decided, executed, acknowledged and forgotten', async () => {
     const stage = new Stage().play(call('client', 'commit')).settle();
     expect(stage.outcomes()).toEqual(['commit -> committed']);
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/commit.txt');
@@ -55,7 +55,7 @@ describe('crashes of the coordinator', () => {
     ]);
   });
 
-  test('after the commit record it leaves a commit that everybody learns', () => {
+  test('after the commit record it leaves a commit that all nodes learn', () => {
     const stage = new Stage().play(...voting, cut(deliver('Yes', 'rm2', 'tm'), 1), restart('tm'));
     expect(stage.phaseOf('tm')).toBe('committed');
     stage.settle();
@@ -118,7 +118,7 @@ describe('crashes of a participant', () => {
     expect(stage.settle().outcomes()).toEqual(['commit -> committed']);
   });
 
-  test('after its commit record it still acknowledges, as often as it is told', () => {
+  test('after its commit record it still acknowledges every copy of the decision', () => {
     const stage = new Stage().play(
       ...decided,
       timer('tm', 'decision rm1'),
@@ -132,7 +132,7 @@ describe('crashes of a participant', () => {
 });
 
 describe('the client', () => {
-  test('learns by a query what a lost reply did not tell it', () => {
+  test('learns the outcome by a query after a lost reply', () => {
     const stage = new Stage().play(
       ...decided,
       timer('tm', 'decision client'),
@@ -177,7 +177,7 @@ describe('the client', () => {
   });
 });
 
-test('a transaction in which everybody only read is committed without a second phase', () => {
+test('a read-only transaction commits without a second phase', () => {
   const stage = new Stage({ readers: ['rm1', 'rm2'] }).play(call('client', 'commit')).settle();
   expect(stage.outcomes()).toEqual(['commit -> committed']);
   expect(['rm1', 'rm2', 'tm'].map((node) => stage.phaseOf(node))).toEqual([
@@ -193,7 +193,7 @@ describe('late messages', () => {
     const late = { type: 'duplicate', message: { type: 'Inquiry', source: 'rm1', dest: 'tm' } };
     const stage = new Stage().play(...voting, timer('rm1', 'inquiry tm'));
     for (let copies = 0; copies < 2; copies++) stage.play(late as never);
-    // The inquiry and one copy of it meet a coordinator that still collects; the last one stays on its way.
+    // The inquiry and one copy of it meet a coordinator that still collects; the last one stays in flight.
     stage.play(deliver('Inquiry', 'rm1', 'tm'), deliver('Inquiry', 'rm1', 'tm'));
     stage.play(deliver('Yes', 'rm2', 'tm'));
     for (const rm of ['rm1', 'rm2', 'client']) {

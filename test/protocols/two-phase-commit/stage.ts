@@ -1,4 +1,4 @@
-/** A stage for scenarios of two-phase commit: events in a few words, a world to play them in, and the trace of a run. */
+/** The test fixture for scenarios of two-phase commit: events, the system state, and the trace of a run. */
 import type { MappingContext } from '../../../harness/conformance/mapping/mapping.ts';
 import { type Applied, applyDetailed } from '../../../harness/simulation/apply.ts';
 import { formatRun } from '../../../harness/simulation/describe.ts';
@@ -54,7 +54,7 @@ export const say = (what: string, source: NodeId, dest: NodeId): readonly Event[
   return [timer(source, timers[what] ?? 'retry'), deliver(what, source, dest)];
 };
 
-/** From the client's request to both votes being on their way, and one of them counted. */
+/** From the client's request to both votes being in flight, and one of them counted. */
 export const voting: readonly Event[] = [
   call('client', 'commit'),
   deliver('Request', 'client', 'tm'),
@@ -64,7 +64,7 @@ export const voting: readonly Event[] = [
   timer('rm2', 'vote'),
 ];
 
-/** The same, and the coordinator has decided; nobody knows yet. */
+/** The same, and the coordinator has decided; the decision is not announced yet. */
 export const decided: readonly Event[] = [...voting, deliver('Yes', 'rm2', 'tm')];
 
 /** A run in which every event must be possible. */

@@ -1,6 +1,6 @@
 /**
- * The negative control: a store that releases locks to read after the read is refused by the judge of its clients, with the
- * name of the anomaly. With its locks kept it has none of them.
+ * The negative control: if a store releases its shared locks after each read, the history checker names the anomaly. A store that
+ * keeps them has none.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -18,7 +18,7 @@ import { rootModule, specFolder } from '../../../scripts/repository.ts';
 import { cases } from '../../effort.ts';
 import { Stage } from './stage.ts';
 
-/** Two who both read, and then both write; with the name that the judge has for what comes of it. */
+/** Two transactions both read, and then both write. Each case has the checker's name for the anomaly. */
 const famous: readonly (readonly [what: string, name: string, calls: readonly [Move, Move]])[] = [
   [
     'write skew',

@@ -1,4 +1,4 @@
-/** Keys and the names of sessions come from strangers. */
+/** Keys and the names of sessions are untrusted input. */
 import { expect, test } from 'vitest';
 import { twoPhaseLocking } from '../../../impl/two-phase-locking/two-phase-locking.ts';
 import { append, call, read, scan, turns, write } from '../../../models/lib/transactions/moves.ts';

@@ -38,7 +38,7 @@ describe('CRC-32C', () => {
   });
 });
 
-describe('what is encoded is decoded', () => {
+describe('decoding inverts encoding', () => {
   test.prop([fc.nat()], { seed: 1 })('numbers', (number) => {
     expect(toNumber(fromNumber(number, 6))).toBe(number);
   });
@@ -71,7 +71,7 @@ describe('what is encoded is decoded', () => {
     ended: fc.array(fc.tuple(fc.string(), fc.nat(99))).map(sortedMap),
   });
   test.prop([control, fc.nat(9)], { seed: 1 })(
-    'control files, with what was there before behind them',
+    'control files, followed by stale bytes',
     (one, n) => {
       expect(decodeControl(encodeControl(one) + 'x'.repeat(n))).toEqual(one);
     },

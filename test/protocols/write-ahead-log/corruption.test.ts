@@ -1,4 +1,4 @@
-/** One bit of what is durable turns over: every bit of every file, one after another. */
+/** Flips one durable bit at a time, for every bit of every file. */
 import { describe, expect, test } from 'vitest';
 import type { Move } from '../../../harness/conformance/scenario.ts';
 import { type Disk, filesOf, flipBit } from '../../../harness/simulation/disk.ts';
@@ -69,7 +69,7 @@ describe('a flipped bit', () => {
     expect(of(1, 2, 3).every(({ state }) => state.mode === 'refused')).toBe(true);
   });
 
-  test('in the last frames cannot be told from a torn tail, and takes them and nothing else', () => {
+  test('in the last frames looks like a torn tail, and loses only those frames', () => {
     expect(new Set(of(4).map(({ state }) => state.log.entries.length))).toEqual(new Set([3]));
     expect(new Set(of(5).map(({ state }) => state.log.entries.length))).toEqual(new Set([4]));
     for (const { state } of of(4, 5)) expect(values(state).slice(0, 2)).toEqual(['a1', 'a1']);

@@ -1,4 +1,4 @@
-/** The log by itself, with texts for records, on a disk that keeps what it likes. */
+/** The log alone, with strings as records, on a disk that may lose any unsynced write. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
@@ -44,7 +44,7 @@ function carryOut(disk: Disk, effects: readonly StorageEffect[]): Disk {
   }, disk);
 }
 
-/** A log and its disk; its start is remembered elsewhere, as it is by whoever cuts it. */
+/** A log and its disk. Its user stores its start elsewhere. */
 class Driver {
   disk: Disk = emptyDisk;
   log: Log<string> = { start: 1, entries: [], durable: [], synced: 0, syncing: 0 };
@@ -118,7 +118,7 @@ describe('a log', () => {
     },
   );
 
-  test('is full when its ring is, until what is first is needed no more', () => {
+  test('is full when its ring is, until its first frames are cut', () => {
     const driver = new Driver();
     for (let n = 1; n <= capacity(options); n++) expect(driver.append(`n${n}`)).toBe(true);
     expect(driver.append('more')).toBe(false);

@@ -14,7 +14,7 @@ test('there is a page, a frame has room for a record, and the log for a transact
   expect(() => writeAheadLog({ ...options, pages: ['p', 'q'] })).toThrow(RangeError);
   expect(() => writeAheadLog({ ...options, segmentFrames: 2 })).toThrow(RangeError);
   expect(() => writeAheadLog({ ...options, pages: [] })).toThrow(RangeError);
-  // Of a frame 18 bytes are the log's, 23 say what the record is and whose, and two values need 2 each.
+  // The log takes 18 bytes of a frame, the record's type and names take 23, and each of two values needs 2.
   expect(() => writeAheadLog({ ...options, blockBytes: 44 })).toThrow(RangeError);
   expect(writeAheadLog({ ...options, blockBytes: 45 }).nodes.length).toBe(2);
 });

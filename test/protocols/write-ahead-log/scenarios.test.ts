@@ -35,7 +35,7 @@ const committing = (client: string, p = `${client}1`): readonly Move[] => [
 ];
 
 describe('a torn tail', () => {
-  test('is cut off, what was not whole has not happened, and the client does it again', async () => {
+  test('is cut off, the incomplete transaction is lost, and the client retries it', async () => {
     const stage = ready().play(...committing('a'));
     expect(atRisk(stage)).toBe(3);
     // Both updates reach the disk, and half of the commit record.
@@ -130,7 +130,7 @@ describe('a checkpoint', () => {
   });
 });
 
-describe('a transaction that is put once more after a crash', () => {
+describe('a transaction that is put again after a crash', () => {
   test('does not commit in part, although its first puts come late and its commit again', () => {
     const stage = ready().play(write('a', { p: 'a1', q: 'a1' }));
     const late = stage.world.network.inFlight[0] as Envelope;

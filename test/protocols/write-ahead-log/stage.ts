@@ -20,7 +20,7 @@ export class Stage extends PlainStage {
     return this;
   }
 
-  /** Whatever the store and the network can do now, until only the patience of clients is left. */
+  /** Runs the store and the network until only the retry timers of clients are left. */
   work(): this {
     for (let limit = 0; limit < 500; limit++) {
       const next = enabledEvents(this.world).find(

@@ -9,7 +9,7 @@ const some = <Case>(all: readonly Case[]) => (isWhole ? all : all.slice(0, 1));
 it.each(
   some([
     ['two-phase-commit', 'the coordinator announces a commit before it has logged it'],
-    ['two-phase-commit', 'a participant that lost its work in a crash prepares all the same'],
+    ['two-phase-commit', 'a participant that lost its work in a crash prepares anyway'],
     ['crdts', 'an update is confirmed before it is on the disk'],
     ['http-cache', 'pages of users who are logged in are stored for everybody'],
   ]),

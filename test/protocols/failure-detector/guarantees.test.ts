@@ -1,6 +1,6 @@
 /**
- * What clients may rely on is seen to fail, each promise in a group that breaks it. And it is as much as a detector can promise:
- * the next stronger condition fails in a generated history.
+ * Each guarantee to clients is seen to fail in a group that breaks it. No detector can guarantee more: the next stronger condition
+ * fails in a generated history.
  */
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
@@ -10,7 +10,7 @@ import type { DetectorProgram } from '../../../impl/failure-detector/detector-pr
 import { failureDetector } from '../../../impl/failure-detector/failure-detector.ts';
 import { nextBeat } from '../../../impl/failure-detector/probe.ts';
 import type { Protocol } from '../../../impl/protocol.ts';
-import { honestDetectors } from '../../../models/failure-detector/condition.ts';
+import { detectorGuarantees } from '../../../models/failure-detector/condition.ts';
 import { detectorOf, mapping } from '../../../models/failure-detector/mapping.ts';
 import { model } from '../../../models/failure-detector/model.ts';
 import { calm } from '../../../models/failure-detector/moves.ts';
@@ -32,25 +32,25 @@ function judge(protocol: Protocol) {
   const moves = [...arrive('Join b a'), ...ask, ...calm(2, ...nodes), ...ask];
   for (const move of [...moves, crash('b'), ...calm(26, 'a'), call('a', { type: 'members' })])
     for (const event of typeof move === 'function' ? move(stage.world) : [move]) stage.take(event);
-  const verdict = honestDetectors.judge(stage);
+  const verdict = detectorGuarantees.judge(stage);
   return verdict.verdict === 'violation' ? verdict.broken : verdict.verdict;
 }
 
-test('an honest group keeps its promises', () => {
+test('a correct group satisfies the guarantees', () => {
   expect(judge(honest)).toBe('ok');
 });
 
-test('whoever is declared dead too early had no time for a refutation', () => {
+test('a node that is declared dead too early had no time for a refutation', () => {
   expect(judge(failureDetector({ nodes, windowBeats: 3, doubtMax: 0 }))).toBe(
     'time for a refutation',
   );
 });
 
-test('an observer that probes nobody does not find the dead', () => {
+test('an observer that sends no probes does not detect a crash', () => {
   expect(judge(changed(() => ({ timeout: nextBeat })))).toBe('the dead being found');
 });
 
-test('an observer may not begin an incarnation for somebody else', () => {
+test('an observer may not begin an incarnation for another node', () => {
   const raising = changed(({ receive }) => ({
     receive: (state, message) => {
       const claims = message.claims.map((claim) =>
@@ -62,7 +62,7 @@ test('an observer may not begin an incarnation for somebody else', () => {
   expect(judge(raising)).toBe('incarnations that come from their owners');
 });
 
-test('an observer may not forget what it has told', () => {
+test('an observer may not go back to older information', () => {
   const forgetful = changed(({ timeout }) => ({
     timeout: (state, timer) => {
       const own = [...state.members].filter(([node]) => node === state.self);

@@ -77,8 +77,8 @@ AsyncNext == \E n \in Replica :
         \/ \E content \in {Value, Tombstone} : Copy(n, k, content)
     \/ SendRoot(n) \/ Forget(n)
     \/ \E m \in Replica : Confirm(n, m)
-    \/ \E keys \in SUBSET Used :
-        Declare(n, keys) \/ \E m \in Replica : Adopt(n, m, keys)
+    \/ \E keys \in SUBSET deleted[n] : Declare(n, keys)
+    \/ \E m \in Replica : \E keys \in SUBSET common[m] : Adopt(n, m, keys)
 
 AsyncSpec == AsyncInit /\ [][AsyncNext]_allVars
 

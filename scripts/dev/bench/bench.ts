@@ -116,8 +116,12 @@ async function tlc(): Promise<{ java: string; jar: string } | undefined> {
   return { java: findJava(), jar: path };
 }
 
+/** `npm run bench -- bench/tla specs/raft/` measures the models in these folders. */
 async function benchTla(selected: (name: string) => boolean): Promise<void> {
-  const models = tlaModels().filter(({ name }) => selected(name));
+  const folders = names.filter((name) => name.includes('/')).map((name) => join(root, name));
+  const models = tlaModels().filter(
+    ({ name, config }) => selected(name) || folders.some((folder) => config.startsWith(folder)),
+  );
   if (models.length === 0) return;
   const reference = await tlc();
   const rows: TlaRow[] = [];

@@ -29,11 +29,12 @@ export interface Span {
 }
 
 /**
- * A thread needs about half a second to become useful. The workers start after the first time if the known items will
- * take that long again, and otherwise after the second.
+ * A thread needs about half a second to become useful, and slows the main thread meanwhile. The workers start after the
+ * first time if the known items will take that long again, and otherwise after the second. Earlier starts made searches of
+ * one or two seconds up to a quarter slower.
  */
-const earlyStartMilliseconds = 200;
-const lateStartMilliseconds = 1000;
+const earlyStartMilliseconds = 350;
+const lateStartMilliseconds = 2000;
 const overdueMilliseconds = 10_000;
 /** The time that a batch should take. Neighbouring states share memoized results, so long batches are faster. */
 const batchMilliseconds = 40;

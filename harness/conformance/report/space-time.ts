@@ -39,7 +39,7 @@ export function spaceTime(scene: Scene, name = ''): Markup {
 <rect class="paper" width="100%" height="100%" rx="12"/>${names}<line class="rule" x1="0" x2="100%" y1="${head}" y2="${head}"/>
 <g transform="translate(0 ${head})">${bands}${settling}
 ${steps.map((step, index) => stepView(step, index, { left, y: yOf(rowOf(scene, index)) }))}
-<svg x="${gutter}" width="${across}" height="${height - head}" overflow="visible">${lanesView(lanes, across, name)}</svg></g></svg>`;
+<svg x="${gutter}" width="${across}" height="${height - head}" overflow="visible" aria-hidden="true">${lanesView(lanes, across, name)}</svg></g></svg>`;
 }
 
 /** Leaves an empty row for the caption before the first step of settling. */

@@ -14,9 +14,9 @@ import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
 import { bracket, command, count, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
-import { type LocatedModel, locateModel } from './models/located-model.ts';
+import { locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
-import { modelForList } from './replay/stored-workload.ts';
+import { type ListModel, modelForList } from './replay/stored-workload.ts';
 import { readText, refuseMissingFolders, writeText } from './repository.ts';
 import type { ShownRun } from './site.ts';
 import { runAlone } from './verify/part-command.ts';
@@ -96,13 +96,13 @@ function storedRunOf({ file, token }: ReplayCommandOptions): StoredRun | undefin
 }
 
 /** The model in the setting of a stored run. */
-async function modelFor(name: string, stored: StoredRun | undefined): Promise<LocatedModel> {
+async function modelFor(name: string, stored: StoredRun | undefined): Promise<ListModel> {
   const model = await locateModel(name);
   const problem = stored && variationProblem(model, stored);
   if (problem !== undefined)
     throw new CommandError(exitCodes.usage, `the event list does not fit the model: ${problem}`);
   const varied = { ...model, ...inVariation(model, stored) };
-  return stored === undefined ? varied : modelForList(varied, stored.events);
+  return stored === undefined ? { model: varied } : modelForList(varied, stored.events);
 }
 
 async function replayList(
@@ -111,7 +111,7 @@ async function replayList(
   { json, file, token, diagram, ...options }: ReplayCommandOptions,
 ): Promise<number> {
   const { events } = stored;
-  const model = await modelFor(name, stored);
+  const { model, failureOfWholeList } = await modelFor(name, stored);
   const failure: Failure | undefined = await runEvents(model, events);
   if (diagram !== undefined || options.mermaid === true) {
     const scene = failure?.scene ?? (await runScene(model, events));
@@ -123,11 +123,13 @@ async function replayList(
   const left = leftOut(model.replay, events, happenedMax);
   const verdict = failure === undefined ? verdictWithout(left, events.length) : 'violation';
   if (json === true) {
-    const found = failure === undefined ? {} : { failure };
+    const found = failure === undefined ? { failureOfWholeList } : { failure };
     const counts = { events: events.length, ignored: left.length, leftOut: left };
     printJson({ verdict, exitCode: exitCodeOf(verdict), ...counts, ...found });
   } else if (options.mermaid !== true) {
     for (const line of leftOutLines(left, events.length)) print(line);
+    if (failure === undefined && failureOfWholeList !== undefined)
+      print(`With the calls that are not offered, a check fails: ${plain(failureOfWholeList)}`);
     for (const text of failure ? [failure.story] : variationLines(stored)) print(plain(text));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
     const isPart = verdict === 'ok' && left.length > 0;
@@ -181,7 +183,7 @@ async function record(
       'a trace names a configuration, so a run with a drawn setting cannot be recorded';
     throw new CommandError(exitCodes.usage, message);
   }
-  const model = await modelFor(name, stored);
+  const { model } = await modelFor(name, stored);
   const hidden = hide === undefined ? [] : hide.split(',').map((variable) => variable.trim());
   const text = await recordTrace(model, { events: stored?.events, seed, hidden });
   writeText(file, text);

@@ -20,7 +20,7 @@ test.each(isWhole ? protocols : ['rate-limiter'])(
   '%s: every event of an old list happens',
   async (name) => {
     const events = JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8'));
-    const { replay } = await modelForList(await locateModel(name), events);
-    expect(leftOut(replay, events)).toEqual([]);
+    const { model } = await modelForList(await locateModel(name), events);
+    expect(leftOut(model.replay, events)).toEqual([]);
   },
 );

@@ -12,11 +12,17 @@ import type { World } from '../../harness/simulation/world.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { blamed } from '../models/model-error.ts';
 
-/** The model in which to replay these events. */
+export interface ListModel {
+  /** The model in which to replay the events. */
+  readonly model: LocatedModel;
+  /** The summary of the failure that kept the list from being replayed whole. */
+  readonly failureOfWholeList?: string;
+}
+
 export async function modelForList(
   model: LocatedModel,
   events: readonly Event[],
-): Promise<LocatedModel> {
+): Promise<ListModel> {
   const { replay } = model;
   const stored = events.flatMap((event) => {
     if (event.type !== 'call' && event.type !== 'input') return [];
@@ -24,10 +30,10 @@ export async function modelForList(
     return [uncut];
   });
   try {
-    if (!leftOut(replay, events).some(({ possible }) => possible)) return model;
+    if (!leftOut(replay, events).some(({ possible }) => possible)) return { model };
   } catch (error) {
     // The run itself reports this, with its explanation.
-    if (error instanceof ProgramError) return model;
+    if (error instanceof ProgramError) return { model };
     throw error;
   }
   const wider = {
@@ -37,5 +43,5 @@ export async function modelForList(
   const failure = await blamed(wider, async () =>
     replayEvents(wider, await loadFor(model.home, replay.config), events, { buildsReport: false }),
   );
-  return failure === undefined ? wider : model;
+  return failure === undefined ? { model: wider } : { model, failureOfWholeList: failure.summary };
 }

@@ -63,6 +63,7 @@ it("a run without a call that leaves the specification's bounds proves nothing a
   ];
   const { code, text } = await said('chain-replication', events);
   expect(text).toMatch(/event 2, call .*: the model's workload does not offer it here/);
+  expect(text).toMatch(/With the calls that are not offered, a check fails: \w/);
   expect(text).toContain('[vacuous]');
   expect(code).toBe(3);
 });

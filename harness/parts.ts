@@ -289,6 +289,7 @@ async function mutateByName(
     modelFile: modelFileOf(model, home),
     replaySpec,
     refineSpec,
+    loadScope: (config) => (isLarge(config) ? undefined : loadFor(home, config)),
     check: (config) => checkMutant(home, config),
     ...(seed === undefined ? {} : { seed }),
     ...(onProgress === undefined ? {} : { onProgress }),

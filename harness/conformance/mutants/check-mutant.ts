@@ -124,7 +124,10 @@ function replayCheck(unmutated: Model, spec: Spec, options: Options) {
 }
 
 /** Returns the check of a mutant by refine. `histories` is the number that the mutant has survived. */
-function refineCheck(unmutated: Model, spec: Spec) {
+export function refineCheck(
+  unmutated: Model,
+  spec: Spec,
+): (mutated: Model, histories: number) => MutantCheck {
   let baselineRefined: Failure | 'none' | undefined;
   const refineBaseline = (): Failure | undefined => {
     baselineRefined ??= refine(unmutated, spec, noReport).failure ?? 'none';

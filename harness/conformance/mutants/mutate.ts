@@ -3,9 +3,15 @@
  * out, by refine. A spec mutant must be killed by the model checker. A survivor is a gap in the checks.
  */
 import type { Spec } from '../../tla/spec.ts';
+import { defineModel } from '../define-model.ts';
 import type { Model } from '../model.ts';
 import type { MutantResult, MutantsResult, OnProgress, Verdict } from '../result.ts';
-import { createMutantChecker, type MutantChecker } from './check-mutant.ts';
+import {
+  createMutantChecker,
+  type MutantCheck,
+  type MutantChecker,
+  refineCheck,
+} from './check-mutant.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from './module-graph.ts';
 import type { CodePatch, Mutant } from './mutant.ts';
 import { applyPatches, type Compiler, loadCompiler, PatchError } from './patch.ts';
@@ -17,6 +23,8 @@ export interface MutateOptions {
   /** The specs of `model.replay.config` and of `model.refine.config`. */
   readonly replaySpec: Spec;
   readonly refineSpec: Spec;
+  /** Loads the configuration of a scope of `refineAlso`. Undefined if mutants are not tried in that scope. */
+  readonly loadScope?: (config: string) => Promise<Spec> | undefined;
   /** Checks a configuration of the spec; `violated` is the invariant or property that is false. */
   readonly check: (
     config: string,
@@ -35,6 +43,7 @@ export async function mutate(model: Model, options: MutateOptions): Promise<Muta
   const begun = clock();
   const { replaySpec, refineSpec } = options;
   const setting: Setting = {
+    model,
     options,
     compiler: await loadCompiler(),
     graph: createModuleGraph(options.host),
@@ -65,6 +74,7 @@ type CodeResult = NonNullable<MutantResult['code']>;
 type SpecResult = NonNullable<MutantResult['spec']>;
 
 interface Setting {
+  readonly model: Model;
   readonly options: MutateOptions;
   readonly compiler: Compiler;
   readonly graph: ModuleGraph;
@@ -82,8 +92,26 @@ async function runCode(
   const outcome =
     typeof mutated === 'string'
       ? { killed: false, histories: 0, error: mutated }
-      : setting.checker.check(mutated, shownBy);
+      : await inFurtherScopes(setting.checker.check(mutated, shownBy), mutated, setting);
   return { ...outcome, seconds: (clock() - begun) / 1000 };
+}
+
+/** Tries a survivor in each scope of `refineAlso`. Few mutants get here, so the scopes are loaded only now. */
+async function inFurtherScopes(
+  first: MutantCheck,
+  mutated: Model,
+  { model, options }: Setting,
+): Promise<MutantCheck> {
+  let outcome = first;
+  for (const [index, { config }] of (model.refineAlso ?? []).entries()) {
+    if (outcome.killed || outcome.error !== undefined) break;
+    const inScope = (of: Model): Model =>
+      defineModel({ ...of, refine: of.refineAlso?.[index] ?? of.refine });
+    const spec = await options.loadScope?.(config);
+    if (spec !== undefined)
+      outcome = refineCheck(inScope(model), spec)(inScope(mutated), first.histories);
+  }
+  return outcome;
 }
 
 /** Loads the model with the patched code. Returns an error message if that fails, which does not count as a kill. */

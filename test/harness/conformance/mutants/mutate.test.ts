@@ -15,6 +15,7 @@ import {
 import { type MutateOptions, mutate } from '../../../../harness/conformance/mutants/mutate.ts';
 import { applyPatches, loadCompiler } from '../../../../harness/conformance/mutants/patch.ts';
 import { model as alwaysFailing } from '../tally-always-failing.ts';
+import { model as withFurtherScope } from '../tally-further-scope.ts';
 import { model } from '../tally-mutants.ts';
 import { model as withScenarios } from '../tally-scenarios.ts';
 import { tallySpec } from '../tally-spec.ts';
@@ -80,6 +81,20 @@ describe('mutants', () => {
     const lazy = mutant(patch(file, 'finish', 'message.id !== client.id', 'client.id > 0'));
     const result = await run([lazy], { histories: 0 });
     expect(result.mutants[0]?.code).toMatchObject({
+      killed: true,
+      killedBy: 'refine: unrealised Finish',
+    });
+  });
+
+  it('that only a further scope of refine shows are killed there', async () => {
+    const modelFile = 'test/harness/conformance/tally-further-scope.ts';
+    const lazy = mutant(patch(file, 'finish', 'message.id !== client.id', 'client.id > 0'));
+    const asked = async (change: Partial<MutateOptions>) => {
+      const given = { ...options, modelFile, histories: 0, ...change };
+      return (await mutate({ ...withFurtherScope, mutants: [lazy] }, given)).mutants[0]?.code;
+    };
+    expect(await asked({})).toMatchObject({ killed: false });
+    expect(await asked({ loadScope: async () => tallySpec('refine') })).toMatchObject({
       killed: true,
       killedBy: 'refine: unrealised Finish',
     });

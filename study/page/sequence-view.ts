@@ -27,7 +27,7 @@ function rowView(
     /NOT ALLOWED/.test(text) && 'bad',
   ];
   const words = isMessage
-    ? markup`<code>${text}</code><span class="sr"> from ${lanes[from]} to ${lanes[to]}</span>${kind === 'lost' && markup` <small>lost</small>`}`
+    ? markup`<code>${text}</code><span class="sr"> from ${lanes[from]} to ${lanes[to]}</span>${kind === 'lost' && !text.includes('lost') && markup` <small>lost</small>`}`
     : lanes.length === 0
       ? text
       : captionMarkup(text);

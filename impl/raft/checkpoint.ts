@@ -119,7 +119,7 @@ function isLogLighter({ log: { frameBytes } }: NodeOptions, { log, snapshot }: S
   return weighsMore(snapshot.machine.store, pairWeight, weight);
 }
 
-/** What is durable of a server, with this snapshot of its own. */
+/** The server's durable state after it has taken this snapshot. */
 export function withSnapshot(server: Server, snapshot: Snapshot): Durable {
   const { currentTerm, votedFor } = server;
   const log = entriesFrom(server, snapshot.index + 1, lastIndex(server));

@@ -69,7 +69,7 @@ export function withChunk({ bytes, pages }: Held, chunk: Chunk): Held {
   return { bytes: bytes + chunk.bytes, pages: chunk.pairs ? [...pages, chunk.pairs] : pages };
 }
 
-/** Of all chunks of a snapshot. */
+/** Decodes the state machine from all chunks of a snapshot. */
 export function machineOfChunks({ bytes, pages }: Held): Machine {
   const machine = machineOfData(decodeJson(bytes) as Data);
   return pages.length === 0 ? machine : { ...machine, store: sortedMap(pages.flat()) };

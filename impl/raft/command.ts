@@ -8,7 +8,7 @@ export type Opaque = any;
 /** The values, operations and answers of the key-value store, which the specification has too. A number is an integer from 0 on. */
 export type Value = string | number | null;
 
-/** `null` is what an absent key reads as; to append to it is to put. */
+/** An absent key reads as `null`, and an append to it acts as a put. */
 export type Operation =
   | { readonly type: 'get'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: Value }

@@ -137,7 +137,7 @@ export function handleRequestVoteRequest(
   const state = withVote(server, message, voteGranted);
   const answer = { type: 'RequestVoteResponse', source: self, dest: source } as const;
   const reply = send({ ...answer, term: Math.max(currentTerm, term), voteGranted });
-  // Who has given its vote gives the candidate time to win.
+  // Granting a vote restarts the election timer, so that the candidate has time to win.
   return { state, effects: voteGranted ? [reply, waitForLeader(state)] : [reply] };
 }
 

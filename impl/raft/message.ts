@@ -64,7 +64,7 @@ export interface Chunk {
   readonly pairs?: readonly Pair[];
 }
 
-/** A chunk with its place: the snapshot is known by its index and the term of the entry there. */
+/** A chunk with its offset, and the last index and term of its snapshot. */
 interface Piece extends InTerm, Chunk {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
@@ -72,7 +72,7 @@ interface Piece extends InTerm, Chunk {
 }
 
 export type SnapshotChunk = Piece & { readonly type: 'SnapshotChunk' };
-/** Which offset is wanted next, and where the piece began that this answers. */
+/** The offset that the follower needs next, and the offset of the chunk that it answers. */
 export type SnapshotChunkResponse = InTerm & {
   readonly type: 'SnapshotChunkResponse';
   readonly lastIncludedIndex: number;

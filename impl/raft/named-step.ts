@@ -1,4 +1,4 @@
-/** A step that was taken: its action in the specification, and where it led. Without an action it is in the code alone. */
+/** A step with its action in the specification, and its result. The action is null if the specification lacks the step. */
 import type { RaftEffect } from './message.ts';
 import type { Server, ServerStep } from './server.ts';
 

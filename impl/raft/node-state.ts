@@ -1,4 +1,4 @@
-/** The state of a server with its disk, how it is configured, and what a step of it gives. */
+/** The state of a server with its disk, its options, and the result of a step. */
 import type { Bytes, FileName, NodeId } from '../protocol.ts';
 import type { Log } from '../write-ahead-log/log.ts';
 import type { Control } from './codec.ts';
@@ -18,20 +18,20 @@ export interface NodeOptions extends ReactionOptions {
   readonly recordsRingAtStart: boolean;
   /** How many entries a snapshot has more than the one before it. */
   readonly snapshotEntries: number;
-  /** How many applied entries the log holds at least, behind a snapshot of the server's own. */
+  /** How many applied entries stay in the log, at least, after the server takes a snapshot. */
   readonly keptEntries: number;
-  /** How many steps may wait for the disk: beyond that whatever comes is ignored, as if it had been lost. */
+  /** How many steps may wait for the disk: further inputs are ignored, like lost messages. */
   readonly waitingMax: number;
 }
 
-/** A step that waits until the log is synced up to this record; its effects are what it then says. */
+/** A step that waits until the log is synced up to this record; its effects are the messages that it then sends. */
 interface Waiting extends NamedStep {
   readonly lsn: number;
 }
 
 export interface Checkpoint {
   readonly control: Control;
-  /** What it is for: a start, a new ring that is complete, a snapshot of its own, or one that a leader has sent. */
+  /** The cause: a start, a completed new ring, the server's own snapshot, or a leader's snapshot. */
   readonly why: 'start' | 'ring' | 'snapshot' | InstallSnapshotRequest;
   /** Null: the control file holds everything. */
   readonly writing: Writing | null;
@@ -39,7 +39,7 @@ export interface Checkpoint {
 
 export interface Node {
   readonly mode: 'opening' | 'running';
-  /** It has never run before. */
+  /** The server has never run before. */
   readonly isNew: boolean;
   readonly server: Server;
   readonly stable: Server;
@@ -47,7 +47,7 @@ export interface Node {
   readonly log: Log<Bytes>;
   readonly past: Past;
   readonly checkpoint: Checkpoint | null;
-  /** What the snapshot files hold; null as long as there are none. */
+  /** The content of the snapshot files; null while there are none. */
   readonly saved: Saved | null;
   /** All segments of the log are durable at their full size. Checkpoints record this. */
   readonly isRingComplete: boolean;
@@ -60,7 +60,7 @@ export interface Node {
 
 export interface Advance {
   readonly node: Node;
-  /** The steps that are stable with this input, in order: what the specification sees. */
+  /** The steps that are stable with this input, in order. The specification sees only these. */
   readonly released: readonly NamedStep[];
   readonly effects: readonly RaftEffect[];
 }

@@ -62,9 +62,9 @@ export interface ReactionOptions extends SendingOptions {
   readonly sessionsMax: number;
   readonly stateMachine: StateMachine;
   readonly reconfiguration?: Reconfiguration | undefined;
-  /** Who may stand for election; the others vote. */
+  /** The servers that may start an election. The others only vote. */
   readonly contenders: readonly NodeId[];
-  /** Nobody stands for election in a later term; for worlds that are to be small. */
+  /** No election starts in a later term. It bounds exhaustive checks. */
   readonly termMax: number;
 }
 
@@ -230,7 +230,7 @@ function followUp(options: ReactionOptions, server: Server): NamedStep | undefin
   );
 }
 
-/** What a server does with a snapshot that is complete and durable. */
+/** The step for a leader's snapshot that is complete and durable. */
 export function installed(
   server: Server,
   input: SnapshotInputs['HandleInstallSnapshotRequest'],
@@ -238,7 +238,7 @@ export function installed(
   return handled(server, input.message, handleInstallSnapshotRequest(server, input));
 }
 
-/** The last chunk of a snapshot that is wanted: the snapshot, or how the missing chunks are asked for. */
+/** For the last chunk of a needed snapshot: the snapshot, or the step that asks for the missing chunks. */
 export function arrival(
   server: Server,
   message: Message,

@@ -56,7 +56,7 @@ export function replicate(options: SendingOptions, server: Server): readonly Nam
   return taken;
 }
 
-/** `isDue`: the peer must hear from the leader, be it without entries. */
+/** `isDue`: the peer gets a heartbeat if there are no entries to send. */
 function sendNext(
   options: SendingOptions,
   server: Server,

@@ -24,7 +24,7 @@ export function serverProgram(
     },
     receive: (node, message) => step(node, advance(options, node, { type: 'message', message })),
     timeout(node, timer) {
-      // What cannot be done now, because the disk is behind, will be due again.
+      // A timer that is ignored, because the disk is behind, is set again.
       const taken = advance(options, node, { type: 'timer', timer });
       return step(node, taken) ?? { state: node, effects: [setTimer(options, node, timer)] };
     },

@@ -1,7 +1,6 @@
 /**
- * A snapshot is taken of the machine as it was some entries ago, so that the log reaches back behind what the server has
- * applied: a follower that was away for a moment gets the entries that it lacks, and no snapshot. Machines are never changed,
- * so an old one need only be kept.
+ * A server takes its snapshot of an earlier state of its state machine, so that some applied entries stay in the log. A follower
+ * that lags a little then gets entries, and not a snapshot. States are immutable, so keeping an old one needs no copy.
  */
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { entriesFrom, type Server, type Snapshot, termAt } from './server.ts';

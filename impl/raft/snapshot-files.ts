@@ -1,5 +1,5 @@
 /**
- * The files `snapshot.<n>`, which hold the store of the snapshot and the entries behind it once these are too large for the
+ * The files `snapshot.<n>`, which hold the store of the snapshot and the entries after it once these are too large for the
  * control file. A checkpoint appends only what has changed, in pieces with a checksum each, and the control file then says
  * how many bytes of each file count. When most of what the files hold is obsolete, a checkpoint writes the live data to new
  * files. So the bytes written are proportional to the bytes that clients write, however large the store is.
@@ -19,7 +19,7 @@ import { entryWeight, firstWithin, pairWeight, totalWeight } from './weight.ts';
 /** A key with its value (null: deleted), or an index with its entry. A later item replaces an earlier one. */
 export type Item = readonly [key: string, value: Opaque] | readonly [index: number, entry: Entry];
 
-/** What the files hold, and where. */
+/** The content of the files, and their manifest. */
 export interface Saved {
   readonly manifest: Manifest;
   readonly durable: Durable;
@@ -109,7 +109,7 @@ export function weightAfter(saved: Saved | null, store: Store): number {
   );
 }
 
-/** Writes and syncs one piece. Bytes behind those that the manifest counts are left over from a crash, and overwritten. */
+/** Writes and syncs one piece. Bytes after those that the manifest counts are left over from a crash, and overwritten. */
 export function writePiece(
   writing: Writing,
   pieceBytes: number,

@@ -1,7 +1,7 @@
 /**
- * A server starts: it reads its files, and makes them hold what it has read before it runs, since reading does not prove
- * anything durable. The control file comes first, then the log, emptied. If the segments of the log were made anew, the
- * control file is written once more to say that they are complete: from then on a missing or short one is damage.
+ * Startup. A server reads its files and writes their content again before it runs, because data that was read may not be durable.
+ * It writes the control file first, and then an empty log. If the log's segments are new, it writes the control file once more to
+ * record that they are complete. From then on a missing or short segment is damage.
  */
 import type { FileName, NodeId } from '../protocol.ts';
 import { isSegmentFile, lastLsn, nextSegment, rewrite } from '../write-ahead-log/log.ts';
@@ -41,8 +41,8 @@ export function start(options: NodeOptions, self: NodeId, files: Files): Advance
 }
 
 /**
- * Segments are made anew unless their names are known to be durable: after a failed sync a name is read, but to sync it once
- * more does not help. Where the log has entries, the names were durable before the first was written.
+ * Segments are created again unless their names are known to be durable: after a failed sync a name is visible, but a second sync
+ * does not make it durable. If the log has entries, the names were durable before the first one was written.
  */
 function staleFiles(found: Recovered | undefined, files: Files): readonly FileName[] {
   const keepsRing =
@@ -52,7 +52,7 @@ function staleFiles(found: Recovered | undefined, files: Files): readonly FileNa
   );
 }
 
-/** What survived behind the end of the log must not be found there when the log has grown up to it. */
+/** Erases frames that survived after the end of the log, so that they are not taken for entries when the log grows. */
 export function emptyLog(options: NodeOptions, node: Node): Advance {
   const { log, effects } = rewrite(options.log, node.log);
   return { node: { ...node, log }, released: [], effects };
@@ -60,7 +60,7 @@ export function emptyLog(options: NodeOptions, node: Node): Advance {
 
 export const logNameSync = 'log names';
 
-/** One segment of the emptied log after another, then their names. */
+/** Syncs the next segment of the empty log, and after the last one their names. */
 export function segmentDurable(options: NodeOptions, node: Node): Advance {
   const { log, effects } = nextSegment(options.log, node.log);
   const names: RaftEffect = { kind: 'sync', file: '/', tag: logNameSync };

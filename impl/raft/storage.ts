@@ -1,7 +1,7 @@
 /**
- * What a server has on its disk: a control file with all that was durable at the last checkpoint, and behind it, in a
- * write-ahead log (impl/write-ahead-log/log.ts), one record for each step that has changed it since. A large state is in
- * snapshot files that the control file lists. Reading is a function of the files and of nothing else.
+ * A server's files. The control file has the durable state at the last checkpoint. A write-ahead log
+ * (impl/write-ahead-log/log.ts) has one record for each later step that changed it. A large state is in snapshot files, which the
+ * control file lists. Recovery is a pure function of the files.
  */
 import { type Data, decodeJson, encodeJson } from '../lib/codec/cbor.ts';
 import { controlFile } from '../lib/control-file.ts';
@@ -45,7 +45,7 @@ export function encodeChange(change: Change): Bytes {
   return encodeJson(dataOfChange(change));
 }
 
-/** Undefined: nothing durable is another. */
+/** Undefined if the durable state is unchanged. */
 export function changeBetween(before: Durable, after: Durable): Change | undefined {
   const { currentTerm, votedFor } = after;
   const from = firstChanged(before, after);
@@ -65,7 +65,7 @@ function firstChanged(before: Durable, after: Durable): number {
   return 0;
 }
 
-/** What is durable after this change. */
+/** The durable state after this change. */
 export function changed(durable: Durable, change: Change): Durable {
   const { currentTerm, votedFor, from, entries } = change;
   if (from === 0) return { ...durable, currentTerm, votedFor };
@@ -74,7 +74,7 @@ export function changed(durable: Durable, change: Change): Durable {
 }
 
 /**
- * Checksum and length in front: what stands behind it in the file is not part of it. Format 2 inverts the checksum, so that
+ * The checksum and the length come first, and bytes after that length are ignored. Format 2 inverts the checksum, so that
  * a program that knows only format 1 refuses the file and does not overwrite a log that it cannot read.
  */
 export function encodeControl(control: Control, manifest?: Manifest): Bytes {
@@ -90,7 +90,7 @@ function decodeControl(bytes: Bytes): ControlFile | undefined {
 }
 
 export interface Recovered {
-  /** The state at the last checkpoint, and what the log has changed since, oldest first. */
+  /** The state at the last checkpoint, and the later changes in the log, oldest first. */
   readonly base: Durable;
   readonly changes: readonly Change[];
   readonly log: Log<Bytes>;
@@ -100,7 +100,7 @@ export interface Recovered {
   readonly isRingComplete: boolean;
 }
 
-/** `none`: no process has ever got as far as to run. `refused` names damage that no crash of a sound disk leaves. */
+/** `none`: the server has never completed a start. `refused` names damage that no crash of a sound disk leaves. */
 export function recover(
   options: RaftLogOptions,
   files: Files,

@@ -33,7 +33,7 @@ function beginTransfer(server: Server, { target }: Transfer): ServerStep | undef
   };
 }
 
-/** Every request that the leader has taken is answered. */
+/** The leader has answered every request that it has accepted. */
 function hasAnsweredAll(server: Server): boolean {
   return server.applied === lastIndex(server) && server.reads.length === 0;
 }
@@ -66,7 +66,7 @@ export function handleTimeoutNowRequest(
   return stand(server, { transfer: true });
 }
 
-/** The steps for an operator's command. */
+/** The steps for an operator's request to transfer leadership. */
 export function obey(server: Server, order: Transfer): readonly NamedStep[] {
   return named(null, beginTransfer(server, order)).flatMap((begun) => [
     begun,
@@ -74,7 +74,7 @@ export function obey(server: Server, order: Transfer): readonly NamedStep[] {
   ]);
 }
 
-/** Tried again at each answer of the successor, heartbeats too: the message may have been lost. */
+/** Sends TimeoutNow. It is repeated at each response of the target, because the message may be lost. */
 export function handOver(server: Server): readonly NamedStep[] {
   const { self, transferee: peer } = server;
   if (peer === null || !hasAnsweredAll(server)) return [];

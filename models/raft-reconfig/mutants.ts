@@ -1,4 +1,4 @@
-/** Known bugs of membership changes, in the code and in the specification. Each source ends with what a client loses. */
+/** Known bugs of membership changes, in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const configuration = 'impl/raft/membership/configuration.ts';

@@ -1,8 +1,7 @@
 /**
- * From the world of impl/raft to the state of specs/raft/Raft.tla. A server that runs is what it is without the steps that
- * wait for the disk; one that does not, or is still reading its disk, is crashed, and has what a power failure would leave
- * there at the worst. Messages are all that were ever sent, but for those that only say who leads and the pieces of a
- * snapshot before the last.
+ * Maps a world to the state of specs/raft/Raft.tla. A running server maps to its state without the steps that wait for the disk.
+ * A server that is down or still starting is crashed, and has only its synced data. `messages` has all messages ever sent, except
+ * redirects, session notices and the chunks before a snapshot's last.
  */
 
 import {
@@ -65,7 +64,7 @@ export function abstraction(world: World): Readonly<Record<string, unknown>> {
   };
 }
 
-/** A client that is down goes on behind the numbers that it has taken. */
+/** A client that is down continues after the numbers that it has reserved. */
 function clientOf({ state, records }: NodeWorld): Pick<Client, 'number' | 'open'> {
   if (state !== undefined) return state as Client;
   return { number: lastNumber(records as readonly BlockTaken[]), open: undefined };
@@ -73,7 +72,7 @@ function clientOf({ state, records }: NodeWorld): Pick<Client, 'number' | 'open'
 
 type Share = Readonly<Record<string, unknown>>;
 
-/** What is a server's in the specification's variables. */
+/** One server's part of the specification's variables. */
 function shareOf(world: World, { isUp, server }: View): Share {
   return remembered(isUp ? sharesUp : sharesDown, server, () => {
     const setting = settingOf(world);
@@ -110,7 +109,7 @@ export interface View {
   readonly server: Server;
 }
 
-/** A server that has never run is one that has just begun. */
+/** A server in its first start counts as up, in its initial state. */
 export function viewOf(world: World, name: NodeId): View {
   const { up, state, disk } = nodeOf(world, name);
   const node = state as Node | undefined;
@@ -120,7 +119,7 @@ export function viewOf(world: World, name: NodeId): View {
   return { isUp: false, server: crashedWith(world, name, durableOn(world, disk)) };
 }
 
-/** By setting, too: what is durable at first is one object, whoever the servers are. */
+/** Keyed by setting too, because all clusters share one object for the initial durable state. */
 const crashed = new WeakMap<Setting, WeakMap<Durable, Map<NodeId, Server>>>();
 
 function crashedWith(world: World, self: NodeId, durable: Durable): Server {
@@ -134,7 +133,7 @@ function crashedWith(world: World, self: NodeId, durable: Durable): Server {
   return server;
 }
 
-/** What a power failure would leave, if nothing that is not synced survives. */
+/** The durable state after a power failure that loses all unsynced data. */
 export function durableOn(world: World, disk: Disk): Durable {
   return remembered(durables, disk, () =>
     lastState(recover(optionsOf(world).log, filesOf(crashDisk(disk)))),
@@ -143,8 +142,8 @@ export function durableOn(world: World, disk: Disk): Durable {
 const durables = new WeakMap<object, unknown>();
 
 /**
- * What the log says now, record by record, from the control file on that is durable: a later one may have the outcome of
- * many records. Empty, if there is nothing.
+ * The state after each written record, starting from the durable control file, since a later one may merge many records. Empty if
+ * the disk has no state.
  */
 export function statesWritten(world: World, disk: Disk): readonly Durable[] {
   const control = filesOf(crashDisk(disk)).get(controlFile);
@@ -185,7 +184,7 @@ function entryOf(entry: Entry): unknown {
   }));
 }
 
-/** `null` is the model value Nil; nothing else is spelt differently. Where a session began is not in the specification. */
+/** `null` maps to the model value Nil. The specification has no field `opened`. */
 export function requestOf(request: Request): unknown {
   const { client, number, operation } = request;
   return remembered(copies, request, () => ({ client, number, operation: plain(operation) }));
@@ -206,7 +205,7 @@ function snapshotOf(setting: Setting, { index, term, machine }: Snapshot): unkno
 
 const bySetting = new Map<Setting, Map<string, WeakMap<object, unknown>>>();
 
-/** The copies of one kind, where a copy depends on who the servers and clients are. */
+/** The cache for one kind of value whose image depends on the setting. */
 function copiesIn(setting: Setting, kind: string): WeakMap<object, unknown> {
   const kinds = remembered(bySetting, setting, () => new Map());
   return remembered(kinds, kind, () => new WeakMap());
@@ -236,7 +235,7 @@ function messagesOf(world: World): unknown {
   });
 }
 
-/** A message as the specification has it: questions to everybody and clients' messages have no address. */
+/** A message as the specification has it: broadcasts and clients' messages have no destination. */
 export function bodyOf(world: World, message: Message): unknown {
   return remembered(copies, message, () => {
     const { dest: _, ...undirected } = message;

@@ -1,4 +1,4 @@
-/** What came of a scenario of Raft, in a few lines of text, and with what most of them begin. */
+/** Short text summaries of a scenario's result, and the opening moves that most scenarios share. */
 import {
   createWorld,
   type Effect,
@@ -16,7 +16,7 @@ import { elect, servers } from './moves.ts';
 
 export const everybody = [...servers, 'c1', 'c2', 'c3'];
 
-/** What was asked and how often it was answered, and what the disks did: `AppendEntries 10:9, sync 21`. */
+/** The counts of requests, responses and disk operations: `AppendEntries 10:9, sync 21`. */
 function costs({ steps }: FinishedRun): string {
   const counts = new Map<string, [number, number]>();
   for (const { effects } of steps) {
@@ -34,7 +34,7 @@ function costs({ steps }: FinishedRun): string {
 
 function typeOf(effect: Effect): string {
   if (effect.kind === 'halt') return `halt (${effect.reason})`;
-  // How often a timer is set is all that is seen of time here: one that is not set anew fires too soon.
+  // Scenarios have no clock, so they count how often a timer is set. A timer that is not restarted would fire too soon.
   if (effect.kind === 'setTimer') return `${effect.timer} timer`;
   return effect.kind === 'send' ? effect.message.type : effect.kind;
 }
@@ -52,7 +52,7 @@ function outcomes({ world }: FinishedRun): string {
     .join(', ');
 }
 
-/** `s1 Leader 2, 3 + 1 2 (4)`: its term, its snapshot, the terms of what is in its log behind it, and what is committed. */
+/** `s1 Leader 2, 3 + 1 2 (4)`: its term, its snapshot, the terms of the entries after it, and its commit index. */
 function standing({ world }: FinishedRun): string {
   return servers
     .map((name) => {
@@ -68,7 +68,7 @@ function standing({ world }: FinishedRun): string {
     .join('; ');
 }
 
-/** What s1 has applied, and whose sessions are open: `x=1a; c1 2, c2 1`. */
+/** The store and the open sessions of s1: `x=1a; c1 2, c2 1`. */
 function machine({ world }: FinishedRun): string {
   const leader = world.nodes.get('s1')?.state as Node | undefined;
   if (leader === undefined) return 's1 down';
@@ -78,7 +78,7 @@ function machine({ world }: FinishedRun): string {
   return `${values.join(' ')}; ${open.sort().join(', ')}`;
 }
 
-/** What the clients saw, what it cost, how the servers stand in the end, and what the machine holds. */
+/** Checks the clients' results, the cost, the final servers and the state machine. */
 export const saying =
   (...wanted: readonly string[]): RunCheck =>
   (run) => {
@@ -87,7 +87,7 @@ export const saying =
     return index < 0 ? undefined : `it came to: ${found[index]}; wanted: ${wanted[index]}`;
   };
 
-/** What the clients saw, and how the servers stand in the end. */
+/** Checks the clients' results and the final servers. */
 export const ending =
   (...wanted: readonly [clients: string, servers: string]): RunCheck =>
   (run) => {
@@ -97,8 +97,8 @@ export const ending =
   };
 
 /**
- * In a world of its own, which the specification does not have: with more clients than sessions, or with disks on which
- * bits turn over.
+ * Plays moves in a separate world that the specification does not cover: with more clients than sessions, or with flipped bits on
+ * disk.
  */
 export const apart =
   (moves: readonly (Move | Event)[], wrong: RunCheck): RunCheck =>
@@ -112,7 +112,7 @@ export const apart =
 
 export const ready = [synced(...servers), ...elect('s1', 's2', 's3'), work(...servers)];
 
-/** s1 and s2 work, with whom of the clients is named. */
+/** s1, s2 and the named clients run until they are idle. */
 export const two = (...clients: readonly string[]) => work('s1', 's2', ...clients);
 export const all = work(...everybody);
 export const wide = work(...everybody, 'c4', 'c5');

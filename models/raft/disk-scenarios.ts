@@ -1,4 +1,4 @@
-/** Scenarios of Raft: servers whose disks are slow, full, fail or rot. */
+/** Scenarios of Raft: slow, full, failing and corrupted disks. */
 import {
   crash,
   type Event,
@@ -22,7 +22,7 @@ const snapped = [
   ...['1a', '1b', '1c', '1e'].flatMap((value) => [append('c1', value), all]),
 ];
 
-/** One command, and as many entries. */
+/** One command that is logged `count` times. */
 const many = (client: string, count: number): readonly (Move | Event)[] => [
   append(client, `${client.slice(1)}d`),
   ...Array(count - 1).fill(duplicate('ClientRequest', client, 's1')),
@@ -39,7 +39,7 @@ export const diskScenarios: readonly Scenario[] = [
     .play(deliver('ClientRequest', 'c1', 's1'), deliver('ClientRequest', 'c3', 's1'))
     .play(get('c2'), deliver('ClientRequest', 'c2', 's1'), timer('s1', 'heartbeat'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'), synced('s1'))
-    // What commits the entry, and confirms the read, comes while the next entry is being written.
+    // The response that commits the entry and confirms the read arrives while the next entry is being written.
     .play(put('c3', '3b'), deliver('ClientRequest', 'c3', 's1'))
     .play(overtake('AppendEntriesRequest', 's1', 's2'), synced('s2'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'), synced('s1'), all)
@@ -183,8 +183,8 @@ export const diskScenarios: readonly Scenario[] = [
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
     .play(put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'), synced('s1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), deliver('AppendEntriesRequest', 's1', 's3'))
-    // The process dies, and the next one writes down the entries that it has found; then the machine dies, and of all
-    // that was not synced the new control file alone is there.
+    // The process crashes, and the restart rewrites the entries that it finds. Then the machine crashes, and of the unsynced data
+    // only the new control file survives.
     .play(crash('s3', { writes: 'cache' }), restart('s3'), crash('s3', { writes: [2, 3] }))
     .play(restart('s3'), synced('s3'), crash('s3'), restart('s3'), synced('s3'), loseAll)
     .play(timer('s1', 'heartbeat'), work(...servers))
@@ -204,7 +204,7 @@ export const diskScenarios: readonly Scenario[] = [
   scenario('the name of the control file is not durable, and the log stays until it is')
     .from('Rebello et al. 2020: after a failed sync, what is read need not be on the disk')
     .play(ready, append('c1', '1a'), all, crash('s3'), restart('s3'))
-    // The new control file has all entries. It is read at the next start, but no crash will leave it.
+    // The new control file has all entries. It is read at the next start, but would not survive a power failure.
     .play(sync('s3', 'control file'), sync('s3', 'control name', 'io error'), restart('s3'))
     .play(crash('s3', { writes: [0, 1] }), restart('s3'), all)
     .check(

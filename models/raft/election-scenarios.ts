@@ -1,4 +1,4 @@
-/** Scenarios of Raft: votes, terms, and leaders that are no more. */
+/** Scenarios of Raft: votes, terms and deposed leaders. */
 import {
   crash,
   loseAll,
@@ -102,7 +102,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('RequestVoteRequest', 's2', 's3'), deliver('RequestVoteResponse', 's3', 's2'))
     .play(deliver('RequestVoteRequest', 's1', 's3'), deliver('RequestVoteResponse', 's3', 's1'))
     .play(synced('s1'), deliver('AppendEntriesRequest', 's1', 's3'), synced('s3'))
-    // It hears from a leader by now, and yet it answers a candidate of the same term.
+    // The server has a live leader by now, but still answers a candidate of the same term.
     .play(deliver('RequestVoteRequest', 's2', 's3'), deliver('RequestVoteResponse', 's3', 's2'))
     .play(ask('s3', 's2'), deliver('RequestVoteRequest', 's2', 's3'))
     .play(deliver('RequestVoteResponse', 's3', 's2'), loseAll)
@@ -134,7 +134,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(synced(...servers), ask('s1', 's2'), deliver('RequestVoteRequest', 's1', 's2'))
     .play(synced('s2'), drop('RequestVoteResponse', 's2', 's1'), win('s2', 's1'))
     .play(drop('AppendEntriesRequest', 's2', 's3'), timer('s2', 'heartbeat'))
-    // It has no entry, and hears of the term from a leader: to none has it given its vote.
+    // The server has no entry and learns the term from a leader, so it has not voted.
     .play(deliver('AppendEntriesRequest', 's2', 's3'), synced('s3'))
     .play(deliver('RequestVoteRequest', 's1', 's3'), synced('s3'), loseAll)
     .check(

@@ -1,30 +1,31 @@
-/** Automatic mutants that are no bugs: what they change shows nowhere, and why. By the names that `mutants --automatic` gives. */
+/** Equivalent automatic mutants, each with the reason. The keys are those that `mutants --automatic` prints. */
 
-const oneLeader = 'no two lead in one term';
-const asked = '`serve` has asked it before';
+const oneLeader = 'a term has at most one leader';
+const asked = '`serve` has already checked it';
 
-/** The guard is that of the specification; in the code nobody calls the function where it is false. */
+/** The guard is that of the specification; the code never calls the function when it is false. */
 const neverFalse = {
-  'client.ts invoke: client.open !== undefined => false': 'only who waits for nothing is called',
+  'client.ts invoke: client.open !== undefined => false':
+    'a client with an open request is never called',
   'client.ts receiveResponse: message.request.client !== client.self => false':
     'an answer is sent to the client that its request names',
   "election.ts timeout: server.role === 'Leader' => false":
     'the timer is cancelled when it becomes leader',
   "election.ts becomeLeader: server.role !== 'Candidate' => false":
-    'only a candidate has the votes of a quorum: with those of the first round it has begun its election before',
+    'only a candidate has the votes of a quorum: a pre-candidate with a quorum has already started its election',
   "election.ts stepDown: server.role !== 'Leader' => false": 'checkQuorum is called for leaders',
   "transfer.ts transferLeadership: server.role !== 'Leader' => false":
-    'only a leader has somebody to hand over to',
+    'only a leader has a transfer target',
   "replication.ts appendEntries: server.role !== 'Leader' => false":
     'heartbeat and replicate are for leaders',
   "replication.ts advanceCommit: server.role !== 'Leader' => false":
-    'who does not lead knows of no copy but its own',
+    'only a leader has match indexes',
   "replication.ts handleAppendEntriesRequest: term === currentTerm && server.role === 'Leader' => false":
     oneLeader,
   "snapshots.ts handleInstallSnapshotRequest: term === currentTerm && server.role === 'Leader' => false":
     oneLeader,
   'snapshots.ts takeSnapshot: snapshot.index > server.applied => false':
-    'its own snapshot is of what it has applied',
+    'a server takes snapshots only of applied entries',
   "snapshots.ts receiveChunk: server.role === 'Leader' => false": oneLeader,
   'snapshots.ts sendChunk: piece === undefined || piece.isLast => piece === undefined':
     'installSnapshot has sent the last one before',
@@ -34,17 +35,18 @@ const neverFalse = {
   'service.ts repeatAnswer: stateMachine.isRead(request.operation) => false': asked,
   "service.ts readRequest: server.role !== 'Leader' => false": asked,
   'service.ts readRequest: !stateMachine.isRead(request.operation) => false': asked,
-  'service.ts answerRead: !server.reads.includes(read) => false': 'it is taken from there',
+  'service.ts answerRead: !server.reads.includes(read) => false':
+    'the caller takes the read from that list',
   'service.ts answerRead: server.applied < read.index => false':
-    'what is committed is applied before anything else happens',
+    'committed entries are applied before any other step',
 } as const;
 
 const inRange = 'heartbeat and replicate stay between what was sent and the end of the log';
 
-const oneOfThem = 'at most one of the three is there';
-const apart = 'timers are set at once, and what is said waits for the disk';
+const oneOfThem = 'at most one of the three lists is non-empty';
+const apart = 'timers are set at once, and messages wait for the disk';
 const sameSnapshot =
-  'where the log is half full of what is not applied yet, it is the snapshot that is there already';
+  'if unapplied entries fill half of the log, the checkpoint repeats the current snapshot';
 const otherRole = 'each needs another role';
 
 /** Another way to the same result. */
@@ -57,16 +59,16 @@ const sameResult = {
   'replication.ts appendEntries: last < previous || last > lastIndex(server) => (last < previous) && (last > lastIndex(server))':
     inRange,
   'client.ts clientProgram.start: 0 => 1':
-    'the first entry of a log is the own one of a leader, so no session was ever used there',
+    'the first entry of a log is a no-op, so no session was used at index 1',
   'machine.ts closeOldest: other[1].used < oldest[1].used => (other[1].used <= oldest[1].used)':
-    'each was used last at another index',
-  'startup.ts start: 0 => 1': 'the log is written anew before the server runs, and this with it',
-  'startup.ts start: 0 => 1 #2': 'the log is written anew before the server runs, and this with it',
+    'sessions have distinct last indexes',
+  'startup.ts start: 0 => 1': 'the start rewrites the log, which resets this field',
+  'startup.ts start: 0 => 1 #2': 'the start rewrites the log, which resets this field',
   'node.ts take: push => unshift': 'each record has a place of its own in the file',
   'node.ts take: steps.length === 0 => false':
-    'no step changes nothing, and a timer that leads to none will never lead to one',
+    'an empty list changes nothing, and a timer without steps never gets any',
   'node.ts release: ...sends, ...effects => ...effects, ...sends':
-    'what is said was synced before: it may leave before or after the disk is given more to do',
+    'the messages depend only on synced data, so they may leave before or after the next write',
   'reaction.ts serve: ...again, ...first => ...first, ...again': oneOfThem,
   'reaction.ts serve: ...first, ...over => ...over, ...first': oneOfThem,
   'reaction.ts withFollowUps: 1 => 0':
@@ -97,22 +99,22 @@ const sameResult = {
   'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => false': sameSnapshot,
   'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => snapshot.index < server.snapshot.index':
     sameSnapshot,
-  'chunks.ts chunkAt: end >= rest.length => end > rest.length':
-    'an empty piece is the last one then',
+  'chunks.ts chunkAt: end >= rest.length => end > rest.length': 'the last chunk is then empty',
   'snapshots.ts receiveChunkResponse: index !== server.snapshot.index => false':
-    'what was said of another snapshot does not move the offset in this one: nextPiece looks, too',
-  'storage.ts firstChanged: before.log === after.log => false': 'it compares them one by one then',
+    '`offsetOf` also ignores the offset of another snapshot',
+  'storage.ts firstChanged: before.log === after.log => false':
+    'the entries are then compared one by one',
   'storage.ts changeBetween: from === 0 ? [] : entriesFrom(after, from, lastIndex(after)) => entriesFrom(after, from, lastIndex(after))':
-    'nobody reads entries where the log has not changed',
-  'storage.ts decodeControl: 4 => 5': 'the first byte of four is for files of sixteen megabytes',
+    'the entries are not read if the log is unchanged',
+  'storage.ts decodeControl: 4 => 5': 'the highest byte of the length is 0 below 16 MiB',
   'service.ts readRequest: ...reads, read => read, ...reads':
     'reads are a set: any of them may be answered first',
-  'server.ts electionTimeoutTicks: indexOf => lastIndexOf': 'no server is there twice',
-  'server.ts leadsNobody: false => true': 'a new leader has an entry for everybody',
-  "sending.ts replicate: server.role !== 'Leader' => false": 'appendEntries asks it as well',
+  'server.ts electionTimeoutTicks: indexOf => lastIndexOf': 'server names are distinct',
+  'server.ts leadsNobody: false => true': 'a new leader sends its no-op to every peer anyway',
+  "sending.ts replicate: server.role !== 'Leader' => false": 'appendEntries checks it too',
 } as const;
 
-const size = 'how large it is where nobody says so is no promise';
+const size = 'the exact default is not part of the contract';
 
 const defaults = {
   'replicated-state-machine.ts replicatedStateMachine: 6 => 7': size,

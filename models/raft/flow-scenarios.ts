@@ -31,11 +31,11 @@ export const flowScenarios: readonly Scenario[] = [
       const entries = sentTo('s3', run).flatMap((message) =>
         message.type === 'AppendEntriesRequest' ? message.entries : [],
       );
-      // Before them it got the first entry of the term, and acknowledged it.
+      // Before these, the follower got the first entry of the term, and acknowledged it.
       const count = entries.length - 1;
       return count === replayedRaft.inFlightMax ? undefined : `${count} entries are under way`;
     }),
-  scenario('a snapshot is under way, and heartbeats do not have it sent again')
+  scenario('heartbeats do not resend a snapshot that is in flight')
     .from('etcd-io/raft: StateSnapshot')
     .play(away, timer('s1', 'heartbeat'), deliver('AppendEntriesRequest', 's1', 's3'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'))

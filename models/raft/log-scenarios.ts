@@ -1,4 +1,4 @@
-/** Scenarios of Raft: logs that part, and disks that are full, fail or rot. */
+/** Scenarios of Raft: logs that diverge, and full, failing and corrupted disks. */
 import {
   crash,
   cut,
@@ -62,7 +62,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'), synced('s1'))
     .play(put('c3', '3a'), deliver('ClientRequest', 'c3', 's1'), sync('s1', 'log', 'io error'))
     .play(restart('s1'), synced('s1'))
-    // Both messages are answered, though the disk was asked for the first one only.
+    // Both messages are answered, although only the first one needs a write.
     .play(deliver('AppendEntriesRequest', 's1', 's2'), deliver('AppendEntriesRequest', 's1', 's2'))
     .play(synced('s2'))
     .check(
@@ -104,7 +104,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(ready, append('c1', '1a'), Array(12).fill(duplicate('ClientRequest', 'c1', 's1')))
     .play(Array(13).fill(deliver('ClientRequest', 'c1', 's1')))
     .play(sync('s1', 'log'), work('s1', 's2'), all)
-    // A start that is cut short after it has named its control file: the log behind it is still the old one.
+    // The server crashes in its start, after renaming the control file. The log is still the old one.
     .play(crash('s1'), restart('s1'), sync('s1', 'control file'), sync('s1', 'control name'))
     .play(crash('s1'), restart('s1'), synced('s1'))
     .check(
@@ -145,7 +145,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(timer('s1', 'quorum'), ask('s1', 's2'), loseAll, win('s1', 's2'))
     .play(timer('s1', 'heartbeat'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), deliver('AppendEntriesRequest', 's1', 's3'))
-    // It has something to write, and so sends nothing between the two.
+    // The server waits for its disk, and so sends nothing between the two.
     .play(synced('s3'), put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'))
     .play(overtake('AppendEntriesResponse', 's3', 's1'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'), synced('s1'), loseAll)
@@ -184,7 +184,7 @@ export const logScenarios: readonly Scenario[] = [
         deliver('AppendEntriesResponse', 's3', 's1'),
       ]),
     )
-    // Its votes and its entries are records that alternate.
+    // The server's records alternate between votes and entries.
     .play(loseAll, crash('s3'), restart('s3'), synced('s3'))
     .check(
       saying(

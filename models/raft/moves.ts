@@ -1,4 +1,4 @@
-/** Moves of scenarios of Raft, in a few words. */
+/** Short names for the moves of Raft's scenarios. */
 import {
   arrive,
   call,
@@ -30,7 +30,7 @@ export const append = (client: NodeId, value: string, key = 'x'): Event =>
 export const cas = (client: NodeId, from: string | null, to: string): Event =>
   kv(client, { type: 'cas', key: 'x', from, to });
 
-/** An operator's order. */
+/** An operator's request to transfer leadership. */
 export const transfer = (leader: NodeId, target: NodeId): Event =>
   input(leader, { type: 'transfer', target } satisfies Transfer);
 
@@ -44,7 +44,7 @@ export const drop = named((words) => lose(words)[0]);
 export const duplicate = named((words) => copy(words)[0]);
 export const overtake = named(overtakeAny);
 
-/** This server is elected by these, whose election timers fire first; what they ask then is lost. */
+/** The voters elect this server. Their election timers fire first, and their own PreVotes are lost. */
 export const elect = (candidate: NodeId, ...voters: readonly NodeId[]): readonly Move[] => [
   (world) =>
     voters
@@ -58,7 +58,7 @@ export const elect = (candidate: NodeId, ...voters: readonly NodeId[]): readonly
   work(candidate, ...voters),
 ];
 
-/** This server asks that one whether it would be elected, and goes on to a new term if it would. */
+/** A server sends one voter a PreVote, and begins a new term if it is granted. */
 export const ask = (candidate: NodeId, voter: NodeId): readonly Move[] => [
   () => [timer(candidate, 'election')],
   deliver('PreVoteRequest', candidate, voter),
@@ -66,7 +66,7 @@ export const ask = (candidate: NodeId, voter: NodeId): readonly Move[] => [
   synced(candidate),
 ];
 
-/** This server wins the vote of that one, and has said nothing more. */
+/** A server is elected by one voter, and has sent nothing since. */
 export const win = (candidate: NodeId, voter: NodeId): readonly Move[] => [
   ...ask(candidate, voter),
   deliver('RequestVoteRequest', candidate, voter),

@@ -1,4 +1,4 @@
-/** Bugs with a history: the ways in which Raft is got wrong, in the code and in the spec. */
+/** Known bugs of Raft, in the code and in the specification. */
 import { brokenSpec, type CodePatch, type Mutant, patch } from 'lockstep/model';
 
 const election = 'impl/raft/election.ts';
@@ -14,7 +14,7 @@ const startup = 'impl/raft/startup.ts';
 const controlFile = 'impl/lib/control-file.ts';
 const numbers = 'impl/lib/client/request-numbers.ts';
 
-/** The first of them in the code; what a client sees of it is in test/protocols/raft/scenarios.test.ts. */
+/** The bug of figure 8. test/protocols/raft/scenarios.test.ts shows what a client sees of it. */
 export const countsReplicasAlone: readonly CodePatch[] = [
   patch(
     replication,
@@ -173,7 +173,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCRaftHistoryBrokenReadTooSoon.cfg', 'ReadsAreFreshProp'),
   },
   {
-    name: 'a retried command is carried out twice',
+    name: 'a retried command is executed twice',
     source: 'Ongaro 2014, section 6.3: exactly once',
     harm: 'A client that appends once finds its text in the value twice.',
     code: [
@@ -184,7 +184,7 @@ export const mutants: readonly Mutant[] = [
         'if (!hasSession(machine, command)) return machine;',
       ),
     ],
-    shownBy: 'a retried command is carried out once',
+    shownBy: 'a retried command is executed once',
     spec: brokenSpec('MCRaftHistoryBrokenNoSessions.cfg', 'RefinesLinearizableStore'),
   },
   {

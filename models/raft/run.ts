@@ -1,4 +1,4 @@
-/** Raft as it runs for real: logs and snapshots of the usual sizes, and clients that never come to an end. */
+/** The cluster of `lockstep run`: default sizes, and an endless workload. */
 import { type KvInput, type NodeId, nodeNames, type RunScopeDefinition } from 'lockstep/model';
 import type { Node } from '../../impl/raft/node-state.ts';
 import { configured, replayedRaft } from './scopes.ts';
@@ -6,7 +6,10 @@ import { transfers, workload } from './workload.ts';
 
 const { servers, clients, keys } = replayedRaft;
 
-/** Every value is written once, and each key is used for a while: what nobody knows of an old one is no burden for ever. */
+/**
+ * Every value is written once, and each key is used for a while: operations with an unknown outcome then do not slow the history
+ * check for ever.
+ */
 function operations(client: NodeId, calls: number): readonly KvInput[] {
   const age = Math.floor(calls / 40);
   const key = `${calls % 3 === 2 ? 'y' : 'x'}${age === 0 ? '' : age}`;

@@ -1,6 +1,6 @@
 /**
- * Scenarios of Raft: what no invariant says, such as what a run without faults costs, and what chance
- * hits too seldom. Its famous situations are tested in test/protocols/raft/scenarios.test.ts, with their whole traces.
+ * Scenarios of Raft: checks that no invariant makes, such as the cost of a run without faults, and cases that random histories
+ * rarely reach. test/protocols/raft/scenarios.test.ts has the famous failures with their whole traces.
  */
 import type { Scenario } from 'lockstep/model';
 import { diskScenarios } from './disk-scenarios.ts';

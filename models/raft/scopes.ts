@@ -1,4 +1,4 @@
-/** The sizes of world in which Raft is looked at, and what can be named in each. */
+/** The clusters in which Raft is checked, and the options that the mapping needs for each. */
 import type { Protocol, World } from 'lockstep/model';
 import type { NodeOptions } from '../../impl/raft/node-state.ts';
 import { nodeOptions, type RaftOptions, raft } from '../../impl/raft/raft.ts';
@@ -7,7 +7,7 @@ export interface Setting extends RaftOptions {
   readonly keys: readonly string[];
 }
 
-/** A snapshot every few entries, sent in several pieces; a log on disk that is soon used again; a session for each client. */
+/** Snapshots are frequent and have several chunks, the ring on disk soon wraps, and each client has a session. */
 export const replayedRaft: Setting = {
   servers: ['s1', 's2', 's3'],
   clients: ['c1', 'c2', 'c3'],
@@ -21,7 +21,7 @@ export const replayedRaft: Setting = {
   chunkBytes: 60,
   batchMax: 2,
   inFlightMax: 3,
-  // Random histories do not look at the time. When they have ended, it passes, and fewer heartbeats are as good as many.
+  // Time passes while a history settles, and rare heartbeats make that phase shorter.
   heartbeatTicks: 10,
   sessionsMax: 3,
   waitingMax: 16,

@@ -1,4 +1,4 @@
-/** Scenarios of Raft: the results that clients get, and what it costs. */
+/** Scenarios of Raft: the results that clients get, and their cost in messages and syncs. */
 import {
   crash,
   cut,
@@ -41,7 +41,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .from('Ongaro 2014, section 6.2: routing requests to the leader')
     .play(ready, put('c1', '1a'), loseAll, timer('c1', 'retry'), all, get('c1'), all)
     .play(elect('s2', 's1', 's3'), work(...servers), get('c1'), all)
-    // After it has timed out it follows a hint again.
+    // After a timeout the client follows a redirect again.
     .play(put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'), deliver('Redirect', 's1', 'c2'))
     .play(drop('ClientRequest', 'c2', 's2'), timer('c2', 'retry'), all)
     .play(cut(everybody, everybody), put('c3', '3a'), get('c2'))
@@ -53,7 +53,7 @@ export const serviceScenarios: readonly Scenario[] = [
         's1 Follower 2, 0 + 1 1 2 2 (4); s2 Leader 2, 2 + 2 2 (4); s3 Follower 2, 2 + 2 2 (4)',
       ),
     ),
-  scenario('a retried command is carried out once')
+  scenario('a retried command is executed once')
     .from('Ongaro 2014, section 6.3')
     .play(ready, append('c1', '1a'), duplicate('ClientRequest', 'c1', 's1'))
     .play(deliver('ClientRequest', 'c1', 's1'), deliver('ClientRequest', 'c1', 's1'))
@@ -68,7 +68,7 @@ export const serviceScenarios: readonly Scenario[] = [
     ),
   scenario('a new leader commits an entry of its own before it answers reads')
     .from('Ongaro 2014, section 6.4, step 1')
-    // s3 has the entry of s1, but nobody has told it that it is committed.
+    // s3 has the entry of s1, but does not know that it is committed.
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), synced('s3'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'), deliver('ClientResponse', 's1', 'c1'))
@@ -138,14 +138,14 @@ export const serviceScenarios: readonly Scenario[] = [
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 0 + 1 (0)',
       ),
     ),
-  scenario('the oldest session ends, and its client is told')
+  scenario('the oldest session expires, and its client is notified')
     .from('Ongaro 2014, section 6.3: all servers must agree on when to expire a session')
     .check(
       apart(
         [
           ...ready,
           ...['c1', 'c2', 'c3', 'c1'].flatMap((c) => [append(c, c.slice(1)), wide]),
-          // c2 has an entry in the log behind the one that ends its session.
+          // c2 has an entry in the log after the one that ends its session.
           append('c4', '4'),
           deliver('ClientRequest', 'c4', 's1'),
           append('c2', '2'),
@@ -154,7 +154,7 @@ export const serviceScenarios: readonly Scenario[] = [
           work(...servers),
           deliver('SessionExpired', 's1', 'c2'),
           deliver('ClientRequest', 'c2', 's1'),
-          // It begins a new one, whatever it hears of the old one, and so the one of c3 ends.
+          // The client opens a new session despite late notices about the old one, which evicts the session of c3.
 
           append('c2', '2'),
           deliver('SessionExpired', 's1', 'c2'),
@@ -210,7 +210,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
     .play(timer('c1', 'retry'), deliver('AppendEntriesRequest', 's1', 's2'), synced('s2'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'), deliver('ClientResponse', 's1', 'c1'))
-    // The new leader does not know yet that the first one is committed, and takes it once more.
+    // The new leader does not know yet that the first one is committed, and logs it again.
     .play(put('c1', '1b'), timer('s3', 'election'), win('s2', 's3'))
     .play(overtake('ClientRequest', 'c1', 's2'), deliver('ClientRequest', 'c1', 's2'))
     .play(work('s2', 's3', 'c1'), loseAll)

@@ -40,7 +40,7 @@ const lacking = [
   deliver('AppendEntriesResponse', 's3', 's1'),
 ];
 
-/** All that s1 has ever sent to s3 and that is still in flight. */
+/** All messages from s1 to s3 that are in flight. */
 const late: Move = ({ network }) =>
   network.inFlight
     .filter(({ type, dest }) => type === 'AppendEntriesRequest' && dest === 's3')
@@ -62,7 +62,7 @@ export const snapshotScenarios: readonly Scenario[] = [
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
-  scenario('a server that was away gets a snapshot in pieces, and lost pieces again')
+  scenario('a server that was away gets a snapshot in chunks, and lost chunks again')
     .from('Ongaro and Ousterhout 2014, section 7')
     .play(away, timer('s1', 'heartbeat'), synced('s1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), synced('s3'))
@@ -85,13 +85,13 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), put('c2', '2b'), two('c2'))
     .play(put('c3', '3b'), two('c3'), put('c1', '1c', 'y'), two('c1'))
     .play(deliver('SnapshotChunkResponse', 's3', 's1'), loseAll, timer('s1', 'heartbeat'))
-    // The heartbeat is an empty piece, and the answer says where to begin.
+    // The heartbeat is an empty chunk, and the response has the next offset.
     .play(deliver('SnapshotChunk', 's1', 's3'), deliver('SnapshotChunkResponse', 's3', 's1'))
     .play(deliver('SnapshotChunk', 's1', 's3'))
-    // Who answers pieces of a snapshot is there, as far as the leader's quorum goes.
+    // A response to a chunk counts for CheckQuorum.
     .play(timer('s1', 'quorum'), deliver('SnapshotChunkResponse', 's3', 's1'))
     .play(timer('s1', 'quorum'))
-    // While it replaces all that it has, it hears nothing, and does not time out.
+    // While a server installs a snapshot, it ignores messages and timers.
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), timer('s1', 'heartbeat'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), timer('s3', 'election'))
     .play(synced('s3'), deliver('InstallSnapshotResponse', 's3', 's1'), timer('s1', 'quorum'))
@@ -110,7 +110,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(timer('s1', 'heartbeat'), synced('s1'), overtake('AppendEntriesRequest', 's1', 's3'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'))
     .play(put('c2', '2a'), two('c2'), duplicate('InstallSnapshotRequest', 's1', 's3'))
-    // What was sent before comes late, and the disk is busy with it when the snapshot arrives.
+    // An earlier request arrives late, and the disk is still writing it when the snapshot arrives.
     .play([1, 2, 3, 4, 5, 6, 7].map(() => deliver('AppendEntriesRequest', 's1', 's3')))
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'), loseAll)
@@ -125,7 +125,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .from('Ongaro and Ousterhout 2014, section 7')
     .play(ready, put('c1', '1a'), all, put('c1', '1b'), all, put('c1', '1c'), two('c1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), sync('s3', 'log'))
-    // Here it has four entries applied, and begins with its own snapshot.
+    // The server has applied four entries, and begins its own snapshot.
     .play(deliver('AppendEntriesRequest', 's1', 's3'), loseAll)
     .play(['2a', '2b', '2c', '2d'].flatMap((value) => [put('c2', value), two('c2'), loseAll]))
     .play(timer('s1', 'heartbeat'), deliver('SnapshotChunk', 's1', 's3'))
@@ -140,12 +140,12 @@ export const snapshotScenarios: readonly Scenario[] = [
         's1 Leader 1, 7 + 1 (8); s2 Follower 1, 7 + 1 (8); s3 Follower 1, 7 + 1 (8)',
       ),
     ),
-  scenario('a snapshot arrives, and matching entries behind it stay')
+  scenario('a snapshot arrives, and matching entries after it stay')
     .from('Ongaro and Ousterhout 2014, figure 13, InstallSnapshot 6')
     .play(ready, put('c1', '1a'), all, put('c1', '1b'))
     .play(deliver('ClientRequest', 'c1', 's1'), synced('s1'), put('c2', '2a'))
     .play(deliver('ClientRequest', 'c2', 's1'), synced('s1'), timer('s1', 'heartbeat'))
-    // The fourth entry is sent before the third is committed, and a refusal has the leader send its snapshot.
+    // The fourth entry is sent before the third is committed, and a rejection makes the leader send its snapshot.
     .play(overtake('AppendEntriesRequest', 's1', 's3'))
     .play(
       [1, 2].flatMap(() => [
@@ -157,12 +157,12 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(put('c3', '3a'), deliver('ClientRequest', 'c3', 's1'), synced('s1'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), deliver('AppendEntriesRequest', 's1', 's3'))
-    // It comes while one of them is still being written, then when nothing is, and then it is there already.
+    // The snapshot arrives three times: during a write, with an idle disk, and after its installation.
     .play([1, 2, 3].map(() => duplicate('InstallSnapshotRequest', 's1', 's3')))
     .play(sync('s3', 'log'), deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
     .play(deliver('InstallSnapshotRequest', 's1', 's3'))
-    // In a later term it comes too late.
+    // In a later term the snapshot is stale.
     .play(timer('s2', 'election'), ask('s3', 's2'), deliver('InstallSnapshotRequest', 's1', 's3'))
     .play([1, 2, 3].map(() => deliver('InstallSnapshotResponse', 's3', 's1')))
     .play(synced('s1'), loseAll)
@@ -173,7 +173,7 @@ export const snapshotScenarios: readonly Scenario[] = [
         's1 Follower 2, 3 + 1 1 (4); s2 PreCandidate 1, 0 + 1 1 1 1 (2); s3 Candidate 2, 3 + 1 (3)',
       ),
     ),
-  scenario('a snapshot arrives, and entries that contradict it go')
+  scenario('a snapshot arrives, and conflicting entries are deleted')
     .from('Ongaro and Ousterhout 2014, figure 13, InstallSnapshot 7')
     .play(
       ready,
@@ -196,7 +196,7 @@ export const snapshotScenarios: readonly Scenario[] = [
         's1 Follower 2, 2 + 2 2 2 (5); s2 Leader 2, 2 + 2 2 2 (5); s3 Follower 2, 2 + 2 2 2 (5)',
       ),
     ),
-  scenario('one heartbeat keeps a follower calm, and another brings a snapshot')
+  scenario('one heartbeat restarts an election timer, and another leads to a snapshot')
     .from('Ongaro and Ousterhout 2014, section 7')
     .play(ready, put('c1', '1a'), work('s1', 's3', 'c1'), put('c1', '1b'))
     .play(work('s1', 's3', 'c1'), loseAll, timer('s1', 'heartbeat'))
@@ -246,7 +246,7 @@ export const snapshotScenarios: readonly Scenario[] = [
         's1 Leader 1, 3 + 1 1 (5); s2 Candidate 8, 4 + 1 (5); s3 Follower 8, 3 + (3)',
       ),
     ),
-  scenario('pieces of a snapshot from an old term are ignored')
+  scenario('chunks of a snapshot from an old term are ignored')
     .from('Ongaro and Ousterhout 2014, section 5.1: a server refuses what has a stale term')
     .play(away, timer('s1', 'heartbeat'), synced('s1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), synced('s3'))
@@ -254,10 +254,10 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(deliver('SnapshotChunk', 's1', 's3'))
     .play([1, 2].map(() => duplicate('SnapshotChunkResponse', 's3', 's1')))
     .play(deliver('SnapshotChunkResponse', 's3', 's1'))
-    // Nobody answers any more, and it leads no longer.
+    // No follower answers, and the leader steps down.
     .play(timer('s1', 'quorum'), timer('s1', 'quorum'))
     .play(deliver('SnapshotChunkResponse', 's3', 's1'))
-    // It leads again, and s3 has heard of it.
+    // The same server leads again, and s3 knows the new term.
     .play(timer('s2', 'election'), win('s1', 's2'))
     .play(overtake('AppendEntriesRequest', 's1', 's3'), synced('s3'))
     .play(deliver('SnapshotChunkResponse', 's3', 's1'), deliver('SnapshotChunk', 's1', 's3'))
@@ -280,7 +280,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(deliver('InstallSnapshotResponse', 's3', 's1'))
     // The server that was sent the snapshot leads.
     .play(timer('s2', 'election'), win('s3', 's2'), deliver('InstallSnapshotRequest', 's1', 's3'))
-    // Who had sent it learns the term, and leads again.
+    // The sender of the snapshot learns the term, and leads again.
     .play(timer('s2', 'election'), ask('s1', 's2'), win('s1', 's2'))
     .play([1, 2].map(() => deliver('InstallSnapshotResponse', 's3', 's1')))
     .play(loseAll, timer('s1', 'heartbeat'), work(...servers))

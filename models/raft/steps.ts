@@ -1,4 +1,4 @@
-/** What the properties of Raft ask about a step. */
+/** Predicates on steps, for the properties of Raft. */
 import type { Effect, Event } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node-state.ts';

@@ -1,7 +1,6 @@
 /**
- * What becomes of steps that were taken in memory and written, but not synced, when their server crashes: those whose
- * records survive are, to the specification, steps of a server that is down. Records do not say which step they are of;
- * it is found by trying which could have written them.
+ * The Survive actions for steps that were written but not synced when their server crashed. A record does not name its step, so
+ * this file searches for a step that could have written it.
  */
 import { type NodeId, type SpecAction, sameData, type World } from 'lockstep/model';
 import type { Message } from '../../impl/raft/message.ts';
@@ -11,7 +10,7 @@ import { logBehind } from '../../impl/raft/snapshots.ts';
 import { changeBetween } from '../../impl/raft/storage.ts';
 import { bodyOf, durableOn, nodeOf, requestOf, statesWritten } from './abstraction.ts';
 
-/** The actions that lead a server that is down from what was durable to what is now. */
+/** The actions that lead a server that is down from its earlier durable state to its current one. */
 export function survivors(
   before: World,
   after: World,
@@ -42,7 +41,7 @@ function durablePart({ currentTerm, votedFor, log, snapshot }: Durable): Durable
   return { currentTerm, votedFor, log, snapshot };
 }
 
-/** The states that were written one after another, behind the one and up to the other, all with its snapshot. */
+/** The written states after `from` and up to `to`, each with the snapshot of `to`. */
 function between(all: readonly Durable[], from: Durable, to: Durable): readonly Durable[] {
   const written = all.map((state) => compacted(state, to.snapshot));
   const end = written.findLastIndex((state) => isSame(state, to));

@@ -1,4 +1,4 @@
-/** Scenarios of Raft: a leader hands over, or tries to. */
+/** Scenarios of Raft: leadership transfers that succeed or fail. */
 import {
   crash,
   createWorld,
@@ -21,7 +21,7 @@ export const transferScenarios: readonly Scenario[] = [
   scenario('s1 hands over to s2, and no request waits for a time-out')
     .from('Ongaro 2014, section 3.10')
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
-    // It has taken this one, and takes no others.
+    // The leader has accepted this request, and accepts no more.
     .play(transfer('s1', 's2'), put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'), all)
     .check(
       ending(
@@ -79,12 +79,12 @@ export const transferScenarios: readonly Scenario[] = [
       if (typeof run === 'string') return run;
       return run.world.history[0]?.outcome === undefined ? 'c1 waits' : undefined;
     }),
-  scenario('an order that makes no sense changes nothing')
+  scenario('an invalid transfer request changes nothing')
     .from('etcd-io/raft: a transfer to the leader itself is ignored')
     .play(ready, tryInput('s1', { type: 'transfer', target: 's1' }))
     .play(tryInput('s1', { type: 'transfer', target: 's9' }))
     .play(tryInput('s2', { type: 'transfer', target: 's3' }), put('c1', '1a'), all)
-    // s2 still says who leads.
+    // s2 still redirects to the leader.
     .play(put('c2', '2a'), drop('ClientRequest', 'c2', 's1'), timer('c2', 'retry'), all)
     .check(
       ending(
@@ -92,7 +92,7 @@ export const transferScenarios: readonly Scenario[] = [
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
       ),
     ),
-  scenario('the order to stand is lost, given again, and comes twice')
+  scenario('TimeoutNow is lost, sent again, and duplicated')
     .from('etcd-io/raft: MsgTimeoutNow is sent at every answer of the transferee')
     .play(ready, transfer('s1', 's2'), drop('TimeoutNowRequest', 's1', 's2'))
     .play(timer('s1', 'heartbeat'), deliver('AppendEntriesRequest', 's1', 's2'))

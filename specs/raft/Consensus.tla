@@ -1,7 +1,7 @@
 ----------------------------- MODULE Consensus ------------------------------
 (***************************************************************************)
-(* What consensus is: at most one value is chosen, and it stays chosen.    *)
-(* Whose values these may be is said by who uses this.                     *)
+(* Consensus: at most one value is chosen, and it stays chosen. The        *)
+(* instantiating module says which values may be chosen.                   *)
 (***************************************************************************)
 EXTENDS FiniteSets
 

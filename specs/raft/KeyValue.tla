@@ -10,9 +10,9 @@
 EXTENDS Naturals, Sequences
 
 CONSTANTS
-  Key,      \* what may be read and written
-  Client,   \* those who have a session
-  Nil,      \* what an absent key reads as, and the answer of a put
+  Key,      \* the keys of the store
+  Client,   \* the clients, each with a session
+  Nil,      \* the value of an absent key, and the response to a put
   NoOp      \* the command with which a leader begins its term
 
 IsQuery(operation) == operation.type = "get"
@@ -30,7 +30,7 @@ Written(store, operation) ==
         [] operation.type = "cas" ->
              IF current = operation.from THEN operation.to ELSE current
 
-\* The answer of an operation that finds this store.
+\* The response to an operation on this store.
 Answer(store, operation) ==
   CASE operation.type = "get" -> store[operation.key]
     [] operation.type = "cas" -> store[operation.key] = operation.from

@@ -7,7 +7,7 @@
 EXTENDS KeyValue
 
 VARIABLES
-  hist,      \* the commands that are carried out, in order
+  hist,      \* the executed commands, in order
   requested, \* the requests made, each with the length of hist at that time
   answered   \* the requests that are answered, with their answers
 
@@ -21,7 +21,7 @@ Init ==
 Machine(n) ==
   AppliedAll(FirstMachine, [i \in 1 .. n |-> [command |-> hist[i]]])
 
-\* With its position in hist as it is when it is requested.
+\* A request is recorded with the current length of hist.
 Invoke ==
   /\ \E r \in requested' \ requested :
        /\ requested' = requested \cup {r}
@@ -29,7 +29,7 @@ Invoke ==
        /\ \A q \in requested : q.request # r.request
   /\ UNCHANGED <<hist, answered>>
 
-\* New commands are carried out, each for the first time.
+\* New commands are executed, each for the first time.
 Execute ==
   /\ Len(hist') > Len(hist)
   /\ SubSeq(hist', 1, Len(hist)) = hist

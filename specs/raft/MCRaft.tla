@@ -20,14 +20,14 @@ WritersAndReaders ==
     {Put(key, client) : key \in IF client \in Writer THEN Key ELSE {}}
       \cup {Get(key) : key \in IF client \in Reader THEN Key ELSE {}}]
 
-\* The same one twice would be seen: the second one finds what it has put.
+\* A cas that is executed twice is visible: the second execution fails.
 Cas(key, from, to) == [type |-> "cas", key |-> key, from |-> from, to |-> to]
 Swaps == [client \in Client |-> {Cas(key, Nil, client) : key \in Key}]
 
-\* Numbers of requests are taken by twos.
+\* A client reserves two request numbers at a time.
 SmallBlock == 2
 
-\* What models/raft/workload.ts asks for.
+\* The operations of models/raft/workload.ts.
 Mark == {"1a", "1b", "1c", "1d", "1e", "2a", "2b", "2c", "2d", "2e",
          "3a", "3b", "3c", "3d", "3e"}
 
@@ -38,7 +38,7 @@ Everything ==
       \cup [type : {"cas"}, key : Key, from : Mark \cup {Nil}, to : Mark]]
 
 (***************************************************************************)
-(* Who stands for election, and who hears from whom.                       *)
+(* Limits on candidates, links and messages.                               *)
 (***************************************************************************)
 Everybody == [t \in 1 .. MaxTerm |-> Server]
 First == [t \in 1 .. MaxTerm |-> {s1}]
@@ -48,8 +48,8 @@ Both == [t \in 1 .. MaxTerm |-> {s1, s2}]
 \* No leader hands over.
 TransferNothing(s, p) == FALSE /\ UNCHANGED vars
 
-\* A PreVote is let pass whatever the others would have said: fewer messages,
-\* and more elections. Who may not stand at least waits for nobody any more.
+\* Every PreVote succeeds, which saves messages and allows more elections. A
+\* server that may not campaign only forgets its leader.
 TimeoutAtOnce(s) ==
   /\ role[s] \in {"Follower", "PreCandidate", "Candidate"}
   /\ IF MayStand(s, currentTerm[s] + 1)
@@ -60,7 +60,7 @@ TimeoutAtOnce(s) ==
   /\ UNCHANGED <<currentTerm, votedFor, logVars, leaderVars, messages,
                  clientVars>>
 
-\* A heartbeat that tells nothing new is not sent.
+\* A heartbeat is sent only for a new commit index or read round.
 SendsNews ==
   \A m \in messages' \ messages :
     \/ m.type # "AppendEntriesRequest"
@@ -69,7 +69,7 @@ SendsNews ==
          n.source = m.source /\ n.dest = m.dest /\ n.term = m.term
            => n.leaderCommit < m.leaderCommit \/ n.round < m.round
 
-\* A heartbeat only tells what is committed.
+\* No heartbeat is sent before the first commit.
 TellsCommits ==
   \A m \in messages' \ messages :
     m.type = "AppendEntriesRequest" /\ m.entries = << >> => m.leaderCommit > 0
@@ -103,9 +103,8 @@ StaysLeader ==
 (***************************************************************************)
 OddAndEven == [t \in 1 .. MaxTerm |-> IF t % 2 = 1 THEN {s1} ELSE {s2}]
 
-\* Several steps in one: s steps down if it leads, waits in vain, and stands
-\* in every term up to the first that nobody has seen; of all that but the
-\* last nobody hears.
+\* Several steps in one: s steps down, times out, and campaigns up to the first
+\* unused term. The requests of the terms in between are lost.
 StandNext(s) ==
   LET term == Max(Range(currentTerm)) + 1
   IN  /\ MayStand(s, term)
@@ -119,7 +118,7 @@ StandNext(s) ==
                lastLogIndex |-> LastIndex(s), lastLogTerm |-> LastTerm(s)])
       /\ UNCHANGED <<logVars, clientVars>>
 
-\* Nothing else than that brings a server to wait for nobody any more.
+\* An election timeout in which a follower only forgets its leader.
 WaitInVain(s) ==
   /\ role[s] = "Follower"
   /\ leader[s] # Nil
@@ -127,23 +126,23 @@ WaitInVain(s) ==
   /\ UNCHANGED <<currentTerm, votedFor, role, votes, logVars, leaderVars,
                  messages, clientVars>>
 
-\* What is committed need not be applied for that.
+\* Figure 8 does not need entries to be applied.
 ApplyNothing(s) == FALSE /\ UNCHANGED vars
 
-\* Only in the latest term something is said.
+\* Messages are sent only in the latest term.
 SaysLast ==
   \A m \in messages' \ messages :
     \A s \in Server : currentTerm'[s] <= m.term
 
-\* What the leaders of the first two terms have, they keep to themselves.
+\* The leaders of the first two terms replicate nothing.
 AppendsLate ==
   \A m \in messages' \ messages :
     m.type = "AppendEntriesRequest" => m.term > 2
 
-\* Clients do not take notice of answers, and do not give up either.
+\* Clients neither receive responses nor give up.
 Patient == \A client \in Client : waiting[client] => waiting'[client]
 
-\* What is on a quorum, be it of an earlier term.
+\* The indexes that a quorum has, also those of earlier terms.
 ReplicatedOfAnyTerm(s) ==
   {i \in snapshot[s].index + 1 .. LastIndex(s) :
      IsQuorum({s} \cup {p \in Others(s) : matchIndex[s][p] >= i})}
@@ -201,20 +200,20 @@ CrashForgettingTerm(s) == CrashForgetting(s, 0, Nil, log[s])
 CrashForgettingLog(s) ==
   CrashForgetting(s, currentTerm[s], votedFor[s], << >>)
 
-\* A leader hands over without looking at what the other server has.
+\* A leader transfers leadership without checking the target's log.
 AlwaysReady(s, p) == TRUE
 
 \* A vote is given whatever the candidate's log is.
 AlwaysUpToDate(s, index, term) == TRUE
 
-\* A follower takes what it is sent for all there is behind that place.
+\* A follower deletes all entries after those of a request.
 MergedByCutting(s, m) ==
   EntriesFrom(s, snapshot[s].index + 1,
               Larger(m.prevLogIndex, snapshot[s].index))
     \o SubSeq(m.entries,
          Larger(1, snapshot[s].index + 1 - m.prevLogIndex), Len(m.entries))
 
-\* A leader answers reads from what it has; it may be one no longer.
+\* A leader answers reads without a quorum, although it may be deposed.
 AnswerReadAlone(s, r) ==
   /\ r \in reads[s]
   /\ applied[s] >= r.index
@@ -223,11 +222,11 @@ AnswerReadAlone(s, r) ==
   /\ UNCHANGED <<electionVars, logVars, nextIndex, matchIndex, round,
                  clientVars>>
 
-\* What was said before the read was accepted confirms the leader to it.
+\* A response from before a read confirms that read.
 ConfirmedByAnything(s, m) ==
   {[r EXCEPT !.acks = @ \cup {m.source}] : r \in reads[s]}
 
-\* A new leader reads before it knows what is committed.
+\* A new leader accepts reads before it knows the commit index.
 ReadRequestTooSoon(s, m) ==
   /\ role[s] = "Leader"
   /\ IsQuery(m.request.operation)
@@ -240,7 +239,7 @@ ReadRequestTooSoon(s, m) ==
   /\ UNCHANGED <<electionVars, logVars, nextIndex, matchIndex, messages,
                  clientVars>>
 
-\* A command is carried out as often as it is in the log.
+\* A command is executed as often as it is in the log.
 IsAlwaysNew(state, command) == command # NoOp
 
 \* A client that crashes counts from the beginning again.
@@ -250,7 +249,7 @@ CrashClientForgetting(c) ==
   /\ waiting' = [waiting EXCEPT ![c] = FALSE]
   /\ UNCHANGED <<electionVars, logVars, leaderVars, messages>>
 
-\* A snapshot is taken of what may yet be overwritten.
+\* A snapshot includes uncommitted entries.
 TakeSnapshotTooSoon(s, index) ==
   /\ IsUp(s)
   /\ index \in snapshot[s].index + 1 .. Smaller(LastIndex(s), MaxSnapshot)

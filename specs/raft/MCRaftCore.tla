@@ -10,19 +10,19 @@ Everybody == [t \in Term |-> Server]
 
 Alternating == [t \in Term |-> IF t % 2 = 1 THEN {a} ELSE {b}]
 
-\* The same, and in the first term both.
+\* As Alternating, but both may campaign in the first term.
 BothAtFirst == [t \in Term |-> IF t = 1 THEN {a, b} ELSE Alternating[t]]
 
 Symmetry == Permutations(Server)
 
-\* a and b follow nobody, and do not give up: the third server is the quorum of
-\* both.
+\* a and b never follow or step down. Each forms a quorum with the third
+\* server.
 Rivals == \A s \in {a, b} : role'[s] = "Follower" => currentTerm'[s] = 0
 
 (***************************************************************************)
 (* Negative controls: none of these holds, and the traces show why.        *)
 (***************************************************************************)
-\* A leader may lose what it has not committed.
+\* An uncommitted entry of a leader can be overwritten.
 DebugOverwritten ==
   \A s \in Server : \A i \in 1 .. Len(log[s]) :
     \E t \in Term : IsPrefix(Prefix(log[s], i), ledger[t].log)
@@ -75,9 +75,9 @@ AlwaysUpToDate(candidate, s) == TRUE
 \* ... or to the longer log, whatever its terms.
 LongerIsUpToDate(candidate, s) == Len(log[candidate]) >= Len(log[s])
 
-\* A follower takes what it is sent for all there is.
+\* A follower deletes all entries after those of a request.
 MergedByCutting(mine, theirs) == theirs
 
-\* Half of the servers are taken for a quorum.
+\* Half of the servers count as a quorum.
 HalfIsQuorum(Q) == 2 * Cardinality(Q) >= Cardinality(Server)
 =============================================================================

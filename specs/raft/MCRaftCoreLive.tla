@@ -10,8 +10,8 @@ CONSTANTS a, b  \* two of the servers
 AnyAtLast ==
   [t \in Term |-> IF t = MaxTerm THEN Server ELSE IF t = 1 THEN {a} ELSE {b}]
 
-\* A leader begins its term without an entry of its own: what earlier leaders
-\* left is never committed, unless somebody asks for something (section 8).
+\* A leader begins its term without an entry of its own: entries of earlier
+\* terms stay uncommitted until a client writes (section 8).
 BecomeLeaderSilently(s) ==
   /\ role[s] = "Candidate"
   /\ IsQuorum(votes[s])
@@ -21,6 +21,6 @@ BecomeLeaderSilently(s) ==
        [log |-> log[s], commit |-> 0]]
   /\ UNCHANGED <<currentTerm, votedFor, log, matchIndex>>
 
-\* Nobody asks before a term is spent on a candidate: no PreVote, no luck.
+\* Without PreVote, a server that cannot win may use up the stable term.
 AnybodyStands(c) == TRUE
 =============================================================================

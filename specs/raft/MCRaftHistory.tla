@@ -1,13 +1,13 @@
 --------------------------- MODULE MCRaftHistory ----------------------------
 (***************************************************************************)
-(* The bounds of MCRaft for Raft with its memory, which can be compared    *)
-(* with RaftCore and with a linearizable store.                            *)
+(* The bounds of MCRaft for Raft with history variables, which refines     *)
+(* RaftCore and a linearizable store.                                      *)
 (***************************************************************************)
 EXTENDS MCRaft, RaftHistory
 
 (***************************************************************************)
-(* Reads are looked at from where s1 leads term 1, and its first entry is  *)
-(* with s3, committed and applied.                                         *)
+(* The models of reads start in a state where s1 leads term 1, and has     *)
+(* committed and applied its first entry with s3.                          *)
 (***************************************************************************)
 Beginning == [term |-> 1, command |-> NoOp]
 
@@ -56,6 +56,6 @@ SendsLate ==
 
 LedSpec == LedInit /\ [][Next /\ Record]_allVars
 
-\* RefinesRaftCore, but for where it begins.
+\* RefinesRaftCore without its initial condition.
 StepsOfRaftCoreProp == [][Core!Next]_(Core!vars)
 =============================================================================

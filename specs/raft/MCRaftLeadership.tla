@@ -19,13 +19,13 @@ OneWay == {<<a, b>>} \cup BothWays({<<b, c>>})
 (***************************************************************************)
 (* Mutants: each replaces the operator it is named after.                  *)
 (***************************************************************************)
-\* Without PreVote, whoever hears from no leader begins a term, and everybody
-\* goes along. As in the paper, hearing from a leader is no reason not to.
+\* Without PreVote, any server without a leader begins a term, and the others
+\* adopt it. As in the paper, they do so even if they have a live leader.
 MayStartAtOnce(s) == TRUE
 
-\* A server that hears from a leader answers all the same.
+\* A server grants votes although it has a live leader.
 IsAlwaysFree(p) == TRUE
 
-\* A leader that nobody answers goes on.
+\* A leader does not step down when no quorum answers.
 NoStepDown(s) == FALSE /\ UNCHANGED vars
 =============================================================================

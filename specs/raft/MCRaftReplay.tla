@@ -5,12 +5,12 @@
 (***************************************************************************)
 EXTENDS MCRaft
 
-\* What models/raft/workload.ts asks for. To write Nil is to delete.
+\* The operations of models/raft/workload.ts. To write Nil is to delete.
 WithDeletes ==
   [client \in Client |->
     Everything[client] \cup [type : {"put"}, key : Key, value : {Nil}]]
 
-\* What a server must not leave undone when the code comes to rest.
+\* The actions that must not be enabled when the code is at rest.
 Fairness ==
   \A s \in Server :
     /\ WF_vars(StartElection(s) \/ BecomeLeader(s))

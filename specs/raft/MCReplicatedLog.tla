@@ -4,7 +4,7 @@
 (***************************************************************************)
 EXTENDS ReplicatedLog
 
-\* Must fail: a log that may forget its end is no consensus.
+\* Must fail: a log that can lose its last entry does not implement consensus.
 Forget == log # << >> /\ log' = SubSeq(log, 1, Len(log) - 1)
 
 ForgetfulSpec == Init /\ [][CommitOne \/ Forget]_log

@@ -36,7 +36,7 @@ ReceiveResponse(c, m) ==
   /\ waiting' = [waiting EXCEPT ![c] = FALSE]
   /\ UNCHANGED <<electionVars, logVars, leaderVars, messages, number>>
 
-\* The client gives up: its request may still be carried out, or never.
+\* The client gives up: its request may or may not be executed.
 Abandon(c) ==
   /\ waiting[c]
   /\ waiting' = [waiting EXCEPT ![c] = FALSE]
@@ -69,7 +69,7 @@ ClientRequest(s, m) ==
   /\ UNCHANGED <<electionVars, snapshot, commitIndex, applied, machine,
                  leaderVars, messages, clientVars>>
 
-\* The request was carried out already, and its answer is in the session.
+\* The request was already executed, and the session has its response.
 RepeatAnswer(s, m) ==
   /\ role[s] = "Leader"
   /\ ~IsQuery(m.request.operation)
@@ -124,7 +124,7 @@ AnswerRead(s, r) ==
                  clientVars>>
 
 (***************************************************************************)
-(* All together.                                                           *)
+(* The specification.                                                      *)
 (***************************************************************************)
 Elect ==
   \E s \in Server :

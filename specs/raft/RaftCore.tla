@@ -1,16 +1,15 @@
 ------------------------------ MODULE RaftCore ------------------------------
 (***************************************************************************)
-(* Why Raft is safe: Raft without messages, small enough to be looked at   *)
-(* exhaustively. A request, what it does and its answer are one step, as   *)
-(* if by an atomic remote procedure call. What makes late messages         *)
-(* harmless is kept in one place: the ledger of a term holds the log and   *)
-(* the commit index of the term's leader as far as they came, and who has  *)
-(* acknowledged how much. Servers copy from ledgers, of past leaders too.  *)
+(* Why Raft is safe: Raft without messages, small enough to check          *)
+(* exhaustively. A request, its effect and its response are one atomic     *)
+(* step. The ledger of a term holds the log and the commit index of that   *)
+(* term's leader. Servers copy from ledgers, also from those of past       *)
+(* leaders, which covers late messages.                                    *)
 (*                                                                         *)
 (* Ongaro and Ousterhout, figure 2 of the paper; Raft.tla refines this.    *)
 (*                                                                         *)
 (* Not modelled: what followers know to be committed, snapshots, clients,  *)
-(* PreVote (it only keeps elections from taking place).                    *)
+(* PreVote (it only prevents some elections).                              *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -21,13 +20,13 @@ CONSTANTS
   NoOp,         \* the command with which a leader begins its term
   MaxTerm,      \* no later term begins
   Contender,    \* for each term, the servers that may stand for election
-  MaxLog        \* no request is appended behind this index
+  MaxLog        \* no request is appended after this index
 
 VARIABLES
   currentTerm,  \* the latest term each server has seen
-  votedFor,     \* whom it voted for in that term, or Nil
+  votedFor,     \* its vote in that term, or Nil
   role,         \* "Follower", "Candidate" or "Leader"
-  votes,        \* of a candidate: who has voted for it
+  votes,        \* of a candidate: the servers that have voted for it
   log,          \* its log
   matchIndex,   \* of a leader: up to where others have acknowledged
   ledger        \* the log and the commit index of each term's leader
@@ -90,8 +89,8 @@ MayVote(s, c, t) ==
   /\ t >= currentTerm[s]
   /\ t = currentTerm[s] => votedFor[s] \in {Nil, c}
 
-\* s votes for c in term t. If c is no candidate in t any more, the vote
-\* comes too late and counts for nothing.
+\* s votes for c in term t. If c is no longer a candidate in t, the vote is not
+\* counted.
 Vote(s, c, t) ==
   /\ s # c
   /\ MayVote(s, c, t)
@@ -121,7 +120,7 @@ BecomeLeader(s) ==
            [log |-> mine, commit |-> 0]]
       /\ UNCHANGED <<currentTerm, votedFor, matchIndex>>
 
-\* s hears of a term that another server is in.
+\* s learns the later term of another server.
 LearnTerm(s, t) ==
   /\ t > currentTerm[s]
   /\ \E p \in Server : currentTerm[p] >= t
@@ -132,7 +131,7 @@ LearnTerm(s, t) ==
   /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
   /\ UNCHANGED <<log, ledger>>
 
-\* Time is up, or s has crashed and come back: all else is durable.
+\* A timeout, or a crash and a restart: all other state is durable.
 StepDown(s) ==
   /\ role[s] # "Follower"
   /\ role' = [role EXCEPT ![s] = "Follower"]
@@ -152,12 +151,12 @@ ClientRequest(s, command) ==
          /\ ledger' = [ledger EXCEPT ![currentTerm[s]].log = mine]
   /\ UNCHANGED <<currentTerm, votedFor, role, votes, matchIndex>>
 
-\* What does not contradict the leader stays (section 5.3).
+\* Only conflicting entries are deleted (section 5.3).
 Merged(mine, theirs) ==
   IF IsPrefix(theirs, mine) THEN mine ELSE theirs
 
-\* s takes over the first n entries of the leader of term t, and
-\* acknowledges them. With n = 0 it only hears from the leader.
+\* s copies the first n entries of the leader of term t, and
+\* acknowledges them. With n = 0 it is a heartbeat.
 AppendEntries(s, t, n) ==
   /\ t >= currentTerm[s]
   /\ t = currentTerm[s] => role[s] # "Leader"
@@ -188,7 +187,7 @@ AdvanceCommit(s, n) ==
   /\ UNCHANGED <<currentTerm, votedFor, role, votes, log, matchIndex>>
 
 (***************************************************************************)
-(* All together.                                                           *)
+(* The specification.                                                      *)
 (***************************************************************************)
 Elect ==
   \E s \in Server :
@@ -246,7 +245,7 @@ StateMachineSafetyInv ==
   \A t, u \in Term :
     IsPrefix(Committed(t), Committed(u)) \/ IsPrefix(Committed(u), Committed(t))
 
-\* What is committed is in the logs of a quorum.
+\* Every committed entry is in the logs of a quorum.
 CommittedDurableInv ==
   \A t \in Term : IsQuorum({s \in Server : IsPrefix(Committed(t), log[s])})
 
@@ -258,7 +257,7 @@ VoteOncePerTermProp ==
             => votedFor'[s] = votedFor[s]]_<<currentTerm, votedFor>>
 
 (***************************************************************************)
-(* Refinement: what is committed is one log, which only grows.             *)
+(* Refinement: the committed entries are one log, which only grows.        *)
 (***************************************************************************)
 CommittedLog ==
   Committed(CHOOSE t \in Term : \A u \in Term :

@@ -27,8 +27,9 @@ WouldBeElected(c) == IsQuorum({s \in Up : s = c \/ IsUpToDate(c, s)})
 Stands(s) == currentTerm[s] < MaxTerm /\ role'[s] = "Candidate"
                /\ currentTerm'[s] = MaxTerm
 
-\* Of every step.  (Votes for a candidate that is none any more are RaftCore's
-\* way to let candidates crash; the one of the stable term does not.)
+\* The assumptions, as a condition on every step. RaftCore models the crash of
+\* a candidate as votes that come too late; the candidate of the stable term
+\* does not crash.
 Stable ==
   \A s \in Server :
     /\ Stands(s) => s \in Up /\ ~IsStable /\ WouldBeElected(s)
@@ -53,7 +54,7 @@ Fairness ==
 
 LiveSpec == Init /\ [][Next /\ Stable]_vars /\ Fairness
 
-\* There is a leader, and it stays.
+\* Eventually one server leads for ever.
 EventuallyLeaderProp ==
   <>[](\E s \in Server : role[s] = "Leader" /\ currentTerm[s] = MaxTerm)
 

@@ -10,8 +10,8 @@
 EXTENDS RaftProperties
 
 VARIABLES
-  ledger,     \* for each term its leader's log and what it committed in it
-  requested   \* each request, with how much was committed at that time
+  ledger,     \* the log and the commit index of each term's leader
+  requested   \* each request, with the commit index at that time
 
 historyVars == <<ledger, requested>>
 allVars == <<vars, historyVars>>
@@ -21,13 +21,13 @@ Longest(records) ==
              records[t].commit >= records[u].commit
   IN  SubSeq(records[t].log, 1, records[t].commit)
 
-\* All that is committed.
+\* The committed entries.
 CommittedLog == IF MaxTerm = 0 THEN << >> ELSE Longest(ledger)
 
 \* The log of s as it would be without snapshots.
 WholeLog(s) == SubSeq(CommittedLog, 1, snapshot[s].index) \o log[s]
 
-\* The commands of the log that are carried out.
+\* The commands of the log that are executed.
 Executed ==
   LET Upto[n \in 0 .. Len(CommittedLog)] ==
         IF n = 0 THEN << >>
@@ -45,8 +45,8 @@ HistoryInit ==
   /\ ledger = [t \in 1 .. MaxTerm |-> [log |-> << >>, commit |-> 0]]
   /\ requested = {}
 
-\* What the leader of a term has committed before counts only once it has
-\* committed an entry of that term.
+\* A leader's commit index enters the ledger only once it has committed an
+\* entry of its own term.
 Entered(s) ==
   LET before == SubSeq(CommittedLog, 1, snapshot'[s].index)
       index == commitIndex'[s]
@@ -123,8 +123,8 @@ ReadsAreFreshProp ==
                q.request \in Pending(reads[s]) \ Pending(reads'[s])
                  => q.index <= applied[s]]_reads
 
-\* Exactly once: the machines have carried out what the log says, and no
-\* command twice.
+\* Exactly once: the state machines have executed the commands of the log, and
+\* none twice.
 ExecutedOnceInv ==
   \A s \in Server :
     applied[s] <= Len(CommittedLog) =>

@@ -54,7 +54,7 @@ Init ==
 (***************************************************************************)
 (* Heartbeats: paper, section 5.2. A follower in a later term says so.     *)
 (***************************************************************************)
-\* s sends to p, and something comes of it.
+\* A heartbeat from s to p would change the state.
 HasEffect(s, p) ==
   /\ role[s] = "Leader"
   /\ Reaches(s, p)
@@ -108,13 +108,13 @@ StepDown(s) ==
 (***************************************************************************)
 IsFree(p) == leader[p] = Nil
 
-\* Who answers s that it would vote for it.
+\* The servers that grant the PreVote of s.
 Willing(s) ==
   {p \in Server : Talks(s, p) /\ IsFree(p) /\ term[p] <= term[s]}
 
 MayStart(s) == IsQuorum(Willing(s))
 
-\* Those who hear of the new term of s.
+\* The servers that learn the new term of s.
 Reached(s) ==
   {p \in Server : Reaches(s, p) /\ IsFree(p) /\ term[p] <= term[s]}
 
@@ -133,7 +133,7 @@ StartElection(s) ==
               IF p = s /\ isElected THEN s
               ELSE IF p \in reached THEN Nil ELSE leader[p]]
 
-\* A server that asks others in vain hears from them what their term is.
+\* A server whose PreVote is rejected learns the term of the others.
 LearnTerm(s, p) ==
   /\ Quiet
   /\ leader[s] = Nil

@@ -53,7 +53,7 @@ HandleAppendEntriesResponse(s, m) ==
                      ![s][m.source] = Larger(@, m.matchIndex)]
                 /\ nextIndex' = [nextIndex EXCEPT
                      ![s][m.source] = Larger(@, m.matchIndex + 1)]
-           ELSE \* An old refusal does not take back what is known since.
+           ELSE \* A stale rejection never goes below matchIndex.
                 /\ nextIndex' = [nextIndex EXCEPT
                      ![s][m.source] =
                        IF m.prevLogIndex >= @ THEN @
@@ -81,8 +81,8 @@ AdvanceCommit(s) ==
 (***************************************************************************)
 (* The follower's side.                                                    *)
 (***************************************************************************)
-\* s has the leader's entry at `index`. What a snapshot covers is committed,
-\* so the leader has the same.
+\* s has the leader's entry at `index`. Entries in a snapshot are committed, so
+\* they always match.
 Matches(s, index, term) ==
   IF index <= snapshot[s].index THEN TRUE
   ELSE index <= LastIndex(s) /\ TermAt(s, index) = term
@@ -139,7 +139,7 @@ HandleAppendEntriesRequest(s, m) ==
 (* Snapshots: each server takes its own; a follower that lacks what the    *)
 (* leader has discarded is sent the leader's.                              *)
 (***************************************************************************)
-\* The machine after the entries up to `index`, and the log behind them.
+\* The machine after the entries up to `index`, and the log after them.
 Compact(s, index) ==
   /\ snapshot' = [snapshot EXCEPT
        ![s] = [index |-> index, term |-> TermAt(s, index),

@@ -12,11 +12,11 @@ CONSTANTS
   Server,
   Workload,     \* for each client, the operations it may request
   Crashable,    \* the servers and clients that may crash
-  Torn,         \* those where what was not synced may survive a crash
+  Torn,         \* the servers whose unsynced writes may survive a crash
   MaxTerm,      \* no server stands for election in a later term
   Contender,    \* for each term, the servers that may stand for election
-  MaxLog,       \* no request is appended behind this index
-  MaxSnapshot,  \* no snapshot is taken behind this index
+  MaxLog,       \* no request is appended after this index
+  MaxSnapshot,  \* no snapshot is taken after this index
   MaxRound,     \* how many reads a leader accepts in one term
   MaxRequest    \* the largest number of a client's request
 
@@ -28,16 +28,16 @@ ASSUME
 
 VARIABLES
   currentTerm,  \* the latest term each server has seen; durable
-  votedFor,     \* whom it voted for in that term, or Nil; durable
-  log,          \* its entries behind its snapshot; durable
+  votedFor,     \* its vote in that term, or Nil; durable
+  log,          \* its entries after its snapshot; durable
   snapshot,     \* the machine after the entries up to an index; durable
   role,         \* see Role
   leader,       \* the leader that it knows; Nil after an election timeout
-  votes,        \* who voted for it, in this term or, a PreCandidate, the next
+  votes,        \* the servers that have granted its vote or its PreVote
   commitIndex,  \* up to where it knows its log to be committed
   applied,      \* up to where its log is applied to its machine
   machine,      \* the state machine
-  nextIndex,    \* of a leader: what it sends to each server next
+  nextIndex,    \* of a leader: the next index to send to each server
   matchIndex,   \* of a leader: up to where each server is known to agree
   round,        \* of a leader: how many reads it has accepted
   reads,        \* of a leader: the reads that are not answered

@@ -1,7 +1,7 @@
 --------------------------- MODULE ReplicatedLog ----------------------------
 (***************************************************************************)
-(* What Raft is for: one log of commands, which only grows at its end. At  *)
-(* each index it is an instance of Consensus.                              *)
+(* The guarantee of Raft: one log of commands, which only grows at its     *)
+(* end. At each index it is an instance of Consensus.                      *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
@@ -9,7 +9,7 @@ CONSTANTS
   Command,
   MaxLog      \* in SmallSpec, how long the log gets
 
-VARIABLE log  \* what is committed
+VARIABLE log  \* the committed commands
 
 IsPrefix(s, t) == Len(s) <= Len(t) /\ SubSeq(t, 1, Len(s)) = s
 
@@ -25,14 +25,14 @@ Commit ==
 
 Spec == Init /\ [][Commit]_log
 
-\* Where the length is bounded, and the next log has to be found.
+\* A bounded form of Commit, whose next states can be enumerated.
 CommitOne ==
   /\ Len(log) < MaxLog
   /\ \E command \in Command : log' = Append(log, command)
 
 SmallSpec == Init /\ [][CommitOne]_log
 
-\* Consensus at an index. At three of them; others are no different.
+\* Consensus at an index. The model checks the first three.
 ChosenAt(i) == IF i <= Len(log) THEN {log[i]} ELSE {}
 First == INSTANCE Consensus WITH chosen <- ChosenAt(1)
 Second == INSTANCE Consensus WITH chosen <- ChosenAt(2)

@@ -5,7 +5,7 @@
 (*                                                                         *)
 (* A snapshot is known by its index. Equal snapshots have equal content,   *)
 (* so it does not matter who sends a chunk. Chunks may be lost, repeated   *)
-(* and reordered, and those of several snapshots may be under way.         *)
+(* and reordered, and those of several snapshots may be in flight.         *)
 (*                                                                         *)
 (* Not modelled: terms, flow control, and the last chunk, with which       *)
 (* Raft!HandleInstallSnapshotRequest takes over.                           *)
@@ -14,7 +14,7 @@ EXTENDS Naturals, Sequences
 
 CONSTANTS
   Server,
-  Chunk     \* what leaders may send: records with index, offset and data
+  Chunk     \* the possible chunks, each with index, offset and data
 
 VARIABLES
   chunks,   \* every chunk ever sent
@@ -36,7 +36,7 @@ SendChunk(c) ==
   /\ chunks' = chunks \cup {c}
   /\ UNCHANGED held
 
-\* What s holds of another snapshot is of no use.
+\* The chunks of another snapshot are discarded.
 HeldOf(s, index) == IF held[s].index = index THEN held[s].data ELSE << >>
 
 \* Only the next chunk in order is appended.
@@ -57,7 +57,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* All that a server holds was sent for this place in this snapshot.
+\* All data that a server holds was sent for this offset of this snapshot.
 OneSnapshotInv ==
   \A s \in Server : \A i \in DOMAIN held[s].data :
     \E c \in chunks :

@@ -69,7 +69,7 @@ class Driver {
     }
   }
 
-  /** Ends one of the syncs under way. */
+  /** Completes one of the pending syncs. */
   sync(pick: number, outcome: 'ok' | 'failed' = 'ok'): void {
     const tags = pendingSyncs(this.disk);
     const tag = tags[pick % tags.length];

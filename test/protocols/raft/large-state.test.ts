@@ -1,7 +1,7 @@
 /**
  * Generated runs in which small data takes the paths of large data: records span frames, the state is in snapshot files, and
- * snapshots travel as keys and values. The specification judges every step, with crashes, torn writes and failed syncs. A
- * server that refuses what a crash has left fails the run, since all must run again in the end.
+ * snapshots travel as keys and values. Every step is checked against the specification, with crashes, torn writes and failed
+ * syncs. A server that refuses what a crash has left fails the run, since all must run again in the end.
  */
 import { expect, test } from 'vitest';
 import type { Effect, Protocol, Step } from '../../../impl/protocol.ts';

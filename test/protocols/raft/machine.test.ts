@@ -1,4 +1,4 @@
-/** The state machine by itself: what is carried out once, and which sessions end. */
+/** The state machine by itself: commands are executed once, and sessions expire. */
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect } from 'vitest';
@@ -23,26 +23,26 @@ const append = (client: string, number: number, opened = 0): SessionRequest => (
 });
 
 describe('a session', () => {
-  test('carries a command out once, however often it is in the log', () => {
+  test('executes a command once, however often it is in the log', () => {
     const twice = machineAfter([append('a', 1), append('a', 2), append('a', 2), append('a', 1)]);
     expect([...twice.store]).toEqual([['x', 'aa']]);
     expect(twice.sessions.get('a')).toEqual({ number: 2, answer: null, used: 2 });
   });
 
-  test('ends when there are too many, the one that was used longest ago first', () => {
+  test('expires when there are too many, the least recently used first', () => {
     const machine = machineAfter([append('a', 1), append('b', 1), append('a', 2), append('c', 1)]);
     expect([...machine.sessions.keys()]).toEqual(['a', 'c']);
     expect(machine.ended).toBe(2);
   });
 
-  test('that has ended does not begin again with an old request that comes late', () => {
+  test('that has expired is not reopened by a late request', () => {
     const full = [append('a', 1), append('b', 1), append('c', 1)];
     expect(machineAfter(full).store.get('x')).toBe('abc');
     expect(machineAfter([...full, append('a', 1)]).store.get('x')).toBe('abc'); // the same request once more
     expect(hasSession(machineAfter(full), append('a', 2))).toBe(false);
   });
 
-  test('begins anew where its client has heard of the end', () => {
+  test('is reopened by a client that knows of the expiry', () => {
     const full = [append('a', 1), append('b', 1), append('c', 1)];
     const { ended } = machineAfter(full);
     const again = machineAfter([
@@ -61,7 +61,7 @@ describe('operations', () => {
       operations.map((operation, i) => ({ client: 'a', number: i + 1, opened: 0, operation })),
     );
 
-  test('compare and set takes place where the value is the one that was expected', () => {
+  test('compare-and-set writes only if the value is the expected one', () => {
     const set = { type: 'cas', key: 'x', from: null, to: '1' } as const;
     const found = ({ store, sessions }: Machine) => [store.get('x'), sessions.get('a')?.answer];
     expect(found(run(set))).toEqual(['1', true]);

@@ -1,4 +1,4 @@
-/** Raft's famous situations, each with its whole trace in a file; `npx vitest run -u` rewrites. */
+/** Raft's famous failures, each with its whole trace in a file; `npx vitest run -u` rewrites. */
 import { describe, expect, test } from 'vitest';
 import { crash, cut, restart, sync, timer } from '../../../harness/conformance/moves.ts';
 import { createModuleGraph } from '../../../harness/conformance/mutants/module-graph.ts';
@@ -17,7 +17,7 @@ import { Stage } from './stage.ts';
 
 const verdict = (stage: Stage) => checkLinearizable(stage.history(), kv).verdict;
 
-/** What these of the model's mutants change. */
+/** The patches of the named mutants. */
 function codeOf(...names: readonly string[]): readonly CodePatch[] {
   return names.flatMap((name) => {
     const mutant = mutants.find((one) => one.name.startsWith(name));
@@ -38,7 +38,7 @@ async function planted(patches: readonly CodePatch[], options = {}): Promise<Pro
   return configured({ ...replayedRaft, ...options });
 }
 
-/** s1 leads in term 1, and everybody has its first entry. */
+/** s1 leads in term 1, and all servers have its first entry. */
 const ready = (options = {}, protocol?: Protocol) =>
   new Stage(options, protocol)
     .synced(...servers)
@@ -46,7 +46,7 @@ const ready = (options = {}, protocol?: Protocol) =>
     .work(...servers);
 
 describe('an ordinary run', () => {
-  test('elects, replicates, answers, and brings a server up to date that was away, by a snapshot in pieces', async () => {
+  test('elects, replicates, answers, and brings a server up to date that was away, by a snapshot in chunks', async () => {
     const stage = ready({ snapshotEntries: 2, chunkBytes: 20 }).play(crash('s3'));
     stage.play(put('c1', '1a')).work('c1', 's1', 's2');
     stage.play(put('c2', '2a', 'y')).work('c2', 's1', 's2');
@@ -81,7 +81,7 @@ describe('figure 8 of the paper', () => {
     expect([stage.terms('s1'), stage.terms('s2'), stage.terms('s3')]).toEqual(['1 1', '1 2', '1']);
     // (c) s1 starts again and is elected by s3 in term 3, which gets its old entry, but not its new one.
     stage.play(crash('s1'), restart('s1')).synced('s1');
-    // Asked in term 2, s3 says that its own is no earlier; then s1 asks in term 3.
+    // s3 rejects the PreVote for term 2 and reports its term. Then s1 campaigns in term 3.
     stage.win('s1', 's3').win('s1', 's3');
     stage.play(deliver('AppendEntriesRequest', 's1', 's3')).synced('s3');
     stage.play(deliver('AppendEntriesResponse', 's3', 's1'));
@@ -130,7 +130,7 @@ describe('figure 8 of the paper', () => {
 });
 
 describe('a leader that is cut off', () => {
-  test('answers no read, for nobody confirms that it leads: the stale read of etcd and Consul in 2014', async () => {
+  test('answers no read, because no quorum confirms its leadership: the stale read of etcd and Consul in 2014', async () => {
     const stage = ready()
       .play(put('c1', '1a'))
       .work(...servers, 'c1');
@@ -177,7 +177,7 @@ describe('a leader that is cut off', () => {
 });
 
 describe('a partial partition', () => {
-  test('of the leader and one follower disturbs nobody: the outage of Cloudflare in 2020 needs elections without PreVote', async () => {
+  test('of the leader and one follower causes no election: the outage of Cloudflare in 2020 needs elections without PreVote', async () => {
     const stage = ready().play(cut(['s1'], ['s2']), cut(['s2'], ['s1']));
     stage.pass(200);
     expect(servers.map((name) => stage.server(name).currentTerm)).toEqual([1, 1, 1]);
@@ -190,7 +190,7 @@ describe('a partial partition', () => {
   });
 });
 
-describe.runIf(isWhole)('without PreVote and without heeding a leader', () => {
+describe.runIf(isWhole)('without PreVote and leader stickiness', () => {
   test('the same partition deposes leaders for ever', async () => {
     const stage = new Stage(
       {},
@@ -210,11 +210,11 @@ describe.runIf(isWhole)('without PreVote and without heeding a leader', () => {
   });
 });
 
-describe('what is not synced', () => {
+describe('an unsynced write', () => {
   const atRisk = (stage: Stage, name: string) =>
     unsynced(stage.world.nodes.get(name)?.disk as never).length;
 
-  test('is not told to anybody: a crash takes the vote, and the server votes anew', async () => {
+  test('is not announced: a crash loses the vote, and the server votes again', async () => {
     const stage = new Stage().synced(...servers).play(timer('s1', 'election'));
     stage.play(deliver('PreVoteRequest', 's1', 's2'), deliver('PreVoteResponse', 's2', 's1'));
     stage.synced('s1').play(deliver('RequestVoteRequest', 's1', 's2'));
@@ -228,7 +228,7 @@ describe('what is not synced', () => {
     expect(await stage.judge()).toBe(undefined);
   });
 
-  test('may survive a crash all the same: then the vote is given, and nobody knows', async () => {
+  test('may survive a crash: the vote is then cast, although no response was sent', async () => {
     const stage = new Stage().synced(...servers).play(timer('s1', 'election'));
     stage.play(deliver('PreVoteRequest', 's1', 's2'), deliver('PreVoteResponse', 's2', 's1'));
     stage.synced('s1').play(deliver('RequestVoteRequest', 's1', 's2'));
@@ -237,7 +237,7 @@ describe('what is not synced', () => {
     expect(await stage.judge()).toBe(undefined);
   });
 
-  test('is lost by a failed sync, after which the server stops; what it reads then it writes anew', async () => {
+  test('is lost by a failed sync, after which the server stops; the restart rewrites what it reads', async () => {
     const stage = ready().play(put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'));
     stage.play(sync('s1', 'log', 'io error'));
     expect(stage.world.nodes.get('s1')?.up).toBe(false);

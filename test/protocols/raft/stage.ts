@@ -1,6 +1,6 @@
 /**
- * A stage for scenarios of Raft: moves in a few words, a world to make them in, time that passes, and the trace of a run.
- * `judge` asks the specification about every step.
+ * A fixture for Raft's scenarios: short moves, a world with a clock, and the trace of a run.
+ * `judge` checks every step against the specification.
  */
 import { bind } from '../../../harness/conformance/mapping/session.ts';
 import { loseAll, synced, timer, work } from '../../../harness/conformance/moves.ts';
@@ -78,7 +78,7 @@ export class Stage extends PlainStage {
     return this.play(loseAll);
   }
 
-  /** Everybody works as far as the network lets them, and so much time passes. */
+  /** All nodes run for this many ticks, as far as the network allows. */
   pass(ticks: number): this {
     const end = this.#now + ticks;
     for (let limit = 0; limit < 5_000; limit++) {
@@ -97,7 +97,7 @@ export class Stage extends PlainStage {
     return this.play(...elect(candidate, ...voters));
   }
 
-  /** This server wins the vote of that one, and has said nothing more. */
+  /** A server is elected by one voter, and has sent nothing since. */
   win(candidate: string, voter: string): this {
     this.play(timer(candidate, 'election'));
     this.play(deliver('PreVoteRequest', candidate, voter));
@@ -113,7 +113,7 @@ export class Stage extends PlainStage {
     return state.server;
   }
 
-  /** `1 1 3`: the terms of what is in the log behind the snapshot. */
+  /** `1 1 3`: the terms of the entries after the snapshot. */
   terms(name: string): string {
     return this.server(name)
       .log.map(({ term }) => term)
@@ -124,7 +124,7 @@ export class Stage extends PlainStage {
     return toHistory(this.world.history);
   }
 
-  /** The first step that the specification does not allow, or invariant that is false; undefined: it agrees with all. */
+  /** The first step that the specification does not allow, or invariant that is false; undefined if there is none. */
   async judge(): Promise<string | undefined> {
     const session = bind(await specification, mapping, {
       ...model.replay,

@@ -1,4 +1,4 @@
-/** What is on a server's disk, and what a start makes of it. */
+/** A server's files, and their recovery at a start. */
 
 import { test } from '@fast-check/vitest';
 import fc from 'fast-check';

@@ -1,4 +1,4 @@
-/** Recorded runs, as lines of JSON, are behaviours of the message-level specification; a line that lies is found out. */
+/** Recorded runs, as lines of JSON, are behaviours of the message-level specification; a falsified line is rejected. */
 import { describe, expect, test } from 'vitest';
 import { recordHistory } from '../../../harness/conformance/trace/record.ts';
 import { readTrace } from '../../../harness/conformance/trace/trace.ts';
@@ -20,12 +20,12 @@ describe('a recorded run', () => {
     expect(events).toBeGreaterThan(40);
   });
 
-  test('need not tell what servers keep to themselves', () => {
+  test('may omit the internal variables of servers', () => {
     const hidden = ['votes', 'nextIndex', 'matchIndex', 'commitIndex', 'applied', 'machine'];
     expect(validate(spec, readTrace(recorded(1, hidden), spec)).verdict).toBe('ok');
   });
 
-  test.runIf(isWhole)('that says of a vote that it was another one is refused, at its line', () => {
+  test.runIf(isWhole)('with a falsified vote is rejected at that line', () => {
     const lines = recorded(1).split('\n');
     const line = lines.findIndex((text) => text.includes('"votedFor['));
     const lying = lines.map((text, i) =>

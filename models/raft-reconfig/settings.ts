@@ -1,5 +1,6 @@
 /** The settings of generated histories and of the soak: the first voters, the spare servers, and small limits. */
 import { defineSettings, type FastCheck, nodeNames, similarNames } from 'lockstep/model';
+import { readBack } from '../raft/workload.ts';
 import { storeWithMembers } from './object.ts';
 import { propertiesOf } from './properties.ts';
 import { configured, replayedSetting, type Setting } from './scopes.ts';
@@ -33,25 +34,29 @@ export function settingFor({ voters, servers, isLarge, ...rest }: Drawn): Settin
 }
 
 export const settings = defineSettings({
-  histories: 14,
+  histories: 24,
   draw: (fc) =>
     fc.record({
       ...limits(fc),
       voters: fc.constantFrom(1, 2, 3, 4),
       spare: fc.constantFrom(1, 2),
       sessionsMax: fc.constantFrom(2, 1),
+      heartbeatTicks: fc.constantFrom(10, 7),
+      callsMax: fc.constantFrom(4, 8),
       keys: similarNames(fc, 2),
     }),
-  scope({ keys, spare, ...drawn }) {
+  scope({ keys, spare, callsMax = 8, ...drawn }) {
     const setting = settingFor({
       ...drawn,
       servers: Math.min(5, Math.max(3, drawn.voters + spare)),
     });
     const { servers, clients, voters } = setting;
     const all = new Set(servers);
+    const calls = workload(callsMax, keys);
+    const reads = keys.map((key) => ({ type: 'get', key }));
     return {
       protocol: configured(setting),
-      workload: workload(8, keys),
+      workload: (world) => [...calls(world), ...readBack(world, callsMax, reads)],
       crashable: [...servers, ...clients],
       clock: { share: 0.4 },
       survives: servers.map((name) => [name]),

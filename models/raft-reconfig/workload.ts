@@ -46,6 +46,8 @@ export function storeOperations(key: string, value: string): readonly Operation[
     { type: 'get', key },
     { type: 'put', key, value },
     { type: 'append', key, value },
+    { type: 'put', key, value: null },
+    { type: 'cas', key, from: null, to: value },
     { type: 'members' },
   ];
 }

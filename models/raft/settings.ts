@@ -13,7 +13,7 @@ import { mapping } from './mapping.ts';
 import { propertiesOf } from './properties.ts';
 import { configured, replayedRaft, type Setting, sectorBytes } from './scopes.ts';
 import { timedOf } from './timed.ts';
-import { transfers, withDeletes, workload } from './workload.ts';
+import { readBack, transfers, withDeletes, workload } from './workload.ts';
 
 export interface Drawn {
   readonly servers: number;
@@ -50,22 +50,30 @@ function withoutRaftSpec(protocol: Protocol): Mapping {
 }
 
 export const settings = defineSettings({
-  histories: 16,
+  histories: 35,
   draw: (fc) =>
     fc.record({
       ...limits(fc),
       sessionsMax: fc.constantFrom(3, 3, 3, 3, 3, 2, 2, 1),
+      heartbeatTicks: fc.constantFrom(10, 7),
+      attemptsMax: fc.constantFrom(4, 2, 6),
+      callsMax: fc.constantFrom(2, 5),
       keys: similarNames(fc, 2, { stem: 'k', separators: '' }),
     }),
-  scope({ keys, sessionsMax, ...drawn }) {
+  scope({ keys, sessionsMax, callsMax = 5, ...drawn }) {
     const setting = { ...settingFor(drawn), sessionsMax, keys };
     const { servers, clients } = setting;
-    const calls = workload(withDeletes(keys), 5);
+    const calls = workload(withDeletes(keys), callsMax);
+    const reads = keys.map((key) => ({ type: 'get', key }));
     const protocol = configured(setting);
     return {
       protocol,
       ...(sessionsMax < clients.length ? { mapping: withoutRaftSpec(protocol) } : {}),
-      workload: (world) => [...calls(world), ...transfers(world)],
+      workload: (world) => [
+        ...calls(world),
+        ...readBack(world, callsMax, reads),
+        ...transfers(world),
+      ],
       crashable: [...servers, ...clients],
       clock: { share: 0.4 },
       survives: minoritiesOf(servers),

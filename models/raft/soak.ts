@@ -1,14 +1,16 @@
 /** The soak of Raft. Snapshots are frequent, so logs are cut and a follower that was away needs a transfer. */
 import { defineSoak, type KvInput, type SoakView, sameData } from 'lockstep/model';
 import type { Node } from '../../impl/raft/node-state.ts';
+import { nodeOptions } from '../../impl/raft/raft.ts';
 import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';
+import { type Age, aged, ages } from './old-cluster.ts';
 import { propertiesOf } from './properties.ts';
 import { configured, type Setting } from './scopes.ts';
 import { type Drawn, limits, settingFor } from './settings.ts';
 import { timedOf } from './timed.ts';
 
-type SoakSetting = Drawn & { readonly sessionsMax: number };
+type SoakSetting = Drawn & Age & { readonly sessionsMax: number };
 
 const keys = ['k', 'k1', 'k10'];
 const heartbeatTicks = 8;
@@ -28,8 +30,11 @@ function running({ protocol, state }: SoakView): readonly Server[] {
 }
 
 export const soak = defineSoak({
-  draw: (fc) => fc.record({ ...limits(fc), sessionsMax: fc.constantFrom(3, 2) }),
-  cluster: (setting) => configured(full(setting)),
+  draw: (fc) => fc.record({ ...limits(fc), sessionsMax: fc.constantFrom(3, 2), age: ages(fc) }),
+  cluster: (setting) =>
+    configured(full(setting), (protocol) =>
+      aged(protocol, nodeOptions(full(setting)), setting.age),
+    ),
   invariants: (setting) => propertiesOf(full(setting)).invariants,
   stepProperties: (setting) => propertiesOf(full(setting)).stepProperties,
   timed: (setting) => timedOf(full(setting)),

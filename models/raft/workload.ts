@@ -1,14 +1,16 @@
 /**
- * What clients ask for: puts and appends of their own names, compare-and-set, reads, on two keys; and what must have come
- * about when the faults have stopped.
+ * The workload: puts, appends, compare-and-set and reads on two keys. Also the condition that must hold once the faults have
+ * stopped.
  */
 import {
+  call,
   callsOf,
   type Event,
   type FinishedRun,
   type KvInput,
   type NodeId,
   openOperation,
+  openOperations,
   type World,
 } from 'lockstep/model';
 import type { Entry } from '../../impl/raft/command.ts';
@@ -29,7 +31,17 @@ export function workload(
     });
 }
 
-/** A leader can be told to hand over: in random histories when it has written something in its term. */
+/** Once every client has ended `callsMax` calls, the first one makes these reads in turn. */
+export function readBack(world: World, callsMax: number, reads: readonly object[]): Event[] {
+  const { clients } = world.protocol;
+  const isOver = clients.every((client) => callsOf(world, client) >= callsMax);
+  if (!isOver || openOperations(world).length > 0) return [];
+  const reader = clients[0] as NodeId;
+  const next = reads[callsOf(world, reader) - callsMax];
+  return next === undefined ? [] : [call(reader, next)];
+}
+
+/** Leadership transfers. By default a leader gets one only after it has logged a command in its term. */
 export function transfers(
   { nodes }: World,
   isDue: (leader: Server) => boolean = hasWritten,
@@ -45,7 +57,7 @@ function hasWritten({ log, currentTerm }: Server): boolean {
   return log.some(({ term, command }: Entry) => term === currentTerm && command !== 'NoOp');
 }
 
-/** What is written tells who wrote it and when. */
+/** Each written value names its client and its call. */
 export function anything(client: NodeId, calls: number): readonly KvInput[] {
   const mark = `${client.slice(1)}${'abcdefgh'[calls] ?? 'z'}`;
   const key = calls % 3 === 2 ? 'y' : 'x';
@@ -76,7 +88,7 @@ function staysDown({ world, steps }: FinishedRun, name: NodeId): boolean {
   return event?.type !== 'restart' || !effects?.some(({ kind }) => kind === 'halt');
 }
 
-/** One leader whom all follow, no client that waits, and everything replicated and applied everywhere. */
+/** All servers follow one leader and have applied its whole log, and no client waits. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const servers = settingOf(world).servers.filter((name) => !staysDown(run, name));
   const nodes = servers.map((name) => world.nodes.get(name)?.state as Node | undefined);

@@ -3,6 +3,7 @@ import { type ActionOf, defineSignature, type MappingContext } from 'lockstep/mo
 import type { Message } from '../../impl/raft/message.ts';
 import type { Input } from '../../impl/raft/node.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
+import { inputsOf } from '../raft/instant-disk.ts';
 import { sent } from '../raft/steps.ts';
 import { abstraction, isDown, roleOf } from './abstraction.ts';
 import { type DurableStep, durableSteps } from './history.ts';
@@ -59,7 +60,11 @@ function actionsOf({ before, node }: MappingContext, input: Input): readonly Act
   if (before.protocol.clients.includes(node)) return [];
   if (isDown(before, node)) return [['Survive', node]];
   const state = before.nodes.get(node)?.state as Node;
-  return durableSteps(optionsOf(before), state, input).flatMap((step) => {
+  const options = optionsOf(before);
+  const steps = inputsOf(before, options, { node: state, input }).flatMap((one) =>
+    durableSteps(options, one.node, one.input),
+  );
+  return steps.flatMap((step) => {
     const action = namedAction(step) ?? answered(step) ?? demoted(step);
     return action === undefined ? [] : [action];
   });

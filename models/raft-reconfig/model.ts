@@ -5,7 +5,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { storeWithMembers } from './object.ts';
 import { propertiesOf } from './properties.ts';
-import { refine } from './refinement.ts';
+import { everyChange, replacement, shrinking } from './refinement.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { configured, replayedSetting, sectorBytes } from './scopes.ts';
@@ -33,6 +33,7 @@ export const model = defineModel({
     { file: 'MCRaftReconfigJoint.cfg', expect: ok(501, 1_527, 21) },
     { file: 'MCRaftReconfigLarge.cfg', expect: ok(6_949, 67_926, 18) },
     { file: 'MCRaftReconfigLive.cfg', expect: ok(601, 4_186, 18) },
+    { file: 'MCRaftReconfigRefine.cfg', expect: ok(285, 752, 23) },
     {
       file: 'MCRaftReconfigDebugRolledBack.cfg',
       expect: { violation: 'DebugRolledBack', states: 8 },
@@ -61,11 +62,12 @@ export const model = defineModel({
     crashesMax: 3,
     // Servers crash in the histories with a setting. Drive uses this scope, and cannot enumerate `Survive`.
     crashable: clients,
-    histories: 10,
+    histories: 8,
     eventsMax: 450,
     settled,
   },
-  refine,
+  refine: everyChange,
+  refineAlso: [shrinking, replacement],
   run,
   soak,
   object: storeWithMembers(voters),

@@ -6,7 +6,7 @@ import { lastIndex, others } from '../../impl/raft/server.ts';
 import { nodeOptions } from '../../impl/raft-reconfig/raft-reconfig.ts';
 import { fires, isReady, isServer, leads, sent } from '../raft/steps.ts';
 import { requestProperties, verdict } from './request-properties.ts';
-import type { Setting } from './scopes.ts';
+import { lastTermOf, type Setting } from './scopes.ts';
 import {
   configurations,
   isRemovedLeader,
@@ -60,7 +60,10 @@ const reaches = (step: Step): readonly NodeId[] =>
 const members = [
   stepProperty<Node>(
     'at its election timeout a server forgets its leader, and campaigns exactly if it may still be a voter',
-    (step) => fires(step, 'election') && isReady(step.before),
+    (step) =>
+      fires(step, 'election') &&
+      isReady(step.before) &&
+      step.before.server.currentTerm !== lastTermOf(step.world),
     ({ node, before, after }) => {
       const { all, uncommitted } = configurations(before.server);
       const isVoter = all

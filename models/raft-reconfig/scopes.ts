@@ -42,6 +42,11 @@ export function configured(setting: Setting, adapt = (protocol: Protocol) => pro
   return protocol;
 }
 
+/** The term in which election timeouts have no effect. Only scopes of refine have one. */
+export function lastTermOf({ protocol }: World): number | undefined {
+  return known.get(protocol)?.termMax;
+}
+
 export function optionsOf({ protocol }: World): NodeOptions {
   const options = known.get(protocol);
   if (options === undefined) throw new Error('this protocol was not configured here');

@@ -1,7 +1,7 @@
 /**
- * Which actions of specs/raft/Raft.tla an event is. A server takes its steps in memory; the specification sees them when
- * they are stable, so that one event is often none, and the end of a sync is several. They are found by asking the server
- * once more (impl/raft/node.ts, `advance`): it is a function, and says which steps it has released.
+ * Maps events to the actions of specs/raft/Raft.tla. The specification sees a step only when it is durable, so many events map to
+ * no action, and the end of a sync to several. The mapping calls the pure function `advance` (impl/raft/node.ts) again, which
+ * returns the released steps.
  */
 import {
   defineMapping,
@@ -16,8 +16,8 @@ import type { NamedStep } from '../../impl/raft/named-step.ts';
 import { advance, type Input } from '../../impl/raft/node.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
 import type { Durable, Read } from '../../impl/raft/server.ts';
-import type { Transfer } from '../../impl/raft/transfer.ts';
 import { abstraction, bodyOf, durableOn, nodeOf, plain, readOf, viewOf } from './abstraction.ts';
+import { inputsOf } from './instant-disk.ts';
 import { optionsOf } from './scopes.ts';
 import { compacted, survivors } from './survival.ts';
 
@@ -38,7 +38,7 @@ export const mapping = defineMapping({
       if (before.protocol.clients.includes(node)) return ['Abandon', node];
       return released(context, { type: 'timer', timer: event.timer });
     },
-    input: (context) => released(context, context.event.input as Transfer),
+    input: (context) => released(context, context.event.input as Input),
     sync: (context) => synced(context, context.event.tag, context.event.outcome ?? 'ok'),
     call: ({ node, event }) => ['Invoke', node, plain(event.operation as object)],
     crash: (context) => {
@@ -49,7 +49,7 @@ export const mapping = defineMapping({
       if (before.protocol.clients.includes(node)) return stutter;
       return !viewOf(before, node).isUp && viewOf(after, node).isUp ? ['Restart', node] : stutter;
     },
-    // Messages are never used up: one that is lost is one that is never received.
+    // A lost message needs no action: in the specification it is just never received.
   },
 });
 
@@ -61,13 +61,16 @@ function released(context: MappingContext, input: Input): readonly SpecAction[] 
 export function releasedSteps(context: MappingContext, input: Input): readonly NamedStep[] {
   const { before, node, event, effects } = context;
   const state = nodeOf(before, node).state as Node | undefined;
-  const steps = state && advance(optionsOf(before), state, input)?.released;
-  if (steps === undefined) return [];
+  if (state === undefined) return [];
+  const options = optionsOf(before);
+  const steps = inputsOf(before, options, { node: state, input }).flatMap(
+    (one) => advance(options, one.node, one.input)?.released ?? [],
+  );
   const isCut = 'crashAfter' in event && event.crashAfter !== undefined;
   return isCut ? announced(steps, effects) : steps;
 }
 
-/** A question to everybody is asked when its first copy has left. */
+/** The steps up to the last one whose message was sent. A broadcast counts from its first copy. */
 function announced(steps: readonly NamedStep[], effects: readonly Effect[]): readonly NamedStep[] {
   const sent = effects.filter(({ kind }) => kind === 'send').length;
   let [count, full] = [0, 0];
@@ -76,7 +79,7 @@ function announced(steps: readonly NamedStep[], effects: readonly Effect[]): rea
     if (sends > 0 && count < sent) full = index + 1;
     count += sends;
   }
-  // Where more has left than these have to say, it was said after all of them.
+  // Any further message was sent after all these steps.
   return steps.slice(0, sent > count ? steps.length : full);
 }
 
@@ -85,7 +88,7 @@ function actionOf({ before, after }: MappingContext, { action }: NamedStep): rea
   const [name, ...args] = action;
   const plainArgs = args.map((arg) => {
     if (typeof arg !== 'object' || arg === null) return arg;
-    // What was said in this very step is not yet in the world before it.
+    // A message that was sent in this event is only in the world after it.
     return 'type' in arg ? bodyOf(after ?? before, arg as Message) : readOf(arg as Read);
   });
   return [[name, ...plainArgs]];

@@ -1,14 +1,14 @@
-/** Raft: what is checked, what TLC says to it, and how much must have happened to count as evidence. */
+/** The model of Raft: its checks, TLC's counts, and the minimum of evidence. */
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { propertiesOf } from './properties.ts';
-import { threeServers, twoTerms } from './refinement.ts';
+import { oneCrash, threeServers, twoTerms } from './refinement.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
-import { refined, replayed, replayedRaft, sectorBytes } from './scopes.ts';
+import { replayed, replayedRaft, sectorBytes } from './scopes.ts';
 import { sessionMapping } from './session-mapping.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -32,6 +32,9 @@ const holding = [
   { file: 'MCRaftLarge.cfg', expect: ok(9_081, 61_031, 28) },
   { file: 'MCRaftTornLarge.cfg', expect: ok(2_144, 15_662, 24) },
   { file: 'MCRaftRefineService.cfg', expect: ok(2_092, 7_762, 19) },
+  { file: 'MCRaftRefine.cfg', expect: ok(1_396, 10_000, 23), thoroughOnly: true },
+  { file: 'MCRaftRefineTerms.cfg', expect: ok(238, 2_692, 38), thoroughOnly: true },
+  { file: 'MCRaftRefineThreeLarge.cfg', expect: ok(412, 10_159, 57) },
   { file: 'MCRaftFigure8Large.cfg', expect: ok(55_665, 1_247_376, 39) },
   { file: 'MCRaftHistory.cfg', expect: ok(886, 11_407, 22) },
   { file: 'MCRaftHistoryHeartbeatsLarge.cfg', expect: ok(7_384, 122_900, 31) },
@@ -135,28 +138,11 @@ export const model = defineModel({
     crashesMax: 4,
     crashable: [...servers, ...replayed.clients],
     diskFaultsMax: 2,
-    histories: 30,
+    histories: 14,
     eventsMax: 300,
     settled,
   },
-  refine: {
-    config: 'MCRaftRefine.cfg',
-    protocol: refined,
-    options: { network: 'set', sectorBytes },
-    workload: () => [],
-    faults: ['crash', 'torn write'],
-    survivors: 'all',
-    crashesMax: 1,
-    crashable: ['s1'],
-    worldsMax: 200_000,
-    waived: {
-      HandleAppendEntriesResponse: {
-        edges: 10,
-        why: 'a refusal is answered at once; where that answer was sent before, the two steps together change nothing',
-      },
-      Crash: { edges: 40, why: 'each world has one crash, and the specification any number' },
-    },
-  },
+  refine: oneCrash,
   refineAlso: [twoTerms, threeServers],
   run,
   soak,

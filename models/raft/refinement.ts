@@ -1,77 +1,87 @@
 /**
- * Further scopes of refine. Messages arrive in any order, but once each, and only the first election timeout
- * has an effect: with duplicates and heartbeats they would be far too large.
+ * The scopes of refine. In each, any message that was sent may arrive at any time and any number of times, and any timer may
+ * fire. The larger ones are bounded by the state constraints of specs/raft/MCRaftRefine.tla.
  */
 import { call, callsOf, type Event, type RefineScopeDefinition, type World } from 'lockstep/model';
+import type { Message } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
 import { nodeOf } from './abstraction.ts';
-import { configured, refinedRaft, sectorBytes } from './scopes.ts';
-import { withoutTimeouts } from './without-timeouts.ts';
+import { handTo, withInstantDisk } from './instant-disk.ts';
+import { configured, refined, refinedRaft, sectorBytes, settingOf } from './scopes.ts';
 import { transfers } from './workload.ts';
 
-const faultless = {
-  options: { network: 'copies', sectorBytes },
-  faults: [],
-  crashesMax: 0,
-  worldsMax: 20_000,
-} as const;
+const repeatedRefusal =
+  'the leader handles a refusal and sends the entries again in one event; if it has sent them before, the event changes nothing';
 
-const needsTimeout = 'it needs a timeout, which this scope does not have';
-const needsCopy =
-  'it needs a second copy of a message, or another order of steps for the same state';
-
-const operations = [
-  { type: 'put', key: 'x', value: 'c1' },
-  { type: 'get', key: 'x' },
-];
-
-/** One request and one transfer, in any order, once s1 has committed its first entry. */
-function requestAndTransfer(world: World): readonly Event[] {
-  const { commitIndex } = (nodeOf(world, 's1').state as Node).stable;
-  if (commitIndex === 0) return [];
-  const calls = callsOf(world, 'c1') === 0 ? operations.map((one) => call('c1', one)) : [];
-  return [...calls, ...transfers(world, ({ currentTerm }) => currentTerm === 1)];
+/** The specification does not count crashes. So once s1 has recovered in term 1, it may crash again. */
+function secondCrash(world: World): readonly Event[] {
+  const { crashes, state } = nodeOf(world, 's1');
+  const node = state as Node | undefined;
+  const isDue = crashes === 1 && node?.mode === 'running' && node.server.currentTerm === 1;
+  return isDue && node.server.role === 'Follower' ? [{ type: 'crash', node: 's1' }] : [];
 }
 
-/** A client's request races with a change of leader. */
-export const twoTerms: RefineScopeDefinition = {
-  ...faultless,
-  config: 'MCRaftRefineTerms.cfg',
-  protocol: configured(
-    { ...refinedRaft, clients: ['c1'], termMax: 2, waitingMax: 16, segmentFrames: 16 },
-    withoutTimeouts,
-  ),
-  workload: requestAndTransfer,
+/** Two servers with slow disks. The leader may crash between any two events, and any of its unsynced writes may survive. */
+export const oneCrash: RefineScopeDefinition = {
+  config: 'MCRaftRefine.cfg',
+  protocol: refined,
+  options: { network: 'set', sectorBytes },
+  workload: secondCrash,
+  faults: ['crash', 'torn write'],
+  survivors: 'all',
+  crashesMax: 1,
+  crashable: ['s1'],
+  worldsMax: 200_000,
   waived: {
-    Timeout: { edges: 39, why: needsTimeout },
-    StepDown: { edges: 98, why: needsTimeout },
-    AppendEntries: { edges: 30, why: needsTimeout },
-    Abandon: { edges: 66, why: needsTimeout },
-    Invoke: { edges: 14, why: 'the client waits for the first leader' },
-    TransferLeadership: { edges: 3, why: 'the code first answers the open requests' },
-    ClientRequest: { edges: 17, why: needsCopy },
-    ReadRequest: { edges: 7, why: needsCopy },
-    HandlePreVoteRequest: { edges: 24, why: needsCopy },
-    HandleRequestVoteRequest: { edges: 154, why: needsCopy },
-    HandleRequestVoteResponse: { edges: 2, why: needsCopy },
-    HandleTimeoutNowRequest: { edges: 3, why: needsCopy },
-    HandleAppendEntriesRequest: { edges: 170, why: needsCopy },
-    HandleAppendEntriesResponse: { edges: 2, why: needsCopy },
+    HandleAppendEntriesResponse: { edges: 10, why: repeatedRefusal },
+    Crash: { edges: 2, why: 's1 crashes only once before its first term' },
   },
 };
 
-/** A quorum is not all servers. It runs with `--thorough`. */
+const withoutCrashes = {
+  options: { network: 'set', sectorBytes },
+  faults: [],
+  crashesMax: 0,
+  worldsMax: 200_000,
+} as const;
+
+function cluster(servers: readonly string[]) {
+  const limits = { termMax: 2, attemptsMax: 1, batchMax: 2, waitingMax: 16, segmentFrames: 16 };
+  const setting = { ...refinedRaft, ...limits, servers, contenders: servers, clients: ['c1'] };
+  return configured(setting, withInstantDisk);
+}
+
+const write = { type: 'put', key: 'x', value: 'c1' };
+const read = { type: 'get', key: 'x' };
+
+/** The client makes one call and asks s1. Its request also reaches any other leader, as a retry would. */
+function oneRequest(world: World, operations: readonly object[]): readonly Event[] {
+  if (callsOf(world, 'c1') === 0) return operations.map((operation) => call('c1', operation));
+  const request = (world.network.everSent as readonly Message[]).find(
+    ({ type }) => type === 'ClientRequest',
+  ) as Message;
+  return settingOf(world)
+    .servers.filter((name) => name !== request.dest)
+    .filter((name) => (nodeOf(world, name).state as Node).server.role === 'Leader')
+    .map((dest) => handTo({ ...request, dest }));
+}
+
+/** A read or a write races with a leadership transfer. */
+export const twoTerms: RefineScopeDefinition = {
+  ...withoutCrashes,
+  config: 'MCRaftRefineTerms.cfg',
+  protocol: cluster(['s1', 's2']),
+  workload: (world) => [
+    ...oneRequest(world, [write, read]),
+    ...transfers(world, ({ currentTerm, commitIndex }) => currentTerm === 1 && commitIndex > 0),
+  ],
+};
+
+/** A second leader is elected by two of three servers, while the first one still leads and has a client's write. */
 export const threeServers: RefineScopeDefinition = {
-  ...faultless,
+  ...withoutCrashes,
   config: 'MCRaftRefineThreeLarge.cfg',
-  protocol: configured({ ...refinedRaft, servers: ['s1', 's2', 's3'] }, withoutTimeouts),
-  workload: () => [],
-  waived: {
-    StepDown: { edges: 180, why: needsTimeout },
-    AppendEntries: { edges: 56, why: needsTimeout },
-    HandlePreVoteRequest: { edges: 48, why: needsCopy },
-    HandleRequestVoteRequest: { edges: 276, why: needsCopy },
-    HandleAppendEntriesRequest: { edges: 92, why: needsCopy },
-    HandleAppendEntriesResponse: { edges: 32, why: needsCopy },
-  },
+  protocol: cluster(['s1', 's2', 's3']),
+  workload: (world) => oneRequest(world, [write]),
+  waived: { HandleAppendEntriesResponse: { edges: 29, why: repeatedRefusal } },
 };

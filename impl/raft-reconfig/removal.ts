@@ -1,5 +1,5 @@
 /**
- * What becomes of removed servers (thesis, sections 4.2.2 and 4.2.3). A removed leader transfers leadership once its removal
+ * Removed servers (thesis, sections 4.2.2 and 4.2.3). A removed leader transfers leadership once its removal
  * is committed. Any other removed server is sent the log until it has its removal, so that it stops campaigning. PreVote
  * keeps it from deposing the leader in the meantime.
  */

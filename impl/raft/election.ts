@@ -120,8 +120,8 @@ export function stand(server: Server, why: Pick<RequestVoteRequest, 'transfer'>)
 }
 
 /**
- * A server that hears from a leader ignores requests for votes in a later term (thesis, section 4.2.3), unless that leader
- * wants to hand over.
+ * A server with a live leader ignores requests for votes in a later term (thesis, section 4.2.3), unless that leader
+ * transfers leadership.
  * @spec RaftElection!HandleRequestVoteRequest
  */
 export function handleRequestVoteRequest(

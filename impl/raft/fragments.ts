@@ -1,6 +1,6 @@
 /**
  * Records that span frames of the write-ahead log, as in LevelDB's log format. A record that fits is the content of one
- * frame. A longer one is cut into fragments, each behind a byte that says whether more follow. A record counts only if its
+ * frame. A longer one is cut into fragments, each after a byte that says whether more follow. A record counts only if its
  * last fragment is there, so a crash keeps it whole or not at all.
  */
 import type { Bytes, StorageEffect } from '../protocol.ts';

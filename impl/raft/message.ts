@@ -32,7 +32,7 @@ export type RequestVoteResponse = InTerm & {
   readonly voteGranted: boolean;
 };
 
-/** The leader tells its successor to stand for election. */
+/** Makes the target of a leadership transfer campaign at once. */
 export type TimeoutNowRequest = InTerm & { readonly type: 'TimeoutNowRequest' };
 
 export type AppendEntriesRequest = InTerm & {

@@ -60,7 +60,7 @@ function difference(before: Durable, after: Durable): readonly Item[] {
   const [items, deletions]: [Item[], Item[]] = [[], []];
   for (const [key, old, value] of changes) {
     if (value === undefined) deletions.push([key, null]);
-    // A codec may build an equal object anew.
+    // A codec may return a new object that is equal to the old one.
     else if (typeof old !== 'object' || encodeJson(old) !== encodeJson(value))
       items.push([key, value]);
   }
@@ -80,7 +80,7 @@ export interface Writing {
   readonly storeWeight: number;
 }
 
-/** What a checkpoint of `durable` has to write. Undefined: everything fits into the control file. */
+/** The items that a checkpoint of `durable` must write. Undefined: everything fits into the control file. */
 export function plan(
   saved: Saved | null,
   durable: Durable,

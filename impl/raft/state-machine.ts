@@ -1,5 +1,5 @@
 /**
- * What an application gives to `replicatedStateMachine`: a deterministic state machine. key-value.ts is an example.
+ * The deterministic state machine that an application gives to `replicatedStateMachine`. key-value.ts is an example.
  *
  * Operations and outputs are JSON values. The functions must be pure and must not throw, because every server applies every
  * committed operation, and does so again after a restart. They must not depend on the order of an object's fields, which

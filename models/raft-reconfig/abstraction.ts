@@ -61,7 +61,7 @@ function factsOf({ nodes }: World, name: NodeId): readonly Fact[] {
 }
 
 function votesFor({ network }: World, { self, role, currentTerm }: Server): ReadonlySet<NodeId> {
-  if (role !== 'Candidate') return nobody;
+  if (role !== 'Candidate') return noVotes;
   const granted = (network.everSent as readonly Message[]).filter(
     (one) =>
       one.type === 'RequestVoteResponse' &&
@@ -71,7 +71,7 @@ function votesFor({ network }: World, { self, role, currentTerm }: Server): Read
   );
   return new Set([self, ...granted.map(({ source }) => source)]);
 }
-const nobody = new Set<NodeId>();
+const noVotes = new Set<NodeId>();
 
 function acknowledged(world: World, { self, servers, role, currentTerm }: Server) {
   const zeros = cached(noMatches, servers, () => new Map(servers.map((peer) => [peer, 0])));

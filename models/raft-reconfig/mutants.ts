@@ -131,7 +131,7 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'a snapshot carries the membership, also over a restart',
   },
   {
-    name: 'a removed server is never told',
+    name: 'a removed server is never notified',
     source: 'Ongaro 2014, section 4.2.3',
     harm: 'The removed server campaigns for ever, and keeps its clients from the cluster.',
     code: [patch(removal, 'notifyRemoved', '[...leaving, candidate]', 'leaving')],

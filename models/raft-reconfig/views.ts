@@ -1,4 +1,4 @@
-/** Predicates on a server, for the properties. They compute it from the log, and use none of the implementation's own helpers. */
+/** Predicates on a server, for the properties. They read the log, and use none of the implementation's own helpers. */
 import type { NodeStep } from 'lockstep/model';
 import type { Configuration } from '../../impl/raft/command.ts';
 import type { Node } from '../../impl/raft/node-state.ts';

@@ -14,7 +14,7 @@ import {
 import type { Node } from '../../impl/raft/node-state.ts';
 import { elect, servers } from './moves.ts';
 
-export const everybody = [...servers, 'c1', 'c2', 'c3'];
+export const allNodes = [...servers, 'c1', 'c2', 'c3'];
 
 /** The counts of requests, responses and disk operations: `AppendEntries 10:9, sync 21`. */
 function costs({ steps }: FinishedRun): string {
@@ -40,7 +40,7 @@ function typeOf(effect: Effect): string {
 }
 
 function outcomes({ world }: FinishedRun): string {
-  if (world.history.length === 0) return 'nobody asks';
+  if (world.history.length === 0) return 'no calls';
   return world.history
     .map(({ process, outcome }) => {
       if (outcome === undefined) return `${process} waits`;
@@ -79,7 +79,7 @@ function machine({ world }: FinishedRun): string {
 }
 
 /** Checks the clients' results, the cost, the final servers and the state machine. */
-export const saying =
+export const reports =
   (...wanted: readonly string[]): RunCheck =>
   (run) => {
     const found = [outcomes, costs, standing, machine].map((tell) => tell(run));
@@ -114,5 +114,5 @@ export const ready = [synced(...servers), ...elect('s1', 's2', 's3'), work(...se
 
 /** s1, s2 and the named clients run until they are idle. */
 export const two = (...clients: readonly string[]) => work('s1', 's2', ...clients);
-export const all = work(...everybody);
-export const wide = work(...everybody, 'c4', 'c5');
+export const all = work(...allNodes);
+export const wide = work(...allNodes, 'c4', 'c5');

@@ -12,7 +12,7 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { all, apart, ending, ready, saying, two } from './checks.ts';
+import { all, apart, ending, ready, reports, two } from './checks.ts';
 import { append, deliver, duplicate, elect, get, overtake, put, servers } from './moves.ts';
 
 const opening = [sync('s3', 'control file'), sync('s3', 'control name')];
@@ -44,14 +44,14 @@ export const diskScenarios: readonly Scenario[] = [
     .play(overtake('AppendEntriesRequest', 's1', 's2'), synced('s2'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'), synced('s1'), all)
     .check(
-      saying(
+      reports(
         'c3 null, c1 null, c2 "1a", c3 null',
         'rename 3, sync 27, write 21, election timer 25, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 18:18, Client 4:5, retry timer 4',
         's1 Leader 1, 0 + 1 1 1 1 (4); s2 Follower 1, 0 + 1 1 1 1 (4); s3 Follower 1, 0 + 1 1 1 1 (4)',
         'x=3b; c1 1, c3 2',
       ),
     ),
-  scenario('slow disks: the leader steps down, and a follower stands for election')
+  scenario('slow disks: the leader steps down, and a follower campaigns')
     .from('Ongaro 2014, sections 6.2 and 10.2.1')
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
     .play(put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'))
@@ -60,7 +60,7 @@ export const diskScenarios: readonly Scenario[] = [
     .play(timer('s3', 'election'), deliver('PreVoteRequest', 's3', 's2'))
     .play(synced('s1', 's2'), work('s2', 's3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 3, sync 25, write 19, election timer 20, PreVote 6:4, RequestVote 4:3, heartbeat timer 2, quorum timer 3, AppendEntries 11:8, Client 2:1, retry timer 2',
         's1 Follower 1, 0 + 1 1 1 (1); s2 Leader 2, 0 + 1 1 2 (3); s3 Follower 2, 0 + 1 1 2 (3)',
@@ -73,7 +73,7 @@ export const diskScenarios: readonly Scenario[] = [
     .play(get('c2'), deliver('ClientRequest', 'c2', 's1'), synced('s1'), loseAll)
     .play(timer('s1', 'heartbeat'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c2 waits',
         'rename 3, sync 21, write 15, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 8, quorum timer 1, AppendEntries 22:10, Client 2:1, retry timer 2',
         's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 1 (2)',
@@ -88,7 +88,7 @@ export const diskScenarios: readonly Scenario[] = [
     .play(deliver('ClientRequest', 'c2', 's1'), synced('s1'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), synced('s3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c2 waits',
         'rename 5, sync 30, write 21, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 12:6, Client 2:1, retry timer 2, remove 2',
         's1 Leader 1, 0 + 1 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 (0)',
@@ -125,7 +125,7 @@ export const diskScenarios: readonly Scenario[] = [
     )
     .play(elect('s1', 's2', 's3'), work(...servers), append('c1', '1d'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c1 null, c1 null',
         'rename 9, sync 60, write 45, election timer 42, PreVote 4:4, RequestVote 4:4, heartbeat timer 2, quorum timer 2, AppendEntries 28:28, Client 5:7, retry timer 5',
         's1 Leader 2, 3 + 1 1 2 2 (7); s2 Follower 2, 3 + 1 1 2 2 (7); s3 Follower 2, 3 + 1 1 2 2 (7)',
@@ -136,7 +136,7 @@ export const diskScenarios: readonly Scenario[] = [
     .from('Mohan et al. 1992, section 3.1: a log of bounded size')
     .play(snapped, many('c1', 8), sync('s1', 'log'), synced('s1'), loseAll, many('c2', 7))
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c1 null, c1 waits, c2 waits',
         'rename 8, sync 45, write 45, election timer 27, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 24:20, Client 6:4, retry timer 6',
         's1 Leader 1, 4 + 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
@@ -146,7 +146,7 @@ export const diskScenarios: readonly Scenario[] = [
     .from('Mohan et al. 1992, section 3.1: a log of bounded size')
     .play(snapped, many('c1', 8))
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c1 null, c1 waits',
         'rename 6, sync 38, write 36, election timer 27, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 20:20, Client 5:4, retry timer 5',
         's1 Leader 1, 3 + 1 1 1 1 1 1 1 1 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
@@ -159,7 +159,7 @@ export const diskScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesRequest', 's1', 's3'), deliver('AppendEntriesRequest', 's1', 's3'))
     .play(sync('s3', 'log', 'io error'), restart('s3'), synced('s3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 4, sync 26, write 19, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:4, Client 2, retry timer 2, halt (log: io error) 1',
         's1 Leader 1, 0 + 1 1 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 1 1 (0)',
@@ -172,7 +172,7 @@ export const diskScenarios: readonly Scenario[] = [
     .play(elect('s2', 's3'), timer('s2', 'heartbeat'), work(...servers))
     .play(crash('s1'), restart('s1'), synced('s1'))
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 4, sync 30, write 22, election timer 23, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 12:10, Client 2, retry timer 2',
         's1 Follower 2, 0 + 1 2 (0); s2 Leader 2, 0 + 1 2 (2); s3 Follower 2, 0 + 1 2 (2)',
@@ -189,18 +189,18 @@ export const diskScenarios: readonly Scenario[] = [
     .play(restart('s3'), synced('s3'), crash('s3'), restart('s3'), synced('s3'), loseAll)
     .play(timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 5, sync 34, write 25, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 14:10, Client 2:2, retry timer 2, remove 2',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
       ),
     ),
   scenario('the folder could not be synced, and the server makes its files again')
-    .from('Rebello et al. 2020: the sync after a failed one says ok, and has done nothing')
+    .from('Rebello et al. 2020: the sync after a failed one succeeds without writing the data')
     .play(opening, sync('s3', 'segment'), sync('s3', 'segment'))
     .play(sync('s3', 'log names', 'io error'), restart('s3'), ready)
     .play(append('c1', '1a'), all, crash('s3'), restart('s3'), all)
-    .check(saying('c1 null')),
+    .check(reports('c1 null')),
   scenario('the name of the control file is not durable, and the log stays until it is')
     .from('Rebello et al. 2020: after a failed sync, what is read need not be on the disk')
     .play(ready, append('c1', '1a'), all, crash('s3'), restart('s3'))

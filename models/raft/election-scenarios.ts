@@ -9,11 +9,11 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { ready, saying, two } from './checks.ts';
+import { ready, reports, two } from './checks.ts';
 import { ask, deliver, drop, duplicate, elect, put, servers, win } from './moves.ts';
 
 export const electionScenarios: readonly Scenario[] = [
-  scenario('a leader that nobody answers steps down')
+  scenario('a leader without a quorum steps down')
     .from('Ongaro 2014, section 6.2')
     .play(ready, timer('s1', 'quorum'), timer('s1', 'heartbeat'), loseAll)
     .play(timer('s1', 'heartbeat'), drop('AppendEntriesRequest', 's1', 's3'))
@@ -22,8 +22,8 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesResponse', 's2', 's1'), timer('s1', 'quorum'))
     .play(timer('s1', 'quorum'), deliver('AppendEntriesResponse', 's2', 's1'))
     .check(
-      saying(
-        'nobody asks',
+      reports(
+        'no calls',
         'rename 3, sync 18, write 12, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 3, AppendEntries 8:5',
         's1 Follower 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
@@ -33,7 +33,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(ready, crash('s3'), put('c1', '1a'), two('c1'), loseAll, restart('s3'), synced('s3'))
     .play(elect('s3', 's1', 's2'), elect('s3', 's1', 's2'), elect('s2', 's3'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null',
         'rename 4, sync 30, write 22, election timer 26, PreVote 10:5, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 13:11, Client 1:1, retry timer 1',
         's1 Follower 2, 0 + 1 1 2 (3); s2 Leader 2, 0 + 1 1 2 (3); s3 Follower 2, 0 + 1 1 2 (3)',
@@ -49,8 +49,8 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('PreVoteResponse', 's3', 's1'), synced('s1'))
     .play(deliver('RequestVoteResponse', 's2', 's1'), loseAll)
     .check(
-      saying(
-        'nobody asks',
+      reports(
+        'no calls',
         'rename 3, sync 15, write 9, election timer 8, PreVote 4:2, RequestVote 4:1',
         's1 Candidate 2, 0 + (0); s2 Follower 1, 0 + (0); s3 Follower 0, 0 + (0)',
       ),
@@ -65,7 +65,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('RequestVoteRequest', 's2', 's1'), synced('s1'))
     .play(deliver('RequestVoteResponse', 's1', 's2'), synced('s2'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits',
         'rename 3, sync 25, write 19, election timer 19, PreVote 8:4, RequestVote 6:4, heartbeat timer 2, quorum timer 3, AppendEntries 8:5, Client 1, retry timer 1',
         's1 Follower 2, 0 + 1 1 (1); s2 Leader 2, 0 + 1 1 2 (1); s3 Candidate 2, 0 + 1 (1)',
@@ -79,7 +79,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesResponse', 's2', 's1'), synced('s1'), win('s1', 's2'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits',
         'rename 4, sync 29, write 22, election timer 20, PreVote 8:4, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 10:6, Client 1, retry timer 1',
         's1 Leader 3, 0 + 1 1 3 (1); s2 Follower 3, 0 + 1 (1); s3 Leader 2, 0 + 1 1 2 (1)',
@@ -107,8 +107,8 @@ export const electionScenarios: readonly Scenario[] = [
     .play(ask('s3', 's2'), deliver('RequestVoteRequest', 's2', 's3'))
     .play(deliver('RequestVoteResponse', 's3', 's2'), loseAll)
     .check(
-      saying(
-        'nobody asks',
+      reports(
+        'no calls',
         'rename 3, sync 19, write 13, election timer 12, PreVote 6:3, RequestVote 6:6, heartbeat timer 1, quorum timer 1, AppendEntries 2:1',
         's1 Leader 1, 0 + 1 (0); s2 Follower 2, 0 + (0); s3 Candidate 2, 0 + 1 (0)',
       ),
@@ -123,7 +123,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('RequestVoteRequest', 's3', 's1'), synced('s1'))
     .play(deliver('RequestVoteResponse', 's1', 's3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits',
         'rename 3, sync 21, write 15, election timer 17, PreVote 8:4, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 8:5, Client 1, retry timer 1',
         's1 Follower 2, 0 + 1 1 (1); s2 PreCandidate 1, 0 + 1 (1); s3 Candidate 2, 0 + 1 (1)',
@@ -138,8 +138,8 @@ export const electionScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesRequest', 's2', 's3'), synced('s3'))
     .play(deliver('RequestVoteRequest', 's1', 's3'), synced('s3'), loseAll)
     .check(
-      saying(
-        'nobody asks',
+      reports(
+        'no calls',
         'rename 3, sync 18, write 12, election timer 10, PreVote 4:2, RequestVote 4:3, heartbeat timer 2, quorum timer 1, AppendEntries 4:1',
         's1 Follower 2, 0 + (0); s2 Leader 2, 0 + 2 (0); s3 Follower 2, 0 + (0)',
       ),
@@ -151,7 +151,7 @@ export const electionScenarios: readonly Scenario[] = [
     .play(timer('s1', 'quorum'), timer('s1', 'quorum'), timer('s3', 'election'), loseAll)
     .play(ask('s1', 's3'), loseAll, ask('s1', 's3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 3, sync 25, write 19, election timer 21, PreVote 12:5, RequestVote 4:3, heartbeat timer 2, quorum timer 3, AppendEntries 10:6, Client 2, retry timer 2',
         's1 PreCandidate 2, 0 + 1 1 1 (1); s2 Leader 2, 0 + 1 2 (2); s3 PreCandidate 2, 0 + 1 2 (2)',

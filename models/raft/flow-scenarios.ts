@@ -33,7 +33,7 @@ export const flowScenarios: readonly Scenario[] = [
       );
       // Before these, the follower got the first entry of the term, and acknowledged it.
       const count = entries.length - 1;
-      return count === replayedRaft.inFlightMax ? undefined : `${count} entries are under way`;
+      return count === replayedRaft.inFlightMax ? undefined : `${count} entries are in flight`;
     }),
   scenario('heartbeats do not resend a snapshot that is in flight')
     .from('etcd-io/raft: StateSnapshot')

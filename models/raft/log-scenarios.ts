@@ -13,7 +13,7 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { all, apart, ready, saying } from './checks.ts';
+import { all, apart, ready, reports } from './checks.ts';
 import { append, ask, deliver, duplicate, elect, overtake, put, servers, win } from './moves.ts';
 
 export const logScenarios: readonly Scenario[] = [
@@ -29,7 +29,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(synced('s1'), loseAll, elect('s2', 's3'), timer('c1', 'retry'), work('s2', 's3', 'c1'))
     .play(heal, timer('s2', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c2 waits, c3 waits',
         'rename 4, sync 30, write 24, election timer 26, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 18:14, Client 4:1, retry timer 4',
         's1 Follower 2, 0 + 1 2 2 (3); s2 Leader 2, 0 + 1 2 2 (3); s3 Follower 2, 0 + 1 2 2 (3)',
@@ -50,7 +50,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesRequest', 's1', 's2'), synced('s2'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c2 null',
         'rename 3, sync 22, write 16, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:7, Client 2:2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (2); s3 Follower 1, 0 + 1 (1)',
@@ -66,7 +66,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesRequest', 's1', 's2'), deliver('AppendEntriesRequest', 's1', 's2'))
     .play(synced('s2'))
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits, c3 waits',
         'rename 4, sync 28, write 20, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:6, Client 3, retry timer 3, halt (log: io error) 1',
         's1 Follower 1, 0 + 1 1 1 1 (0); s2 Follower 1, 0 + 1 1 1 (1); s3 Follower 1, 0 + 1 (1)',
@@ -80,7 +80,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(synced('s2'), loseAll, crash('s1'), restart('s1'), synced('s1'))
     .play(ask('s1', 's3'), loseAll, win('s1', 's3'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 5, sync 37, write 28, election timer 28, PreVote 12:5, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 14:10, Client 3:1, retry timer 3',
         's1 Leader 3, 0 + 1 1 3 (3); s2 Follower 3, 0 + 1 1 3 (3); s3 Follower 3, 0 + 1 1 3 (3)',
@@ -93,8 +93,8 @@ export const logScenarios: readonly Scenario[] = [
     .play(synced('s1'), deliver('AppendEntriesRequest', 's1', 's2'), synced('s2'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'), loseAll)
     .check(
-      saying(
-        'nobody asks',
+      reports(
+        'no calls',
         'rename 3, sync 15, write 9, election timer 7, PreVote 2:1, RequestVote 2:1, heartbeat timer 2, quorum timer 1, AppendEntries 4:1',
         's1 Leader 1, 0 + 1 (0); s2 Follower 1, 0 + (0); s3 Follower 0, 0 + (0)',
       ),
@@ -108,7 +108,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(crash('s1'), restart('s1'), sync('s1', 'control file'), sync('s1', 'control name'))
     .play(crash('s1'), restart('s1'), synced('s1'))
     .check(
-      saying(
+      reports(
         'c1 null',
         'rename 14, sync 57, write 47, election timer 32, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 23:23, Client 1:10, retry timer 1, InstallSnapshot 1:1',
         's1 Follower 1, 9 + 1 1 (9); s2 Follower 1, 10 + 1 (11); s3 Follower 1, 9 + 1 1 (11)',
@@ -128,7 +128,7 @@ export const logScenarios: readonly Scenario[] = [
           rot('s3', 'log.1', 1044),
           ...servers.map(restart),
         ],
-        saying(
+        reports(
           'c1 null',
           'rename 3, sync 22, write 16, election timer 15, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:8, Client 1:1, retry timer 1, halt (the control file is corrupt) 1, halt (frame 2 is corrupt: frame 3 knew it to be durable) 1',
           's1 down; s2 down; s3 Follower waits for ',
@@ -138,7 +138,7 @@ export const logScenarios: readonly Scenario[] = [
   scenario('an old refusal arrives late, and the leader ignores it')
     .from('Ongaro 2014, section 10.2.2: messages that overtake each other')
     .play(ready, timer('s3', 'election'), timer('s2', 'election'), loseAll)
-    // s1 has two entries of term 2, s3 one of term 3, and nobody else has any of them.
+    // s1 has two entries of term 2, s3 one of term 3, and no other server has any of them.
     .play(timer('s1', 'quorum'), timer('s1', 'quorum'), win('s1', 's2'), loseAll)
     .play(put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'), loseAll)
     .play(ask('s3', 's2'), loseAll, win('s3', 's2'), loseAll)
@@ -150,7 +150,7 @@ export const logScenarios: readonly Scenario[] = [
     .play(overtake('AppendEntriesResponse', 's3', 's1'))
     .play(deliver('AppendEntriesResponse', 's3', 's1'), synced('s1'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 5, sync 36, write 28, election timer 29, PreVote 16:7, RequestVote 8:5, heartbeat timer 5, quorum timer 5, AppendEntries 13:6, Client 2, retry timer 2',
         's1 Leader 4, 0 + 1 2 2 4 4 (1); s2 Follower 4, 0 + 1 (1); s3 Follower 4, 0 + 1 3 (1)',
@@ -165,7 +165,7 @@ export const logScenarios: readonly Scenario[] = [
     .play([1, 2].flatMap(() => [deliver('AppendEntriesRequest', 's1', 's3'), synced('s3')]))
     .play(loseAll)
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 3, sync 22, write 16, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 9:7, Client 2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 1 1 (1)',
@@ -187,7 +187,7 @@ export const logScenarios: readonly Scenario[] = [
     // The server's records alternate between votes and entries.
     .play(loseAll, crash('s3'), restart('s3'), synced('s3'))
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits',
         'rename 5, sync 38, write 28, election timer 23, PreVote 10:5, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 12:6, Client 2, retry timer 2',
         's1 Leader 3, 0 + 1 1 1 3 (0); s2 Leader 2, 0 + 1 2 (1); s3 Follower 3, 0 + 1 1 1 (0)',
@@ -206,7 +206,7 @@ export const logScenarios: readonly Scenario[] = [
       loseAll,
     )
     .check(
-      saying(
+      reports(
         'c1 waits, c2 waits, c3 waits',
         'rename 3, sync 22, write 16, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 10:6, Client 3:1, retry timer 3',
         's1 Leader 1, 0 + 1 1 1 1 (2); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 1 (1)',
@@ -217,8 +217,8 @@ export const logScenarios: readonly Scenario[] = [
     .play(synced(...servers), elect('s1', 's2'), loseAll)
     .play(timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
-        'nobody asks',
+      reports(
+        'no calls',
         'rename 3, sync 18, write 12, election timer 11, PreVote 2:1, RequestVote 2:1, heartbeat timer 2, quorum timer 1, AppendEntries 7:5',
         's1 Leader 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),

@@ -69,7 +69,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro and Ousterhout 2014, section 5.4.1: the election restriction',
     harm: 'A server that lacks an acknowledged write becomes leader and erases it from the others.',
     code: [patch(server, 'isUpToDate', 'lastLogTerm > term ||', 'lastLogTerm >= 0 ||')],
-    shownBy: 'slow disks: the leader steps down, and a follower stands for election',
+    shownBy: 'slow disks: the leader steps down, and a follower campaigns',
     spec: brokenSpec('MCRaftCoreBrokenAnyLog.cfg', 'LeaderCompletenessInv'),
   },
   {

@@ -10,7 +10,7 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { all, apart, everybody, ready, saying, two, wide } from './checks.ts';
+import { all, apart, allNodes, ready, reports, two, wide } from './checks.ts';
 import {
   append,
   cas,
@@ -31,7 +31,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(ready, cas('c3', null, '3a'), all, put('c1', '1a'), all, get('c2'), all)
     .play(cas('c1', '1a', '1b'), all, cas('c2', '1a', '2b'), all)
     .check(
-      saying(
+      reports(
         'c3 true, c1 null, c2 "1a", c1 true, c2 false',
         'rename 6, sync 36, write 27, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 22:22, Client 5:5, retry timer 5',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
@@ -44,10 +44,10 @@ export const serviceScenarios: readonly Scenario[] = [
     // After a timeout the client follows a redirect again.
     .play(put('c2', '2a'), deliver('ClientRequest', 'c2', 's1'), deliver('Redirect', 's1', 'c2'))
     .play(drop('ClientRequest', 'c2', 's2'), timer('c2', 'retry'), all)
-    .play(cut(everybody, everybody), put('c3', '3a'), get('c2'))
+    .play(cut(allNodes, allNodes), put('c3', '3a'), get('c2'))
     .play([1, 2, 3, 4].flatMap(() => ['c2', 'c3'].map((name) => timer(name, 'retry'))))
     .check(
-      saying(
+      reports(
         'c1 null, c1 "1a", c1 "1a", c2 null, c3 info no answer, c2 fail no answer',
         'rename 5, sync 33, write 25, election timer 32, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 20:20, Client 18:4, retry timer 18, Redirect 4',
         's1 Follower 2, 0 + 1 1 2 2 (4); s2 Leader 2, 2 + 2 2 (4); s3 Follower 2, 2 + 2 2 (4)',
@@ -60,7 +60,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(work(...servers), loseAll, timer('c1', 'retry'), loseAll, timer('c1', 'retry'), loseAll)
     .play(timer('c1', 'retry'), all, append('c1', '1b'), all, get('c2'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c2 "1a1b"',
         'rename 3, sync 25, write 19, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 14:14, Client 6:5, retry timer 6',
         's1 Leader 1, 0 + 1 1 1 1 (4); s2 Follower 1, 0 + 1 1 1 1 (4); s3 Follower 1, 0 + 1 1 1 1 (4)',
@@ -77,7 +77,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(drop('ClientRequest', 'c2', 's2'), timer('c2', 'retry'))
     .play(deliver('ClientRequest', 'c2', 's3'), work(...servers), timer('c2', 'retry'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c2 "1a"',
         'rename 3, sync 25, write 19, election timer 25, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 16:13, Client 6:3, retry timer 6, Redirect 1',
         's1 Follower 2, 0 + 1 1 2 (3); s2 Follower 2, 0 + 1 1 2 (3); s3 Leader 2, 0 + 1 1 2 (3)',
@@ -91,7 +91,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(put('c1', '1a'), all, get('c2'), timer('s1', 'election'), all)
     .play(timer('c1', 'retry'), timer('c2', 'retry'), all, put('c1', '1b'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c2 "1a", c1 null',
         'rename 5, sync 35, write 27, election timer 32, PreVote 10:4, RequestVote 6:4, heartbeat timer 3, quorum timer 4, AppendEntries 20:15, Client 7:3, retry timer 7, Redirect 4',
         's1 PreCandidate 2, 0 + 1 2 (2); s2 Follower 3, 1 + 2 3 3 3 (5); s3 Leader 3, 1 + 2 3 3 3 (5)',
@@ -105,7 +105,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(duplicate('ClientResponse', 's2', 'c1'), deliver('ClientResponse', 's2', 'c1'))
     .play(get('c1'), deliver('ClientResponse', 's2', 'c1'), deliver('Redirect', 's1', 'c1'))
     .check(
-      saying(
+      reports(
         'c1 null, c1 waits',
         'rename 3, sync 26, write 20, election timer 24, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 12:12, Client 3:1, retry timer 3, Redirect 1',
         's1 Follower 2, 0 + 1 2 2 (3); s2 Leader 2, 0 + 1 2 2 (3); s3 Follower 2, 0 + 1 2 2 (3)',
@@ -117,14 +117,14 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(get('c1'), deliver('ClientRequest', 'c1', 's1'))
     .play(deliver('AppendEntriesResponse', 's2', 's1'))
     .check(
-      saying(
+      reports(
         'c1 waits',
         'rename 3, sync 18, write 12, election timer 12, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 8:5, Client 1, retry timer 1',
         's1 Leader 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
     ),
   scenario('a server that needs a snapshot still confirms the leader')
-    .from('Ongaro 2014, section 6.4, step 3: any answer in its term says that it leads')
+    .from('Ongaro 2014, section 6.4, step 3: any response in its term confirms the leader')
     .play(ready, crash('s3'), put('c1', '1a'), two('c1'), put('c2', '2a'), two('c2'))
     .play(put('c1', '1b'), two('c1'), put('c3', '3a'), two('c3'), loseAll, restart('s3'))
     .play(synced('s3'), get('c2'), deliver('ClientRequest', 'c2', 's1'), synced('s1'))
@@ -132,7 +132,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(deliver('AppendEntriesResponse', 's3', 's1'), loseAll, timer('s1', 'heartbeat'))
     .play(work('s1', 's2'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c2 null, c1 null, c3 null, c2 waits',
         'rename 6, sync 35, write 25, election timer 22, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 22:14, Client 5:5, retry timer 5, SnapshotChunk 2',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 0 + 1 (0)',
@@ -168,7 +168,7 @@ export const serviceScenarios: readonly Scenario[] = [
           put('c3', null),
           wide,
         ],
-        saying(
+        reports(
           'c1 null, c2 null, c3 null, c1 null, c4 null, c2 info the session has ended, c2 null, c3 "123142", c3 info the session has ended, c3 null, c3 null',
           'rename 9, sync 55, write 43, election timer 45, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 38:38, Client 11:9, retry timer 11, SessionExpired 3',
           's1 Leader 1, 7 + 1 1 1 (10); s2 Follower 1, 7 + 1 1 1 (10); s3 Follower 1, 7 + 1 1 1 (10)',
@@ -184,7 +184,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(overtake('ClientRequest', 'c1', 's1'), work(...servers))
     .play(deliver('ClientResponse', 's1', 'c1'), deliver('ClientRequest', 'c1', 's1'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c1 null',
         'rename 3, sync 24, write 18, election timer 19, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:12, Client 2:2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
@@ -199,7 +199,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(['c1', 'c2', 'c3'].flatMap((c) => [1, 2].map(() => deliver('ClientRequest', c, 's1'))))
     .play(all)
     .check(
-      saying(
+      reports(
         'c1 fail no answer, c1 null, c2 null, c3 null',
         'rename 3, sync 18, write 12, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:10, Client 7:4, retry timer 7',
         's1 Leader 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
@@ -215,7 +215,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(overtake('ClientRequest', 'c1', 's2'), deliver('ClientRequest', 'c1', 's2'))
     .play(work('s2', 's3', 'c1'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c1 null',
         'rename 4, sync 29, write 22, election timer 20, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 15:9, Client 3:3, retry timer 3',
         's1 Leader 1, 0 + 1 1 (2); s2 Leader 2, 0 + 1 1 2 2 2 (5); s3 Follower 2, 0 + 1 1 2 2 2 (5)',
@@ -226,7 +226,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(ready, cas('c1', null, '1a'), all, crash('c1'), restart('c1'))
     .play(cas('c1', '2a', '1b'), all, get('c1'), all)
     .check(
-      saying(
+      reports(
         'c1 true, c1 false, c1 "1a"',
         'rename 3, sync 24, write 18, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 14:14, Client 3:3, retry timer 3',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
@@ -237,7 +237,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .play(ready, put('c1', '1a'), crash('c1'), restart('c1'), put('c1', '1b'))
     .play(overtake('ClientRequest', 'c1', 's1'), work(...servers), all, get('c1'), all)
     .check(
-      saying(
+      reports(
         'c1 info the client crashed, c1 null, c1 "1b"',
         'rename 3, sync 21, write 15, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 10:10, Client 3:2, retry timer 3',
         's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 1 (2)',

@@ -11,7 +11,7 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { all, ending, ready, saying, two } from './checks.ts';
+import { all, ending, ready, reports, two } from './checks.ts';
 import { ask, deliver, drop, duplicate, elect, get, overtake, put, servers, win } from './moves.ts';
 
 /** s3 comes back, and lacks four commands that the snapshot of s1 covers. */
@@ -56,7 +56,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     // With this entry the others take a snapshot of those before it.
     .play(put('c1', '1d'), two('c1'), loseAll, timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c1 null',
         'rename 6, sync 36, write 27, election timer 28, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 23:21, Client 4:4, retry timer 4',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
@@ -71,7 +71,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(drop('SnapshotChunkResponse', 's3', 's1'), deliver('SnapshotChunkResponse', 's3', 's1'))
     .play(loseAll, timer('s1', 'heartbeat'), all, timer('s1', 'heartbeat'), all)
     .check(
-      saying(
+      reports(
         'c1 null, c2 null, c1 null, c3 null',
         'rename 7, sync 38, write 27, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 4, quorum timer 1, AppendEntries 26:18, Client 4:4, retry timer 4, SnapshotChunk 1:2, InstallSnapshot 2:1',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
@@ -97,7 +97,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(synced('s3'), deliver('InstallSnapshotResponse', 's3', 's1'), timer('s1', 'quorum'))
     .play(work(...servers), timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c2 null, c1 null, c3 null, c2 null, c3 null, c1 null',
         'rename 10, sync 53, write 38, election timer 39, PreVote 2:2, RequestVote 2:2, heartbeat timer 5, quorum timer 4, AppendEntries 36:25, Client 7:7, retry timer 7, SnapshotChunk 3:4, InstallSnapshot 2:1, remove 2',
         's1 Leader 1, 7 + 1 (8); s2 Follower 1, 7 + 1 (8); s3 Follower 1, 7 + 1 (8)',
@@ -115,7 +115,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 "1b", c1 null, c1 null, c2 null',
         'rename 5, sync 34, write 27, election timer 33, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 26:24, Client 6:6, retry timer 6, InstallSnapshot 1:2',
         's1 Leader 1, 3 + 1 1 1 (6); s2 Follower 1, 3 + 1 1 1 (6); s3 Follower 1, 0 + 1 1 1 1 (4)',
@@ -134,7 +134,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
     .play(timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c2 null, c2 null, c2 null, c2 null',
         'rename 8, sync 46, write 35, election timer 38, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 34:28, Client 7:7, retry timer 7, SnapshotChunk 3:2, InstallSnapshot 1:1',
         's1 Leader 1, 7 + 1 (8); s2 Follower 1, 7 + 1 (8); s3 Follower 1, 7 + 1 (8)',
@@ -167,7 +167,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play([1, 2, 3].map(() => deliver('InstallSnapshotResponse', 's3', 's1')))
     .play(synced('s1'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c1 waits, c2 waits, c3 waits',
         'rename 5, sync 34, write 26, election timer 26, PreVote 6:3, RequestVote 4:2, heartbeat timer 2, quorum timer 1, AppendEntries 21:13, Client 4:3, retry timer 4, InstallSnapshot 1:3',
         's1 Follower 2, 3 + 1 1 (4); s2 PreCandidate 1, 0 + 1 1 1 1 (2); s3 Candidate 2, 3 + 1 (3)',
@@ -190,7 +190,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(['c1', 'c2', 'c3'].flatMap((c) => [timer(c, 'retry'), work('s2', 's3', c)]))
     .play(loseAll, timer('s2', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c2 null, c3 null',
         'rename 8, sync 45, write 37, election timer 29, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 25:16, Client 6:3, retry timer 6, InstallSnapshot 1:1',
         's1 Follower 2, 2 + 2 2 2 (5); s2 Leader 2, 2 + 2 2 2 (5); s3 Follower 2, 2 + 2 2 2 (5)',
@@ -210,7 +210,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(sync('s1', 'control file'), sync('s1', 'control name'))
     .play(timer('s1', 'heartbeat'), synced('s1'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 waits, c2 waits',
         'rename 6, sync 33, write 24, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 23:19, Client 4:4, retry timer 4, SnapshotChunk 1:1, InstallSnapshot 2:2',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
@@ -221,7 +221,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(lacking, deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
     .play(deliver('AppendEntriesRequest', 's1', 's3'), loseAll)
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c1 null',
         'rename 6, sync 32, write 23, election timer 22, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 21:14, Client 4:4, retry timer 4, InstallSnapshot 1:1',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + (3)',
@@ -264,13 +264,13 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), loseAll)
     .play(timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c2 null, c1 null, c3 null',
         'rename 7, sync 44, write 33, election timer 36, PreVote 6:3, RequestVote 4:3, heartbeat timer 4, quorum timer 3, AppendEntries 29:20, Client 4:4, retry timer 4, SnapshotChunk 2:3, InstallSnapshot 2:2',
         's1 Leader 2, 3 + 1 1 2 (6); s2 Follower 2, 3 + 1 1 2 (6); s3 Follower 2, 3 + 1 1 2 (6)',
       ),
     ),
-  scenario('a leader hears in a new term that its old snapshot was installed')
+  scenario('a leader learns in a new term that its old snapshot was installed')
     .from('Ongaro and Ousterhout 2014, section 5.1, and figure 13, InstallSnapshot 1')
     .play(lacking, duplicate('InstallSnapshotRequest', 's1', 's3'))
     .play(deliver('InstallSnapshotRequest', 's1', 's3'), synced('s3'))
@@ -285,7 +285,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .play([1, 2].map(() => deliver('InstallSnapshotResponse', 's3', 's1')))
     .play(loseAll, timer('s1', 'heartbeat'), work(...servers))
     .check(
-      saying(
+      reports(
         'c1 null, c1 null, c1 null, c1 null',
         'rename 7, sync 46, write 36, election timer 46, PreVote 12:5, RequestVote 6:4, heartbeat timer 5, quorum timer 4, AppendEntries 32:27, Client 4:4, retry timer 4, InstallSnapshot 1:2',
         's1 Leader 3, 3 + 1 1 3 (6); s2 Follower 3, 3 + 1 1 3 (6); s3 Follower 3, 4 + 1 3 (6)',

@@ -102,14 +102,14 @@ function survivingStep(
   const messages = (world.network.everSent as readonly Message[]).filter(
     ({ dest, source }) => dest === name && source !== name,
   );
-  const said = (action: string, is: (message: Message) => boolean): SpecAction | undefined => {
+  const causedBy = (action: string, is: (message: Message) => boolean): SpecAction | undefined => {
     const message = messages.find(is);
     return message && [action, name, bodyOf(world, message)];
   };
   if (change.from > 0) {
     const command = change.entries[0]?.command;
     return (
-      said('SurviveEntries', (message) => leadsTo(world, name, { from, to, message })) ?? [
+      causedBy('SurviveEntries', (message) => leadsTo(world, name, { from, to, message })) ?? [
         'SurviveEntry',
         name,
         command === undefined || command === 'NoOp' ? 'NoOp' : requestOf(command),
@@ -118,7 +118,7 @@ function survivingStep(
   }
   if (votedFor === name && term > from.currentTerm) return ['SurviveElection', name];
   if (votedFor !== null) {
-    return said(
+    return causedBy(
       'SurviveVote',
       (message) =>
         message.type === 'RequestVoteRequest' &&
@@ -126,10 +126,10 @@ function survivingStep(
         message.term === term,
     );
   }
-  return said('SurviveTerm', (message) => 'term' in message && tells(message, term));
+  return causedBy('SurviveTerm', (message) => 'term' in message && announcesTerm(message, term));
 }
 
-function tells(message: Extract<Message, { term: number }>, term: number): boolean {
+function announcesTerm(message: Extract<Message, { term: number }>, term: number): boolean {
   if (message.term !== term || /^Snapshot|^PreVoteRequest$/.test(message.type)) return false;
   return message.type !== 'PreVoteResponse' || !message.voteGranted;
 }

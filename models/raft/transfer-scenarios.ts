@@ -11,7 +11,7 @@ import {
   tryInput,
   work,
 } from 'lockstep/model';
-import { all, ending, ready, saying, two } from './checks.ts';
+import { all, ending, ready, reports, two } from './checks.ts';
 import { deliver, drop, duplicate, elect, get, put, transfer } from './moves.ts';
 import { configured, replayedRaft } from './scopes.ts';
 
@@ -43,7 +43,7 @@ export const transferScenarios: readonly Scenario[] = [
     .play(ready, crash('s3'), transfer('s1', 's3'), put('c1', '1a'), two('c1'))
     .play(timer('s1', 'quorum'), two('c1'))
     .check(
-      saying(
+      reports(
         'c1 null',
         'rename 3, sync 20, write 14, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 3, AppendEntries 8:6, TimeoutNow 1, Client 2:1, retry timer 2, Redirect 2',
         's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 down',
@@ -101,7 +101,7 @@ export const transferScenarios: readonly Scenario[] = [
     .play(deliver('TimeoutNowRequest', 's1', 's2'), all)
     .check(
       ending(
-        'nobody asks',
+        'no calls',
         's1 Follower 2, 0 + 1 2 (2); s2 Leader 2, 0 + 1 2 (2); s3 Follower 2, 0 + 1 2 (2)',
       ),
     ),

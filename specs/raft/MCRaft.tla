@@ -83,7 +83,7 @@ SendsOne ==
 ElectsOnly ==
   \A m \in messages' \ messages : m.type # "AppendEntriesRequest"
 
-\* In odd terms s1 and s3 hear from each other, in even terms s2 and s3.
+\* In odd terms s1 and s3 are connected, in even terms s2 and s3.
 Linked(s, p, term) == {s, p} = IF term % 2 = 1 THEN {s1, s3} ELSE {s2, s3}
 LinkedToSecond(s, p, term) == {s, p} = {s1, s2}
 LinkedToThird(s, p, term) == s3 \in {s, p}

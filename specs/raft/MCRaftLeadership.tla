@@ -10,10 +10,10 @@ BothWays(pairs) == pairs \cup {<<pair[2], pair[1]>> : pair \in pairs}
 
 All == {<<s, p>> \in Server \X Server : s # p}
 
-\* a and c hear from b only.
+\* a and c receive only from b.
 Partial == BothWays({<<a, b>>, <<b, c>>})
 
-\* b hears from a, and a from nobody.
+\* b receives from a, and a receives nothing.
 OneWay == {<<a, b>>} \cup BothWays({<<b, c>>})
 
 (***************************************************************************)

@@ -23,7 +23,7 @@ Symmetry == Permutations(Client)
 \* No command can be executed a second time, even after its session is evicted.
 AtMostOnceInv == \A s \in Server : \A r \in executed : ~Executes(table[s], r)
 
-\* A client that is told of the latest eviction can go on.
+\* A client that knows of the latest eviction can open a new session.
 CanReopenInv ==
   \A s \in Server : \A r \in commands :
     r.client \notin Open(table[s]) /\ r.opened = table[s].ended

@@ -19,7 +19,7 @@ CONSTANTS
   Nil,          \* no vote
   NoOp,         \* the command with which a leader begins its term
   MaxTerm,      \* no later term begins
-  Contender,    \* for each term, the servers that may stand for election
+  Contender,    \* for each term, the servers that may campaign
   MaxLog        \* no request is appended after this index
 
 VARIABLES
@@ -68,7 +68,7 @@ Init ==
 (***************************************************************************)
 (* Elections.                                                              *)
 (***************************************************************************)
-\* s stands for election in term t; terms may be skipped.
+\* s campaigns in term t; terms may be skipped.
 StartElection(s, t) ==
   /\ s \in Contender[t]
   /\ t > currentTerm[s]

@@ -75,8 +75,7 @@ SurviveInstallation(s, m) ==
   /\ Install(s, m.snapshot)
   /\ UNCHANGED volatileVars
 
-\* A quorum had promised s its votes, or the leader wanted it to stand, and it
-\* was beginning the next term.
+\* s had won a PreVote or received TimeoutNow, and was beginning the next term.
 WasStanding(s) ==
   \/ IsQuorum({s} \cup
        {m.source : m \in {v \in OfType("PreVoteResponse") :
@@ -109,7 +108,7 @@ SurviveEntry(s, command) ==
   /\ UNCHANGED <<currentTerm, votedFor, snapshot, commitIndex, applied,
                  machine, volatileVars>>
 
-\* s may have known its log to be committed up to k: a leader has said so,
+\* s may have known its log to be committed up to k: a leader has sent k,
 \* or it was the leader itself.
 KnewCommitted(s, k) ==
   \/ \E m \in OfType("AppendEntriesRequest") :

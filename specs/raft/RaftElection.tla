@@ -64,7 +64,7 @@ StartElection(s) ==
            term |-> currentTerm[s] + 1,
            lastLogIndex |-> LastIndex(s), lastLogTerm |-> LastTerm(s)])
 
-\* Leadership transfer: the leader s tells p to stand for election at once.
+\* Leadership transfer: the leader s makes p campaign at once.
 \* p must have the whole log, or else it could not win.
 IsReady(s, p) == matchIndex[s][p] = LastIndex(s)
 
@@ -91,8 +91,8 @@ HandleTimeoutNowRequest(s, m) ==
 
 IsTransfer(m) == "transfer" \in DOMAIN m
 
-\* A server that hears from a leader ignores requests for votes in a later
-\* term (thesis, section 4.2.3), unless that leader wants to hand over.
+\* A server with a live leader ignores requests for votes in a later
+\* term (thesis, section 4.2.3), unless that leader transfers leadership.
 HandleRequestVoteRequest(s, m) ==
   /\ m.source # s
   /\ IsUp(s)

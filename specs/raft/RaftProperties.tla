@@ -71,8 +71,8 @@ VoteOncePerTermProp ==
        /\ currentTerm'[s] = currentTerm[s] /\ votedFor[s] # Nil
             => votedFor'[s] = votedFor[s]]_<<currentTerm, votedFor>>
 
-\* Leadership transfer: a server that is told to stand can win. It has the
-\* whole log of the leader, so all who would vote for the leader vote for it.
+\* Leadership transfer: the target can win. It has the whole log of the leader,
+\* so every server that would vote for the leader would vote for it.
 TransferCanSucceedProp ==
   [][\A m \in messages' \ messages :
        m.type = "TimeoutNowRequest" /\ currentTerm[m.dest] = m.term =>

@@ -13,8 +13,8 @@ CONSTANTS
   Workload,     \* for each client, the operations it may request
   Crashable,    \* the servers and clients that may crash
   Torn,         \* the servers whose unsynced writes may survive a crash
-  MaxTerm,      \* no server stands for election in a later term
-  Contender,    \* for each term, the servers that may stand for election
+  MaxTerm,      \* no server campaigns in a later term
+  Contender,    \* for each term, the servers that may campaign
   MaxLog,       \* no request is appended after this index
   MaxSnapshot,  \* no snapshot is taken after this index
   MaxRound,     \* how many reads a leader accepts in one term

@@ -116,7 +116,7 @@ const cluster: RaftOptions = {
   heartbeatTicks: 6,
 };
 
-/** A timed run ends only the syncs that begin within it, so each server starts anew. */
+/** A timed run ends only the syncs that begin within it, so each server restarts. */
 const boot = (node: string): TimedEvent[] => [
   { at: 0, event: { type: 'crash', node } },
   { at: 0, event: { type: 'restart', node } },

@@ -71,7 +71,7 @@ describe('figure 8 of the paper', () => {
 
   /** (a) to (c): s1 leads in term 3, and a quorum has its entry of term 1. */
   const spread = (stage: Stage) => {
-    // (a) s1 has an entry of term 1 that nobody else has.
+    // (a) s1 has an entry of term 1 that no other server has.
     stage
       .play(put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'))
       .synced('s1')
@@ -117,7 +117,7 @@ describe('figure 8 of the paper', () => {
   });
 
   test.runIf(isWhole)(
-    'a client is told of an entry that is overwritten, where the leader counts replicas alone',
+    'an acknowledged entry is overwritten if the leader only counts replicas',
     async () => {
       const stage = ready({}, await planted(countsReplicasAlone, options));
       spread(stage).play(deliver('ClientResponse', 's1', 'c1'));
@@ -244,7 +244,7 @@ describe('an unsynced write', () => {
     stage.play(restart('s1')).synced('s1');
     expect(stage.terms('s1')).toBe('1 1');
     stage.play(crash('s1'), restart('s1')).synced('s1');
-    expect(stage.terms('s1')).toBe('1 1'); // on the disk now, though nobody was ever told
+    expect(stage.terms('s1')).toBe('1 1'); // on the disk now, although no message announced it
     expect(stage.settle().outcomes()).toEqual(['c1 null']);
     expect(await stage.judge()).toBe(undefined);
     await expect(stage.trace()).toMatchFileSnapshot('scenarios/failed-sync.txt');

@@ -34,6 +34,8 @@ export const model = defineModel({
     { file: 'MCRaftReconfigLarge.cfg', expect: ok(6_949, 67_926, 18) },
     { file: 'MCRaftReconfigLive.cfg', expect: ok(601, 4_186, 18) },
     { file: 'MCRaftReconfigRefine.cfg', expect: ok(285, 752, 23) },
+    { file: 'MCRaftReconfigRefineShrinkLarge.cfg', expect: ok(186, 705, 18) },
+    { file: 'MCRaftReconfigRefineJointLarge.cfg', expect: ok(265, 936, 27) },
     {
       file: 'MCRaftReconfigDebugRolledBack.cfg',
       expect: { violation: 'DebugRolledBack', states: 8 },

@@ -10,7 +10,7 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import { all, apart, allNodes, ready, reports, two, wide } from './checks.ts';
+import { all, allNodes, apart, ready, reports, two, wide } from './checks.ts';
 import {
   append,
   cas,

@@ -103,7 +103,8 @@ export function settled(world: World, run: FinishedRun): string | undefined {
   const waiting = world.protocol.clients.find((client) => openOperation(world, client));
   if (waiting !== undefined) return `${waiting} waits for an answer: RequestsCommit`;
   for (const server of all) {
-    if (server.leader !== leader.self) return `${server.self} follows ${server.leader ?? 'no leader'}`;
+    if (server.leader !== leader.self)
+      return `${server.self} follows ${server.leader ?? 'no leader'}`;
     if (lastIndex(server) !== lastIndex(leader)) return `${server.self} lacks entries`;
     if (server.applied !== lastIndex(leader)) return `${server.self} has not applied everything`;
   }

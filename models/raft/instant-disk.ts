@@ -55,7 +55,9 @@ export function withInstantDisk(
       },
     };
   };
-  const adapted = { ...protocol, program };
+  const validateInput: Protocol['validateInput'] = (input, node) =>
+    (input as Input | null)?.type === 'message' ? undefined : protocol.validateInput?.(input, node);
+  const adapted = { ...protocol, program, validateInput };
   instant.add(adapted);
   return adapted;
 }

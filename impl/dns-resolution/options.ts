@@ -20,6 +20,8 @@ export interface Setting {
   readonly timeout: number;
   /** How often a lookup goes through all servers of a zone. */
   readonly triesMax: number;
+  /** The most queries of one lookup, including those of the address lookups that it starts. */
+  readonly queriesMax: number;
   /** The most entries in the cache, and the most open lookups for stubs. */
   readonly capacity: number;
   /** The key from which query IDs and ports are derived. */
@@ -44,6 +46,7 @@ const defaults = {
   retry: 2,
   expire: 600,
   batchMax: 64,
+  queriesMax: 32,
   questionsMax: Number.POSITIVE_INFINITY,
   refreshesMax: Number.POSITIVE_INFINITY,
 };
@@ -63,10 +66,10 @@ export function settingOf({ patience = 2, ...options }: Options): Setting {
   const zones = new Map([...options.zones].map(([zone, servers]) => [zone, [servers].flat()]));
   const numbersAtOnce = blockOf(options.numbersAtOnce);
   const setting: Setting = { ...defaults, timeout: patience, ...options, zones, numbersAtOnce };
-  const { capacity, refresh, retry, expire, batchMax } = setting;
+  const { capacity, refresh, retry, expire, batchMax, queriesMax } = setting;
   if (!Number.isSafeInteger(capacity) || capacity < 1)
     throw new RangeError('capacity must be a whole number, and at least 1');
-  checkPositive({ refresh, retry, expire, batchMax });
+  checkPositive({ refresh, retry, expire, batchMax, queriesMax });
   if (!zones.has('')) throw new RangeError('the root, a zone with an empty name, needs a server');
   for (const [zone, servers] of zones) {
     if (servers.length < 1 || servers.length > recordsMax)

@@ -1,6 +1,7 @@
 /**
  * The recursive resolver (RFC 1034, section 5.3.3). It has at most one lookup for each name and type, which all stubs share. A lookup
  * follows referrals downwards, tries the servers of a zone in turn, and looks up the address of a server that came without glue.
+ * A lookup and the address lookups that it starts share one budget of queries, so their retries do not multiply.
  * Only the number of starts is durable. It is part of every query ID, so a response from before a crash matches no later query.
  */
 
@@ -52,11 +53,13 @@ interface Waiter {
 interface Task {
   readonly question: Question;
   readonly waiters: ReadonlyMap<NodeId, Waiter>;
-  /** The keys of the lookups that need this answer as the address of their server. */
+  /** The keys of the lookups that need this answer as the address of their server. At a depth above 0, the first one started it. */
   readonly dependents: readonly string[];
   /** 0 if a stub started it, and otherwise one more than the lookup that did. */
   readonly depth: number;
   readonly tries: number;
+  /** The queries charged to the budget. A nested lookup continues the count of the one that started it, and hands it back. */
+  readonly queries: number;
 }
 
 export interface Lookup extends Task {
@@ -101,7 +104,7 @@ function ask(state: Resolver, waiter: Waiter): ResolverStep | undefined {
   const waiters = withEntry(open?.waiters ?? new Map<NodeId, Waiter>(), stub, waiter);
   if (open !== undefined) return { state: withLookup(state, { ...open, waiters }), effects: [] };
   if (state.lookups.size >= state.setting.capacity || !mayQuery(state)) return undefined;
-  return begin(state, { question, waiters, dependents: [], depth: 0, tries: 1 });
+  return begin(state, { question, waiters, dependents: [], depth: 0, tries: 1, queries: 0 });
 }
 
 /** A request that finds the table of lookups full is dropped, and the stub retries. */
@@ -142,7 +145,7 @@ function begin(state: Resolver, task: Task): ResolverStep {
 /** Turns to the best of these servers. */
 function contact(state: Resolver, task: Task, { zone, servers }: Delegation): ResolverStep {
   const [server, ...untried] = byPreference(servers, state.failures);
-  if (server === undefined) return giveUp(state, task);
+  if (server === undefined || !hasBudget(state, task)) return giveUp(state, task);
   const lookup: Lookup = { ...task, zone, server, untried, query: undefined };
   const cached = ifFresh(cachedAnswer(state.cache, { name: server.name }), state.now);
   const address = server.address ?? addressIn(cached?.record);
@@ -158,7 +161,7 @@ function sendQuery(state: Resolver, lookup: Lookup, dest: NodeId): ResolverStep 
   const [id, port] = [digits.slice(0, 4), digits.slice(4, 8)];
   const query = { id, port, address: dest, askedAt: state.now };
   return {
-    state: withLookup({ ...state, asked }, { ...lookup, query }),
+    state: withLookup({ ...state, asked }, { ...lookup, query, queries: lookup.queries + 1 }),
     effects: [send({ type: 'Question', source, dest, id, port, ...lookup.question })],
   };
 }
@@ -171,8 +174,8 @@ function lookUpAddress(state: Resolver, lookup: Lookup): ResolverStep | undefine
   const open = state.lookups.get(keyOfQuestion(question));
   const dependents = [...(open?.dependents ?? []), key];
   if (open !== undefined) return { state: withLookup(state, { ...open, dependents }), effects: [] };
-  const depth = lookup.depth + 1;
-  return begin(state, { question, waiters: new Map(), dependents, depth, tries: 1 });
+  const nested = { question, dependents, depth: lookup.depth + 1, queries: lookup.queries };
+  return begin(state, { ...nested, waiters: new Map(), tries: 1 });
 }
 
 /** Whether the lookup `from` is the lookup `to`, or waits for it, directly or not. */
@@ -242,9 +245,20 @@ function finish(state: Resolver, task: Task, entry: Entry | undefined): Resolver
   const address = addressIn(entry?.record);
   const resumed = forEachItem(ended, task.dependents, (next, key) => {
     const dependent = next.lookups.get(key) as Lookup;
-    return address === undefined ? failOver(next, dependent) : sendQuery(next, dependent, address);
+    const hasStartedIt = task.depth > 0 && key === task.dependents[0];
+    return resume(
+      next,
+      hasStartedIt ? { ...dependent, queries: task.queries } : dependent,
+      address,
+    );
   });
   return forEachItem(resumed, task.waiters.values(), (next, one) => respond(next, one, entry));
+}
+
+/** Continues a lookup that has waited for the address of its server. */
+function resume(state: Resolver, lookup: Lookup, address: NodeId | undefined): ResolverStep {
+  if (!hasBudget(state, lookup)) return giveUp(state, lookup);
+  return address === undefined ? failOver(state, lookup) : sendQuery(state, lookup, address);
 }
 
 /** @spec DnsResolution!Tick */
@@ -264,6 +278,9 @@ function tick(state: Resolver): ResolverStep {
 function withLookup(state: Resolver, lookup: Lookup): Resolver {
   return { ...state, lookups: withEntry(state.lookups, keyOfQuestion(lookup.question), lookup) };
 }
+
+const hasBudget = ({ setting }: Resolver, { queries }: Task): boolean =>
+  queries < setting.queriesMax;
 
 const mayQuery = ({ asked, setting }: Resolver): boolean => asked < setting.questionsMax;
 

@@ -40,7 +40,7 @@ const poison = [address(victim, 'outside'), toItself(victimsZone), toItself(atta
 export const traps = ['glue', 'ping', '1.deep', 'many', 'aside', 'circle'].map((x) => `${x}.evil`);
 
 /**
- * The hosts of a cycle of so many zones, each of which is delegated without glue to the host in the next one.
+ * The hosts of a cycle of `length` zones, each of which is delegated without glue to the host in the next one.
  * With an `exit`, each zone has a second server, whose address is in the referral.
  */
 export function cycleOf(length: number, kind: 'closed' | 'exit' = 'closed'): readonly string[] {
@@ -55,9 +55,14 @@ function referralInCycle(name: string): readonly DnsRecord[] | undefined {
   return kind === 'exit' ? [next, record(zone, { type: 'server', value: 'ns' })] : [next];
 }
 
+/** Each name that ends with this one is delegated without glue to four such names, which fan out in turn (NXNSAttack). */
+export const fanOut = 'fan.evil';
+
 function responseTo(name: string): { records: readonly DnsRecord[]; glue?: readonly DnsRecord[] } {
   const referral = referralInCycle(name);
   if (referral !== undefined) return { records: referral };
+  if (name.endsWith(fanOut))
+    return { records: [...'abcd'].map((letter) => ns(name, letter + name)) };
   if (name === 'circle.evil') return { records: [toItself(attackersZone), ...poison] };
   if (name === 'glue.evil')
     return { records: [ns(name, 'ns.example')], glue: [address('ns.example', attacker)] };

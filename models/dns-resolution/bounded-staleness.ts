@@ -22,6 +22,7 @@ import type {
 } from '../../impl/dns-resolution/message.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
 import { messageReaders } from '../lib/step-io.ts';
+import { resolverOf } from './setup.ts';
 
 export type Limits = Pick<Setting, 'ttl' | 'negativeTtl' | 'staleMax' | 'secondTicks'> &
   Partial<Pick<Setting, 'hostnames'>>;
@@ -88,7 +89,8 @@ function wrongWith(record: DnsRecord, context: Context): string | undefined {
   if (couldTake(fullTtl + staleMax)) return 'no limit allows an answer that old';
   // The remaining TTL counts as used, since the caller may cache the answer for so long.
   if (!couldTake(fullTtl - record.ttl)) return undefined;
-  return hasTimedOut(read, steps) ? undefined : 'it was stale, though no query had timed out';
+  if (hasTimedOut(read, steps) || hasSpentBudget(read, steps)) return undefined;
+  return 'it was stale, though no query had timed out';
 }
 
 /** Whether a secondary sends the record in this step. Their names end in a digit. */
@@ -149,4 +151,18 @@ function hasTimedOut({ invoke, return: end }: RecordedOperation, steps: Context[
         step.event.timer === 'clock' &&
         sent(step, 'Resolved', 'Question').length > 0,
     );
+}
+
+/** Whether a lookup of this stub ended during the call with its budget of queries spent. The last query may be a nested lookup's. */
+function hasSpentBudget(read: RecordedOperation, steps: Context['steps']): boolean {
+  return steps.slice(read.invoke, read.return).some(({ before, after }) => {
+    const [was, is] = [resolverOf(before), resolverOf(after)];
+    const ended = [...(was?.lookups ?? [])].flatMap(([key, one]) =>
+      is?.lookups.has(key) === false ? one : [],
+    );
+    return (
+      ended.some(({ waiters }) => waiters.has(read.process)) &&
+      ended.some(({ queries }) => queries === was?.setting.queriesMax)
+    );
+  });
 }

@@ -1,5 +1,11 @@
 /** The mappings to DnsLookup.tla (one lookup), ZoneTransfer.tla (the secondary ns2) and RecordTypes.tla (one name at ns). */
-import { defineSignature, stutter, type World } from 'lockstep/model';
+import {
+  type ActionOf,
+  defineSignature,
+  type MappingContext,
+  stutter,
+  type World,
+} from 'lockstep/model';
 import type { Primary } from '../../impl/dns-resolution/authority.ts';
 import {
   type Content,
@@ -11,6 +17,7 @@ import {
   recordTypes,
   typeOf,
 } from '../../impl/dns-resolution/message.ts';
+import type { Lookup } from '../../impl/dns-resolution/resolver.ts';
 import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
 import { emptyZone, type ZoneData } from '../../impl/dns-resolution/zone.ts';
 import { cached } from '../lib/cached.ts';
@@ -21,51 +28,93 @@ import { followed, resolverOf, stateOf, typedName } from './setup.ts';
 const { received } = messageReaders<Message>();
 const lookupIn = (world: World) => resolverOf(world)?.lookups.get(keyOfQuestion(followed));
 
-/** `End` is not an action of its own, but the common result of Finish, GiveUp and Crash. */
-export const lookupMapping = defineSignature({
+/** The queries of the followed lookup. While it waits for a nested lookup that it has started, that one has the count. */
+function queriesIn(world: World): number {
+  let queries = 0;
+  for (let lookup = lookupIn(world); lookup !== undefined; ) {
+    const { depth, question, server, query } = lookup;
+    const nested: Lookup | undefined = query
+      ? undefined
+      : resolverOf(world)?.lookups.get(keyOfQuestion({ name: server.name }));
+    const hasStartedIt =
+      nested?.depth === depth + 1 && nested.dependents[0] === keyOfQuestion(question);
+    queries = lookup.queries;
+    lookup = hasStartedIt ? nested : undefined;
+  }
+  return queries;
+}
+
+/** `End` is not an action of its own, but the common result of Finish, GiveUp, Exhaust and Crash. */
+const lookupSpec = defineSignature({
   module: 'DnsLookup',
-  variables: ['phase', 'level', 'target', 'untried', 'tries'],
+  variables: ['phase', 'level', 'target', 'untried', 'tries', 'queries'],
   actions: {
     Begin: [],
+    AskNested: [],
     AddressFound: [],
     Refer: [],
     Finish: [],
     FailOver: [],
     Retry: [],
     GiveUp: [],
+    Exhaust: [],
     Crash: [],
   },
-}).mapping({
+});
+type LookupAction = ActionOf<typeof lookupSpec>;
+
+/** The step of the followed lookup itself. */
+function ownAction(context: MappingContext): LookupAction | undefined {
+  const [was, is] = [lookupIn(context.before), lookupIn(context.after)];
+  if (was === is) return undefined;
+  if (was === undefined) return ['Begin'];
+  const response = was.query && received(context, 'Answer');
+  const hasRecords = (response?.records.length ?? 0) > 0;
+  if (is === undefined) {
+    if (hasRecords && was.zone !== '') return ['Finish'];
+    const isSpent = queriesIn(context.before) === resolverOf(context.before)?.setting.queriesMax;
+    return [isSpent ? 'Exhaust' : 'GiveUp'];
+  }
+  // Another stub has joined.
+  if (is.query === was.query && is.server === was.server) return undefined;
+  // A nested lookup that fails may leave a stale address.
+  if (was.query === undefined && is.server === was.server) return ['AddressFound'];
+  if (hasRecords) return ['Refer'];
+  return [was.untried.length > 0 ? 'FailOver' : 'Retry'];
+}
+
+function lookupActions(context: MappingContext): readonly LookupAction[] {
+  const { before, after } = context;
+  if (resolverOf(after) === undefined) return [];
+  const own = ownAction(context);
+  const isNested = lookupIn(after)?.query === undefined && queriesIn(after) > queriesIn(before);
+  return [...(own === undefined ? [] : [own]), ...(isNested ? [['AskNested'] as const] : [])];
+}
+
+export const lookupMapping = lookupSpec.mapping({
   abstraction(world) {
     const lookup = lookupIn(world);
     if (lookup === undefined)
-      return { phase: 'idle', level: 0, target: new Set(), untried: new Set(), tries: 0 };
+      return {
+        phase: 'idle',
+        level: 0,
+        target: new Set(),
+        untried: new Set(),
+        tries: 0,
+        queries: 0,
+      };
     return {
       phase: lookup.query === undefined ? 'address' : 'query',
       level: lookup.zone === '' ? 1 : 2,
       target: new Set([lookup.server.name]),
       untried: new Set(lookup.untried.map(({ name }) => name)),
       tries: lookup.tries,
+      queries: queriesIn(world),
     };
   },
   actions: {
-    deliver(context) {
-      const [was, is] = [lookupIn(context.before), lookupIn(context.after)];
-      if (resolverOf(context.after) === undefined) return stutter;
-      if (was === undefined) return ['Begin'];
-      if (was.query === undefined)
-        return [!is ? 'GiveUp' : is.server === was.server ? 'AddressFound' : 'FailOver'];
-      if (received(context, 'Answer')?.records.length === 0) return ['FailOver'];
-      return [was.zone === '' ? 'Refer' : 'Finish'];
-    },
-    timer({ before, after }) {
-      const [was, is] = [lookupIn(before), lookupIn(after)];
-      if (resolverOf(after) === undefined) return stutter;
-      if (is === undefined) return ['GiveUp'];
-      // The nested lookup has failed, and left a stale address.
-      if (was?.query === undefined && is.server === was?.server) return ['AddressFound'];
-      return [was?.untried.length ? 'FailOver' : 'Retry'];
-    },
+    deliver: lookupActions,
+    timer: lookupActions,
     crash: ({ node }) => (node === 'resolver' ? ['Crash'] : stutter),
   },
 });

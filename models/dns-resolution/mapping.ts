@@ -10,6 +10,7 @@ import {
 import { type Entry, keyOfZone } from '../../impl/dns-resolution/cache.ts';
 import {
   type DnsRecord,
+  isDelegation,
   keyOfQuestion,
   type Message,
   type MessageOf,
@@ -108,6 +109,9 @@ function received(context: MappingContext, message: Message): Mapped {
   }
   if (!isOpen || resolverOf(after) === undefined || lookupIn(after) !== undefined)
     return [...learned(context), ...evicted(context)];
+  // A referral or a lame response calls for another query.
+  if (isExhausted(before) && message.records.every(isDelegation))
+    return [['DropQuestion'], ...learned(context), ...evicted(context)];
   return [['Receive', answerOf(after, message)], ...evicted(context)];
 }
 
@@ -134,6 +138,9 @@ function evicted({ before, after }: MappingContext): readonly Action[] {
     ...(delegationIn(was) && !delegationIn(is) ? [['EvictServer'] as const] : []),
   ];
 }
+
+const isExhausted = (world: World): boolean =>
+  lookupIn(world)?.queries === resolverOf(world)?.setting.queriesMax;
 
 const hasAsked = (context: MappingContext): boolean => sent(context, 'Question').some(isWatched);
 

@@ -11,7 +11,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refine, refineTransfer, settings } from './scopes.ts';
+import { refine, refineCrash, refineTransfer, settings } from './scopes.ts';
 import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
@@ -36,7 +36,7 @@ export const model = defineModel({
     { file: 'MCDnsResolutionLiveness.cfg', expect: ok(1314, 8583, 15) },
     { file: 'MCDnsResolutionRefine.cfg', expect: ok(470, 1_566, 13) },
     { file: 'MCDnsResolutionDebugStale.cfg', expect: { violation: 'DebugStale' } },
-    { file: 'MCDnsLookup.cfg', expect: ok(43, 191, 6) },
+    { file: 'MCDnsLookup.cfg', expect: ok(238, 978, 10) },
     { file: 'MCZoneTransfer.cfg', expect: ok(428, 2380, 13) },
     { file: 'MCZoneTransferLiveness.cfg', expect: ok(428, 1952, 13) },
     { file: 'MCRecordTypes.cfg', expect: ok(108, 1189, 6) },
@@ -68,7 +68,7 @@ export const model = defineModel({
     workload: anything(Number.POSITIVE_INFINITY),
   },
   refine,
-  refineAlso: [refineTransfer],
+  refineAlso: [refineTransfer, refineCrash],
   condition: boundedStaleness(fixed),
   invariants,
   stepProperties,

@@ -6,6 +6,7 @@ const [resolver, response] = [file('resolver'), file('response')];
 const stale = 'no server responds, and the stale answer is served until it is too old';
 const spoofed = 'the attacker guesses two of the ID, the port and the address';
 const nested = 'delegations without glue are followed to a depth of three, and never in a cycle';
+const noBudget = patch(resolver, 'hasBudget', 'queries < setting.queriesMax', 'true');
 const giveUpWith = (cache: string) =>
   patch(resolver, 'giveUp', 'finish(state,', `finish({ ...state, cache: ${cache} },`);
 const renewed = (question: string, until: string): string =>
@@ -126,7 +127,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a lookup never gives up',
     source: 'RFC 1034, section 5.3.3',
     harm: 'A client waits for ever, though a stale answer is in the cache.',
-    code: [patch(resolver, 'retry', 'lookup.tries >= state.setting.triesMax', 'false')],
+    code: [patch(resolver, 'retry', 'lookup.tries >= state.setting.triesMax', 'false'), noBudget],
     shownBy: stale,
     spec: brokenSpec('MCDnsResolutionBrokenWaiting.cfg', 'ResolvesProp'),
   },
@@ -156,6 +157,7 @@ export const mutants: readonly Mutant[] = [
         'lookup.untried',
         'lookup.untried.length > 0 ? [...lookup.untried, lookup.server] : []',
       ),
+      noBudget,
     ],
     shownBy: 'the primary is down, and the resolver fails over to the secondary',
     spec: brokenSpec('MCDnsLookupBrokenEndless.cfg', 'TerminatesProp'),
@@ -180,6 +182,24 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'two lookups enter cycles of one to six delegations without glue, and fail',
+  },
+  {
+    name: 'a nested lookup has its own budget of queries',
+    source: 'CVE-2014-8500; Afek, Bremler-Barr and Shafir, NXNSAttack, USENIX Security 2020',
+    harm: 'Retries multiply with each level of delegations without glue, so one request floods name servers while its client waits.',
+    code: [
+      patch(resolver, 'lookUpAddress', 'queries: lookup.queries', 'queries: 0'),
+      patch(resolver, 'finish', 'task.depth > 0', 'false'),
+    ],
+    shownBy: 34,
+    spec: brokenSpec('MCDnsLookupBrokenOwnBudget.cfg', 'BoundedQueriesInv'),
+  },
+  {
+    name: 'a nested lookup does not hand back its count of queries',
+    source: 'Afek, Bremler-Barr and Shafir, NXNSAttack, USENIX Security 2020',
+    harm: 'Each server without glue gets the rest of the budget again, so one request floods name servers.',
+    code: [patch(resolver, 'finish', 'task.depth > 0', 'false')],
+    shownBy: 34,
   },
   {
     name: 'a secondary serves an incomplete transfer',

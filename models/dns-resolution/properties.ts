@@ -116,7 +116,7 @@ export const stepProperties = [
     },
   ),
   stepProperty<Resolver>(
-    'a referral that gives the address of a server does not end a lookup',
+    'a referral that gives the address of a server ends only a lookup without budget',
     (step) => received(step, 'Answer') !== undefined,
     (step) => {
       const answer = received(step, 'Answer');
@@ -130,7 +130,8 @@ export const stepProperties = [
         zone.length > lookup.zone.length &&
         `.${answer.name}`.endsWith(`.${zone}`) &&
         records.every(({ name }) => name === zone);
-      return !isReferral || step.after.lookups.has(key);
+      const isSpent = lookup.queries === step.before.setting.queriesMax;
+      return !isReferral || isSpent || step.after.lookups.has(key);
     },
   ),
   stepProperty<Resolver>('a reply has at most eight records', atResolver, (step) =>

@@ -13,7 +13,7 @@ import {
 } from 'lockstep/model';
 import type { DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { cycleOf } from './attacker.ts';
+import { cycleOf, fanOut } from './attacker.ts';
 import { fixed } from './setup.ts';
 import { address, alias, guesses, publish, resolve } from './workload.ts';
 
@@ -45,7 +45,7 @@ const [first, second] = [publish(address('old')), publish(address('new'))];
 const cached = calls(first, resolve('alice'));
 const timeOut = [...lose('Question'), ...seconds(2)];
 
-/** So many CNAME records, each in another zone than the one before, and then an address. */
+/** `length` CNAME records, each in another zone than the one before, and then an address. */
 function chain(length: number): Moves {
   const names = Array.from({ length: length + 1 }, (_, at) => `${at}.${at % 2 ? 'web' : 'shop'}`);
   const changes = names.map((name, at) =>
@@ -120,6 +120,11 @@ export const scenarios: readonly Scenario[] = [
     .from('RFC 1034, section 5.3.3')
     .play(calls(resolve('alice', cycleOf(3, 'exit')[0])))
     .expect(serversAsked, 'root liar liar liar ns'),
+  scenario('a tree of delegations without glue costs one budget of queries')
+    .from('Afek, Bremler-Barr and Shafir, NXNSAttack, USENIX Security 2020')
+    .play(calls(resolve('alice', fanOut)))
+    .expect(results, 'alice: fail')
+    .expect((run) => `${queries(run).length} queries`, `${fixed.queriesMax} queries`),
   scenario('the attacker supplies glue for a host of another zone')
     .from('RFC 2181, section 5.4.1')
     .play(calls(resolve('alice', 'glue.evil')))

@@ -2,7 +2,7 @@
 import { callsOf, defineSettings, type RefineScopeDefinition, similarNames } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
-import { cycleOf, withAttacker } from './attacker.ts';
+import { cycleOf, fanOut, withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { transferMapping } from './further-mappings.ts';
 import { fixed, hostnames, withAttackersZone, zonesOf } from './setup.ts';
@@ -28,21 +28,23 @@ export const settings = defineSettings({
         { refresh: 3, retry: 2, expire: 5 },
       ),
       capacity: fc.constantFrom(40, 1, 2, 4),
+      queriesMax: fc.constantFrom(32, 2, 3, 7),
       batchMax: fc.constantFrom(1, 2, 64),
       secondTicks: fc.constantFrom(10, 7),
       labels: similarNames(fc, 3),
-      // The hosts of a cycle of delegations without glue. Half of the settings have none, which leaves room for other lookups.
+      // The hosts of a cycle or a tree of delegations without glue. Half of the settings have none, which leaves room for other lookups.
       cycle: fc.oneof(
-        fc.constant<readonly string[]>([]),
-        fc
-          .tuple(fc.constantFrom(3, 2, 4, 1), fc.constantFrom('closed' as const, 'exit' as const))
-          .map(([length, kind]) => cycleOf(length, kind)),
+        { arbitrary: fc.constant<readonly string[]>([]), weight: 3 },
+        fc.constant([fanOut]),
+        {
+          weight: 2,
+          arbitrary: fc
+            .tuple(fc.constantFrom(3, 2, 4, 1), fc.constantFrom('closed' as const, 'exit' as const))
+            .map(([length, kind]) => cycleOf(length, kind)),
+        },
       ),
     }),
-  scope({ servers: { roots, zone, isNamed }, seconds: drawn, soa, labels, cycle = [], ...sizes }) {
-    // The exit of a cycle is lame, and the tries of nested lookups multiply: 3 tries at 4 levels take more events than a run has to settle.
-    const hasExit = cycle.some((host) => host.endsWith('.exit.evil'));
-    const seconds = hasExit ? { ...drawn, triesMax: 1 } : drawn;
+  scope({ servers: { roots, zone, isNamed }, seconds, soa, labels, cycle = [], ...sizes }) {
     const setting: Setting = {
       ...fixed,
       ...seconds,
@@ -70,6 +72,7 @@ export const settings = defineSettings({
         Servers: [new Set(roots), new Set(names)],
         Glueless: new Set(setting.hostnames.values()),
         TriesMax: seconds.triesMax,
+        QueriesMax: sizes.queriesMax,
         BatchMax: sizes.batchMax,
       },
     };
@@ -77,25 +80,36 @@ export const settings = defineSettings({
   histories: 96,
 });
 
+const small: Setting = {
+  ...fixed,
+  stubs: ['alice'],
+  zones: zonesOf(['root'], ['ns']),
+  ttl: 2,
+  negativeTtl: 2,
+  staleMax: 1,
+  timeout: 1,
+};
+
 /** A record changes while it is looked up, cached, and served stale. */
 export const refine: RefineScopeDefinition = {
   config: 'MCDnsResolutionRefine.cfg',
-  protocol: dnsResolution({
-    ...fixed,
-    stubs: ['alice'],
-    zones: zonesOf(['root'], ['ns']),
-    ttl: 2,
-    negativeTtl: 2,
-    staleMax: 1,
-    timeout: 1,
-    triesMax: Number.POSITIVE_INFINITY,
-    questionsMax: 3,
-  }),
+  protocol: dnsResolution({ ...small, triesMax: Number.POSITIVE_INFINITY, questionsMax: 3 }),
   options: { network: 'set' },
   workload: each(resolve('alice'), publish(address('new')), publish(none)),
   faults: [],
   crashesMax: 0,
   worldsMax: 60_000,
+};
+
+/** The resolver crashes at any time, and responses from before the crash reach its new queries. A constraint bounds the queries. */
+export const refineCrash: RefineScopeDefinition = {
+  ...refine,
+  config: 'MCDnsResolutionRefineCrashLarge.cfg',
+  protocol: dnsResolution({ ...small, triesMax: 1 }),
+  workload: each(resolve('alice')),
+  faults: ['crash'],
+  crashable: ['resolver'],
+  crashesMax: 1,
 };
 
 /** Two changes move to a secondary in batches of one, while it retries and its copy expires. */

@@ -1,4 +1,4 @@
-/** The durations of name resolution. The first two properties compare messages, and do not look into any node. */
+/** The durations of name resolution, and the cost of a lookup. The first two properties compare messages, and do not look into any node. */
 import { keyOf, notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
 import type { DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
@@ -47,6 +47,35 @@ function boundedLag({ retry, expire, secondTicks }: Setting): TimedProperty {
       if (served === undefined || sent(step, 'Answer').length === 0) return undefined;
       const age = step.at - (confirmed.get(`${step.node} ${served.serial}`) ?? -Infinity);
       return age <= (retry + expire) * secondTicks + 1 || `its copy is ${age} ticks old`;
+    };
+  });
+}
+
+/** The lookups that stubs have started. One that a CNAME starts again under the same key has a longer chain. */
+function stubLookupsOf(state: Resolver | undefined): readonly string[] {
+  return [...(state?.lookups ?? [])].flatMap(([key, { depth, waiters }]) => {
+    const chains = [...waiters.values()].map(({ aliases }) => aliases.length);
+    return depth === 0 ? `${Math.max(...chains)} ${key}` : [];
+  });
+}
+
+/** Counts the queries on the network, since the resolver was last idle. Concurrent lookups share nested ones, so their limits add up. */
+function boundedQueries({ queriesMax }: Setting): TimedProperty {
+  return observing('a lookup and its nested lookups send at most queriesMax queries', () => {
+    let [lookups, queries] = [0, 0];
+    return (step) => {
+      if (step.node !== 'resolver' || step.after === undefined) return undefined;
+      const earlier = stubLookupsOf(step.before as Resolver | undefined);
+      if (earlier.length === 0) [lookups, queries] = [0, 0];
+      lookups += stubLookupsOf(step.after as Resolver).filter(
+        (one) => !earlier.includes(one),
+      ).length;
+      const { length } = sent(step, 'Question');
+      if (length === 0) return undefined;
+      queries += length;
+      return (
+        queries <= lookups * queriesMax || `query ${queries} exceeds ${lookups} × ${queriesMax}`
+      );
     };
   });
 }
@@ -114,6 +143,7 @@ export function timedOf(setting: Setting): readonly TimedProperty[] {
   const hasSecondaries = [...setting.zones.values()].some((servers) => servers.length > 1);
   return [
     honestTtl(setting),
+    boundedQueries(setting),
     ...ofQueries(setting),
     ...retriesEvery(setting.secondTicks, (node) => setting.stubs.includes(node)),
     ...(hasSecondaries ? ofSecondaries(setting) : []),

@@ -20,7 +20,7 @@ CONSTANTS
     NegativeTtl,   \* the TTL of a negative answer
     StaleMax,      \* how long a stale answer may be served
     Timeout,       \* the timeout of a query
-    Lag,           \* how far a secondary may be behind; 0: there is none
+    Lag,           \* how far a secondary may be behind; 0: no secondaries
     MaxVersion,    \* bounds the versions
     MaxQuestion,   \* bounds the queries
     Nothing,       \* the cache has no answer
@@ -181,6 +181,7 @@ EvictServer ==
     /\ server' = 0
     /\ UNCHANGED <<zone, cached, left, asked, open, waited, answers>>
 
+\* A lookup also ends early if its budget of queries (DnsLookup.tla) is spent.
 DropQuestion ==
     /\ open' = 0
     /\ waited' = 0

@@ -16,6 +16,10 @@ ReferToOne ==
     /\ UNCHANGED tries
 
 \* A server that has failed is tried again, without a limit.
-FailOverToAny == Fails /\ Contact(level, Servers[level]) /\ UNCHANGED tries
+FailOverToAny ==
+    Fails /\ Choose(level, Servers[level]) /\ UNCHANGED <<tries, queries>>
+
+\* A nested lookup has a budget of its own.
+Always == TRUE
 
 ============================================================================

@@ -1,13 +1,27 @@
 -------------------------- MODULE MCDnsResolution --------------------------
 (***************************************************************************)
-(* For the models in MCDnsResolution*.cfg: what a small scope leaves out,  *)
-(* and the bugs that the MCDnsResolutionBroken*.cfg put in the place of a  *)
-(* definition.                                                             *)
+(* Bounds for MCDnsResolution*.cfg, and the faulty definitions that        *)
+(* MCDnsResolutionBroken*.cfg substitute.                                  *)
 (***************************************************************************)
 EXTENDS DnsResolution
 
 Never == FALSE
 NeverLearn(seconds) == FALSE
+
+FewQuestions == Len(asked) < MaxQuestion
+
+\* A crash is Evict, EvictServer and DropQuestion, in this order.
+EvictServerInCrash ==
+    /\ cached = Nothing
+    /\ server' = 0
+    /\ UNCHANGED <<zone, cached, left, asked, open, waited, answers>>
+
+DropQuestionInCrash ==
+    /\ cached = Nothing
+    /\ server = 0
+    /\ open' = 0
+    /\ waited' = 0
+    /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
 
 \* The code retries until it reaches the bound on queries.
 GiveUpAtLast ==
@@ -25,7 +39,7 @@ IsOpenAlways(question) == TRUE
 \* There is no bailiwick check.
 IsInZoneAlways(question) == TRUE
 
-\* The failure is cached in the place of the answer.
+\* The failure is cached instead of the answer.
 GiveUpAndForget ==
     /\ open # 0
     /\ waited = Timeout

@@ -12,7 +12,7 @@ import { brokenByChance } from '../../generated-history.ts';
 const limits = { ttl: 4, negativeTtl: 3, staleMax: 6, secondTicks: 10 };
 const talk = work('alice', 'resolver', 'ns');
 
-/** The address changes after Alice has asked for it, and so many seconds later she asks again. */
+/** The address changes after Alice has asked for it, and she asks again after a delay. */
 function judged(protocol: Partial<typeof limits>, seconds: number) {
   const options = {
     resolver: 'resolver',

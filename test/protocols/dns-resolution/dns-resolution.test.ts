@@ -39,6 +39,10 @@ describe('the options', () => {
     expect(() => dnsResolution({ ...options, capacity })).toThrow(RangeError);
   });
 
+  test('do not take a budget of no queries', () => {
+    expect(() => dnsResolution({ ...options, queriesMax: 0 })).toThrow(RangeError);
+  });
+
   test.each([
     [[['', []]]],
     [[['', [...'abcdefghi']]]],

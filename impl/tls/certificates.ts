@@ -10,7 +10,8 @@ import type { Credential } from './connection.ts';
 const skewDays = 1;
 
 /**
- * Keeps the previous certificate for the name beside the new one. Undefined if the new one is untrusted, misnamed or expired.
+ * Beside the new certificate, keeps the one that is presented today, and pending ones that become valid before the new one. Undefined
+ * if the new one is untrusted, misnamed or expired.
  * @spec TlsRotation!Install
  */
 export function install(
@@ -21,8 +22,12 @@ export function install(
   const certified = suite.inspect(chain, name);
   if (!certified?.isForName || certified.until < today) return undefined;
   const others = credentials.filter((one) => one.name !== name);
-  const last = credentials.filter((one) => one.name === name).slice(-1);
-  return [...others, ...last, { name, chain, key, from: certified.from }];
+  const own = credentials.filter((one) => one.name === name);
+  const presented = own.indexOf(chosen(own, { name, today }) as Credential);
+  const kept = own.filter(
+    ({ from }, at) => at === presented || (at > presented && from < certified.from),
+  );
+  return [...others, ...kept, { name, chain, key, from: certified.from }];
 }
 
 /**

@@ -245,8 +245,8 @@ export function fail(state: Host, connection: Connection, { reason, records }: E
   const answer: readonly TlsEffect[] = isConnecting(connection)
     ? [complete({ type: 'fail', reason })]
     : [];
-  const told = sent(state, connection, { type: 'Alert', records });
-  return { ...step, effects: [...step.effects, ...told, ...answer] };
+  const alert = sent(state, connection, { type: 'Alert', records });
+  return { ...step, effects: [...step.effects, ...alert, ...answer] };
 }
 
 export function forget(state: Host, { id }: Connection): HostStep {

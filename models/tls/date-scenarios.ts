@@ -22,14 +22,14 @@ export const dates: readonly Scenario[] = [
         install('shop', renewed()),
         today('alice', 14),
         connect('alice'),
-        // The next day it is shown, and the old one may end.
+        // From the next day on it is presented, and the old one may expire.
         today('shop', 16),
         today('bob', 21),
         connect('bob'),
       ),
     )
     .expect(summary, connected, 'bob: connected'),
-  scenario('Alice asks the shop for a bank, and is shown the certificate of the shop')
+  scenario('Alice asks the shop for a bank, and gets the certificate of the shop')
     .from('RFC 6066, section 3: a server may not know the name')
     .play(calls(connect('alice', 'shop', '', 'bank')))
     .expect(summary, 'alice: bad_certificate'),
@@ -44,7 +44,7 @@ export const dates: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected),
-  scenario('a certificate is good on its first and on its last day, and not on the next one')
+  scenario('a certificate is valid on its first and on its last day, and not on the next one')
     .from('RFC 5280, section 4.1.2.5: both days belong to it')
     .play(
       calls(
@@ -58,7 +58,7 @@ export const dates: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, connected, ...Array<string>(2).fill('bob: certificate_expired')),
-  scenario('the certificate of the shop ends, and the ticket of Alice ends with it')
+  scenario('the ticket of Alice expires with the certificate of the shop')
     .from('a ticket stands for a certificate: without an end it would outlive a stolen key')
     .play(
       calls(
@@ -73,14 +73,14 @@ export const dates: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, 'alice: connected, early data taken', 'alice: certificate_expired'),
-  scenario('a ticket is good for a week, however often Alice comes back')
+  scenario('a ticket is valid for a week, however often Alice resumes')
     .from('RFC 8446, section 4.6.1: seven days, and no endless chain of tickets')
     .play(calls(connect('alice'), close('alice', one), today('alice', 17), again))
     .play(calls(close('alice', two), today('alice', 18), again))
     .expect(summary, connected, 'alice: connected, early data taken', connected),
 ];
 
-/** The server does not take it. */
+/** An installation that the server should refuse. */
 function refused(wrong: Credential): Move {
   return tryInput('shop', { type: 'install', credential: wrong });
 }

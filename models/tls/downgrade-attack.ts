@@ -27,7 +27,7 @@ const finished = (traffic: string, transcript: readonly Handshake[]) => {
   return { type: 'Finished', mac } as const;
 };
 
-/** The same proofs, for a client that has said something else. */
+/** The same proofs, for a client that has sent another hello. */
 export function transplanted(answer: Message, hello: ClientHello): Message | undefined {
   const known = broken(answer, hello);
   if (known === undefined) return undefined;
@@ -38,12 +38,16 @@ export function transplanted(answer: Message, hello: ClientHello): Message | und
   return { ...answer, records: [first, { type: 'sealed', sealed }] };
 }
 
-/** She ends the handshake with the server in the place of its client, which has said this, or something else. */
-export function finishedBy(answer: Message, hello: ClientHello, said = hello): Message | undefined {
+/** Mallory's Finished for the server. Its MAC covers `covered`, which may differ from the hello that the server got. */
+export function finishedBy(
+  answer: Message,
+  hello: ClientHello,
+  covered = hello,
+): Message | undefined {
   const known = broken(answer, hello);
   if (known === undefined) return undefined;
   const { first, proofs, client } = known;
-  const sealed = symbolic.seal(client, 0, [finished(client, [said, first, ...proofs])]);
+  const sealed = symbolic.seal(client, 0, [finished(client, [covered, first, ...proofs])]);
   const { source: dest, dest: source } = answer;
   return { ...answer, type: 'Finished', source, dest, records: [{ type: 'sealed', sealed }] };
 }

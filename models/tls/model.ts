@@ -7,6 +7,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, timed } from './properties.ts';
 import { recordMapping } from './record-mapping.ts';
+import { rotationInvariant, rotationProperties } from './rotation.ts';
 import { refinedRotation } from './rotation-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import { refined, refinedMiddle, refinedResumed, replayed, running, settings } from './scopes.ts';
@@ -25,9 +26,10 @@ export const model = defineModel({
     'Dolev and Yao, On the Security of Public Key Protocols, IEEE Transactions on Information Theory, 1983',
   ],
   configs: [
-    { file: 'MCTlsHandshake.cfg', expect: ok(654, 1_490, 8) },
-    { file: 'MCTlsHandshakeResumed.cfg', expect: ok(3_318, 7_397, 12) },
+    { file: 'MCTlsHandshake.cfg', expect: ok(1_036, 2_647, 8) },
+    { file: 'MCTlsHandshakeResumed.cfg', expect: ok(6_636, 17_773, 12) },
     { file: 'MCTlsHandshakeLiveness.cfg', expect: ok(5, 5, 5) },
+    { file: 'MCTlsHandshakeTimeout.cfg', expect: ok(101, 208, 7) },
     {
       file: 'MCTlsHandshakeDebugClientAuth.cfg',
       expect: { violation: 'DebugClientAuth', states: 3 },
@@ -43,9 +45,10 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [{ mapping: recordMapping, config: 'MCTlsRecordReplay.cfg' }],
-  invariants,
-  stepProperties,
+  invariants: [...invariants, rotationInvariant],
+  stepProperties: [...stepProperties, ...rotationProperties],
   timed,
+  fairness: {},
   soak,
   replay: {
     ...replayed,

@@ -12,14 +12,14 @@ import type { Operation, Received } from '../../impl/tls/tls.ts';
 import { genuineIn, say } from './attacker.ts';
 import { keyOfRecord } from './symbolic.ts';
 
-/** Whatever is in flight arrives. */
+/** All messages in flight arrive. */
 export const deliver = work('alice', 'bob', 'shop', 'shop2', 'thief', 'fake', 'copy');
 
-/** One after another, each with all that comes of it. */
+/** Plays the events in order, and delivers all messages after each. */
 export const calls = (...events: readonly (Event | Move)[]): Moves =>
   events.flatMap((event) => [event, deliver]);
 
-/** Mallory makes something of the last message of this type. */
+/** Mallory sends a modified copy of the last message of this type. */
 export const mallory =
   (type: Message['type'], change: (message: Message, world: World) => Message | undefined): Move =>
   (world) => {
@@ -28,7 +28,7 @@ export const mallory =
     return changed === undefined ? [] : [say(changed)];
   };
 
-/** `alice: connected; shop: 'hello' and the end`: the result of each call, but for writes and closes that went well. */
+/** `alice: connected; shop: 'hello' and the end`: the result of each call, except successful writes and closes. */
 export function summary({ world }: FinishedRun): string {
   const words = world.history.flatMap(({ process, operation, outcome }) => {
     const { type } = operation as Operation;

@@ -60,7 +60,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 8446, section 4.2.11.2',
     harm: 'An attacker modifies the ClientHello of a resumed session, and uses up its ticket.',
     code: [patch(server, 'respond', '!canBind(hello, ticket, suite)', 'false')],
-    shownBy: 'Mallory changes a hello that has a ticket, and the shop does not answer',
+    shownBy: 'Mallory modifies a ClientHello with a ticket, and its binder fails',
     spec: brokenSpec('MCTlsHandshakeBrokenUnbound.cfg', 'EarlyAuthInv'),
   },
   {
@@ -68,7 +68,7 @@ export const mutants: readonly Mutant[] = [
     source: 'RFC 8446, section 4.6.1',
     harm: 'An attacker who once had the key stays the server for ever.',
     code: [patch('impl/tls/tls.ts', 'connect', ' && today <= kept.until', '')],
-    shownBy: 'the certificate of the shop ends, and the ticket of Alice ends with it',
+    shownBy: 'the ticket of Alice expires with the certificate of the shop',
   },
   {
     name: 'a ticket is accepted more than once',
@@ -97,7 +97,7 @@ export const mutants: readonly Mutant[] = [
         "...last.records, ...(connection.early === 'ignored' && !isTaken ? seal({ ...connection, writes: firstOf(application.client) }, [{ type: 'data', bytes: connection.resumption }], suite).records : [])]",
       ),
     ],
-    shownBy: 'the shop crashes and forgets its tickets, and shows its certificate again',
+    shownBy: 'the shop crashes and forgets its tickets, so the next handshake is a full one',
     spec: brokenSpec('MCTlsHandshakeBrokenResent.cfg', 'EarlyAtMostOnceInv'),
   },
   {
@@ -154,6 +154,35 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCTlsRotationBrokenAtOnce.cfg', 'RotationNeverGapsInv'),
   },
   {
+    name: 'a rotation keeps the oldest certificate instead of the current one',
+    source: 'the wrong end of a list',
+    harm: 'After the second renewal the server presents an expired certificate for a day, and no client can connect.',
+    code: [patch(certificates, 'install', '...kept', '...own.slice(0, 1)')],
+    shownBy: 40,
+  },
+  {
+    name: 'a rotation keeps the last certificate, although it is not yet presented',
+    source: 'an operation that is not idempotent',
+    harm: 'An operator repeats an installation, and the server is left with a certificate that is not yet valid.',
+    code: [patch(certificates, 'install', '...kept', '...own.slice(-1)')],
+    shownBy: 40,
+  },
+  {
+    name: 'a handshake has no timeout',
+    source: 'a missing timer',
+    harm: 'A client whose ServerHello is lost waits for ever.',
+    code: [
+      patch(
+        host,
+        'commit',
+        'optionalTimer(id, ticks)',
+        'optionalTimer(id, isConnecting(connection) ? undefined : ticks)',
+      ),
+    ],
+    shownBy: 1,
+    spec: brokenSpec('MCTlsHandshakeBrokenNoTimeout.cfg', 'HandshakeEndsProp'),
+  },
+  {
     name: 'a certificate is renewed too late for an outage of its authority',
     source: 'outages by expired certificates at Microsoft (2013) and Ericsson (2018)',
     harm: 'The certificate expires, and no client can connect.',
@@ -171,7 +200,7 @@ export const mutants: readonly Mutant[] = [
         'false',
       ),
     ],
-    shownBy: 'Mallory has the key of a handshake, and ends it with something else',
+    shownBy: 'Mallory has the handshake key, and sends a Finished for another transcript',
     spec: brokenSpec('MCTlsHandshakeBrokenUnfinished.cfg', 'ServerAuthInv'),
   },
   {
@@ -186,7 +215,7 @@ export const mutants: readonly Mutant[] = [
         '(suite.open(reads.traffic, reads.number, sealed) ?? suite.open(reads.traffic, reads.number - 1, sealed))',
       ),
     ],
-    shownBy: 'Mallory sends a record once more, and the connection ends',
+    shownBy: 'Mallory replays a record, and the connection ends',
     spec: brokenSpec('MCTlsRecordBrokenAnyNumber.cfg', 'RecordsInOrderPrefixInv'),
   },
   {

@@ -114,11 +114,11 @@ const earlyData: readonly Scenario[] = [
       "shop: 'buy now!'",
       "shop2: ''",
     ),
-  scenario('Mallory changes a hello that has a ticket, and the shop does not answer')
+  scenario('Mallory modifies a ClientHello with a ticket, and its binder fails')
     .from('RFC 8446, section 4.2.11.2: the binder covers the whole hello')
     .play(known, connect('alice'), lose('ClientHello'), mallory('ClientHello', downgraded), deliver)
     .expect(summary, connected, 'alice: peer: decrypt_error'),
-  scenario('the shop crashes and forgets its tickets, and shows its certificate again')
+  scenario('the shop crashes and forgets its tickets, so the next handshake is a full one')
     .from('RFC 8446, section 4.2.10: early data is ignored')
     .play(known, reboot('shop'), calls(again, read('shop', two)))
     .expect(summary, connected, 'alice: connected, early data ignored', "shop: ''"),
@@ -147,15 +147,15 @@ const attacks: readonly Scenario[] = [
     .play(intercepted, calls(mallory('ClientHello', (message) => ({ ...message, dest: 'fake' }))))
     .expect(summary, 'alice: bad_certificate'),
   scenario('Mallory presents the certificate of the shop without its private key')
-    .from('CVE-2014-1266 (goto fail): the signature was not looked at')
+    .from('CVE-2014-1266 (goto fail): the signature was not verified')
     .play(intercepted, calls(mallory('ClientHello', (message) => ({ ...message, dest: 'copy' }))))
     .expect(summary, 'alice: decrypt_error'),
-  scenario('Mallory leaves out the certificate, and goes on to the end')
+  scenario('Mallory skips Certificate and CertificateVerify')
     .from('Beurdouche et al., A Messy State of the Union (SMACK), S&P 2015')
     .play(intercepted, calls(mallory('ClientHello', withoutProofs)))
     .expect(summary, 'alice: unexpected_message'),
-  scenario('Mallory sends the hello of the shop before its proofs, and Alice does not start again')
-    .from('Beurdouche et al., 2015: each message has its place')
+  scenario('Mallory sends the ServerHello twice, and Alice aborts')
+    .from('Beurdouche et al., 2015: the order of handshake messages is fixed')
     .play(connect('alice'), arrive('ClientHello'))
     .play(mallory('ServerHello', (answer) => ({ ...answer, records: answer.records.slice(0, 1) })))
     .play(overtake('ServerHello'), deliver)
@@ -166,7 +166,7 @@ const attacks: readonly Scenario[] = [
     .play(calls(mallory('ServerHello', (answer) => ({ ...answer, records: [], isLast: true }))))
     .expect(summary, 'alice: peer: close_notify'),
   scenario('Mallory has stolen the key of a certificate, and it has expired')
-    .from('RFC 5280, section 6.1.3: why certificates end')
+    .from('RFC 5280, section 6.1.3: why certificates expire')
     .play(intercepted, calls(mallory('ClientHello', (message) => ({ ...message, dest: 'thief' }))))
     .expect(summary, 'alice: certificate_expired'),
   scenario('Mallory removes the strong group from the ClientHello')
@@ -183,8 +183,8 @@ const attacks: readonly Scenario[] = [
       ),
     )
     .expect(summary, 'alice: decrypt_error'),
-  scenario('Mallory has the key of a handshake, and ends it with something else')
-    .from('RFC 8446, section 4.4.4: Finished covers all that was said')
+  scenario('Mallory has the handshake key, and sends a Finished for another transcript')
+    .from('RFC 8446, section 4.4.4: Finished covers the whole transcript')
     .play(intercepted, mallory('ClientHello', downgraded), arrive('ClientHello'))
     .play(lose('ServerHello'))
     .play(
@@ -198,7 +198,7 @@ const attacks: readonly Scenario[] = [
     .play(read('shop', one))
     // She cannot read the alert of the shop either.
     .expect(summary, 'alice: bad_record_mac', 'shop: there is no connection'),
-  scenario('Mallory sends a record once more, and the connection ends')
+  scenario('Mallory replays a record, and the connection ends')
     .from('RFC 8446, section 5.3: each record has its number')
     .play(calls(connect('alice'), write('alice', one, 'pay '), read('shop', one)))
     .play(
@@ -208,7 +208,7 @@ const attacks: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, "shop: 'pay '", 'shop: there is no connection'),
-  scenario('Mallory sends a record of the key before, and the connection ends')
+  scenario('Mallory replays a record from before a key update, and the connection ends')
     .from('Vanhoef and Piessens, Key Reinstallation Attacks (KRACK), CCS 2017')
     .play(calls(connect('alice'), write('alice', one, 'pay '), write('alice', one, 'x'.repeat(24))))
     .play(

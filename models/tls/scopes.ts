@@ -3,10 +3,11 @@ import { defineSettings, type World } from 'lockstep/model';
 import type { Setting } from '../../impl/tls/connection.ts';
 import { tls } from '../../impl/tls/tls.ts';
 import { attacked } from './attacker.ts';
+import { rotations } from './rotation.ts';
 import { certificate, symbolic } from './symbolic.ts';
 import { anything, downgrade, inTheMiddle, twice } from './workload.ts';
 
-/** Days on which certificates are good. */
+/** Validity periods, in days. */
 const present = [10, 20] as const;
 const past = [1, 9] as const;
 
@@ -54,12 +55,15 @@ export const settings = defineSettings({
       hasDates: fc.boolean(),
       isTcp: fc.boolean(),
     }),
-  scope: ({ attackEvents, hasDates, isTcp, ...limits }) => ({
-    protocol: attacked(tls({ ...setting, ...limits }, symbolic, credentials)),
-    workload: anything(16, { attackEvents, hasDates, reuses: true }),
-    // Without loss and reordering, sessions last long enough for key updates and resumption.
-    ...(isTcp && { faults: ['crash'] as const, crashesMax: 1 }),
-  }),
+  scope({ attackEvents, hasDates, isTcp, ...limits }) {
+    const workload = anything(16, { attackEvents, hasDates, reuses: true });
+    return {
+      protocol: attacked(tls({ ...setting, ...limits }, symbolic, credentials)),
+      workload: (world) => [...workload(world), ...(hasDates ? rotations(world) : [])],
+      // Without loss and reordering, sessions last long enough for key updates and resumption.
+      ...(isTcp && { faults: ['crash'] as const, crashesMax: 1 }),
+    };
+  },
   histories: 50,
 });
 
@@ -93,7 +97,9 @@ export const refinedResumed = {
   config: 'MCTlsHandshakeRefineResumed.cfg',
   protocol: answering(2),
   options: { network: 'copies' },
-  faults: ['reordering'],
+  faults: ['reordering', 'crash'],
+  crashable: ['alice'],
+  crashesMax: 1,
   workload: twice,
 } as const;
 

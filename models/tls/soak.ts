@@ -11,6 +11,7 @@ const idleTicks = 30;
 const thinkTicks = [1, 3] as const;
 /** Five calls of the client, four of a server that also serves the other client, and five messages. */
 const sessionTicks = (5 + 4 * clients.length) * thinkTicks[1] + 5;
+const symbolicSize = { waived: 'a symbolic record spells out its key, so its size means nothing' };
 
 /** A client writes and closes at once, and a server when it has read all. No application polls, so a dead connection is idle. */
 function load({
@@ -56,8 +57,9 @@ export const soak = defineSoak({
   load,
   thinkTicks,
   isSuccess: (outcome) => outcome.type === 'ok' && (outcome.output as Received).hasEnded === true,
+  survives: [{ kind: 'node down', among: ['shop2'] }],
   recoversFrom: ['node down', 'network outage', 'hung node'],
-  runs: 4,
+  runs: 5,
   condition: true,
   checks: [
     {
@@ -70,16 +72,22 @@ export const soak = defineSoak({
   bounds: {
     // The client's dead connection times out, and so do those that fill the server.
     recoveryTicks: 2 * idleTicks + 3 * sessionTicks,
+    // The open session and the two handshakes with the dead server time out. Then the other server has its turn.
+    failoverTicks: 3 * idleTicks + 3 * sessionTicks,
     // A server gets one of any three consecutive sessions of a client.
     starvationTicks: 3 * sessionTicks,
     errorRate: { waived: 'only the last read of a session counts as a success' },
+    errorRateWithFault: {
+      waived: 'clients keep trying the dead server; failoverTicks bounds the delay',
+    },
     // Eight messages for a session, in which both ends succeed.
     messagesPerOperation: 5,
+    // At most every second session is sent to the dead server, and costs no more than one that succeeds.
+    messagesPerOperationWithFault: 2 * 5,
     // A client sends at most three messages with each call, and each may get an alert.
     messagesPerTickInOutage: (6 * clients.length) / thinkTicks[0],
-    bytesPerOperation: {
-      waived: 'a symbolic record spells out its key, so its size means nothing',
-    },
+    bytesPerOperation: symbolicSize,
+    bytesPerOperationWithFault: symbolicSize,
     messagesPerTickAtRest: 0,
     openCallsAtRest: 0,
     stateGrowth: 1.5,

@@ -15,7 +15,7 @@ interface End {
   /** An operation of this end has returned this session. */
   isConfirmed: boolean;
   written: string;
-  /** A crash came while it was writing this: it may have been sent. */
+  /** The data of a write that a crash interrupted. It may have been sent. */
   perhaps: string;
   mayHaveClosed: boolean;
   read: string;
@@ -23,8 +23,8 @@ interface End {
 }
 
 /**
- * The session of each connection, as each end was told it. One that crashed in its first write was told nothing: then it is what the
- * other end says.
+ * The session of each connection, as the calls of each end returned it. An end that crashed in its first write has no result, so the
+ * other end's session is used.
  */
 function sessionsIn(history: readonly RecordedOperation[]): ReadonlyMap<string, string> {
   const sessions = new Map<string, string>();
@@ -73,13 +73,13 @@ function endsIn(history: readonly RecordedOperation[]): readonly End[] {
   return ends;
 }
 
-/** What clients have sent with a hello, without being told that it was taken. */
+/** The 0-RTT data whose `connect` did not report it as taken. */
 function earlyIn(history: readonly RecordedOperation[]): readonly string[] {
   return history.flatMap(({ operation, outcome }) => {
     const asked = operation as Operation;
     if (asked.type !== 'connect' || asked.early === '') return [];
-    const isTold = outcome?.type === 'ok' && (outcome.output as Connected).early === 'taken';
-    return isTold ? [] : [asked.early];
+    const isTaken = outcome?.type === 'ok' && (outcome.output as Connected).early === 'taken';
+    return isTaken ? [] : [asked.early];
   });
 }
 
@@ -103,10 +103,10 @@ function whyNotAsWritten(ends: readonly End[], early: readonly string[]): Wrong 
     if (read !== '' && !written.some((text) => text.startsWith(read)))
       return [
         'data in the order in which it was written',
-        `${node} read '${read}', which nobody wrote to it`,
+        `${node} read '${read}', which its peer did not write`,
       ];
     if (hasEnded && !(peer?.mayHaveClosed === true && read.startsWith(peer.written)))
-      return ['an end behind the last byte', `${node} was told that '${read}' is all`];
+      return ['no truncation', `${node} saw the end of the stream after '${read}'`];
   }
   return undefined;
 }
@@ -124,8 +124,7 @@ function whyTakenTwice({ history }: World, ends: readonly End[]): Wrong {
 
 function whyNotSecret(world: World): Wrong {
   const place = sealedTwice(world);
-  if (place !== undefined)
-    return ['a number of its own for each record', `two records were sealed with${place}`];
+  if (place !== undefined) return ['unique nonces', `two records were sealed with${place}`];
   const record = readByMallory(world);
   return record === undefined ? undefined : ['secret', `Mallory can read ${record}`];
 }
@@ -144,8 +143,8 @@ export const secureStreams: Condition = {
 };
 
 /** The next stronger condition: all data is delivered. TLS does not guarantee it, since an attacker can cut any connection. */
-export const heardStreams: Condition = {
-  name: 'streams that are heard',
+export const completeDelivery: Condition = {
+  name: 'complete delivery',
   judge(run) {
     const ends = endsIn(run.world.history);
     const lost = ends.find(
@@ -153,7 +152,7 @@ export const heardStreams: Condition = {
         written !== '' && !ends.some((one) => one.session === session && one.read === written),
     );
     if (lost === undefined) return secureStreams.judge(run);
-    const words = `nobody has read all of '${lost.written}'`;
+    const words = `'${lost.written}' was not read completely`;
     return { verdict: 'violation', broken: 'all that was written', words };
   },
 };

@@ -23,7 +23,7 @@ function digest(text: string): string {
 
 export const publicKey = (key: string) => term('public', key);
 
-/** A certificate for this name, good on these days. */
+/** A certificate for this name, with its validity period. */
 export const certificate = (name: string, key: string, [from, until]: readonly [number, number]) =>
   JSON.stringify([name, publicKey(key), from, until]);
 
@@ -63,7 +63,7 @@ export const symbolic: CipherSuite = {
 /** The key that a record was sealed with. */
 export const keyOfRecord = (sealed: string): string => sealed.slice(sealed.lastIndexOf(' | ') + 3);
 
-/** The same, and its number. */
+/** The key and the sequence number of a record. */
 export const placeOfRecord = (sealed: string): string =>
   sealed.slice(sealed.lastIndexOf(' | ', sealed.lastIndexOf(' | ') - 1));
 

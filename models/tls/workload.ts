@@ -5,6 +5,7 @@ import {
   type Event,
   type FinishedRun,
   freeClients,
+  giveUp,
   giveUpAfter,
   idleTimer,
   input,
@@ -21,7 +22,7 @@ import { agreedIn } from './handshakes.ts';
 
 const ask = (node: string, operation: Operation): Event => call(node, operation);
 
-/** With the server of this name: `shop` has a second one, `shop2`. */
+/** The name `shop` has two servers, `shop` and `shop2`. */
 export const connect = (node: string, server = 'shop', early = '', name = 'shop'): Event =>
   ask(node, { type: 'connect', server, name, early });
 export const write = (node: string, connection: string, bytes: string): Event =>
@@ -41,7 +42,7 @@ function hostOf({ nodes }: World, node: string): Host | undefined {
 
 const isServer = (node: string) => node.startsWith('shop');
 
-/** Every text is another one: `alice3.` is in the third call of Alice. */
+/** Every text is distinct: Alice's third call writes `alice3.`. */
 function calls(world: World, callsMax: number, reuses: boolean): readonly Event[] {
   return freeClients(world, callsMax).flatMap((node) => {
     const text = `${node}${callsOf(world, node) + 1}.`;
@@ -59,7 +60,7 @@ function calls(world: World, callsMax: number, reuses: boolean): readonly Event[
   });
 }
 
-/** The messages take turns, so that Mallory does not drown out the others. */
+/** Only one message is attacked at a time, so that attacks do not crowd out the other events. */
 export function attacks(world: World): readonly Event[] {
   const all = genuineIn(world);
   const message = all[world.time % all.length];
@@ -79,7 +80,7 @@ function attacksWith(world: World, message: Message): readonly Message[] {
     const forged = first?.type === 'ClientHello' && transplanted(message, first);
     return forged ? [forged] : [];
   }
-  // Back to the sender; the same once more; and the transport ends.
+  // A reflection, a replay and a truncation.
   return [
     { ...message, dest: source, source: dest },
     message,
@@ -111,17 +112,18 @@ export function anything(
 /** After the faults, every call is answered and every connection is freed. */
 export function settled(world: World, run: FinishedRun): string | undefined {
   const [open] = openOperations(world);
-  if (open !== undefined) return `${open.process} still waits: EstablishedProp`;
+  if (open !== undefined) return `${open.process} still waits: HandshakeEndsProp`;
   const kept = [...world.nodes.keys()].find((node) => hostOf(world, node)?.connections?.size);
   return kept === undefined ? idleTimer(run) : `${kept} keeps an idle connection`;
 }
 
-const connectOnce = (world: World): readonly Event[] =>
-  freeClients(world, 1)
-    .filter((node) => node === 'alice')
-    .map((node) => connect(node));
+/** Alice connects up to `callsMax` times, and may give up each attempt. */
+function attempts(world: World, callsMax: number, early = ''): readonly Event[] {
+  if (openOperations(world).length > 0) return [giveUp('alice')];
+  return callsOf(world, 'alice') < callsMax ? [connect('alice', 'shop', early)] : [];
+}
 
-const hasBeenSaid = (world: World, type: Message['type'], connection: string) =>
+const wasSent = (world: World, type: Message['type'], connection: string) =>
   sentIn(world).some((one) => one.type === type && one.connection === connection);
 
 /** Mallory leaves out the strong group, and ends the handshake with the server herself. */
@@ -133,32 +135,28 @@ export function downgrade(world: World): readonly Event[] {
     return hello === undefined ? [] : [finishedBy(message, hello)];
   });
   return [
-    ...connectOnce(world),
+    ...attempts(world, 1),
     ...(hellos.length === 1 ? hellos.map(downgraded) : []).map(say),
-    ...(hasBeenSaid(world, 'Finished', 'alice 1') ? [] : ends)
+    ...(wasSent(world, 'Finished', 'alice 1') ? [] : ends)
       .filter((message) => message !== undefined)
       .map(say),
   ];
 }
 
-/** Mallory opens a connection of her own, and passes on what she hears. */
+/** Mallory opens a connection of her own, and relays the handshake. */
 export function inTheMiddle(world: World): readonly Event[] {
   const passOn = (type: Message['type'], from: string, to: string) =>
     sentIn(world)
       .filter((one) => one.type === type && one.connection === from)
-      .filter(() => !hasBeenSaid(world, type, to))
+      .filter(() => !wasSent(world, type, to))
       .map((message) => say({ ...message, connection: to }));
   return [
-    ...connectOnce(world),
+    ...attempts(world, 1),
     ...passOn('ClientHello', 'alice 1', 'mallory 1'),
     ...passOn('ServerHello', 'mallory 1', 'alice 1'),
     ...passOn('Finished', 'alice 1', 'mallory 1'),
   ];
 }
 
-/** Alice connects, and once more. */
-export function twice(world: World): readonly Event[] {
-  return freeClients(world, 2)
-    .filter((node) => node === 'alice')
-    .map((node) => connect(node, 'shop', 'early'));
-}
+/** Alice connects twice, so the second handshake can resume. */
+export const twice = (world: World): readonly Event[] => attempts(world, 2, 'early');

@@ -1,8 +1,8 @@
 ----------------------------- MODULE Agreement -----------------------------
 (***************************************************************************)
 (* What a handshake is for.  A client asks.  A server answers the client,  *)
-(* and the client connects with a server that has answered it.  Nobody     *)
-(* else takes part, and no two clients share a connection.                 *)
+(* and the client connects with a server that has answered it.  There is   *)
+(* no attacker, and no two clients share a connection.                     *)
 (*                                                                         *)
 (* Clients and servers stand here for single handshakes.  An answer that   *)
 (* never arrives is one that no client connects with.                      *)

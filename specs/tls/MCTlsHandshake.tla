@@ -1,17 +1,18 @@
 --------------------------- MODULE MCTlsHandshake ---------------------------
 (***************************************************************************)
-(* For the models in MCTlsHandshake*.cfg: smaller worlds, and the bugs     *)
-(* that the MCTlsHandshakeBroken*.cfg put in the place of a definition.    *)
+(* Bounds for MCTlsHandshake*.cfg, and the faulty definitions that         *)
+(* MCTlsHandshakeBroken*.cfg substitute.                                   *)
 (***************************************************************************)
 EXTENDS TlsHandshake
 
 Yes == TRUE
 Always(hello) == TRUE
+Never(c) == FALSE /\ UNCHANGED vars
 
 \* Without an attacker, servers receive only the hellos of clients.
 Spoken == {client[c][1] : c \in DOMAIN client}
 
-\* ... and once, by a server that forgets nothing.
+\* Each of these hellos arrives once, and the server loses no ticket.
 Unanswered ==
     {hello \in Spoken : \A s \in DOMAIN server : server[s][1] # hello}
 ResumesIfGood(hello) == {IsGood(hello.ticket)}
@@ -19,11 +20,11 @@ ResumesIfGood(hello) == {IsGood(hello.ticket)}
 \* A client has one handshake at a time.
 AskInTurn(ticket) ==
     /\ Len(client) < MaxClient
-    /\ \A c \in DOMAIN client : IsConnected(c)
+    /\ \A c \in DOMAIN client : ~IsPending(c)
     /\ ticket = 0 \/ HasTicket(ticket)
     /\ client' = Append(client,
          <<[share |-> Len(client) + 1, groups |-> Group, ticket |-> ticket]>>)
-    /\ UNCHANGED <<server, finished, leaked>>
+    /\ UNCHANGED <<aborted, server, finished, leaked>>
 
 \* The attacker can leave out the strong group, and no more.
 SpokenOrWeak ==
@@ -57,13 +58,13 @@ KnowsSecretAfterLeak(transcript) ==
     \/ transcript[2].group = Weak
 
 ----------------------------------------------------------------------------
-\* Expected to fail: early data has no key but the ticket's, so a leak that
-\* comes later shows it to the attacker ...
+\* Expected to fail: 0-RTT data is protected only by the ticket's key, so a
+\* later leak reveals it.
 DebugEarlyForwardSecrecy ==
     \A c \in DOMAIN client :
         client[c][1].ticket # 0 => ~KnowsTicket(client[c][1].ticket)
 
-\* ... and the server knows nobody who has no ticket.
+\* Expected to fail: a server does not authenticate its clients.
 DebugClientAuth ==
     \A s \in finished : \E c \in DOMAIN client : client[c] = server[s]
 

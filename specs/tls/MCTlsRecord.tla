@@ -1,16 +1,15 @@
 ---------------------------- MODULE MCTlsRecord ----------------------------
 (***************************************************************************)
-(* For the models in MCTlsRecord*.cfg: the bugs that the                   *)
-(* MCTlsRecordBroken*.cfg put in the state of a definition.                *)
+(* The faulty definitions that MCTlsRecordBroken*.cfg substitute.          *)
 (***************************************************************************)
 EXTENDS TlsRecord
 
-\* The numbers begin again, and the key stays.
+\* The sequence number restarts, and the key stays.
 FollowingSameKey(state, content) ==
     IF content = Update THEN [state EXCEPT !.number = 0]
                         ELSE [state EXCEPT !.number = @ + 1]
 
-\* Any record is taken that has the right key.
+\* A record is accepted with any sequence number.
 OpensAnyNumber(p, record) ==
     record.side = Peer(p) /\ record.key = reads[p].key
 

@@ -1,11 +1,10 @@
 --------------------------- MODULE MCTlsRotation ---------------------------
 (***************************************************************************)
-(* For the models in MCTlsRotation*.cfg: the bug that                      *)
-(* MCTlsRotationBrokenAtOnce.cfg puts in the place of a definition.        *)
+(* The root module of MCTlsRotation*.cfg.                                  *)
 (***************************************************************************)
 EXTENDS TlsRotation
 
-\* Expected to fail: two certificates are good at the same time.
+\* Expected to fail: two certificates are valid at the same time.
 DebugOne == ages = {Newest}
 
 ============================================================================

@@ -21,16 +21,17 @@ EXTENDS Naturals, Sequences, FiniteSets
 CONSTANTS
     Strong,       \* a key exchange group
     Weak,         \* another one, which the attacker can break
-    MaxClient,    \* bounds: so many handshakes of clients ...
-    MaxServer     \* ... and of servers
+    MaxClient,    \* bounds the handshakes of clients
+    MaxServer     \* bounds the handshakes of servers
 
 VARIABLES
     client,       \* client[c]: the transcript of a client, so far
+    aborted,      \* the clients whose handshake has failed
     server,       \* server[s]: the transcript of a server
     finished,     \* the servers that have their client's Finished
     leaked        \* does the attacker have the servers' long-term keys?
 
-vars == <<client, server, finished, leaked>>
+vars == <<client, aborted, server, finished, leaked>>
 
 Group == {Strong, Weak}
 Offer == SUBSET Group \ {{}}
@@ -46,17 +47,24 @@ Answer ==
     [share : 0..Len(server), group : Group, certificate : Certificate]
 
 IsConnected(c) == Len(client[c]) = 2
+IsPending(c) == ~IsConnected(c) /\ c \notin aborted
 IsResumed(transcript) == transcript[2].certificate = "none"
 
 TypeOK ==
     /\ \A c \in DOMAIN client :
         /\ client[c][1] \in Hello
         /\ IsConnected(c) => client[c][2] \in Answer
+    /\ aborted \subseteq {c \in DOMAIN client : ~IsConnected(c)}
     /\ \A s \in DOMAIN server : server[s] \in Hello \X Answer
     /\ finished \subseteq DOMAIN server
     /\ leaked \in BOOLEAN
 
-Init == client = <<>> /\ server = <<>> /\ finished = {} /\ leaked = FALSE
+Init ==
+    /\ client = <<>>
+    /\ aborted = {}
+    /\ server = <<>>
+    /\ finished = {}
+    /\ leaked = FALSE
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -105,7 +113,7 @@ Ask(ticket) ==
     /\ ticket = 0 \/ HasTicket(ticket)
     /\ client' = Append(client,
          <<[share |-> Len(client) + 1, groups |-> Group, ticket |-> ticket]>>)
-    /\ UNCHANGED <<server, finished, leaked>>
+    /\ UNCHANGED <<aborted, server, finished, leaked>>
 
 HasName(certificate) == certificate # "other"
 IsInDate(certificate) == certificate # "expired"
@@ -115,7 +123,7 @@ IsInDate(certificate) == certificate # "expired"
 Connect(c, answer) ==
     LET transcript == Append(client[c], answer)
     IN  /\ ~leaked
-        /\ ~IsConnected(c)
+        /\ IsPending(c)
         /\ answer.group \in client[c][1].groups
         /\ IF IsResumed(transcript)
              THEN client[c][1].ticket # 0
@@ -124,7 +132,13 @@ Connect(c, answer) ==
                   /\ CanSign(transcript)
         /\ CanFinish(transcript, server)
         /\ client' = [client EXCEPT ![c] = transcript]
-        /\ UNCHANGED <<server, finished, leaked>>
+        /\ UNCHANGED <<aborted, server, finished, leaked>>
+
+\* A timeout, a fatal alert or a crash. TLS does not retransmit.
+Abort(c) ==
+    /\ IsPending(c)
+    /\ aborted' = aborted \cup {c}
+    /\ UNCHANGED <<client, server, finished, leaked>>
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -151,22 +165,26 @@ Respond(hello, resumes) ==
     /\ server' = Append(server, <<hello,
          [share |-> Len(server) + 1, group |-> Best(hello.groups),
           certificate |-> IF resumes THEN "none" ELSE "valid"]>>)
-    /\ UNCHANGED <<client, finished, leaked>>
+    /\ UNCHANGED <<client, aborted, finished, leaked>>
 
-\* The client has answered, and is given a ticket.
+\* The server verifies the client's Finished, and issues a ticket.
 Finish(s) ==
     /\ s \notin finished
     /\ CanFinish(server[s], client)
     /\ finished' = finished \cup {s}
-    /\ UNCHANGED <<client, server, leaked>>
+    /\ UNCHANGED <<client, aborted, server, leaked>>
 
 \* Fault: the servers lose their certificate's key and all tickets.
-Leak == ~leaked /\ leaked' = TRUE /\ UNCHANGED <<client, server, finished>>
+Leak ==
+    /\ ~leaked
+    /\ leaked' = TRUE
+    /\ UNCHANGED <<client, aborted, server, finished>>
 
 ----------------------------------------------------------------------------
 Next ==
     \/ \E ticket \in {0} \cup finished : Ask(ticket)
     \/ \E c \in DOMAIN client, answer \in Answer : Connect(c, answer)
+    \/ \E c \in DOMAIN client : Abort(c)
     \/ \E hello \in Heard : \E resumes \in Resumes(hello) :
            Respond(hello, resumes)
     \/ \E s \in DOMAIN server : Finish(s)
@@ -204,7 +222,7 @@ Resends == FALSE
 Taken(c) == {s \in DOMAIN server :
                  server[s][1] = client[c][1] /\ IsResumed(server[s])}
 
-\* Early data is taken at most once, though anybody can replay the hello.
+\* Early data is taken at most once, even if the hello is replayed.
 EarlyAtMostOnceInv ==
     \A c \in DOMAIN client :
         LET again == Resends /\ IsConnected(c) /\ ~IsResumed(client[c])
@@ -218,12 +236,22 @@ EarlyAuthInv ==
             \/ \E c \in DOMAIN client : client[c][1] = server[s][1]
 
 ----------------------------------------------------------------------------
-\* Without an attacker, every client eventually connects.
-FairSpec ==
+\* A pending handshake times out. Clients are finitely many, so one condition
+\* for all of them suffices.
+FairSpec == Spec /\ WF_vars(\E c \in DOMAIN client : Abort(c))
+
+\* Every handshake of a client ends, whatever the attacker does.
+HandshakeEndsProp ==
+    \A c \in 1..MaxClient :
+        c \in DOMAIN client ~> c \in Connected \cup aborted
+
+\* The network delivers the messages of a handshake.
+DeliveringSpec ==
     /\ Spec
     /\ WF_vars(\E hello \in Heard : Respond(hello, FALSE))
     /\ WF_vars(\E c \in DOMAIN client, answer \in Answer : Connect(c, answer))
 
+\* Without an attacker or a timeout, a client eventually connects.
 EstablishedProp == Len(client) = 1 ~> Connected = {1}
 
 \* The attacker can do no more than a bad network.

@@ -10,15 +10,15 @@
 EXTENDS Naturals
 
 CONSTANTS
-    Life,      \* a certificate is good for so many days,
-    Early,     \* and renewed so many days before its end
-    Outage,    \* the authority is down for at most so many days
-    Skew       \* a clock is wrong by at most so many days
+    Life,      \* the validity period of a certificate, in days
+    Early,     \* the days before its expiry at which it is renewed
+    Outage,    \* the longest outage of the certificate authority
+    Skew       \* the largest clock skew
 
 VARIABLES
     ages,      \* the certificates that the server has
     shown,     \* the one that it presents
-    down       \* for so many days the authority will be down
+    down       \* the remaining days of the authority's outage
 
 vars == <<ages, shown, down>>
 
@@ -34,7 +34,7 @@ Chosen == IF Newest >= Skew THEN Newest ELSE Oldest
 
 IsDue == Newest >= Life - Early
 
-\* The old one stays until all clocks agree that the new one is good.
+\* The old one stays until all clocks agree that the new one is valid.
 Install ==
     /\ IsDue
     /\ down = 0

@@ -86,7 +86,7 @@ export function opaque(min: number, max: number): Format<Bytes> {
   };
 }
 
-/** `Item name<min..max>`: so many bytes, not items. */
+/** `Item name<min..max>`: the bounds count bytes, not items. */
 export function list<Item>(item: Format<Item>, min: number, max: number): Format<readonly Item[]> {
   const bytes = opaque(min, max);
   return {

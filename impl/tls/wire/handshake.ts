@@ -51,7 +51,7 @@ export const newSessionTicket = struct({
   extensions: list(extension, 0, 2 ** 16 - 2),
 });
 
-/** Clients forget a ticket after so many seconds. Servers keep it as long as they have room. */
+/** The lifetime of a ticket at a client, in seconds. Servers keep it as long as they have room. */
 const lifetime = 7200;
 
 /** Without its binders a hello is what they cover. */

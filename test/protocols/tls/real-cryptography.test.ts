@@ -133,9 +133,9 @@ test.each([
 
 test('a client believes no authority that it does not know', () => {
   const certificates = credential(ed25519).chain;
-  const stranger = tlsCrypto({ encoding, authorities: [] });
+  const untrusting = tlsCrypto({ encoding, authorities: [] });
   expect(crypto.inspect(certificates, 'localhost')).toMatchObject({ isForName: true });
-  expect(stranger.inspect(certificates, 'localhost')).toBeUndefined();
+  expect(untrusting.inspect(certificates, 'localhost')).toBeUndefined();
 });
 
 test('what is no share of a group is refused', () => {

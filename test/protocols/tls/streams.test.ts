@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { model } from '../../../models/tls/model.ts';
-import { heardStreams, secureStreams } from '../../../models/tls/streams.ts';
+import { completeDelivery, secureStreams } from '../../../models/tls/streams.ts';
 import { canMake, symbolic } from '../../../models/tls/symbolic.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
 test('delivery is not guaranteed: a generated history shows a text that is lost', () => {
-  expect(brokenByChance(model.replay, heardStreams)).toBe('all that was written');
+  expect(brokenByChance(model.replay, completeDelivery)).toBe('all that was written');
 });
 
 test.each(['read', 'write'])(

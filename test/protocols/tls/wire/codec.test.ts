@@ -1,4 +1,4 @@
-/** What we say is understood, and what strangers say is understood or refused with the alert that RFC 8446 names. */
+/** Encoded messages decode to themselves. Other input is decoded, or refused with the alert that RFC 8446 names. */
 import { test as anyTest } from '@fast-check/vitest';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -118,7 +118,7 @@ function changed(hex: string, from: string, to: string): string {
 
 const { ClientHello, ServerHello, Certificate, CertificateVerify, Finished } = messages;
 
-describe('a stranger is told what is wrong', () => {
+describe('malformed input gets the right alert', () => {
   test.each([
     [
       'a hello without TLS 1.3',
@@ -183,7 +183,7 @@ describe('a stranger is told what is wrong', () => {
     ['more behind a Finished', `${Finished}${Finished}`, 'unexpected_message'],
     ['a request for a certificate', '0d00000401000000', 'unexpected_message'],
     ['a key update of a third kind', '1800000102', 'illegal_parameter'],
-    ['a message that nobody would wait for', '0bffffff', 'decode_error'],
+    ['an oversized message', '0bffffff', 'decode_error'],
     ['no message at all', '', 'unexpected_message'],
   ])('%s', (_, hex, alert) => {
     expect(alertOf(() => whole(bytesOf(hex)))).toBe(alert);
@@ -221,7 +221,7 @@ describe('a stranger is told what is wrong', () => {
   });
 });
 
-test('whoever cancels says only why the end follows', () => {
+test('user_canceled is only a warning', () => {
   expect(new ContentReader().readSealed('\x01\x5a\x15')).toEqual([]);
 });
 

@@ -65,7 +65,7 @@ const flipped = (bytes: string, at: number) =>
   bytes.slice(0, at) +
   String.fromCharCode(bytes.charCodeAt(at) ^ (at % 2 === 0 ? 1 : 0x80)) +
   bytes.slice(at + 1);
-/** Nobody looks at the version of a record that is not sealed. */
+/** The version field of a plaintext record is ignored. */
 const isLookedAt = (at: number) => at !== 1 && at !== 2;
 
 type End = ReturnType<typeof endOf>;
@@ -143,7 +143,7 @@ test('a server without room says so', () => {
   expect(end.said()).toBe('\x15\x03\x03\0\x02\x02\x50');
 });
 
-test('whoever is asked for a new key changes it', () => {
+test('a requested key update is performed', () => {
   // Our own client never asks.
   const asking = (encoding: Encoding): Encoding => ({
     ...encoding,

@@ -96,7 +96,7 @@ describe('our client and a server of node:tls', () => {
   });
 
   test.each([
-    ['nobody whom it knows has issued', tlsNode({}), 'localhost'],
+    ['an unknown authority has issued', tlsNode({}), 'localhost'],
     ['is for another name', tlsNode({ ca }), 'shop.example'],
   ])('do not talk if the client is shown a certificate that %s', async (_, node, name) => {
     const { port, refused } = await serve({});
@@ -203,7 +203,7 @@ describe('our server and a client of node:tls', () => {
     expect(await failureOf(dial(await serve(), options))).toContain(`alert ${reason}`);
   });
 
-  test('whoever does not speak TLS is told so', async () => {
+  test('a peer that does not speak TLS gets an alert', async () => {
     const socket = connectTcp({ port: await serve(), host });
     socket.write('GET / HTTP/1.1\r\n\r\n');
     const [answer] = await once(socket, 'data');

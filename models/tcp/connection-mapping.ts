@@ -41,6 +41,7 @@ const spec = defineSignature({
     Refuse: ['m'],
     ReceiveReset: ['m'],
     Challenge: ['m'],
+    Crash: ['h'],
   },
 });
 
@@ -80,6 +81,14 @@ function blockOf(connection: Connection | undefined) {
   };
 }
 
+/** For a host that is down, the count with which it will restart. */
+function isnCountOf(world: World, name: string): number {
+  const { records = [] } = world.nodes.get(name) ?? {};
+  const host: Host =
+    hostOf(world, name) ?? world.protocol.program(name).start(name, records, new Map()).state;
+  return host.isnCount;
+}
+
 const netOf = cached((sent: readonly Segment[]) => new Set(sent.map(abstractSegment)));
 
 const actionOfCall = {
@@ -93,7 +102,7 @@ const actionOfCall = {
 const mapping = spec.mapping({
   abstraction: (world) => ({
     tcb: new Map(hosts.map((host) => [host, blockOf(connectionOf(world, host))])),
-    count: new Map(hosts.map((host) => [host, hostOf(world, host)?.isnCount])),
+    count: new Map(hosts.map((host) => [host, isnCountOf(world, host)])),
     net: netOf(world.network.everSent as readonly Segment[]),
   }),
   actions: {
@@ -102,6 +111,7 @@ const mapping = spec.mapping({
       return type === 'read' ? [] : [actionOfCall[type], node];
     },
     input: ({ node }) => ['Abort', node],
+    crash: ({ node }) => ['Crash', node],
     timer: ({ node, event }) => [
       event.timer.startsWith('wait') ? 'EndTimeWait' : 'Retransmit',
       node,
@@ -141,7 +151,7 @@ function callsOf(
   if (!freeClients(world).includes(host)) return mayAbort ? [giveUp(host)] : [];
   const { state = 'CLOSED', acked = 0, next } = connectionOf(world, host) ?? {};
   if (state === 'CLOSED') {
-    const mayOpen = (hostOf(world, host)?.isnCount ?? 0) < opensMax;
+    const mayOpen = isnCountOf(world, host) < opensMax;
     return mayOpen ? [(isClient ? connect : listen)(host, peer)] : [];
   }
   const mayTransmit = acked === next && (state === 'ESTABLISHED' || state === 'CLOSE-WAIT');
@@ -154,7 +164,8 @@ function callsOf(
 }
 
 /** The RTO does not grow, since each value would be another world. */
-const protocol = tcp({ ...setting, hosts, firstIsn, isnStep, timeout: { least: 10, most: 10 } });
+const options = { ...setting, hosts, firstIsn, isnStep, timeout: { least: 10, most: 10 } };
+const protocol = tcp(options);
 
 function scope(name: string, bounds: Bounds): RefineScopeDefinition {
   return {
@@ -174,6 +185,14 @@ const once = { clients: ['alice'], opensMax: 1 };
 export const connectionScopes: readonly RefineScopeDefinition[] = [
   scope('OldSyn', { ...once, opensMax: 2, calls: ['abort'] }),
   scope('OldSynLarge', { ...once, opensMax: 2, calls: ['abort'] }),
+  {
+    ...scope('Crash', { ...once, opensMax: 2, calls: [] }),
+    // With blocks of one, a restart skips no ISN.
+    protocol: tcp({ ...options, isnBlock: 1 }),
+    faults: ['crash'],
+    crashable: ['alice'],
+    crashesMax: 2,
+  },
   scope('Simultaneous', { ...once, clients: hosts, calls: ['abort'] }),
   scope('Data', { ...once, calls: ['write', 'abort'] }),
   scope('Close', { ...once, calls: ['close'] }),

@@ -6,7 +6,7 @@
 (*                                                                         *)
 (* A segment stays in `net', so it may arrive late, twice or never.  Old   *)
 (* segments must neither open a connection nor become a part of a later    *)
-(* one.  A crash looks like an Abort whose reset never arrives.            *)
+(* one, even after a crash.                                                *)
 (*                                                                         *)
 (* Not modelled: pipelining and flow control, which TcpStream.tla has.     *)
 (* A host sends one byte at a time, and waits for its acknowledgement.     *)
@@ -118,6 +118,12 @@ Abort(h) ==
     /\ tcb[h].state \notin {"CLOSED", "LISTEN"}
     /\ Become(h, Closed, {Segment(h, tcb[h], "Reset", tcb[h].nxt)})
     /\ UNCHANGED count
+
+\* A crash is an Abort whose reset never arrives, so only the comparison with
+\* the code needs hosts that crash.  The count of ISNs is durable.
+Crashable == {}
+
+Crash(h) == tcb[h] # Closed /\ Become(h, Closed, {}) /\ UNCHANGED count
 
 OldestType(t) ==
     CASE t.state = "SYN-SENT" -> "Syn"
@@ -251,6 +257,7 @@ Next ==
     \/ \E h \in Server : Listen(h)
     \/ \E h \in Host : Close(h) \/ Retransmit(h) \/ EndTimeWait(h)
     \/ \E m \in net : Arrive(m)
+    \/ \E h \in Crashable : Crash(h)
 
 Spec == Init /\ [][Next]_vars
 

@@ -2,7 +2,7 @@
 import { defineSoak, input, type SoakClientView, type SoakView } from 'lockstep/model';
 import type { Cache } from '../../impl/http-cache/cache-state.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
-import type { Request, Response } from '../../impl/http-cache/message.ts';
+import type { Request, Response, Written } from '../../impl/http-cache/message.ts';
 import type { Origin } from '../../impl/http-cache/origin.ts';
 import { type Fields, fieldOf } from '../../impl/lib/http-fields/fields.ts';
 import { stepPropertiesOf } from './configured.ts';
@@ -28,6 +28,16 @@ const pages: readonly (readonly [text: string, ...fields: Fields])[] = [
   [both, ['Cache-Control', 'max-age=3'], ['Cache-Control', 'Private']],
   [both, ['Cache-Control', 'no-store, max-age=3']],
 ];
+
+/** A page that never changes. Clients ask for it once they have recovered, so the proxy has something to serve in the next outage. */
+const staticPage: Written = {
+  type: 'written',
+  uri: `${generated}static`,
+  fields: [['Cache-Control', `max-age=1, ${stale}`]],
+  body: 'static',
+  date: 0,
+};
+const site = [...siteWith(`${generated}a`), staticPage];
 
 /** Two users share each language, and each has a cookie. */
 const fieldsOf = (user: string): Fields => [
@@ -86,18 +96,30 @@ export const soak = defineSoak({
       answersHead: fc.constantFrom(true, true, false),
       datesPages: fc.constantFrom(true, true, false),
     }),
-  cluster: (setting) =>
-    withGateway(httpCache({ origin, proxy, clients, site: siteWith(`${generated}a`), ...setting })),
+  cluster: (setting) => withGateway(httpCache({ origin, proxy, clients, site, ...setting })),
   // Generated requests ask the gateway for errors. Only a timeout is a failure of the service.
   isSuccess: (outcome) => outcome.type === 'ok' || /^status (?!504)/.test(outcome.reason),
-  load: requestFor,
+  memory: () => ({ calledInRecovery: new Set<string>() }),
+  load(view) {
+    const {
+      client,
+      last,
+      phase,
+      memory: { calledInRecovery },
+    } = view;
+    const hasRecovered = calledInRecovery.has(client) && last?.outcome?.type === 'ok';
+    if (phase === 'recovery') calledInRecovery.add(client);
+    else calledInRecovery.delete(client);
+    if (phase !== 'recovery' || !hasRecovered) return requestFor(view);
+    return { method: 'GET', uri: staticPage.uri, fields: fieldsOf(client) };
+  },
   thinkTicks: [0, thinkTicksMax],
   operatorTicks: 50,
   // Browsers lose their pages during an outage, or their own stale copies would hide what the proxy does.
   operator(view) {
-    const { random, isLoaded } = view;
+    const { random, isLoaded, phase } = view;
     if (isOriginSilent(view)) return clients.map((node) => input(node, { type: 'evict' }));
-    if (!isLoaded || random.chance(0.9)) return [];
+    if (!isLoaded || phase === 'recovery' || random.chance(0.9)) return [];
     return [input(random.pick([proxy, ...clients]), { type: 'evict' })];
   },
   finalReads: ({ client }) => uris.map((uri) => ({ method: 'GET', uri, fields: fieldsOf(client) })),

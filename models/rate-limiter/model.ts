@@ -27,6 +27,7 @@ export const model = defineModel({
     { file: 'MCTokenBucket.cfg', expect: ok(1869, 2470, 14) },
     { file: 'MCSlidingWindow.cfg', expect: ok(2924, 3461, 16) },
     { file: 'MCSharedLimit.cfg', expect: ok(528, 3433, 18) },
+    { file: 'MCSharedLimitLiveness.cfg', expect: ok(268, 1515, 18) },
     { file: 'MCSharedLimitInTime.cfg', expect: ok(9594, 41_599, 25) },
     { file: 'MCSharedLimitInTimeAlone.cfg', expect: ok(3204, 13_268, 25) },
     { file: 'MCSharedLimitInTimeLarge.cfg', expect: ok(98_079, 318_782, 29) },

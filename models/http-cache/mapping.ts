@@ -59,7 +59,7 @@ export const mapping = spec.mapping({
     const pages = pagesOf(world);
     const traffic = trafficIn(world);
     const cache = cacheOf(world);
-    const passed = traffic.told.filter(({ request, response }) => isWrite(request) && response);
+    const passed = traffic.replies.filter(({ request, response }) => isWrite(request) && response);
     return {
       pages: pages.map((page) => ({ kind: kindOf(page), since: page.date })),
       date: dateIn(world),
@@ -83,7 +83,9 @@ export const mapping = spec.mapping({
       ),
       told: new Map<string, unknown>(
         usersOf(world).map((user) => {
-          const last = traffic.told.findLast((one) => one.user === user && !isWrite(one.request));
+          const last = traffic.replies.findLast(
+            (one) => one.user === user && !isWrite(one.request),
+          );
           if (last === undefined) return [user, 'Nothing'];
           const { response } = last;
           if (response === undefined) return [user, 'Failed'];

@@ -60,7 +60,7 @@ export interface Traffic {
   /** The requests of the cache for the page. */
   readonly asked: readonly MessageOf<'Request'>[];
   readonly answers: readonly MessageOf<'Response'>[];
-  readonly told: readonly Reply[];
+  readonly replies: readonly Reply[];
 }
 
 export function trafficIn(world: World): Traffic {
@@ -68,7 +68,7 @@ export function trafficIn(world: World): Traffic {
   const messages = world.network.everSent as readonly Message[];
   const requests = new Map<string, MessageOf<'Request'>>();
   const answers: MessageOf<'Response'>[] = [];
-  const told: Reply[] = [];
+  const replies: Reply[] = [];
   for (const message of messages) {
     if (message.type === 'Request') {
       if (message.request.uri === watched) requests.set(`${message.source} ${message.id}`, message);
@@ -78,12 +78,12 @@ export function trafficIn(world: World): Traffic {
     const request = requests.get(`${dest} ${message.id}`)?.request;
     if (request === undefined) continue;
     if (dest === name && isWatched(request)) answers.push(message);
-    if (source === name) told.push({ user: dest, request, response: unlessFailed(response) });
+    if (source === name) replies.push({ user: dest, request, response: unlessFailed(response) });
   }
   const asked = [...requests.values()].filter(
     ({ source, request }) => source === name && isWatched(request),
   );
-  return { asked, answers, told: name === 'proxy' ? told : repliesOfBrowser(world) };
+  return { asked, answers, replies: name === 'proxy' ? replies : repliesOfBrowser(world) };
 }
 
 const unlessFailed = (response: Response) => (response.status < 500 ? response : undefined);

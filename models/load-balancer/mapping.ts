@@ -84,7 +84,7 @@ export const mapping = spec.mapping({
         backends.flatMap((b) => (backendOf(world, b)?.queue ?? []).map(({ body }) => [body, b])),
       ),
       done: ofEach(requests, (r) => done.filter(({ body }) => body === r).length),
-      told: ofEach(requests, (r) => toldOf(world, r)),
+      told: ofEach(requests, (r) => outcomeOf(world, r)),
       change: ofEach(backends, (b) => changeOf(world, b)),
       heard: ofEach(balancers, (l) => ofEach(backends, (b) => heardBy(world, l, b))),
       released: ofEach(backends, (b) => releasedOf(world, b)),
@@ -181,14 +181,14 @@ function worked(context: MappingContext, message?: Message): readonly Action[] {
 /** The last request of a client, if its end is known. */
 function answered(before: World, after: World): readonly Action[] {
   return requestsOf(after)
-    .filter((r) => toldOf(before, r) !== toldOf(after, r))
-    .map((r) => ['Tell', r, toldOf(after, r)]);
+    .filter((r) => outcomeOf(before, r) !== outcomeOf(after, r))
+    .map((r) => ['Tell', r, outcomeOf(after, r)]);
 }
 
 const operationOf = ({ history }: World, r: string) =>
   history.find(({ operation }) => (operation as Request).body === r);
 
-function toldOf(world: World, r: string) {
+function outcomeOf(world: World, r: string) {
   const outcome = operationOf(world, r)?.outcome?.type;
   return outcome === undefined ? 'nothing' : { ok: 'ok', fail: 'failed', info: 'unknown' }[outcome];
 }

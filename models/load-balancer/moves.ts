@@ -27,7 +27,7 @@ export const toAll =
 
 /** `alice: done; gone: 1; ejected by l1: 1`: the result of each call, and what became of the backends. */
 export function summary({ world }: FinishedRun): string {
-  const told = world.history.map(({ process, outcome }) => {
+  const outcomes = world.history.map(({ process, outcome }) => {
     if (outcome === undefined) return `${process} waits`;
     return `${process}: ${outcome.type === 'ok' ? 'done' : outcome.reason}`;
   });
@@ -41,7 +41,7 @@ export function summary({ world }: FinishedRun): string {
       ...(failing > 0 ? [`failing for ${l}: ${failing}`] : []),
     ];
   });
-  return [...told, ...(gone > 0 ? [`gone: ${gone}`] : []), ...seen].join('; ');
+  return [...outcomes, ...(gone > 0 ? [`gone: ${gone}`] : []), ...seen].join('; ');
 }
 
 /** The backends that requests were sent to, in this order. */

@@ -85,7 +85,7 @@ function moves(world: World, b: NodeId, most: number): readonly Event[] {
   return leaves(changeOf(world, b)) ? [] : [leave(b)];
 }
 
-/** Requests, and so many changes of each backend. */
+/** Requests, and a bounded number of changes of each backend. */
 export const asking = (changes: number) => (world: World) => [
   ...asks(world),
   ...backendsIn(world).flatMap((b) => moves(world, b, changes)),

@@ -11,8 +11,8 @@ EXTENDS Naturals, FiniteSets
 CONSTANTS
     Backend,
     Heavy,          \* the backends of weight 3; the others have weight 1
-    MissesMax,      \* so many missed health checks make a backend unhealthy
-    ErrorsMax,      \* so many consecutive errors eject it
+    MissesMax,      \* the missed checks that make a backend unhealthy
+    ErrorsMax,      \* the consecutive errors that eject it
     MaxEjected,     \* the most backends that are ejected at once
     EjectionsMax,   \* the longest ejection, as a multiple of the first
     ColdMax,        \* the penalty with which slow start begins

@@ -1,6 +1,6 @@
 --------------------------- MODULE Deregistration ---------------------------
 (***************************************************************************)
-(* The removal of one backend while balancers may be dead for good.  In    *)
+(* The removal of one backend while balancers may never restart.  In       *)
 (* LoadBalancer.tla a backend waits for every balancer, and every balancer *)
 (* returns.  Here an operator deregisters a dead one, and the backend no   *)
 (* longer waits for it.                                                    *)

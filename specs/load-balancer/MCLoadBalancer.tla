@@ -55,7 +55,7 @@ RemoveAtWork(b) ==
     /\ gone' = gone \cup {b}
     /\ UNCHANGED <<requestVars, change, heard, released, view>>
 
-\* ... or when it has told them.
+\* ... or when it has notified them.
 RemoveAtOnce(b) ==
     /\ Leaves(change[b])
     /\ \A r \in Request : <<r, b>> \notin working

@@ -40,8 +40,8 @@ function measure(count: number, limits: Partial<Limits> = {}, happens: Happens =
   for (const [index, via] of vias.entries()) {
     clock.call(clients[index % clients.length] as string, { via, body: `${index}`, retry: false });
     if (index % 2 === 0) continue;
-    const told = happens[clock.now];
-    if (told !== undefined) clock.input('b1', told);
+    const given = happens[clock.now];
+    if (given !== undefined) clock.input('b1', given);
     clock.tick();
     queues.push(...backends.map((b) => clock.state<Backend>(b).queue.length));
     atFirst.push(clock.received.get('Request b1') ?? 0);

@@ -14,7 +14,7 @@ import { doneIn, recordsOf, replayed } from '../../../models/load-balancer/scope
 import { request } from '../../../models/load-balancer/workload.ts';
 import { brokenByChance } from '../../generated-history.ts';
 
-/** Alice's request was done, and she was told so. */
+/** Alice's request was executed and acknowledged. */
 const asked = applyAll(createWorld(replayed.protocol, {}), [request('alice', 'o1')]).world;
 const { world, steps } = settle(asked);
 const [backend = ''] = replayed.protocol.nodes.filter(
@@ -25,7 +25,7 @@ const brokenIn = (changed: World) => {
   const verdict = served.judge({ world: changed, steps: [] });
   return verdict.verdict === 'violation' ? verdict.broken : verdict.verdict;
 };
-const told = (outcome: Outcome): World => ({
+const withOutcome = (outcome: Outcome): World => ({
   ...world,
   history: world.history.map((entry) => ({ ...entry, outcome })),
 });
@@ -46,16 +46,18 @@ test('a request that was done twice is not', () => {
 
 test('a success without execution is a violation, and so is a failure after execution', () => {
   expect(brokenIn(written())).toBe('an answer means that it was done');
-  expect(brokenIn(told({ type: 'fail', reason: '' }))).toBe('a failure means that it was not done');
+  expect(brokenIn(withOutcome({ type: 'fail', reason: '' }))).toBe(
+    'a failure means that it was not done',
+  );
 });
 
 test('a backend that was removed does nothing', () => {
   expect(brokenIn(written({ type: 'removed' }, done))).toBe('nothing after the removal');
 });
 
-test('an error has a cause, and time that passes is none', () => {
+test('an error has a cause, and the passing of time is not one', () => {
   const words = (outcome: Outcome, faults: typeof steps = []) => {
-    const verdict = served.judge({ world: told(outcome), steps: [...steps, ...faults] });
+    const verdict = served.judge({ world: withOutcome(outcome), steps: [...steps, ...faults] });
     return verdict.verdict === 'violation' ? verdict.words : verdict.verdict;
   };
   const unexplained = 'o1 of alice has no answer, and nothing was wrong';

@@ -13,6 +13,8 @@ const patienceTicks = longWait * beatTicks + 2 * renewTicks + 2 * limitMax * (wo
 /** With a single credit, the slower stage is idle while the credit and the next request travel. */
 const periodTicks = workTicks + 2;
 const windowTicks = 100;
+/** The extra delay of the messages of a slow node. It lengthens the period by at most that much. */
+const delayTicks = 5;
 
 /** The envelope, and a job with a short body. */
 const messageBytes = 100;
@@ -39,8 +41,11 @@ function setupFor({ clients, isLearning, isFirstSlower, ...limits }: Drawn): Set
 }
 
 /** Six messages for a served request, and two for each refusal in its period. */
-const messagesPerSuccess = ({ clients }: Drawn): number =>
-  6 + (2 * clients * periodTicks) / beatTicks;
+const messagesPerSuccess = ({ clients }: Drawn, ticks = periodTicks): number =>
+  6 + (2 * clients * ticks) / beatTicks;
+const messagesWhenSlow = (drawn: Drawn): number =>
+  messagesPerSuccess(drawn, periodTicks + delayTicks);
+const refusals = { waived: 'refusals are the purpose; a check bounds the goodput instead' };
 
 export const soak = defineSoak({
   draw: (fc) =>
@@ -66,6 +71,8 @@ export const soak = defineSoak({
     return { body: `${sequence}`, urgent: random.chance(0.2) };
   },
   thinkTicks: ({ last }) => (last?.outcome?.type === 'fail' ? [beatTicks, 2 * beatTicks] : [0, 2]),
+  // No node may stay down, since every request passes the load shedder and both stages.
+  survives: [{ kind: 'slow node', delayTicks }],
   recoversFrom: [
     {
       name: 'a connection breaks, and loses a request',
@@ -79,7 +86,7 @@ export const soak = defineSoak({
   ],
   // A recovery lasts a quarter of a phase, and must outlast the clients' timeouts from before it.
   ticks: 4 * patienceTicks,
-  runs: 5,
+  runs: 6,
   invariants: (drawn) => invariantsOf(setupFor(drawn)),
   timed: (drawn) => timedOf(setupFor(drawn)),
   checks: [
@@ -108,9 +115,14 @@ export const soak = defineSoak({
     starvationTicks: {
       waived: 'a load shedder is not fair: it may refuse the same client every time',
     },
-    errorRate: { waived: 'refusals are the purpose; a check bounds the goodput instead' },
-    messagesPerOperation: messagesPerSuccess,
+    // A slow period; then the queue may be empty until a client has got its refusal and has waited; and a slow reply.
+    failoverTicks: periodTicks + 3 * delayTicks + 2 * beatTicks,
+    errorRate: refusals,
+    errorRateWithFault: refusals,
+    messagesPerOperation: (drawn) => messagesPerSuccess(drawn),
+    messagesPerOperationWithFault: messagesWhenSlow,
     bytesPerOperation: (drawn) => messagesPerSuccess(drawn) * messageBytes,
+    bytesPerOperationWithFault: (drawn) => messagesWhenSlow(drawn) * messageBytes,
     // Each client is refused at most once in a beat, and each of two senders renews once in its period.
     messagesPerTickInOutage: ({ clients }) => (2 * clients) / beatTicks + 4 / renewTicks,
     messagesPerTickAtRest: 0,

@@ -75,12 +75,9 @@ export const mapping = spec.mapping({
   actions: {
     deliver: (context) => received(context, context.event.message as Message),
     timer: (context) => (context.node === 'resolver' ? ticked(context) : stutter),
-    call({ node, event, effects }) {
-      const change = event.operation as Published;
-      const isWritten = node === 'ns' && effects.some(({ kind }) => kind === 'persist');
-      return isWritten && isVersion(change)
-        ? ['Publish', change.content.type === 'address']
-        : stutter;
+    call({ before, after }) {
+      const change = versionsOf(after)[versionsOf(before).length];
+      return change === undefined ? stutter : ['Publish', change.content.type === 'address'];
     },
     crash: ({ node }) =>
       node === 'resolver' ? [['Evict'], ['EvictServer'], ['DropQuestion']] : stutter,
@@ -148,13 +145,18 @@ function secondsLeft(resolver: Resolver | undefined, entry: Entry | undefined): 
   return resolver === undefined || entry === undefined ? 0 : entry.until - resolver.now;
 }
 
-const isVersion = ({ name, content }: Published): boolean =>
-  name === victim && (typeOf(content) ?? 'A') === 'A';
-
-/** The changes of the record, each with its serial. */
+/** The changes of the record, each with its serial. Deleting it from a deleted name or a CNAME changes neither the answer nor its serial. */
 function versionsOf({ nodes }: World) {
   const records = (nodes.get('ns')?.records ?? []) as readonly Published[];
-  return records.map((record, index) => ({ ...record, serial: index + 1 })).filter(isVersion);
+  const changes = records
+    .map((record, index) => ({ ...record, serial: index + 1 }))
+    .filter(({ name }) => name === victim);
+  return changes.filter(({ content }, at) => {
+    if ((typeOf(content) ?? 'A') !== 'A') return false;
+    if (content.type !== 'nodata') return true;
+    const earlier = changes.slice(0, at).findLast((one) => one.content.type !== 'nodata');
+    return earlier === undefined || typeOf(earlier.content) !== undefined;
+  });
 }
 
 /** A negative answer can be from any version without a record, and the serial says which. */

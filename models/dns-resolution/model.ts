@@ -11,7 +11,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
-import { refine, refineCrash, refineTransfer, settings } from './scopes.ts';
+import { refine, refineCrash, refineCrashLarge, refineTransfer, settings } from './scopes.ts';
 import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
 import { timedOf } from './timed.ts';
@@ -68,7 +68,7 @@ export const model = defineModel({
     workload: anything(Number.POSITIVE_INFINITY),
   },
   refine,
-  refineAlso: [refineTransfer, refineCrash],
+  refineAlso: [refineTransfer, refineCrash, refineCrashLarge],
   condition: boundedStaleness(fixed),
   invariants,
   stepProperties,

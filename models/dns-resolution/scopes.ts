@@ -104,12 +104,17 @@ export const refine: RefineScopeDefinition = {
 /** The resolver crashes at any time, and responses from before the crash reach its new queries. A constraint bounds the queries. */
 export const refineCrash: RefineScopeDefinition = {
   ...refine,
-  config: 'MCDnsResolutionRefineCrashLarge.cfg',
+  config: 'MCDnsResolutionRefineCrash.cfg',
   protocol: dnsResolution({ ...small, triesMax: 1 }),
   workload: each(resolve('alice')),
   faults: ['crash'],
   crashable: ['resolver'],
   crashesMax: 1,
+};
+
+export const refineCrashLarge: RefineScopeDefinition = {
+  ...refineCrash,
+  config: 'MCDnsResolutionRefineCrashLarge.cfg',
 };
 
 /** Two changes move to a secondary in batches of one, while it retries and its copy expires. */

@@ -1,5 +1,12 @@
 /** The durations of name resolution, and the cost of a lookup. The first two properties compare messages, and do not look into any node. */
-import { keyOf, notBefore, type TimedProperty, type TimedStep, within } from 'lockstep/model';
+import {
+  keyOf,
+  notBefore,
+  sameData,
+  type TimedProperty,
+  type TimedStep,
+  within,
+} from 'lockstep/model';
 import type { DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
@@ -51,12 +58,15 @@ function boundedLag({ retry, expire, secondTicks }: Setting): TimedProperty {
   });
 }
 
-/** The lookups that stubs have started. One that a CNAME starts again under the same key has a longer chain. */
-function stubLookupsOf(state: Resolver | undefined): readonly string[] {
-  return [...(state?.lookups ?? [])].flatMap(([key, { depth, waiters }]) => {
-    const chains = [...waiters.values()].map(({ aliases }) => aliases.length);
-    return depth === 0 ? `${Math.max(...chains)} ${key}` : [];
-  });
+/** The lookups that this step starts for stubs. A CNAME may start one under the key of one that has just ended, but with other waiters. */
+function stubLookupsStarted(step: TimedStep): number {
+  const [before, after] = [step.before, step.after] as [Resolver | undefined, Resolver];
+  return [...after.lookups].filter(([key, { depth, waiters }]) => {
+    const earlier = before?.lookups.get(key);
+    if (depth > 0 || earlier === undefined) return depth === 0;
+    if (received(step, 'Resolve') !== undefined) return false;
+    return ![...earlier.waiters].some(([stub, waiter]) => sameData(waiters.get(stub), waiter));
+  }).length;
 }
 
 /** Counts the queries on the network, since the resolver was last idle. Concurrent lookups share nested ones, so their limits add up. */
@@ -65,11 +75,8 @@ function boundedQueries({ queriesMax }: Setting): TimedProperty {
     let [lookups, queries] = [0, 0];
     return (step) => {
       if (step.node !== 'resolver' || step.after === undefined) return undefined;
-      const earlier = stubLookupsOf(step.before as Resolver | undefined);
-      if (earlier.length === 0) [lookups, queries] = [0, 0];
-      lookups += stubLookupsOf(step.after as Resolver).filter(
-        (one) => !earlier.includes(one),
-      ).length;
+      if (!(step.before as Resolver | undefined)?.lookups.size) [lookups, queries] = [0, 0];
+      lookups += stubLookupsStarted(step);
       const { length } = sent(step, 'Question');
       if (length === 0) return undefined;
       queries += length;

@@ -111,6 +111,8 @@ export const soak = defineSoak({
     outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
   survives: ['node down', 'network outage'],
   recoversFrom: ['packet loss', 'hung node'],
+  // A local limiter sends no messages. With four runs for each fault, a network fault nearly always meets shared ones.
+  runs: 17,
   invariants: ({ keysMax }) => [
     nodeInvariant(
       'a limiter tracks at most keysMax keys',

@@ -282,7 +282,7 @@ export async function mutateModel(
 async function mutateByName(
   model: Model,
   home: Home,
-  { seed, onProgress, replaySpec, refineSpec }: RandomOptions & LoadedSpecs,
+  { seed, histories, onProgress, replaySpec, refineSpec }: RandomOptions & LoadedSpecs,
 ): Promise<MutantsResult> {
   return mutate(model, {
     host: moduleHost(home.root ?? '.', home.load),
@@ -291,6 +291,7 @@ async function mutateByName(
     refineSpec,
     loadScope: (config) => (isLarge(config) ? undefined : loadFor(home, config)),
     check: (config) => checkMutant(home, config),
+    ...(histories === undefined ? {} : { histories }),
     ...(seed === undefined ? {} : { seed }),
     ...(onProgress === undefined ? {} : { onProgress }),
   });

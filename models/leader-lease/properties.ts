@@ -70,6 +70,17 @@ export const stepProperties = [
     },
   ),
   stepProperty<Client>(
+    'a session that advances has counted every beat on its clock, also those of a pause',
+    ({ before, event, world }) =>
+      isClient(before) && event.type === 'timer' && world.clock !== undefined,
+    ({ before, after, world, node }) =>
+      [...after.sessions].every(
+        ([lock, { beat, since }]) =>
+          beat === before.sessions.get(lock)?.beat ||
+          timeOf(world, node).monotonic < since + (beat + 1) * ticks.beat,
+      ),
+  ),
+  stepProperty<Client>(
     'a write is sent only if the lease covers the ticks that it needs',
     (step) => step.event.type === 'call' && sent(step, 'Write').length > 0,
     ({ before, world, node }) => {

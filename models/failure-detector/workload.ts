@@ -32,6 +32,8 @@ export function settled(world: World): string | undefined {
         if (told?.status !== 'alive' && told?.status !== 'suspect') continue;
         return `${i} says that ${j} is ${told.status}, and it is down: StrongCompletenessProp`;
       }
+      // A node that has left is silent, so a member that has restarted since may never hear of it.
+      if (is.status === 'left' && told === undefined) continue;
       // A node that has left twice has left by either announcement.
       const isSameIncarnation = is.status === 'left' || told?.incarnation === is.incarnation;
       if (told?.status === is.status && isSameIncarnation) continue;

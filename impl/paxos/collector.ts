@@ -19,7 +19,6 @@ import {
 } from './acceptor.ts';
 import { type Client, type ClientStep, call, clientProgram } from './client.ts';
 import type { AcceptorRecord, Message, PaxosEffect, Setting } from './message.ts';
-import { batchMax } from './removal.ts';
 
 export interface CollectingAcceptor extends Acceptor {
   readonly collector: Client;
@@ -60,10 +59,13 @@ function age(node: CollectingAcceptor): NodeStep {
   return { state: { ...node, ages }, effects: [collectLater(node)] };
 }
 
-/** Reads one abandoned register at a time. No removal ends while an acceptor is down, so only one batch of them is begun. */
+/** No removal ends while an acceptor is down, and each is retransmitted meanwhile. So a collector begins only a few. */
+const removalsMax = 2;
+
+/** Reads one abandoned register at a time. */
 function collect(node: CollectingAcceptor): NodeStep | undefined {
   const { collector } = node;
-  if (collector.attempt !== undefined || collector.removals.length >= batchMax) return undefined;
+  if (collector.attempt !== undefined || collector.removals.length >= removalsMax) return undefined;
   for (const [key, periods] of node.ages) {
     if (periods < abandonedAge || collector.removals.some((one) => one.key === key)) continue;
     return asCollector(touch(node, key).state, call(collector, { type: 'get', key }));

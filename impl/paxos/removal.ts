@@ -29,7 +29,7 @@ interface Remover {
 /** Bounds a client's memory while an acceptor is down. The acceptors collect the register of a dropped removal (collector.ts). */
 const removalsMax = 256;
 /** Bounds the traffic to an acceptor that is down: only the oldest removals are retransmitted. */
-export const batchMax = 16;
+const batchMax = 16;
 
 /** Replaces the removal of this key. The timer runs exactly while the client tracks any removal. */
 function track<State extends Remover>(

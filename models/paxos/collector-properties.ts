@@ -31,9 +31,9 @@ export const collectorInvariants = [
     sameData([...state.ages.keys()].sort(), emptyCells(state).toSorted()),
   ),
   nodeInvariant<Node>(
-    'a collector has at most 16 unfinished removals',
+    'a collector has at most two unfinished removals',
     collects,
-    ({ collector }) => collector.removals.length <= 16,
+    ({ collector }) => collector.removals.length <= 2,
   ),
 ];
 

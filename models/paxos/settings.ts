@@ -37,7 +37,7 @@ const casPaxos = (fc: FastCheck) =>
     attemptsMax: fc.constantFrom(6, 2, 12),
     keys: similarNames(fc, 2, { stem: key }),
     removalTicks: fc.constantFrom(20, 7),
-    collectTicks: fc.constantFrom(null, null, 25),
+    collectTicks: fc.constantFrom(null, null, 6),
   });
 
 const singleDecree = (fc: FastCheck) =>
@@ -72,13 +72,15 @@ export const settings = defineSettings({
           }
         : {
             protocol: paxos({ ...options, collectTicks }),
-            workload: anything(0, moreKeys),
+            // With few calls and a clock, registers are left unused for long enough.
+            workload: anything(0, moreKeys, 2),
+            clock: { share: 0.8 },
             // After a disk loss there may never be a quorum again, and the collectors would not come to rest.
             faults: usualFaults,
           };
     return {
-      ...load,
       clock: { share: 0.4 },
+      ...load,
       survives: spare > 0 ? subsets(acceptors, spare) : [],
       constants: constantsOf(acceptors, prepareQuorum, acceptQuorum),
     };

@@ -43,14 +43,15 @@ function hasLostDisk(world: World, node: NodeId): boolean {
 export const otherKey = 'constructor';
 
 /** As many requests for the register of the specification as it remembers: its whole state can then be seen. */
-export function anything(remembered: number, moreKeys: readonly string[] = []) {
+export function anything(remembered: number, moreKeys: readonly string[] = [], callsMax = 12) {
   return (world: World): readonly Event[] => {
     const first = formatNew(world);
     if (first.length > 0) return first;
     const asked = world.history.filter(({ operation }) => (operation as Operation).key === key);
     const keys = [...(asked.length < remembered ? [key] : []), otherKey, ...moreKeys];
     return world.protocol.clients.flatMap((client) => {
-      if (openOperation(world, client) !== undefined || callsOf(world, client) >= 12) return [];
+      if (openOperation(world, client) !== undefined || callsOf(world, client) >= callsMax)
+        return [];
       if (hasLostDisk(world, client)) return [];
       return keys.flatMap((one) => choices(world, one).map((operation) => call(client, operation)));
     });

@@ -6,7 +6,15 @@ import type { Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dataScript, readDataScript } from '../../study/data-script.ts';
 import type { ProtocolData } from '../../study/player/data.ts';
-import { attributesOf, clickFor, follow, type Site, textOf, textsOf } from './open-site.ts';
+import {
+  attributesOf,
+  clickFor,
+  follow,
+  type Site,
+  startFigures,
+  textOf,
+  textsOf,
+} from './open-site.ts';
 
 const packed = (data: unknown) => deflateRawSync(JSON.stringify(data)).toString('base64url');
 
@@ -87,6 +95,8 @@ function testLesson(site: Site, page: () => Page): void {
 
   test('runs a command, and shows a liveness counterexample with its loop', async () => {
     const command = 'figure.command[data-configs*=BrokenPatience]';
+    // A figure that starts moves the text below it, and the click would miss.
+    await startFigures(page());
     await page().click(`${command} button`);
     await page().waitForSelector(`${command} [data-verdict=violation]`);
     expect(await textOf(page(), `${command} .verdict`)).toMatch(/Inv is violated/);

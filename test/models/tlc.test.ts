@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { withExpectation } from '../../harness/conformance/expectation.ts';
+import type { Model } from '../../harness/conformance/model.ts';
 import type { CheckResult } from '../../harness/conformance/result.ts';
 import { runEngine } from '../../scripts/engine/engine.ts';
 import { modelTargets, type Target } from '../../scripts/engine/target.ts';
@@ -15,15 +16,28 @@ import { TlcRecords } from './tlc-records.ts';
 const found = await availableTlc();
 const { TLC } = process.env;
 
-/** Of the answers that are on record, so many are asked for again. */
-const repeated = TLC === 'all' ? 1 : 0.05;
+/** The share of the recorded answers that TLC is asked for again. */
+const repeated = (target: Target): number => (TLC === 'all' ? 1 : isLarge(target) ? 0 : 0.05);
+const isLarge = ({ config }: Pick<Target, 'config'>): boolean => config.endsWith('Large.cfg');
+
+/** The configurations with an expected result, and those of the scopes of refinement. */
+function targetsOf(model: Model): readonly Target[] {
+  const folder = specFolder(model.name) ?? '';
+  const scopes = [model.refine, ...(model.refineAlso ?? [])];
+  const all = [
+    ...modelTargets(model, folder),
+    ...scopes.flatMap(({ config }) => modelTargets(model, folder, { config })),
+  ];
+  return [...new Map(all.map((target) => [target.config, target])).values()];
+}
 
 const cases = models.flatMap((model) => {
   const records = new TlcRecords(model.name);
-  return modelTargets(model, specFolder(model.name) ?? '').map((target) => {
+  return targetsOf(model).map((target) => {
     // To find an answer means to hash its texts.
     const recorded = isWhole ? records.find(target.spec, target.config) : undefined;
-    const isAsked = found !== undefined && (recorded === undefined || Math.random() < repeated);
+    const isAsked =
+      found !== undefined && (recorded === undefined || Math.random() < repeated(target));
     return {
       ...target,
       records,
@@ -36,7 +50,7 @@ const cases = models.flatMap((model) => {
 
 async function ask({ spec, config }: Target): Promise<CheckResult> {
   if (found === undefined) throw new Error('there is no TLC to ask');
-  return runTlc({ ...found, spec, config, small: true });
+  return runTlc({ ...found, spec, config, small: !isLarge({ config }) });
 }
 
 describe.skipIf(!isWhole)('TLC and the engine agree', () => {

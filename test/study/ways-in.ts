@@ -77,10 +77,12 @@ export function testWaysIn(site: Site): void {
 
   test.runIf(has('retry-budget'))('computes a chart again when its slider moves', async () => {
     const page = await site.open('retry-budget.html');
-    await page.evaluate(() => document.querySelector('figure.chart')?.scrollIntoView());
-    const plots = await page.waitForSelector('figure.chart[aria-busy=false] .plots');
+    // The charts nearby start too, and any of them may finish first.
+    const chart = 'figure[data-chart=hedging]';
+    await page.$eval(chart, (figure) => figure.scrollIntoView());
+    const plots = await page.waitForSelector(`${chart}[aria-busy=false] .plots`);
     const before = await plots?.evaluate(({ innerHTML }) => innerHTML);
-    await page.focus('figure.chart input');
+    await page.focus(`${chart} input`);
     await page.keyboard.press('Home');
     await page.waitForFunction((each, old) => each?.innerHTML !== old, {}, plots, before);
     expect(await textsOf(page, 'figure.chart .verdict')).toEqual([]);

@@ -2,7 +2,7 @@
 import { entriesFrom, withEntry } from '../lib/collections/sorted-map.ts';
 import type { Key, Range } from '../lib/transactions/keys.ts';
 import { sizeOf } from '../lib/validation/shape.ts';
-import { type Chains, kept, upto } from '../snapshot-isolation/versions.ts';
+import { type Chains, retained, versionAt } from '../snapshot-isolation/versions.ts';
 import type { Row } from './message.ts';
 
 export interface Versions {
@@ -29,7 +29,7 @@ export function installed(
     const chain = [...(chains.get(rowName(key)) ?? []), { ts: timestamp, out: 0, value }];
     const oldestKept = chain.length > versionsMax ? chain.at(-versionsMax) : undefined;
     horizon = Math.max(horizon, oldestKept?.ts ?? 0);
-    chains = withEntry(chains, rowName(key), kept(chain, horizon));
+    chains = withEntry(chains, rowName(key), retained(chain, horizon));
   }
   return { chains, horizon };
 }
@@ -45,7 +45,7 @@ export function rowsAt(
   for (const { from, to } of reads) {
     for (const [name] of entriesFrom(chains, rowName(from))) {
       if (name >= rowName(to)) break;
-      const { value } = upto(chains, name, timestamp);
+      const { value } = versionAt(chains, name, timestamp);
       if (value === null) continue;
       const row: Row = [name.slice(1), value];
       bytes += sizeOf(row);

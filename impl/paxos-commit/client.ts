@@ -21,7 +21,7 @@ export interface Client {
   /** The operation that waits for an answer, if any. Forgotten in a crash, with its caller. */
   readonly open: ClientOperation['type'] | undefined;
   /** The leader that is asked next. */
-  readonly asks: number;
+  readonly leaderIndex: number;
 }
 
 /** `commit` asks for the commit; `query` only asks how it ended. Both return the decision. */
@@ -48,13 +48,13 @@ function begin(state: Client, { type }: ClientOperation): ClientStep | undefined
   return ask({ ...state, open: type });
 }
 
-/** The same question again, to the next leader. */
+/** Sends the request or the query to the next leader. */
 function ask(state: Client): ClientStep | undefined {
-  const { self: source, open, asks, transaction } = state;
+  const { self: source, open, leaderIndex, transaction } = state;
   if (open === undefined) return undefined;
-  const dest = transaction.leaders[asks] as NodeId;
+  const dest = transaction.leaders[leaderIndex] as NodeId;
   return {
-    state: { ...state, asks: (asks + 1) % transaction.leaders.length },
+    state: { ...state, leaderIndex: (leaderIndex + 1) % transaction.leaders.length },
     effects: [
       send({ type: open === 'commit' ? 'Request' : 'Inquiry', source, dest }),
       setTimer('retry', ticks.resend),
@@ -84,7 +84,7 @@ export type ClientProgram = Program<
 export function clientProgram(transaction: Transaction): ClientProgram {
   return {
     start: (self, [decision]) => ({
-      state: { transaction, self, phase: decision ?? 'waiting', open: undefined, asks: 0 },
+      state: { transaction, self, phase: decision ?? 'waiting', open: undefined, leaderIndex: 0 },
       effects: [],
     }),
     receive(state, { type }) {

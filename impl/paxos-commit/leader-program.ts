@@ -1,15 +1,15 @@
 /** The program of a leader, which maps events to actions. The guards are in leader.ts. */
 import type { NodeId, Program } from '../protocol.ts';
 import {
+  activate,
   beginBallot,
   countAcceptance,
   countPromise,
   type Leader,
   type LeaderStep,
   recover,
+  repeatDecision,
   requestVotes,
-  tellAgain,
-  wake,
 } from './leader.ts';
 import type { CommitEffect, LeaderRecord, Message, Transaction } from './message.ts';
 
@@ -28,30 +28,30 @@ export function leaderProgram(transaction: Transaction): LeaderProgram {
     receive(state, message) {
       switch (message.type) {
         case 'Request':
-          return tellAgain(state, message.source) ?? awake(state, requestVotes);
+          return repeatDecision(state, message.source) ?? whenActive(state, requestVotes);
         case 'Inquiry':
-          return tellAgain(state, message.source) ?? wake(state);
+          return repeatDecision(state, message.source) ?? activate(state);
         case 'Phase1b':
           return countPromise(state, message);
         case 'Phase2b':
           // The transaction's leader may have failed, and this one may be the only survivor.
-          return awake(state, (woken) => countAcceptance(woken, message));
+          return whenActive(state, (activated) => countAcceptance(activated, message));
         default:
           return undefined;
       }
     },
     timeout: (state, timer) => beginBallot(state, { rm: timer.split(' ')[1] as NodeId }),
-    input: (state) => wake(state),
+    input: (state) => activate(state),
   };
 }
 
 /** Activates the leader if it was inactive, and then takes the step. An inactive leader has no state of the transaction. */
-function awake(
+function whenActive(
   state: Leader,
   take: (state: Leader) => LeaderStep | undefined,
 ): LeaderStep | undefined {
-  const woken = wake(state);
-  const step = take(woken?.state ?? state);
-  if (woken === undefined || step === undefined) return step;
-  return { state: step.state, effects: [...woken.effects, ...step.effects] };
+  const activated = activate(state);
+  const step = take(activated?.state ?? state);
+  if (activated === undefined || step === undefined) return step;
+  return { state: step.state, effects: [...activated.effects, ...step.effects] };
 }

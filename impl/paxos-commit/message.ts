@@ -80,7 +80,7 @@ export type CommitEffect = Effect<
 >;
 
 /** The message that carries a decision. */
-export function telling(decision: Decision): 'Commit' | 'Abort' {
+export function decisionType(decision: Decision): 'Commit' | 'Abort' {
   return decision === 'committed' ? 'Commit' : 'Abort';
 }
 
@@ -89,5 +89,5 @@ export const ticks = {
   /** Between two sendings of the same message. */
   resend: 10,
   /** How long the first leader waits for a vote before it begins a ballot; the second twice as long, and so on. */
-  doubt: 30,
+  voteTimeout: 30,
 } as const;

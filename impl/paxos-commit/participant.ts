@@ -22,7 +22,7 @@ export interface Participant {
   readonly self: NodeId;
   readonly phase: 'working' | 'prepared' | Decision;
   /** The leader that is asked next. */
-  readonly asks: number;
+  readonly leaderIndex: number;
 }
 
 type ParticipantStep = Step<Participant, CommitEffect>;
@@ -30,13 +30,13 @@ type ParticipantStep = Step<Participant, CommitEffect>;
 /** First boot: the record makes the transaction known, so that work lost in a crash cannot be mistaken for no work. */
 function join(transaction: Transaction, self: NodeId): ParticipantStep {
   return {
-    state: { transaction, self, phase: 'working', asks: 0 },
+    state: { transaction, self, phase: 'working', leaderIndex: 0 },
     effects: [persist('working')],
   };
 }
 
 /**
- * The vote is durable before it is sent: the acceptors remember the vote, but only its own disk has the work (VoteTruthInv).
+ * The vote is durable before it is sent: the acceptors remember the vote, but only its own disk has the work (VoteValidityInv).
  * @spec PaxosCommit!Prepare
  */
 export function prepare(state: Participant): ParticipantStep | undefined {
@@ -90,10 +90,10 @@ function castVote({ transaction, self }: Participant, vote: Vote): readonly Comm
 /** In doubt: the vote may be lost, or the decision. One leader after another is asked, since any may be down. */
 function inquire(state: Participant): ParticipantStep | undefined {
   if (state.phase !== 'prepared') return undefined;
-  const { self, asks, transaction } = state;
-  const dest = transaction.leaders[asks] as NodeId;
+  const { self, leaderIndex, transaction } = state;
+  const dest = transaction.leaders[leaderIndex] as NodeId;
   return {
-    state: { ...state, asks: (asks + 1) % transaction.leaders.length },
+    state: { ...state, leaderIndex: (leaderIndex + 1) % transaction.leaders.length },
     effects: [
       ...castVote(state, 'prepared'),
       send({ type: 'Inquiry', source: self, dest }),
@@ -109,7 +109,7 @@ function recover(
   records: readonly ParticipantRecord[],
 ): ParticipantStep {
   const last = records.at(-1);
-  const state = { transaction, self, asks: 0 } as const;
+  const state = { transaction, self, leaderIndex: 0 } as const;
   switch (last) {
     case 'prepared':
       return { state: { ...state, phase: last }, effects: [setTimer('resend', ticks.resend)] };
@@ -137,7 +137,7 @@ function read(state: Participant): ParticipantStep {
 }
 
 /** An input: the work is done, or it has failed. */
-export interface WorkEnds {
+export interface WorkResult {
   readonly type: 'prepare' | 'refuse';
 }
 
@@ -146,7 +146,7 @@ export type ParticipantProgram = Program<
   Message,
   ParticipantRecord,
   Read,
-  WorkEnds,
+  WorkResult,
   CommitEffect
 >;
 

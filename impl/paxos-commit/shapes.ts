@@ -5,7 +5,7 @@ import { giveUp, type Shapes } from '../lib/validation/validated.ts';
 import type { NodeId } from '../protocol.ts';
 import type { ClientOperation } from './client.ts';
 import type { TakeOver } from './leader-program.ts';
-import type { Read, WorkEnds } from './participant.ts';
+import type { Read, WorkResult } from './participant.ts';
 
 export function paxosCommitShapes({
   client,
@@ -23,7 +23,7 @@ export function paxosCommitShapes({
     ],
     inputs: [
       [[client], giveUp],
-      [participants, variants<WorkEnds>({ prepare: {}, refuse: {} })],
+      [participants, variants<WorkResult>({ prepare: {}, refuse: {} })],
       [leaders, variants<TakeOver>({ 'take over': {} })],
     ],
   } satisfies Shapes;

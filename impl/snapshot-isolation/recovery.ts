@@ -32,7 +32,7 @@ export function restart(records: readonly LogRecord[]): StoreStep {
     pending: [],
     chains: sortedMap(chains),
     multiVersionKeys: new Set(),
-    overtakenKeys: new Set(),
+    outConflictKeys: new Set(),
     oldReads: { keys: new Map(), ranges: new Map() },
     transactions: new Map(),
     sessions: sortedMap(sessions),

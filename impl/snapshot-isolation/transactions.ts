@@ -7,7 +7,7 @@ import { sortedMap, withEntry } from '../lib/collections/sorted-map.ts';
 import { isIn, type Key, type Range, type Value } from '../lib/transactions/keys.ts';
 import { numberOf, sessionOf, type Tx } from '../lib/transactions/names.ts';
 import type { Actions, NamedValues } from '../protocol.ts';
-import { overtaken, overtakes } from './conflicts.ts';
+import { addInConflicts, addOutConflicts } from './conflicts.ts';
 import {
   covers,
   hasRead,
@@ -20,7 +20,7 @@ import {
   type Transaction,
   withTransaction,
 } from './store.ts';
-import { latest, type Seen, upto } from './versions.ts';
+import { latest, type Seen, versionAt } from './versions.ts';
 
 export interface TransactionInputs {
   Configure: { readonly mode: Mode };
@@ -30,7 +30,7 @@ export interface TransactionInputs {
   Write: { readonly tx: Tx; readonly key: Key; readonly value: Value };
 }
 
-/** Once and forever.
+/** Sets the isolation mode, which never changes afterwards.
  *  @spec SnapshotIsolation!Configure */
 export function configure(
   store: Store,
@@ -57,7 +57,7 @@ export function begin(
     reads: new Map(),
     ranges: [],
     writes: new Map(),
-    overtakenBy: [],
+    outConflicts: [],
     inMax: 0,
     outFirst: 0,
     outSecond: 0,
@@ -75,7 +75,7 @@ export function read(store: Store, { tx, key }: TransactionInputs['Read']): Stor
   if (transaction === undefined) return undefined;
   if (transaction.writes.has(key) || hasRead(transaction, key) !== undefined) return undefined;
   const reads = withEntry(transaction.reads, key, visible(store, transaction, key));
-  const after = overtaken(store, { ...transaction, reads }, [key]);
+  const after = addOutConflicts(store, { ...transaction, reads }, [key]);
   return { state: withTransaction(store, tx, after), effects: [] };
 }
 
@@ -96,13 +96,13 @@ export function readRange(
     .map((key) => [key, visible(store, transaction, key)] as const);
   const reads = sortedMap([...transaction.reads, ...found]);
   const ranges = [...transaction.ranges, lock];
-  const after = overtaken(store, { ...transaction, reads, ranges }, keys);
+  const after = addOutConflicts(store, { ...transaction, reads, ranges }, keys);
   return { state: withTransaction(store, tx, after), effects: [] };
 }
 
 /** A read returns the version of the snapshot. Under OCC it returns the current one, which validation checks again. */
 function visible({ mode, chains }: Store, { snapshot }: Transaction, key: Key): Seen {
-  return mode === 'OCC' ? latest(chains, key) : upto(chains, key, snapshot);
+  return mode === 'OCC' ? latest(chains, key) : versionAt(chains, key, snapshot);
 }
 
 /** @spec SnapshotIsolation!Write */
@@ -115,7 +115,7 @@ export function write(
   const writes = withEntry(transaction.writes, key, value);
   const after = withTransaction(store, tx, { ...transaction, writes });
   // The key need not exist: a transaction that found it absent has locked it, or its range.
-  return { state: overtakes(after, tx, key), effects: [] };
+  return { state: addInConflicts(after, tx, key), effects: [] };
 }
 
 /** The transaction's view of a key that it has read or written. */

@@ -1,12 +1,12 @@
 /** Deletes versions that no snapshot can see. The oldest snapshot decides, not the oldest writer. */
 import type { Key } from '../lib/transactions/keys.ts';
 import { horizon, type Store, type StoreStep, withChain } from './store.ts';
-import { kept } from './versions.ts';
+import { retained } from './versions.ts';
 
 /** @spec SnapshotIsolation!Vacuum */
 export function vacuum(store: Store, { key }: { readonly key: Key }): StoreStep | undefined {
   const chain = store.chains.get(key) ?? [];
-  const left = kept(chain, horizon(store));
+  const left = retained(chain, horizon(store));
   if (left.length === chain.length) return undefined;
   return { state: withChain(store, key, left), effects: [] };
 }

@@ -1,6 +1,6 @@
 /**
  * Chains of versions, one for each key, the oldest first. A version is known by the commit that installed it; 0 is no
- * version at all. A version also carries what is left of its writer for SSI: the first commit that had overtaken it.
+ * version at all. A version also carries what is left of its writer for SSI: the first commit among its out-conflicts.
  */
 import type { Key, Value } from '../lib/transactions/keys.ts';
 
@@ -31,7 +31,7 @@ export function latest(chains: Chains, key: Key): Seen {
 }
 
 /** The version that a snapshot holds. */
-export function upto(chains: Chains, key: Key, snapshot: Timestamp): Seen {
+export function versionAt(chains: Chains, key: Key, snapshot: Timestamp): Seen {
   return seen(chains.get(key)?.findLast(({ ts }) => ts <= snapshot));
 }
 
@@ -40,7 +40,7 @@ function seen(version: Version | undefined): Seen {
 }
 
 /** The versions of a chain that vacuum keeps if no snapshot is older than the horizon: those whose successor is newer. */
-export function kept(chain: Chain, horizon: Timestamp): Chain {
+export function retained(chain: Chain, horizon: Timestamp): Chain {
   return chain.filter((_, index) => {
     const next = chain[index + 1];
     return next === undefined || next.ts > horizon;

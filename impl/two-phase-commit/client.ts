@@ -57,7 +57,7 @@ function ask({ self, transaction }: Client, type: 'Request' | 'Inquiry'): Transa
 
 /**
  * Durable before it is confirmed: the confirmation lets the coordinator forget, and a client that had to ask again would get the
- * presumed abort (ClientTruthInv).
+ * presumed abort (ClientOutcomeInv).
  * @spec TwoPhaseCommit!LearnOutcome
  */
 export function learnOutcome(
@@ -69,13 +69,13 @@ export function learnOutcome(
     state: { ...state, phase: decision, open: undefined },
     effects: [
       persist(decision),
-      ...(state.open === undefined ? [] : closing(decision)),
+      ...(state.open === undefined ? [] : completion(decision)),
       ...(decision === 'committed' ? [setTimer('ack', ticks.now)] : []),
     ],
   };
 }
 
-function closing(output: Decision): readonly TransactionEffect[] {
+function completion(output: Decision): readonly TransactionEffect[] {
   return [complete({ type: 'ok', output }), cancelTimer('retry')];
 }
 
@@ -116,7 +116,7 @@ export function retry(state: Client): ClientStep | undefined {
 }
 
 /**
- * The caller waits no longer. A query without an answer has not happened; a request may still take effect, so its outcome
+ * The operation has timed out. A query without an answer has not happened; a request may still take effect, so its outcome
  * is unknown.
  */
 export function giveUp(state: Client): ClientStep | undefined {

@@ -52,7 +52,7 @@ export function partiesOf({ participants, client }: Transaction): readonly NodeI
 }
 
 /** The message that carries a decision. */
-export function telling(decision: Decision): 'Commit' | 'Abort' {
+export function decisionType(decision: Decision): 'Commit' | 'Abort' {
   return decision === 'committed' ? 'Commit' : 'Abort';
 }
 
@@ -73,7 +73,7 @@ export const ticks = {
   /** The time that a prepared participant waits before each inquiry. */
   inquiry: 30,
   /** The time for which the coordinator remembers an abort. Later inquiries are answered by presumed abort. */
-  memory: 100,
+  abortRetention: 100,
 } as const;
 
 /** One timer for each message that is retransmitted: `prepare rm1`. */

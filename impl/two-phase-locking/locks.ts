@@ -22,7 +22,7 @@ export interface Locks {
   /** Requests that wait; the first goes first. A transaction waits for one lock at a time. */
   readonly queue: readonly LockRequest[];
   /** The modes that are held to the end. Without shared locks the store is read committed: degree 2 of Gray et al. 1976. */
-  readonly kept: readonly Lock['mode'][];
+  readonly longDuration: readonly Lock['mode'][];
   /** Under wound-wait (wound-wait.ts) the priority of each transaction, and the queue is ordered by age. Otherwise empty. */
   readonly timestamps: ReadonlyMap<Tx, number>;
   /** Transactions that cannot be wounded. */
@@ -32,12 +32,12 @@ export interface Locks {
 export const noLocks: Locks = {
   held: new Map(),
   queue: [],
-  kept: ['read', 'write'],
+  longDuration: ['read', 'write'],
   timestamps: new Map(),
   prepared: new Map(),
 };
 
-/** No text lies between a key and this key with a NUL behind it. */
+/** The range of a single key: no string sorts between `key` and `key` followed by NUL. */
 export function only(key: Key): Range {
   return { from: key, to: `${key}\0` };
 }
@@ -48,10 +48,11 @@ export function lock(locks: Locks, request: LockRequest): Locks | undefined {
   const { tx, mode, range } = request;
   const own = locks.held.get(tx) ?? [];
   const isNew = !own.some((one) => includes(one, request));
-  const isKept = locks.kept.includes(mode);
+  const isLongDuration = locks.longDuration.includes(mode);
   return {
     ...locks,
-    held: isNew && isKept ? withEntry(locks.held, tx, [...own, { mode, range }]) : locks.held,
+    held:
+      isNew && isLongDuration ? withEntry(locks.held, tx, [...own, { mode, range }]) : locks.held,
     queue: locks.queue.filter((one) => one.tx !== tx),
   };
 }
@@ -64,8 +65,8 @@ export function enqueue(locks: Locks, request: LockRequest): Locks | undefined {
   return isDeadlocked(after, request) ? undefined : after;
 }
 
-/** The transaction has ended, perhaps while it waited. */
-export function leave(locks: Locks, tx: Tx): Locks {
+/** Releases the locks of a transaction that has ended, and removes its request from the queue. */
+export function releaseAll(locks: Locks, tx: Tx): Locks {
   return {
     ...locks,
     held: without(locks.held, tx),
@@ -95,7 +96,7 @@ export function conflictingHolders({ held }: Locks, request: LockRequest): reado
 function waitsFor(locks: Locks, request: LockRequest): readonly Tx[] {
   const holders = conflictingHolders(locks, request);
   const before = requestsBefore(locks, request);
-  const ahead = before.filter((one) => competes(locks, one, request)).map(({ tx }) => tx);
+  const ahead = before.filter((one) => queuesBehind(locks, one, request)).map(({ tx }) => tx);
   return [...holders, ...ahead];
 }
 
@@ -130,13 +131,13 @@ function conflicts(one: Lock, other: Lock): boolean {
 }
 
 /** Whether the request must wait behind this one. It need not for a key that its transaction has locked already. */
-function competes(locks: Locks, ahead: LockRequest, request: LockRequest): boolean {
+function queuesBehind(locks: Locks, ahead: LockRequest, request: LockRequest): boolean {
   const { tx, mode } = request;
   const isLocked = mode === 'read' && hasLocked(locks, tx, ahead.range.from);
   return conflicts(ahead, request) && !isLocked;
 }
 
-/** The transaction has read the key, and wants to write it. */
+/** Whether the request is a lock upgrade: its transaction has read the key, and wants to write it. */
 function upgrades(locks: Locks, { tx, mode, range }: LockRequest): boolean {
   return mode === 'write' && hasLocked(locks, tx, range.from);
 }
@@ -145,7 +146,7 @@ function hasLocked({ held }: Locks, tx: Tx, key: Key): boolean {
   return held.get(tx)?.some(({ range }) => isIn(range, key)) === true;
 }
 
-/** The first lock makes the second one unnecessary. */
+/** Whether the first lock covers the second one. */
 export function includes(one: Lock, other: Lock): boolean {
   const isWide = one.range.from <= other.range.from && other.range.to <= one.range.to;
   return isWide && (one.mode === 'write' || other.mode === 'read');

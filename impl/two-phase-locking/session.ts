@@ -6,7 +6,7 @@ import { withEntry } from '../lib/collections/sorted-map.ts';
 import { type Request, type Result, replyTo } from '../lib/transactions/message.ts';
 import { type Tx, txOf } from '../lib/transactions/names.ts';
 import { answerTo, execute, wait } from './accesses.ts';
-import { abort, breakDeadlock, commit } from './ends.ts';
+import { abort, breakDeadlock, commit } from './commit-abort.ts';
 import {
   type Session,
   type Store,
@@ -14,7 +14,7 @@ import {
   type Transaction,
   withTransaction,
 } from './store.ts';
-import { acquire, withPriority } from './wounds.ts';
+import { acquire, withPriority } from './wound-wait-store.ts';
 
 /** Returns undefined if the request is ignored. The client will repeat it. */
 export function serve(store: Store, request: Request): StoreStep | undefined {
@@ -23,7 +23,7 @@ export function serve(store: Store, request: Request): StoreStep | undefined {
   if (session?.number === number && session.end === 'committed')
     return answer(store, request, { type: 'committed' });
   if (request.type === 'Begin') return begin(store, request);
-  const tx = meantBy(store, request);
+  const tx = transactionOf(store, request);
   const transaction = store.transactions.get(tx);
   // The transaction was aborted, or lost in a crash. It will never commit.
   if (transaction === undefined) return answer(store, request, { type: 'gone' });
@@ -38,7 +38,7 @@ export function serve(store: Store, request: Request): StoreStep | undefined {
 }
 
 /** The transaction of a request. An abort also ends an earlier one, because a restarted client no longer knows its number. */
-export function meantBy({ sessions }: Store, { type, source, number }: Request): Tx {
+export function transactionOf({ sessions }: Store, { type, source, number }: Request): Tx {
   const session = sessions.get(source);
   const isAbort = type === 'Abort' && session?.end === 'open';
   return txOf(source, isAbort ? Math.min(session.number, number) : number);

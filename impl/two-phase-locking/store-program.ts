@@ -7,7 +7,7 @@ import type { Key, Value } from '../lib/transactions/keys.ts';
 import type { Message, Request } from '../lib/transactions/message.ts';
 import { numberOf, sessionOf } from '../lib/transactions/names.ts';
 import type { NodeId, Program } from '../protocol.ts';
-import { expire } from './ends.ts';
+import { expire } from './commit-abort.ts';
 import { noLocks } from './locks.ts';
 import { serve } from './session.ts';
 import type { LogRecord, Session, Store, StoreEffect, StoreOptions, StoreStep } from './store.ts';
@@ -34,7 +34,7 @@ export function storeProgram(
   };
 }
 
-const keptUnder = { serializable: ['read', 'write'], 'read committed': ['write'] } as const;
+const longLocksUnder = { serializable: ['read', 'write'], 'read committed': ['write'] } as const;
 
 /**
  * Recovery replays the log. Uncommitted transactions and all locks are lost. A session remembers
@@ -52,7 +52,7 @@ export function restart(
   ]);
   return {
     data: sortedMap(data),
-    locks: { ...noLocks, kept: keptUnder[isolation] },
+    locks: { ...noLocks, longDuration: longLocksUnder[isolation] },
     transactions: new Map(),
     sessions: sortedMap(sessions),
     deadlocks,

@@ -7,7 +7,14 @@
  */
 import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Tx } from '../lib/transactions/names.ts';
-import { conflictingHolders, isOlder, type LockRequest, type Locks, leave, lock } from './locks.ts';
+import {
+  conflictingHolders,
+  isOlder,
+  type LockRequest,
+  type Locks,
+  lock,
+  releaseAll,
+} from './locks.ts';
 
 export interface Granted {
   readonly locks: Locks;
@@ -44,7 +51,7 @@ export function prepare(locks: Locks, tx: Tx): Locks | undefined {
 
 /** The transaction has committed or aborted, perhaps while it waited. */
 export function release(locks: Locks, tx: Tx): Granted {
-  return grantWaiting(leave(locks, tx));
+  return grantWaiting(releaseAll(locks, tx));
 }
 
 /** Gives a transaction its priority: a smaller timestamp is older. It must be the same in every table and every request. */
@@ -57,7 +64,7 @@ export function woundAndEnqueue(locks: Locks, request: LockRequest): Wounded {
   const younger = conflictingHolders(locks, request).filter((tx) => isOlder(locks, request.tx, tx));
   const wounded = younger.filter((tx) => !locks.prepared.has(tx));
   const spared = younger.filter((tx) => locks.prepared.has(tx));
-  const after = wounded.reduce(leave, locks);
+  const after = wounded.reduce(releaseAll, locks);
   const queue = [
     ...after.queue.filter(({ tx }) => isOlder(locks, tx, request.tx)),
     request,

@@ -12,7 +12,7 @@ export const equivalents: Readonly<Record<string, string>> = {
     'a leader that crashes before it has logged the ballot has proposed nothing in it, and may begin it again',
   'leader.ts decide: ...participants, client => client, ...participants':
     'the order of the recipients does not matter',
-  'leader.ts doubt: indexOf => lastIndexOf': 'no leader is there twice',
+  'leader.ts setVoteTimer: indexOf => lastIndexOf': 'no leader is there twice',
   "participant.ts refuse: state.phase !== 'working' => false":
     'only a working participant gets the input that its work has failed',
   "participant.ts inquire: state.phase !== 'prepared' => false":

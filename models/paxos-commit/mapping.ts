@@ -184,8 +184,8 @@ function messages({ participants, acceptors }: Transaction, world: World): Reado
       remembered(record, () => answerTo(source, record, records.slice(0, index))),
     ),
   );
-  const said = (world.network.everSent as readonly Message[]).flatMap(bodyOf);
-  return new Set([...votes, ...answers, ...said]);
+  const sentBodies = (world.network.everSent as readonly Message[]).flatMap(bodyOf);
+  return new Set([...votes, ...answers, ...sentBodies]);
 }
 
 /** A promise reports the last accepted vote. */

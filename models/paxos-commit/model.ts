@@ -52,11 +52,14 @@ const configs = [
   { file: 'MCPaxosCommitBallotsLarge.cfg', expect: ok(20_035, 73_329, 24) },
   { file: 'MCPaxosCommitLivenessLarge.cfg', expect: ok(42_529, 190_605, 21) },
   { file: 'MCPaxosCommitDebugCommitted.cfg', expect: { violation: 'DebugCommitted', states: 9 } },
-  { file: 'MCPaxosCommitDebugRescued.cfg', expect: { violation: 'DebugRescued', states: 14 } },
+  {
+    file: 'MCPaxosCommitDebugCommitAfterTakeover.cfg',
+    expect: { violation: 'DebugCommitAfterTakeover', states: 14 },
+  },
   { file: 'MCPaxosCommitBrokenBlocking.cfg', expect: { violation: 'EventuallyAnsweredProp' } },
   { file: 'MCPaxosCommitBrokenNoMajority.cfg', expect: { violation: 'EventuallyDecidedProp' } },
   {
-    file: 'MCPaxosCommitBrokenTakesBack.cfg',
+    file: 'MCPaxosCommitBrokenPromiseRevoked.cfg',
     expect: { violation: 'AcceptorProp', states: 5 },
   },
 ] as const;

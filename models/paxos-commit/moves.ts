@@ -18,7 +18,7 @@ export const none = { ballot: -1, vote: 'none' } as const;
 
 export const refuse = (rm: NodeId): Event => input(rm, { type: 'refuse' });
 
-const underWay =
+const onInFlight =
   (what: 'deliver' | 'drop' | 'duplicate') =>
   (type: Message['type'], source: NodeId, dest: NodeId, ballot?: number): Move =>
   ({ network }) => {
@@ -33,8 +33,8 @@ const underWay =
     return [{ type: what, message: message ?? { type, source, dest } }];
   };
 /** The oldest copy of this type from one to the other. */
-export const arrive = underWay('deliver');
-export const duplicate = underWay('duplicate');
+export const arrive = onInFlight('deliver');
+export const duplicate = onInFlight('duplicate');
 
 /** Every message of this type that is in flight. */
 const all =

@@ -20,7 +20,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a leader times out after another has committed, and finds the chosen vote',
-    spec: brokenSpec('MCPaxosCommitBrokenForgotten.cfg', 'OneVoteInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenIgnoreAccepted.cfg', 'OneVoteInv'),
   },
   {
     name: 'a leader takes over the vote of the lowest ballot',
@@ -35,7 +35,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'refine',
-    spec: brokenSpec('MCPaxosCommitBrokenLowest.cfg', 'OneVoteInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenLowestBallot.cfg', 'OneVoteInv'),
   },
   {
     name: 'one acceptor is mistaken for a majority',
@@ -43,7 +43,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The client sees a commit that a later ballot aborts.',
     code: [patch(quorum, 'isMajority', 'count >= majority(total)', 'count > total * 0')],
     shownBy: 'two leaders duel, one restarts, and one finally proceeds alone',
-    spec: brokenSpec('MCPaxosCommitBrokenTooSmall.cfg', 'OneVoteInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenSmallQuorum.cfg', 'OneVoteInv'),
   },
   {
     name: 'an acceptor accepts in a ballot below its promise',
@@ -51,13 +51,13 @@ export const mutants: readonly Mutant[] = [
     harm: 'A late vote commits a transaction that a leader aborts.',
     code: [patch(acceptor, 'accept', 'if (promised > ballot) return undefined;', '')],
     shownBy: 'two leaders duel, one restarts, and one finally proceeds alone',
-    spec: brokenSpec('MCPaxosCommitBrokenBelow.cfg', 'OneVoteInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenBelowPromise.cfg', 'OneVoteInv'),
   },
   {
     name: 'an acceptor promises from memory, and crashes',
     source: 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007, section 5.1: lost disk state',
     harm: 'After the crash, a late vote commits a transaction that a leader aborts.',
-    code: [patch(acceptor, 'promise', 'effects: [persist(record), said]', 'effects: [said]')],
+    code: [patch(acceptor, 'promise', 'effects: [persist(record), reply]', 'effects: [reply]')],
     shownBy: 'an acceptor recovers its promise and its accepted vote',
     spec: brokenSpec('MCPaxosCommitBrokenVolatile.cfg', 'OneVoteInv'),
   },
@@ -66,10 +66,15 @@ export const mutants: readonly Mutant[] = [
     source: 'ballots counted in memory',
     harm: 'One ballot gets two votes, and participants can decide differently.',
     code: [
-      patch(leader, 'recover', '{ ...untouched, ballot }', '{ ...untouched, ballot: ballot * 0 }'),
+      patch(
+        leader,
+        'recover',
+        '{ ...initialInstance, ballot }',
+        '{ ...initialInstance, ballot: ballot * 0 }',
+      ),
     ],
     shownBy: 'duplicate promises for a ballot that its leader has forgotten are ignored',
-    spec: brokenSpec('MCPaxosCommitBrokenAgain.cfg', 'OneVoteInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenProposeTwice.cfg', 'OneVoteInv'),
   },
   {
     name: 'a leader that finds no vote proposes "prepared"',
@@ -77,7 +82,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The transaction commits without that participant.',
     code: [patch(leader, 'safe', `? 'aborted'`, `? 'prepared'`)],
     shownBy: 'a participant dies before its vote, and the others need not wait for it',
-    spec: brokenSpec('MCPaxosCommitBrokenHopeful.cfg', 'VoteTruthInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenDefaultPrepared.cfg', 'VoteValidityInv'),
   },
   {
     name: 'the transaction commits although a vote is missing',
@@ -85,7 +90,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The client sees a commit, and one participant aborts.',
     code: [patch(leader, 'decideCommit', 'participants.every(', 'participants.some(')],
     shownBy: 'late and repeated promises lead to no second proposal',
-    spec: brokenSpec('MCPaxosCommitBrokenEarly.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenMissingVote.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'the transaction aborts although all are prepared',
@@ -93,7 +98,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'No transaction of the client ever commits.',
     code: [patch(leader, 'decideCommit', `'committed'`, `'aborted'`)],
     shownBy: 'a commit without faults needs no ballot',
-    spec: brokenSpec('MCPaxosCommitBrokenNever.cfg', 'NontrivialInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenAlwaysAbort.cfg', 'NontrivialInv'),
   },
   {
     name: 'the transaction aborts because a vote is missing',
@@ -109,7 +114,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a ballot is lost, and the leader starts another',
-    spec: brokenSpec('MCPaxosCommitBrokenImpatient.cfg', 'ConsistentInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenAbortOnTimeout.cfg', 'ConsistentInv'),
   },
   {
     name: 'a participant that is prepared aborts by itself',
@@ -120,12 +125,12 @@ export const mutants: readonly Mutant[] = [
         participant,
         'inquire',
         `if (state.phase !== 'prepared') return undefined;`,
-        `if (state.phase === 'prepared' && state.asks > 0) return refuse({ ...state, phase: 'working' });
+        `if (state.phase === 'prepared' && state.leaderIndex > 0) return refuse({ ...state, phase: 'working' });
          if (state.phase !== 'prepared') return undefined;`,
       ),
     ],
     shownBy: 'the first leader is down, and all nodes ask the next one',
-    spec: brokenSpec('MCPaxosCommitBrokenLate.cfg', 'ConsistentInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenUnilateralAbort.cfg', 'ConsistentInv'),
   },
   {
     name: 'a participant votes before its vote is durable',
@@ -142,7 +147,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 2,
-    spec: brokenSpec('MCPaxosCommitBrokenUnlogged.cfg', 'VoteTruthInv'),
+    spec: brokenSpec('MCPaxosCommitBrokenUnlogged.cfg', 'VoteValidityInv'),
   },
   {
     name: 'a leader recovers only the last record of its log',

@@ -9,7 +9,7 @@ import { isTimer, messageReaders } from '../lib/step-io.ts';
 import { clientSteps } from '../two-phase-commit/client-properties.ts';
 
 const { received, sent } = messageReaders<Message>();
-const isLeader = (state: object): boolean => 'awake' in state;
+const isLeader = (state: object): boolean => 'isActive' in state;
 const destsOf = (messages: readonly { readonly dest: string }[]) =>
   messages.map(({ dest }) => dest);
 const isOpen = (instance: LeaderInstance | Vote | undefined): instance is LeaderInstance =>
@@ -75,7 +75,7 @@ const ofLeaders = [
         const known = instances.get(rm);
         return known === undefined || (isOpen(known) && known.acceptances.size === 0);
       });
-      return step.after.awake && sameData(destsOf(sent(step, 'Prepare')), silent);
+      return step.after.isActive && sameData(destsOf(sent(step, 'Prepare')), silent);
     },
   ),
 ];
@@ -83,7 +83,7 @@ const ofLeaders = [
 export const stepProperties: readonly StepProperty[] = [
   ...ofLeaders,
   stepProperty<Acceptor>(
-    'an acceptor answers every proposal by telling all leaders what it has accepted',
+    'an acceptor answers every proposal by sending what it has accepted to all leaders',
     (step) => received(step, 'Phase2a') !== undefined,
     (step) => {
       const { instances, transaction } = step.after;
@@ -104,10 +104,10 @@ export const stepProperties: readonly StepProperty[] = [
     'clients and participants ask the leaders in turn',
     (step) => sent(step, 'Request', 'Inquiry').length > 0,
     (step) => {
-      const { asks, transaction } = step.before;
+      const { leaderIndex, transaction } = step.before;
       return (
-        sent(step, 'Request', 'Inquiry')[0]?.dest === transaction.leaders[asks] &&
-        step.after.asks === (asks + 1) % transaction.leaders.length
+        sent(step, 'Request', 'Inquiry')[0]?.dest === transaction.leaders[leaderIndex] &&
+        step.after.leaderIndex === (leaderIndex + 1) % transaction.leaders.length
       );
     },
   ),

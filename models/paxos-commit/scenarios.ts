@@ -52,7 +52,7 @@ function answers({ world }: FinishedRun): string {
 }
 
 /** `Prepare 2, Phase2a 6`. */
-function said({ steps }: Pick<FinishedRun, 'steps'>): string {
+function messageCounts({ steps }: Pick<FinishedRun, 'steps'>): string {
   const sent = new Map<string, number>();
   for (const { effects } of steps) {
     for (const effect of effects) {
@@ -66,14 +66,14 @@ function said({ steps }: Pick<FinishedRun, 'steps'>): string {
 /** The messages that were sent, and the records of the participants and the client. */
 function costs({ world, steps }: FinishedRun): string {
   const written = [...rms, 'client'].map((rm) => `${rm} ${world.nodes.get(rm)?.records.join(' ')}`);
-  return [said({ steps }), ...written].join('; ');
+  return [messageCounts({ steps }), ...written].join('; ');
 }
 
 const ended = (run: FinishedRun) => `${phases(run)} answer ${answers(run)}`;
 const of = (rm: NodeId, ballot: number) => ({ rm, ballot });
 
 /** A leader has proposed "aborted" and crashes. Promises for the same ballot would have it propose "prepared" now. */
-const comingBack = (name: string, ...beforeTheCrash: readonly Event[]): Scenario =>
+const recovering = (name: string, ...beforeTheCrash: readonly Event[]): Scenario =>
   scenario(name)
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
     .play(requested, prepare('rm1'), timer('leader1', 'doubt rm1'))
@@ -98,7 +98,7 @@ export const scenarios: readonly Scenario[] = [
         'rm1 working prepared committed; rm2 working prepared committed; client committed',
     ),
   scenario('a transaction without a commit request stays undecided')
-    .from('Gray and Lamport 2006, section 4: a leader that is awake may choose "aborted"')
+    .from('Gray and Lamport 2006, section 4: an active leader may choose "aborted"')
     .settle()
     .expect(costs, '; rm1 working; rm2 working; client '),
   scenario('a participant refuses, and the abort needs no ballot')
@@ -137,7 +137,7 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .play(call('client', 'commit'), crash('client'), restart('client'), call('client', 'query'))
     .expect(
-      (run) => `${ended(run)}; ${said(run)}`,
+      (run) => `${ended(run)}; ${messageCounts(run)}`,
       'committed,committed answer info,fail,committed,committed; ' +
         'Request 1, Prepare 2, Inquiry 1, Phase2a 6, Phase2b 12, Commit 6',
     ),
@@ -277,8 +277,8 @@ export const scenarios: readonly Scenario[] = [
     .play(joined('acc3', 'leader1', of('rm1', 3), { ballot: 2, vote: 'prepared' }))
     .settle()
     .expect(ended, 'committed,committed answer committed'),
-  comingBack('duplicate promises for a ballot that its leader has forgotten are ignored'),
-  comingBack(
+  recovering('duplicate promises for a ballot that its leader has forgotten are ignored'),
+  recovering(
     'a leader recovers every ballot that it has begun, not only the last one',
     // It persists a ballot for another participant last.
     timer('leader1', 'doubt rm2'),

@@ -16,7 +16,7 @@ import { drawTransaction, transactionFor } from './settings.ts';
 
 const resendTicks = 10;
 /** The timeout of the first leader. That of the second is twice as long, and so on. */
-const doubtTicks = 30;
+const voteTimeoutTicks = 30;
 /** Five messages in a row, and the client's pause. */
 const transactionTicks = 5 + 2;
 
@@ -25,7 +25,7 @@ const transactionTicks = 5 + 2;
  * transaction is refused and one commits, each after a search for a live leader.
  */
 function takeoverTicks({ leaders }: { readonly leaders: number }): number {
-  return leaders * doubtTicks + 3 * (leaders * resendTicks + transactionTicks);
+  return leaders * voteTimeoutTicks + 3 * (leaders * resendTicks + transactionTicks);
 }
 
 type Sizes = Readonly<Record<'participants' | 'acceptors' | 'leaders', number>>;

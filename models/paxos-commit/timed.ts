@@ -12,15 +12,15 @@ function sent(effects: readonly Effect[], type: string) {
   );
 }
 
-const isLeader = (state: object): boolean => 'awake' in state;
+const isLeader = (state: object): boolean => 'isActive' in state;
 
 /** The participants for which the step begins a ballot. */
 function ballots({ effects }: { readonly effects: readonly Effect[] }): readonly string[] {
   return sent(effects, 'Phase1a').map((message) => (message as Phase1a).rm);
 }
 
-function missingVotes({ awake, decision, transaction, instances }: Leader): readonly string[] {
-  if (!awake || decision !== undefined) return [];
+function missingVotes({ isActive, decision, transaction, instances }: Leader): readonly string[] {
+  if (!isActive || decision !== undefined) return [];
   return transaction.participants.filter((rm) => typeof instances.get(rm) !== 'string');
 }
 
@@ -42,7 +42,8 @@ export const timed = [
   }),
   notBefore<Leader>('a leader gives a vote or a ballot its whole timeout', {
     appliesTo: isLeader,
-    opens: (step) => (step.after && !step.before?.awake ? missingVotes(step.after) : ballots(step)),
+    opens: (step) =>
+      step.after && !step.before?.isActive ? missingVotes(step.after) : ballots(step),
     forbids: ballots,
     ticks: timeoutTicks,
   }),

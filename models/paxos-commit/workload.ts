@@ -32,9 +32,12 @@ export function workload(transaction: Transaction) {
     }
     // When a leader is down, an operator asks another to take over.
     if (leaders.some((leader) => !isUp(world, leader))) {
-      const awake = (leader: NodeId) => stateOf<{ awake: boolean }>(world, leader)?.awake ?? true;
+      const isActive = (leader: NodeId) =>
+        stateOf<{ isActive: boolean }>(world, leader)?.isActive ?? true;
       events.push(
-        ...leaders.filter((leader) => !awake(leader)).map((leader) => input(leader, 'take over')),
+        ...leaders
+          .filter((leader) => !isActive(leader))
+          .map((leader) => input(leader, 'take over')),
       );
     }
     return events;
@@ -50,7 +53,7 @@ export function everything({ participants, leaders }: Transaction) {
         : [],
     ),
     ...leaders.flatMap((leader) =>
-      stateOf<{ awake: boolean }>(world, leader)?.awake === false
+      stateOf<{ isActive: boolean }>(world, leader)?.isActive === false
         ? [input(leader, 'take over')]
         : [],
     ),

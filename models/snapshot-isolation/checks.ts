@@ -6,7 +6,7 @@ import { isIdleTimer } from '../lib/idle-timeout.ts';
 import { comingWith } from '../lib/transactions/checks.ts';
 
 /** The versions of each key, the SIREAD locks of committed readers, and the running transactions. */
-function keptIn({ world }: FinishedRun): string {
+function storedIn({ world }: FinishedRun): string {
   const node = world.nodes.get(storeName);
   const store = node?.state as Store | undefined;
   if (store === undefined) return 'it is down';
@@ -21,4 +21,4 @@ function keptIn({ world }: FinishedRun): string {
   return `${clock}: ${[...versions, ...locks, ...running, ...timers].join(' ')}`;
 }
 
-export const coming = comingWith(keptIn, ['retry', 'expire']);
+export const endsWith = comingWith(storedIn, ['retry', 'expire']);

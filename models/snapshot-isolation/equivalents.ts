@@ -6,11 +6,11 @@ const anyOrder = 'the least and the greatest of some commits are the same in any
 
 export const equivalents: Readonly<Record<string, string>> = {
   ...sharedEquivalents,
-  'conflicts.ts overtaken: transaction.outFirst, ...versions.map(({ ts }) => ts) => ...versions.map(({ ts }) => ts), transaction.outFirst':
+  'conflicts.ts addOutConflicts: transaction.outFirst, ...versions.map(({ ts }) => ts) => ...versions.map(({ ts }) => ts), transaction.outFirst':
     anyOrder,
-  'conflicts.ts overtaken: transaction.outSecond, ...versions.map(({ out }) => out) => ...versions.map(({ out }) => out), transaction.outSecond':
+  'conflicts.ts addOutConflicts: transaction.outSecond, ...versions.map(({ out }) => out) => ...versions.map(({ out }) => out), transaction.outSecond':
     anyOrder,
-  'conflicts.ts behind: ...transaction.overtakenBy, ...writers => ...writers, ...transaction.overtakenBy':
+  'conflicts.ts withOutConflicts: ...transaction.outConflicts, ...writers => ...writers, ...transaction.outConflicts':
     'only membership is tested, not the order',
   'conflicts.ts summarise: one.outFirst, nextTimestamp(store) => nextTimestamp(store), one.outFirst':
     anyOrder,
@@ -23,7 +23,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   'transactions.ts readRange: ...transaction.ranges, lock => lock, ...transaction.ranges':
     'it matters only whether one of them has the key',
   'transactions.ts write: transaction === undefined || transaction.readOnly => transaction === undefined':
-    'a client says that it only reads where it does; of whoever has the store in the same process: test/protocols/snapshot-isolation/owner.test.ts',
+    'a client says that it only reads where it does; for a program in the same process as the store: test/protocols/snapshot-isolation/owner.test.ts',
   'validation.ts reject: canCommit(store, tx) => false': 'called after validate has refused',
   'validation.ts commit: next === undefined || next.tx !== tx => next === undefined':
     'its timer names the first one that waits',

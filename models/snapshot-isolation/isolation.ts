@@ -8,14 +8,14 @@ import { type Contents, judgeAt, transactionsOf } from '../lib/transactions/judg
 import { settingOf } from './scopes.ts';
 
 /** Whether the order of transactions respects real time, as far as the level requires it. */
-const promised: Readonly<Record<Mode, LevelName>> = {
+const guaranteed: Readonly<Record<Mode, LevelName>> = {
   OCC: 'strict-serializable',
   SI: 'strong-snapshot-isolation',
   SSI: 'strict-serializable',
 };
 
 /** Checks the level that belongs to the mode, or another one for a separation test. */
-export function isolation(levels: Readonly<Record<Mode, LevelName>> = promised): Condition {
+export function isolation(levels: Readonly<Record<Mode, LevelName>> = guaranteed): Condition {
   return {
     name: 'isolated at the configured level',
     judge({ world }) {

@@ -23,7 +23,7 @@ import {
 import { numberOf, sessionOf, type Tx } from '../../impl/lib/transactions/names.ts';
 import { lastReaderOf } from '../../impl/snapshot-isolation/conflicts.ts';
 import { restart } from '../../impl/snapshot-isolation/recovery.ts';
-import { meantBy } from '../../impl/snapshot-isolation/session.ts';
+import { transactionOf } from '../../impl/snapshot-isolation/session.ts';
 import {
   hasRead,
   type LogRecord,
@@ -137,8 +137,8 @@ function runningOf(setting: Setting, { transactions }: Store): Abstract {
     rs: perTx<ReadonlySet<unknown>>((transaction) => sets(transaction).reads, nothing),
     ws: perTx<ReadonlySet<unknown>>((transaction) => sets(transaction).writes, nothing),
     conflicts: new Set(
-      [...transactions].flatMap(([tx, { overtakenBy }]) =>
-        overtakenBy.map((writer) => [tx, writer]),
+      [...transactions].flatMap(([tx, { outConflicts }]) =>
+        outConflicts.map((writer) => [tx, writer]),
       ),
     ),
     inMax: perTx(({ inMax }) => inMax, 0),
@@ -171,7 +171,7 @@ function readsOf({ keys }: Setting, transaction: Transaction): ReadonlySet<unkno
 function served(context: MappingContext, request: Request): Mapped {
   const { source, number } = request;
   const store = storeOf(context.before);
-  const tx = meantBy(store, request);
+  const tx = transactionOf(store, request);
   const transaction = store.transactions.get(tx);
   if (request.type === 'Begin') {
     if (transaction !== undefined) return stutter;

@@ -35,7 +35,7 @@ export const mutants: readonly Mutant[] = [
         'return waiting.length < 0 ? waiting : installed;',
       ),
     ],
-    shownBy: 'three transactions in a circle, SSI',
+    shownBy: 'three transactions in a cycle, SSI',
     spec: brokenSpec('MCSnapshotIsolationBrokenInstallLater.cfg', 'FirstCommitterWinsInv'),
   },
   {
@@ -61,8 +61,8 @@ export const mutants: readonly Mutant[] = [
       patch(
         transactions,
         'visible',
-        `return mode === 'OCC' ? latest(chains, key) : upto(chains, key, snapshot);`,
-        `return mode === 'OCC' || snapshot >= 0 ? latest(chains, key) : upto(chains, key, snapshot);`,
+        `return mode === 'OCC' ? latest(chains, key) : versionAt(chains, key, snapshot);`,
+        `return mode === 'OCC' || snapshot >= 0 ? latest(chains, key) : versionAt(chains, key, snapshot);`,
       ),
     ],
     shownBy: 'the pivot has committed, and the writer before it is stopped',
@@ -76,9 +76,9 @@ export const mutants: readonly Mutant[] = [
       patch(
         transactions,
         'write',
-        'return { state: overtakes(after, tx, key), effects: [] };',
-        `const isInsert = upto(store.chains, key, transaction.snapshot).ts === 0;
-  return { state: isInsert ? after : overtakes(after, tx, key), effects: [] };`,
+        'return { state: addInConflicts(after, tx, key), effects: [] };',
+        `const isInsert = versionAt(store.chains, key, transaction.snapshot).ts === 0;
+  return { state: isInsert ? after : addInConflicts(after, tx, key), effects: [] };`,
       ),
     ],
     shownBy: 'the pivot has committed, and the writer before it is stopped',
@@ -171,7 +171,7 @@ export const mutants: readonly Mutant[] = [
         'return !store.pending.slice(0, 0).some(({ writes }) => [...writes.keys()].some(isRead));',
       ),
     ],
-    shownBy: 'three transactions in a circle, OCC',
+    shownBy: 'three transactions in a cycle, OCC',
     spec: brokenSpec('MCSnapshotIsolationBrokenTwoSteps.cfg', 'SerializableInv'),
   },
   {

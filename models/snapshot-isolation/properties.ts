@@ -23,7 +23,7 @@ export const invariants = [
         keysWhere(store, ({ length }) => length > 1),
       ) &&
       isSame(
-        store.overtakenKeys,
+        store.outConflictKeys,
         keysWhere(store, (chain) => chain.some(({ out }) => out !== 0)),
       ),
   ),

@@ -15,33 +15,33 @@ import {
   turns,
   write,
 } from '../lib/transactions/moves.ts';
-import { coming } from './checks.ts';
+import { endsWith } from './checks.ts';
 import { committed, configure, ifDue, install, reads } from './moves.ts';
 import { sessionScenarios } from './session-scenarios.ts';
 
 /** Each reads what the next one writes; all have asked for the commit when the first is installed. */
-const threeInACircle = (mode: Mode, told: string, kept: string): Scenario =>
-  scenario(`three transactions in a circle, ${mode}`)
+const threeInACycle = (mode: Mode, outcomes: string, stored: string): Scenario =>
+  scenario(`three transactions in a cycle, ${mode}`)
     .from('Berenson et al. 1995, A5B; Fekete et al. 2005, section 3')
     .play(configure(mode), call('a', read('x'), write('y', 'a1')))
     .play(call('b', read('y'), write('z', 'b1')), call('c', read('z'), write('x', 'c1')))
     .play(['a', 'b', 'c'].flatMap((client) => turns(client, 3)))
     .play(turns('a', 1), turns('b', 1), turns('c', 1))
     .settle()
-    .check(coming(told, kept));
+    .check(endsWith(outcomes, stored));
 
 export const scenarios: readonly Scenario[] = [
-  threeInACircle(
+  threeInACycle(
     'SI',
     'a [null,null], b [null,null], c [null,null]; record 4 Begin 3 Reply 12 Access 6 Commit 3 install 3',
     '3: x1 y1 z1',
   ),
-  threeInACircle(
+  threeInACycle(
     'SSI',
     'a [null,null], b fail rejected, c [null,null]; record 3 Begin 4 Reply 16 Access 8 Commit 4 install 2 readers 1',
     '2: x1 y1',
   ),
-  threeInACircle(
+  threeInACycle(
     'OCC',
     'a [null,null], b fail rejected, c [null,null]; record 3 Begin 4 Reply 16 Access 8 Commit 4 install 2',
     '2: x1 y1',
@@ -54,7 +54,7 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('a', 1), install, turns('a', 1), call('b', read('y'), read('z'), write('y', 'b1')))
     .play(turns('b', 5), install, turns('b', 1))
     .check(
-      coming(
+      endsWith(
         'a [null,null], r waits, b ["a1",null,null]; record 3 Begin 3 Reply 11 Access 7 Commit 2 safe 1 install 2',
         '2: y2 x y z r1 active safe r1',
       ),
@@ -65,7 +65,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('a', write('x', 'a1'), write('y', 'a1')), turns('a', 4), install, turns('a', 1))
     .play(call('r', read('z'), scan('x', 'z')), turns('r', 1), timer('safe r1'), turns('r', 3))
     .check(
-      coming(
+      endsWith(
         'a [null,null], r [null,{"x":"a1","y":"a1"}]; record 2 Begin 2 Reply 8 Access 4 Commit 2 install 1 safe 1',
         '1: x1 y1',
       ),
@@ -78,7 +78,7 @@ export const scenarios: readonly Scenario[] = [
     .play(crash, giveUp('a'), restart)
     .settle()
     .check(
-      coming(
+      endsWith(
         'c fail given up, a info no answer, b ["a1",null]; record 3 Begin 4 Reply 13 Access 9 Abort 1 Commit 2 install 2 readers 1',
         '2: y1 z1',
       ),
@@ -90,7 +90,7 @@ export const scenarios: readonly Scenario[] = [
     .play(timer('retry', 'a'), turns('a', 1), timer('retry', 'b'), turns('b', 3))
     .play(crash, restart, timer('retry', 'b'), turns('b', 1))
     .check(
-      coming(
+      endsWith(
         'b fail gone, a [null,null]; record 2 Begin 3 Reply 10 Access 8 Commit 2 install 1',
         '1: y1',
       ),
@@ -102,7 +102,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('r', read('x'), read('y')), turns('r', 1), ifDue('safe r1'))
     .play(turns('a', 2), install, turns('a', 1), ifDue('safe r1'), turns('r', 3))
     .check(
-      coming(
+      endsWith(
         'a [null,null], b [null], r waits; record 3 Begin 4 Reply 11 Access 5 Commit 3 install 2 readers 1',
         '2: x1 y1 x readers',
       ),
@@ -115,7 +115,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('r', scan('x', 'zz'), read('x')), turns('r', 1))
     .play(committed('b', write('x', 'b2')), turns('c', 1), install, timer('safe r1'), turns('r', 2))
     .check(
-      coming(
+      endsWith(
         'a [null,null], b [null], c waits, r waits, b [null]; record 5 Begin 5 Reply 17 Access 8 Commit 5 install 4 readers 1 safe 1',
         '4: x2 y1 z1 x r1 safe',
       ),
@@ -127,7 +127,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('r', read('y'), read('z')), turns('r', 2), turns('a', 2))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a ["b1",null], b [null], r [null,null]; record 3 Begin 4 Reply 15 Access 7 Commit 4 install 2 safe 1 readers 1',
         '2: x1 y1',
       ),
@@ -139,7 +139,7 @@ export const scenarios: readonly Scenario[] = [
     .play(committed('b', write('x', 'b1')), turns('a', 2))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [null,null], r [null,null], b [null]; record 3 Begin 3 Reply 11 Access 5 safe 1 Commit 3 install 2 readers 1',
         '2: x1 y1',
       ),
@@ -151,7 +151,7 @@ export const scenarios: readonly Scenario[] = [
     .play(committed('b', write('x', 'b1')), turns('a', 2), install, turns('a', 1), turns('c', 3))
     .settle()
     .check(
-      coming(
+      endsWith(
         'c ["a1",null], a [null,null], b [null]; record 4 Begin 4 Reply 15 Access 7 Commit 4 install 3 readers 1',
         '3: x1 y1 z1',
       ),
@@ -161,7 +161,7 @@ export const scenarios: readonly Scenario[] = [
     .play(configure('SSI'), reads('s1'), call('r', read('x'), scan('y', 'zz')), turns('r', 4))
     .play(committed('a', write('x', 'a1')), call('r', read('x')), turns('r', 1), timer('safe r2'))
     .check(
-      coming(
+      endsWith(
         'r [null,{}], a [null], r waits; record 2 safe 3 Begin 3 Reply 8 Access 4 Commit 2 install 1',
         '1: x1 r2 safe s1 active safe s1',
       ),
@@ -171,7 +171,7 @@ export const scenarios: readonly Scenario[] = [
     .play(configure('OCC'), committed('a', write('x', 'a1'), write('z', 'a1')))
     .play(committed('b', write('y', 'b1'), read('y'), read('x'), scan('y', 'zz')))
     .check(
-      coming(
+      endsWith(
         'a [null,null], b [null,"b1","a1",{"y":"b1","z":"a1"}]; record 3 Begin 2 Reply 10 Access 6 Commit 2 install 2',
         '2: x1 y1 z1',
       ),
@@ -182,7 +182,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('a', read('x'), write('x', 'a2')), turns('a', 1), install)
     .settle()
     .check(
-      coming(
+      endsWith(
         'a info no answer, a ["a1",null]; record 3 Begin 3 Reply 7 Access 3 Commit 2 install 2 vacuum 1',
         '2: x1',
       ),
@@ -196,7 +196,7 @@ export const scenarios: readonly Scenario[] = [
     // r is forgotten, since no running transaction began before it. b is kept as long as a runs.
     .play(timer('readers'), turns('b', 1), install)
     .check(
-      coming(
+      endsWith(
         'c [null], a waits, b waits, r [{},{}]; record 3 Begin 4 Reply 16 Access 9 Commit 4 install 2 safe 1 readers 1',
         '2: x1 z1 x x.. y.. a1 active',
       ),
@@ -206,7 +206,7 @@ export const scenarios: readonly Scenario[] = [
     .play(configure('OCC'), call('a', read('z'), write('y', 'a1')), turns('a', 2))
     .play(committed('b', write('x', 'b1')), committed('b', write('x', 'b2')), timer('vacuum x'))
     .check(
-      coming(
+      endsWith(
         'a waits, b [null], b [null]; record 3 Begin 3 Reply 8 Access 4 Commit 2 install 2 vacuum 1',
         '2: x1 a1 active',
       ),
@@ -217,7 +217,7 @@ export const scenarios: readonly Scenario[] = [
     .play(configure('SI'), timer('retry', 'a'), timer('retry', 'a'), turns('a', 2))
     .play(timer('retry', 'a'))
     .settle()
-    .check(coming('a [null,{}]; Begin 4 record 1 Reply 6 Access 3 Commit 1', '0: ')),
+    .check(endsWith('a [null,{}]; Begin 4 record 1 Reply 6 Access 3 Commit 1', '0: ')),
   scenario('every operation arrives twice')
     .from('Berenson et al. 1995: the first committer wins')
     .play(configure('SI'))
@@ -226,7 +226,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c', write('x', 'c2')), turns('c', 2), committed('a', write('x', 'a3')))
     .settle()
     .check(
-      coming(
+      endsWith(
         'c fail rejected, a [null], a [null], c [null], a [null]; record 5 Begin 7 Reply 21 Access 7 Commit 7 install 4 vacuum 1',
         '4: x1',
       ),
@@ -235,14 +235,14 @@ export const scenarios: readonly Scenario[] = [
     .from('Gray and Reuter 1992, section 10.3')
     .play(configure('SSI'))
     .play(call('c', read('z'), write('x', 'c1')), turns('c', 2), giveUp('c'), turns('c', 2))
-    .check(coming('c fail given up; record 1 Begin 1 Reply 3 Access 2 Abort 1', '0: ')),
+    .check(endsWith('c fail given up; record 1 Begin 1 Reply 3 Access 2 Abort 1', '0: ')),
   scenario('a reader keeps its snapshot while a writer commits')
     .from('Berenson et al. 1995, section 4.2')
     .play(configure('SI'), committed('a', write('x', 'a1'), write('y', 'a1')))
     .play(call('r', read('x'), read('y')), turns('r', 2))
     .play(committed('b', write('x', 'b1'), write('y', 'b1')), turns('r', 2))
     .check(
-      coming(
+      endsWith(
         'a [null,null], r ["a1","a1"], b [null,null]; record 3 Begin 3 Reply 12 Access 6 Commit 3 install 2 vacuum 2',
         '2: x2 y2 vacuum x vacuum y',
       ),
@@ -254,7 +254,7 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('a', 1), install, turns('a', 1), turns('b', 1))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [null,null], b ["a1",null]; record 3 Begin 3 Reply 12 Access 6 Commit 3 install 2 vacuum 1',
         '2: x1',
       ),
@@ -268,7 +268,7 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('a', 1), install, turns('a', 1), turns('b', 1))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [null,null], b ["a1",null]; record 3 Begin 3 Reply 12 Access 6 Commit 3 install 2 readers 1',
         '2: x1 y1',
       ),

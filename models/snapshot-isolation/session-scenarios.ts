@@ -1,7 +1,7 @@
 /** Scenarios of clients that crash: their open transactions, and their results after a restart. */
 import { input, type Scenario, scenario } from 'lockstep/model';
 import { call, calling, read, reboot, timer, turns, write } from '../lib/transactions/moves.ts';
-import { coming } from './checks.ts';
+import { endsWith } from './checks.ts';
 import { committed, configure, reads } from './moves.ts';
 
 const recovering = 'Liskov and Cowling 2012: a client that recovers continues with larger numbers';
@@ -13,7 +13,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(call('a', read('x'), write('x', 'a2')))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [null], a ["a1",null]; record 3 Begin 2 Reply 8 Access 3 Commit 2 install 2 Abort 1 vacuum 1',
         '2: x1',
       ),
@@ -26,7 +26,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(call('b', read('x')))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a info the client crashed, a [null], b ["a1"]; record 2 Abort 1 Begin 2 Reply 7 Access 2 Commit 2 install 1',
         '1: x1',
       ),
@@ -36,14 +36,14 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(configure('SI'), reads('s1'), input('store', { type: 'read', tx: 's1', key: 'x' }))
     .play(input('store', { type: 'scan', tx: 's1', range: { from: 'y', to: 'zz' } }))
     .play(input('store', { type: 'commit', tx: 's1' }))
-    .check(coming('; record 1', '0: ')),
+    .check(endsWith('; record 1', '0: ')),
   scenario('a client fails, and the idle timeout lets vacuum continue')
     .from('PostgreSQL: a session that is idle in a transaction bloats every table')
     .play(configure('SI'), committed('b', write('x', 'b1')))
     .play(call('a', read('x'), write('x', 'a1')), turns('a', 1), { type: 'crash', node: 'a' })
     .play(committed('b', write('x', 'b2')), timer('expire a1'), timer('vacuum x'))
     .check(
-      coming(
+      endsWith(
         'b [null], a info the client crashed, b [null]; record 3 Begin 3 Reply 7 Access 3 Commit 2 install 2 vacuum 1',
         '2: x1',
       ),
@@ -55,7 +55,7 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(committed('b', write('x', 'b2')))
     .settle()
     .check(
-      coming(
+      endsWith(
         'b [null], a info the client crashed, b [null]; record 3 Begin 3 Reply 9 Access 4 Commit 2 install 2 Abort 1 vacuum 1',
         '2: x1',
       ),

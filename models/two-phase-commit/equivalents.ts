@@ -27,7 +27,7 @@ const neverFalse = {
     'it runs after all other handlers have refused, so the participant has decided, and the next guard checks that a commit was prepared',
   "participant.ts inquire: state.phase !== 'prepared' => false":
     'its timers are set for the prepared alone, and all cancelled by both decisions (NoIdleTimer)',
-  'participant.ts inquire: !advisers.includes(node) => false':
+  'participant.ts inquire: !targets.includes(node) => false':
     'the timers of inquiries are set for advisers alone',
   "participant.ts acknowledge: state.phase !== 'committed' => false":
     'called for a Commit, after commit has refused: no participant that has aborted receives Commit (ConsistentInv); and by a timer that only a commit sets',
@@ -37,7 +37,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   ...neverFalse,
   'coordinator.ts countAck: state.acks.has(party) => false':
     'a second Ack is added to a set that has it, and cancels what is cancelled; if it comes after the last one, the timer to forget is set where it is set',
-  'client.ts learnOutcome: persist(decision), ...(state.open === undefined ? [] : closing(decision)) => ...(state.open === undefined ? [] : closing(decision)), persist(decision)':
+  'client.ts learnOutcome: persist(decision), ...(state.open === undefined ? [] : completion(decision)) => ...(state.open === undefined ? [] : completion(decision)), persist(decision)':
     'a client that crashes before it has logged the outcome gets the same one again: a commit is kept until the Ack, which needs the record, and an abort is presumed',
   'client.ts recover: -1 => 1':
     "its log has at most two records, 'waiting' and the decision: the second is the last, or there is no decision",

@@ -61,7 +61,7 @@ const configs = [
     file: 'MCTwoPhaseCommitLivenessLarge.cfg',
     expect: { verdict: 'ok', distinct: 37_570, generated: 295_691, depth: 32 },
   },
-  { file: 'MCTwoPhaseCommitPatient.cfg', expect: ok(564, 3_337, 23) },
+  { file: 'MCTwoPhaseCommitNoTimeouts.cfg', expect: ok(564, 3_337, 23) },
   {
     file: 'MCTwoPhaseCommitBrokenBlocking.cfg',
     expect: { violation: 'EventuallyDecidedProp' },
@@ -81,7 +81,10 @@ const configs = [
     expect: { violation: 'DebugForgotten', states: 24 },
   },
   { file: 'MCTwoPhaseCommitDebugBlocked.cfg', expect: { violation: 'DebugBlocked', states: 8 } },
-  { file: 'MCTwoPhaseCommitDebugAdvised.cfg', expect: { violation: 'DebugAdvised', states: 17 } },
+  {
+    file: 'MCTwoPhaseCommitDebugCooperativeTermination.cfg',
+    expect: { violation: 'DebugCooperativeTermination', states: 17 },
+  },
   {
     file: 'MCTwoPhaseCommitDebugStalePresumption.cfg',
     expect: { violation: 'DebugStalePresumption', states: 26 },

@@ -27,7 +27,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'the coordinator is down, and a peer tells of the commit',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenAnnounce.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenAnnounce.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'the coordinator commits although a vote is missing',
@@ -65,7 +65,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a commit without faults, and a question afterwards',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenNever.cfg', 'NontrivialProp'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenAlwaysAbort.cfg', 'NontrivialProp'),
   },
   {
     name: 'the coordinator forgets a commit before it is acknowledged',
@@ -81,8 +81,8 @@ export const mutants: readonly Mutant[] = [
       patch(
         coordinator,
         'decideCommit',
-        '...startTelling(decided),',
-        `...startTelling(decided), setTimer('forget', ticks.patience),`,
+        '...startAnnouncing(decided),',
+        `...startAnnouncing(decided), setTimer('forget', ticks.abortRetention),`,
       ),
     ],
     shownBy: 'a participant that is asked twice votes twice',
@@ -107,7 +107,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a commit is remembered until the client knows',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenForgetClient.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenForgetClient.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'the coordinator presumes an abort before it has decided',
@@ -122,7 +122,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 1,
-    spec: brokenSpec('MCTwoPhaseCommitBrokenPresume.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenPresume.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'the coordinator recovers without reading its log',
@@ -137,7 +137,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverForgetful.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverIgnoringLog.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'a participant votes yes before its vote is durable',
@@ -153,7 +153,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a participant that is asked twice votes twice',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenVote.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenVote.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'a participant in doubt times out and aborts',
@@ -169,7 +169,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a participant in doubt waits for the decision, however late it is',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenPatience.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenUnilateralAbort.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'a participant in doubt aborts when it recovers',
@@ -184,7 +184,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverAborting.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverAborting.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'a participant that lost its work in a crash prepares anyway',
@@ -227,10 +227,15 @@ export const mutants: readonly Mutant[] = [
         `if (state.phase !== 'committed' && state.phase !== 'aborted') return undefined;`,
         `if (state.phase === 'working') return undefined;`,
       ),
-      patch(participant, 'advise', 'telling(state.phase)', 'telling(state.phase as Decision)'),
+      patch(
+        participant,
+        'advise',
+        'decisionType(state.phase)',
+        'decisionType(state.phase as Decision)',
+      ),
     ],
     shownBy: 11,
-    spec: brokenSpec('MCTwoPhaseCommitBrokenAdvise.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenAnswerInDoubt.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'a participant that has written votes read-only, and leaves',
@@ -268,7 +273,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The reader advises a peer to abort a committed transaction.',
     code: [patch(participant, 'recover', `? 'forgotten'`, `? 'aborted'`)],
     shownBy: 1,
-    spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReader.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenRecoverReader.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'the commit record does not name the readers',
@@ -277,7 +282,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'After a restart the coordinator sends the commit to readers, and waits for their acknowledgements.',
     code: [patch(coordinator, 'decideCommit', '[...decided.votes.keys()].sort()', '[]')],
     shownBy: 'all nodes crash after the commit point, and acknowledgements are lost',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenNameless.cfg', 'ReadersLeaveInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenReadersUnlogged.cfg', 'ReadersLeaveInv'),
   },
   {
     name: 'the client confirms what it has not logged',
@@ -285,7 +290,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'After a crash the client asks again, and learns that its committed transaction has aborted.',
     code: [patch(client, 'learnOutcome', `persist(decision),`, '')],
     shownBy: 'a participant that is asked twice votes twice',
-    spec: brokenSpec('MCTwoPhaseCommitBrokenConfirm.cfg', 'ClientTruthInv'),
+    spec: brokenSpec('MCTwoPhaseCommitBrokenConfirm.cfg', 'ClientOutcomeInv'),
   },
   {
     name: 'a participant in doubt never asks its peers',
@@ -295,8 +300,8 @@ export const mutants: readonly Mutant[] = [
       patch(
         'impl/two-phase-commit/participant.ts',
         'inquire',
-        'advisers.indexOf(node) + 1',
-        'advisers.indexOf(node)',
+        'targets.indexOf(node) + 1',
+        'targets.indexOf(node)',
       ),
     ],
     shownBy: 'the coordinator stays down, and in time a participant asks the peer that has aborted',

@@ -5,7 +5,7 @@ import type { Lock } from '../../impl/two-phase-locking/locks.ts';
 import type { Store } from '../../impl/two-phase-locking/store.ts';
 import { comingWith } from '../lib/transactions/checks.ts';
 
-function keptIn({ world }: FinishedRun): string {
+function storedIn({ world }: FinishedRun): string {
   const node = world.nodes.get(storeName);
   const store = node?.state as Store | undefined;
   if (store === undefined) return 'it is down';
@@ -21,4 +21,4 @@ function shown({ mode, range: { from, to } }: Lock): string {
   return `${mode} ${to === `${from}\0` ? from : `${from}..${to}`}`;
 }
 
-export const coming = comingWith(keptIn);
+export const endsWith = comingWith(storedIn);

@@ -12,13 +12,14 @@ const onlyReads = 'only snapshot isolation treats transactions that only read in
 export const equivalents: Readonly<Record<string, string>> = {
   ...sharedEquivalents,
   'client.ts ask: every => some': onlyReads,
-  'ends.ts breakDeadlock: rejection(tx), ...step.effects => ...step.effects, rejection(tx)': order,
-  'ends.ts commit: reply, ...step.effects => ...step.effects, reply': order,
-  'wounds.ts acquire: ...wounded.map(rejection), ...step.effects => ...step.effects, ...wounded.map(rejection)':
+  'commit-abort.ts breakDeadlock: rejection(tx), ...step.effects => ...step.effects, rejection(tx)':
     order,
-  "ends.ts expire: store.transactions.get(tx)?.waits === null ? ended(store, tx, 'gone') : undefined => ended(store, tx, 'gone')":
+  'commit-abort.ts commit: reply, ...step.effects => ...step.effects, reply': order,
+  'wound-wait-store.ts acquire: ...wounded.map(rejection), ...step.effects => ...step.effects, ...wounded.map(rejection)':
+    order,
+  "commit-abort.ts expire: store.transactions.get(tx)?.waits === null ? ended(store, tx, 'gone') : undefined => ended(store, tx, 'gone')":
     'its timer is not set while the transaction waits',
-  'locks.ts competes: ahead, request => request, ahead': mutual,
+  'locks.ts queuesBehind: ahead, request => request, ahead': mutual,
   'locks.ts isDeadlocked: push => unshift':
     'it matters only whether there is a cycle, not where it is found first',
   'locks.ts isDeadlocked: reached.add(tx); => ;': twice,

@@ -25,7 +25,7 @@ import {
   type Locks,
   noLocks,
 } from '../../impl/two-phase-locking/locks.ts';
-import { meantBy } from '../../impl/two-phase-locking/session.ts';
+import { transactionOf } from '../../impl/two-phase-locking/session.ts';
 import type { LogRecord, Store } from '../../impl/two-phase-locking/store.ts';
 import { settingOf } from './scopes.ts';
 
@@ -99,7 +99,7 @@ export function keysIn(keys: readonly Key[], range: Range): readonly Key[] {
 
 function served(context: MappingContext, request: Request): Mapped {
   const store = storeNode(context.before).state as Store;
-  const tx = meantBy(store, request);
+  const tx = transactionOf(store, request);
   if (request.type === 'Begin') {
     // A new number of a session aborts its previous transaction.
     const older = [...store.transactions.keys()].find((one) => sessionOf(one) === request.source);

@@ -37,7 +37,7 @@ const configs = [
     file: 'MCLockingHistoryLostUpdatePossible.cfg',
     expect: { violation: 'NoLostUpdateInv', states: 6 },
   },
-  { file: 'MCTwoPhaseLockingDebugCircle.cfg', expect: { violation: 'DebugCircle', states: 3 } },
+  { file: 'MCTwoPhaseLockingDebugDeadlock.cfg', expect: { violation: 'DebugDeadlock', states: 3 } },
   {
     file: 'MCTwoPhaseLockingDebugUpgraderFirst.cfg',
     expect: { violation: 'DebugUpgraderFirst', states: 5 },

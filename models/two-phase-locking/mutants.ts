@@ -3,9 +3,9 @@ import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const locks = 'impl/two-phase-locking/locks.ts';
 const accesses = 'impl/two-phase-locking/accesses.ts';
-const ends = 'impl/two-phase-locking/ends.ts';
+const ends = 'impl/two-phase-locking/commit-abort.ts';
 const session = 'impl/two-phase-locking/session.ts';
-const wounds = 'impl/two-phase-locking/wounds.ts';
+const wounds = 'impl/two-phase-locking/wound-wait-store.ts';
 const program = 'impl/two-phase-locking/store-program.ts';
 
 export const mutants: readonly Mutant[] = [
@@ -17,8 +17,8 @@ export const mutants: readonly Mutant[] = [
       patch(
         locks,
         'lock',
-        'const isKept = locks.kept.includes(mode);',
-        "const isKept = mode === 'write';",
+        'const isLongDuration = locks.longDuration.includes(mode);',
+        "const isLongDuration = mode === 'write';",
       ),
     ],
     shownBy: 'two readers both want to write: a deadlock',
@@ -47,8 +47,8 @@ export const mutants: readonly Mutant[] = [
       patch(
         locks,
         'lock',
-        'const isKept = locks.kept.includes(mode);',
-        "const isKept = mode === 'read';",
+        'const isLongDuration = locks.longDuration.includes(mode);',
+        "const isLongDuration = mode === 'read';",
       ),
     ],
     shownBy: 'asking to write at once avoids the deadlock',
@@ -89,7 +89,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'asking to write at once avoids the deadlock',
-    spec: brokenSpec('MCLockingHistoryBrokenEarly.cfg', 'RepeatableReadInv'),
+    spec: brokenSpec('MCLockingHistoryBrokenEarlyGrant.cfg', 'RepeatableReadInv'),
   },
   {
     name: 'the store does not detect deadlocks',
@@ -104,7 +104,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'two readers both want to write: a deadlock',
-    spec: brokenSpec('MCTwoPhaseLockingBrokenForever.cfg', 'NobodyWaitsForeverProp'),
+    spec: brokenSpec('MCTwoPhaseLockingBrokenDeadlockLiveness.cfg', 'WaitEndsProp'),
   },
   {
     name: 'the deadlock of two upgrades is overlooked',
@@ -135,15 +135,15 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'readers queue behind a waiting writer',
-    spec: brokenSpec('MCTwoPhaseLockingBrokenStarvation.cfg', 'NobodyWaitsForeverProp'),
+    spec: brokenSpec('MCTwoPhaseLockingBrokenStarvation.cfg', 'WaitEndsProp'),
   },
   {
     name: 'only one waiter is woken',
     source: 'signal instead of broadcast',
     harm: 'A reader waits for a lock that is free.',
-    code: [patch(ends, 'handOver', 'return access ?', 'return access && state === store ?')],
+    code: [patch(ends, 'grantUnblocked', 'return access ?', 'return access && state === store ?')],
     shownBy: 'readers queue behind a waiting writer',
-    spec: brokenSpec('MCTwoPhaseLockingBrokenForgotten.cfg', 'NoForgottenWaiterInv'),
+    spec: brokenSpec('MCTwoPhaseLockingBrokenLostWakeup.cfg', 'NoLostWakeupInv'),
   },
   {
     name: 'a vanished client keeps its locks',
@@ -158,7 +158,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a client vanishes with its locks',
-    spec: brokenSpec('MCTwoPhaseLockingBrokenPatience.cfg', 'NobodyWaitsForeverProp'),
+    spec: brokenSpec('MCTwoPhaseLockingBrokenNoIdleTimeout.cfg', 'WaitEndsProp'),
   },
   {
     name: 'a commit is confirmed before it is durable',
@@ -205,7 +205,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a late Abort ends a later transaction',
     source: 'a delayed duplicate',
     harm: 'The client loses a transaction that had no conflict.',
-    code: [patch(session, 'meantBy', 'Math.min(session.number, number)', 'session.number')],
+    code: [patch(session, 'transactionOf', 'Math.min(session.number, number)', 'session.number')],
   },
   {
     name: 'a wounded transaction retries with a new timestamp',

@@ -21,13 +21,13 @@ import {
   turns,
   write,
 } from '../lib/transactions/moves.ts';
-import { coming } from './checks.ts';
+import { endsWith } from './checks.ts';
 
 /** The last operation ends like this: and then the store holds this value of x. */
 function ending(type: Outcome['type'], x?: string): RunCheck {
   return ({ world: { history, nodes } }) => {
     const { outcome } = history.at(-1) ?? {};
-    if (outcome?.type !== type) return `its client is told ${JSON.stringify(outcome)}`;
+    if (outcome?.type !== type) return `its client receives ${JSON.stringify(outcome)}`;
     const found = (nodes.get('store')?.state as Store | undefined)?.data.get('x');
     return found === x ? undefined : `x is ${found}`;
   };
@@ -64,7 +64,7 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('a', 1), turns('b', 1))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [null,null,null], b ["off",null,null]; Begin 3 Reply 14 expire 11 Access 9 Commit 2 record 2',
         'x=off y=off',
       ),
@@ -75,7 +75,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('b', read('x'), write('x', 'b1')), turns('b', 2), turns('a', 1), turns('b', 1))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [null,null], b ["a1",null]; Begin 3 Reply 11 expire 8 Access 6 Commit 2 record 2',
         'x=b1',
       ),
@@ -85,7 +85,10 @@ export const scenarios: readonly Scenario[] = [
     .play(call('a', append('x', 'a1')), call('b', append('x', 'b1')), turns('a', 2), turns('b', 2))
     .settle()
     .check(
-      coming('a [null], b [null]; Begin 2 Reply 6 expire 4 Access 2 Commit 2 record 2', 'x=a1,b1'),
+      endsWith(
+        'a [null], b [null]; Begin 2 Reply 6 expire 4 Access 2 Commit 2 record 2',
+        'x=a1,b1',
+      ),
     ),
   scenario('a phantom: two bookings for one free week')
     .from('Eswaran et al. 1976: locks on what does not exist')
@@ -94,7 +97,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c', write('z', 'c1')), turns('c', 2), turns('a', 1), turns('b', 1))
     .settle()
     .check(
-      coming(
+      endsWith(
         'a [{},null], b [{"y":"a1","z":"c1"},null], c [null]; Begin 4 Reply 14 expire 10 Access 7 Commit 3 record 3',
         'y=a1 z=b1',
       ),
@@ -106,7 +109,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c', read('x'), read('y')), turns('c', 2), call('r', read('x')), turns('r', 2))
     .play(turns('a', 2), turns('b', 2))
     .check(
-      coming(
+      endsWith(
         'a [null,null], b [null], c waits, r waits; Begin 4 Reply 11 expire 9 Access 5 Commit 2 record 2',
         'x=b1 y=a1; c1 read x; r1 read x; expire c1; expire r1',
       ),
@@ -117,7 +120,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('b', read('x'), read('y')), turns('b', 2), { type: 'crash', node: 'a' } as const)
     .play(timer('expire a1'), turns('b', 3))
     .check(
-      coming(
+      endsWith(
         'a info the client crashed, b [null,null]; Begin 2 Reply 6 expire 5 Access 4 Commit 1',
         '',
       ),
@@ -128,14 +131,14 @@ export const scenarios: readonly Scenario[] = [
     .play(arriveAndDie('Commit'), restart)
     .settle()
     .check(
-      coming('a [null], b ["a1"]; Begin 3 Reply 8 expire 5 Access 4 Commit 3 record 1', 'x=a1'),
+      endsWith('a [null], b ["a1"]; Begin 3 Reply 8 expire 5 Access 4 Commit 3 record 1', 'x=a1'),
     ),
   scenario('a restarted client releases its old locks')
     .from('PostgreSQL: the transaction of a connection that breaks is rolled back')
     .play(call('a', write('x', 'a1'), write('y', 'a1')), turns('a', 2))
     .play(call('b', read('x')), turns('b', 2), reboot('a'), turns('a', 2), turns('b', 2))
     .check(
-      coming(
+      endsWith(
         'a info the client crashed, b [null]; Begin 2 Reply 6 expire 5 Access 3 Abort 1 Commit 1',
         '',
       ),
@@ -146,7 +149,7 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('b', 2))
     .play(reboot('a'), lose('Abort'), call('a', read('y')), turns('a', 2), turns('b', 2))
     .check(
-      coming(
+      endsWith(
         'a info the client crashed, b [null], a waits; Begin 3 Reply 6 expire 5 Access 3 Abort 1 Commit 1',
         '',
       ),
@@ -169,7 +172,7 @@ export const scenarios: readonly Scenario[] = [
     .play(turns('a', 2), call('c', read('x')))
     .settle()
     .check(
-      coming(
+      endsWith(
         'b [null], a [null,"a1",{"x":"a1","y":"b1"},{"x":"a1"},null,"a2"], c ["a2"]; Begin 3 Reply 14 expire 11 Access 8 Commit 3 record 2',
         'x=a2 y=b1',
       ),
@@ -191,7 +194,7 @@ export const scenarios: readonly Scenario[] = [
     // The range ends before z.
     .play(call('c', write('z', 'c1')), turns('c', 3))
     .check(
-      coming(
+      endsWith(
         'a waits, c [null]; Begin 3 Reply 17 expire 9 Access 13 Commit 2 record 1',
         'z=c1; a1 read y, write x, read x..z; expire a1',
       ),
@@ -202,7 +205,7 @@ export const scenarios: readonly Scenario[] = [
     .play(call('c', read('z'), write('x', 'c1')), turns('c', 3))
     .play(call('b', read('x')), turns('b', 2), giveUp('c'), turns('c', 1), turns('b', 2))
     .check(
-      coming(
+      endsWith(
         'a waits, c fail given up, b [null]; Begin 3 Reply 7 expire 6 Access 5 Abort 1 Commit 1',
         'a1 read x; expire a1',
       ),
@@ -212,14 +215,14 @@ export const scenarios: readonly Scenario[] = [
     .play([call('a', write('x', 'a1')), arrive('Begin'), lose('Reply'), timer('expire a1')].flat())
     .play(timer('retry', 'a'))
     .settle()
-    .check(coming('a [null]; Begin 3 Reply 5 expire 3 Access 1 Commit 1 record 1', 'x=a1')),
+    .check(endsWith('a [null]; Begin 3 Reply 5 expire 3 Access 1 Commit 1 record 1', 'x=a1')),
   scenario('a wider scan queues like any other request')
     .from('Gray and Reuter 1992: first come, first served')
     .play(call('a', read('x'), scan('x', 'zz')), turns('a', 2))
     .play(call('b', read('y'), write('z', 'b1')), turns('b', 2))
     .play(call('c', write('y', 'c1')), turns('c', 2), turns('a', 1))
     .check(
-      coming(
+      endsWith(
         'a waits, b waits, c waits; Begin 3 Reply 5 expire 5 Access 5',
         'a1 read x; b1 read y; c1 waits to write y; a1 waits to read x..zz; expire b1',
       ),

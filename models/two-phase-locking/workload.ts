@@ -85,7 +85,7 @@ export function settled(world: World): string | undefined {
   const store = world.nodes.get(storeName)?.state as Store | undefined;
   if (store === undefined) return 'the store is down';
   const [request] = store.locks.queue;
-  if (request !== undefined) return `${request.tx} waits for a lock: NobodyWaitsForeverProp`;
+  if (request !== undefined) return `${request.tx} waits for a lock: WaitEndsProp`;
   const waiting = world.protocol.clients.find(
     (client) => openOperation(world, client) !== undefined,
   );

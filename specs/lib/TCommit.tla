@@ -101,7 +101,7 @@ ConsistentInv ==
     \A a, b \in RM : ~(phase[a] = "committed" /\ phase[b] = "aborted")
 
 \* The client is never told what did not, or will not, happen.
-ClientTruthInv ==
+ClientOutcomeInv ==
     /\ answer = "committed" => \A rm \in RM : phase[rm] # "aborted"
     /\ answer = "aborted" => \A rm \in RM : phase[rm] # "committed"
 

@@ -9,17 +9,17 @@ Acceptors == Permutations(Acceptor)
 All == Permutations(RM) \cup Permutations(Acceptor)
 
 \* The leader ignores the accepted votes.
-SafeForgotten(promises) == "aborted"
+SafeIgnoringAccepted(promises) == "aborted"
 
 \* Takes the vote of the lowest ballot, or of none.
-SafeLowest(promises) ==
+SafeOfLowestBallot(promises) ==
     LET bottom == CHOOSE m \in promises :
                      \A other \in promises :
                         m.last.ballot <= other.last.ballot
     IN  IF bottom.last = None THEN "aborted" ELSE bottom.last.vote
 
 \* A leader that finds no vote proposes "prepared".
-SafeHopeful(promises) ==
+SafeDefaultPrepared(promises) ==
     LET top == CHOOSE m \in promises :
                   \A other \in promises : other.last.ballot <= m.last.ballot
     IN  IF top.last = None THEN "prepared" ELSE top.last.vote
@@ -28,7 +28,7 @@ SafeHopeful(promises) ==
 MajorityTooSmall == {Q \in SUBSET Acceptor : Cardinality(Q) = 1}
 
 \* An acceptor that takes part in a ballot below its promise.
-AcceptBelow(acc, rm, ballot, vote) ==
+AcceptBelowPromise(acc, rm, ballot, vote) ==
     /\ [type |-> "Phase2a", rm |-> rm, ballot |-> ballot, vote |-> vote]
         \in messages
     /\ accepted[acc][rm].ballot < ballot
@@ -70,22 +70,22 @@ DecideCommitEarly ==
     /\ Send([type |-> "Commit"])
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
-\* All are prepared, and it aborts, which no other property forbids.
-DecideCommitNever ==
+\* The leader aborts although all are prepared, which no other property forbids.
+AbortAlthoughPrepared ==
     /\ [type |-> "Abort"] \notin messages
     /\ \A rm \in RM : Chosen(rm, "prepared")
     /\ Send([type |-> "Abort"])
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
 \* The leader aborts because a vote is late, without a ballot.
-DecideAbortImpatient ==
+DecideAbortOnTimeout ==
     /\ [type |-> "Abort"] \notin messages
     /\ \E rm \in RM : ~Chosen(rm, "prepared")
     /\ Send([type |-> "Abort"])
     /\ UNCHANGED <<phase, answer, promised, accepted>>
 
-\* A participant that has voted changes its mind.
-RefuseLate(rm) ==
+\* A prepared participant aborts unilaterally.
+RefuseAfterPrepare(rm) ==
     /\ phase[rm] \in {"working", "prepared"}
     /\ phase' = [phase EXCEPT ![rm] = "aborted"]
     /\ CastVote(rm, "aborted")

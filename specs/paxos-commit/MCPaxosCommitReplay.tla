@@ -20,6 +20,6 @@ Resolve ==
 InDoubtSpec == Spec /\ WF_vars(IsInDoubt /\ Resolve)
 
 \* Paxos Commit is non-blocking: no participant stays in doubt.
-DoubtEndsProp == IsInDoubt ~> ~IsInDoubt
+NonBlockingProp == IsInDoubt ~> ~IsInDoubt
 
 ============================================================================

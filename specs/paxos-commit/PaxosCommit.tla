@@ -27,7 +27,7 @@ CONSTANTS
     RM,            \* the participants ("resource managers")
     Acceptor,      \* they store the votes; a majority survives
     MaxBallot,     \* the ballots are 0..MaxBallot
-    Doubted        \* whose votes may time out: RM, except to bound a model
+    Doubted        \* the RMs that leaders may suspect; all, except in bounds
 
 ASSUME MaxBallot \in Nat /\ Acceptor # {} /\ Doubted \subseteq RM
 

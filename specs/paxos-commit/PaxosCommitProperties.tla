@@ -11,7 +11,7 @@ ConsistentInv ==
     \A a, b \in RM : ~(phase[a] = "committed" /\ phase[b] = "aborted")
 
 \* The client never learns a wrong outcome.
-ClientTruthInv ==
+ClientOutcomeInv ==
     /\ answer = "committed" => \A rm \in RM : phase[rm] # "aborted"
     /\ answer = "aborted" => \A rm \in RM : phase[rm] # "committed"
 
@@ -19,7 +19,7 @@ ClientTruthInv ==
 OneVoteInv == \A rm \in RM : ~(Chosen(rm, "prepared") /\ Chosen(rm, "aborted"))
 
 \* "prepared" is chosen only for a participant that had prepared.
-VoteTruthInv ==
+VoteValidityInv ==
     \A rm \in RM : Chosen(rm, "prepared") => phase[rm] # "working"
 
 \* A transaction aborts only if a participant has refused, or has timed out.
@@ -38,17 +38,17 @@ AcceptorProp ==
         /\ accepted'[acc][rm].ballot >= accepted[acc][rm].ballot
       ]_<<promised, accepted>>
 
-Problem == INSTANCE TCommit
-RefinesTCommit == Problem!Spec
+AtomicCommit == INSTANCE TCommit
+RefinesTCommit == AtomicCommit!Spec
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* Liveness. No fairness is assumed for Gone: those nodes may stop at any  *)
 (* step, which is how a crash looks to the others. A vote that never comes *)
-(* is not waited for, because leaders begin ballots. The last ballot is    *)
-(* not disturbed by another: this is an eventual leader.                   *)
+(* is not waited for, because leaders begin ballots. No higher ballot      *)
+(* preempts the last one, which models an eventual leader.                 *)
 (***************************************************************************)
-CONSTANT Gone      \* participants and acceptors without fairness
+CONSTANT Gone      \* the participants and acceptors that may crash-stop
 
 Fairness ==
     /\ \A rm \in RM \ Gone :
@@ -69,11 +69,11 @@ EventuallyDecidedProp ==
 
 EventuallyAnsweredProp == <>(answer # "none")
 
-\* Commit validity would be too weak without it: it can commit.
+\* Expected to fail: the transaction can commit.
 DebugCommitted == answer # "committed"
 
-\* ... although a participant's own proposal was overtaken by a ballot.
-DebugRescued ==
+\* Expected to fail: it can commit after a leader has taken over an instance.
+DebugCommitAfterTakeover ==
     ~(answer = "committed"
         /\ \E acc \in Acceptor, rm \in RM : accepted[acc][rm].ballot > 0)
 

@@ -22,7 +22,7 @@ HistoryInit == Init /\ hist = << >>
 
 HistoryNext ==
   \/ \E t \in Tx : Validate(t) /\ hist' = hist \o Entry(t)
-  \/ Others /\ UNCHANGED hist
+  \/ OtherNext /\ UNCHANGED hist
 
 HistorySpec == HistoryInit /\ [][HistoryNext]_historyVars
 HistoryFairSpec == HistorySpec /\ Fairness
@@ -32,13 +32,13 @@ HistoryFairSpec == HistorySpec /\ Fairness
 (* Properties of the committed transactions. The direct serialization      *)
 (* graph is Adya's (1999), with all later writers in place of the next.    *)
 (***************************************************************************)
-WrittenThenRead(a, b) == a.cts # 0 /\ \E read \in b.reads : read[2] = a.cts
-WrittenTwice(a, b) == a.writes \cap b.writes # {} /\ a.cts < b.cts
-Overtakes(a, b) ==
+ReadDependency(a, b) == a.cts # 0 /\ \E read \in b.reads : read[2] = a.cts
+WriteDependency(a, b) == a.writes \cap b.writes # {} /\ a.cts < b.cts
+AntiDependency(a, b) ==
   \E read \in a.reads : read[1] \in b.writes /\ b.cts > read[2]
 
 Dependency(a, b) ==
-  WrittenThenRead(a, b) \/ WrittenTwice(a, b) \/ Overtakes(a, b)
+  ReadDependency(a, b) \/ WriteDependency(a, b) \/ AntiDependency(a, b)
 
 \* In every set of transactions there is one that no other has to precede.
 Acyclic(H) ==
@@ -51,54 +51,54 @@ SerializableInv == mode \in {"OCC", "SSI"} => Acyclic(hist)
 FirstCommitterWinsInv ==
   mode \in {"SI", "SSI"} =>
     \A i, j \in DOMAIN hist :
-      WrittenTwice(hist[i], hist[j]) => hist[i].cts <= hist[j].snap
+      WriteDependency(hist[i], hist[j]) => hist[i].cts <= hist[j].snap
 
 \* No other transaction wrote a key between a transaction's read and its write.
 NoLostUpdateInv ==
   \A i, j \in DOMAIN hist :
-    WrittenTwice(hist[i], hist[j]) =>
+    WriteDependency(hist[i], hist[j]) =>
       \A read \in hist[j].reads :
         read[1] \in hist[i].writes \cap hist[j].writes =>
           read[2] >= hist[i].cts
 
 \* A reader on a safe snapshot could read everything, and commit.
-SeesAll(t) ==
+FullScan(t) ==
   [snap |-> snap[t], writes |-> {}, cts |-> 0,
    reads |-> {<<k, InSnapshot(k, snap[t])>> : k \in Key}]
 
 ReadOnlySafeInv ==
   \A t \in Tx :
-    st[t] = "safe" => CanCommit(t) /\ Acyclic(Append(hist, SeesAll(t)))
+    st[t] = "safe" => CanCommit(t) /\ Acyclic(Append(hist, FullScan(t)))
 
 (***************************************************************************)
 (* The summaries of SSI agree with the definition for all transactions,    *)
 (* also the forgotten ones: t1 -> t2 -> t3, where t3 commits first.        *)
 (***************************************************************************)
-Never == Len(log) + 1
+NextCommit == Len(log) + 1
 
 AsEntry(t) ==
-  [snap |-> snap[t], reads |-> rs[t], writes |-> ws[t], cts |-> Never]
+  [snap |-> snap[t], reads |-> rs[t], writes |-> ws[t], cts |-> NextCommit]
 
 \* The commit that comes after t1, or for readers their snapshot.
 EndOf(a) == IF a.cts = 0 THEN a.snap ELSE a.cts
-EndOfActive(t, only) == IF only THEN snap[t] ELSE Never
+EndOfActive(t, only) == IF only THEN snap[t] ELSE NextCommit
 
 Ended == Elements(hist)
 Open == {t \in Tx : st[t] = "active"}
 
 StructureAsPivot(t) ==
   \E c \in Ended :
-    /\ Overtakes(AsEntry(t), c)
+    /\ AntiDependency(AsEntry(t), c)
     /\ \/ \E a \in Ended :
-            EndOf(a) >= c.cts /\ Overtakes(a, AsEntry(t))
+            EndOf(a) >= c.cts /\ AntiDependency(a, AsEntry(t))
        \/ \E u \in Open \ {t} :
             /\ EndOfActive(u, u \in ReadOnly) >= c.cts
-            /\ Overtakes(AsEntry(u), AsEntry(t))
+            /\ AntiDependency(AsEntry(u), AsEntry(t))
 
 StructureBeforePivot(t) ==
   \E b, c \in Ended :
-    /\ Overtakes(AsEntry(t), b)
-    /\ Overtakes(b, c)
+    /\ AntiDependency(AsEntry(t), b)
+    /\ AntiDependency(b, c)
     /\ c.cts < b.cts
     /\ EndOfActive(t, ws[t] = {}) >= c.cts
 
@@ -109,7 +109,7 @@ PreciseInv ==
       Dangerous(t) = (StructureAsPivot(t) \/ StructureBeforePivot(t))
 
 (***************************************************************************)
-(* The same as clients see it. Only writers have a place in real time.     *)
+(* The client-centric view.  Only writers are ordered in real time.        *)
 (***************************************************************************)
 RECURSIVE AsSequence(_)
 AsSequence(S) ==
@@ -140,12 +140,12 @@ ClientCentricInv == Seen!Passes(Clients)
 \* The anomalies that snapshot isolation allows; each is expected to fail.
 WriteSkewPossible == Acyclic(hist)
 
-Without1(H, n) ==
+WithoutIndex(H, n) ==
   [i \in 1 .. Len(H) - 1 |-> IF i < n THEN H[i] ELSE H[i + 1]]
 
 \* Writers alone are serializable, together with a reader they are not.
 ReadOnlyAnomalyPossible ==
   \A n \in DOMAIN hist :
-    (hist[n].cts = 0 /\ Acyclic(Without1(hist, n))) => Acyclic(hist)
+    (hist[n].cts = 0 /\ Acyclic(WithoutIndex(hist, n))) => Acyclic(hist)
 
 =============================================================================

@@ -5,14 +5,14 @@
 (***************************************************************************)
 EXTENDS IsolationHistory
 
-Alone == {}
-Everything == {Key}
+NoSessions == {}
+AllRanges == {Key}
 Symmetry == Permutations(Tx) \cup Permutations(Key)
 SymmetryOfWriters == Permutations(Tx \ ReadOnly) \cup Permutations(Key)
 
 ----------------------------------------------------------------------------
 \* Any transaction may commit, whatever others have written since.
-Anybody(t) == TRUE
+NoWriteConflictCheck(t) == TRUE
 
 \* Validation uses only installed versions, while others are between validation
 \* and installation.
@@ -30,9 +30,9 @@ NotBeforePivot(t) == FALSE
 
 \* An insert looks only for readers of existing versions, and finds none.
 ReadersIfUpdated(t, k) ==
-  IF Upto(k, snap[t]) = 0 THEN {}
+  IF VersionAt(k, snap[t]) = 0 THEN {}
   ELSE {u \in Tx \ {t} : st[u] = "active" /\ k \in Locked(u)}
-LastReaderIfUpdated(t, k) == IF Upto(k, snap[t]) = 0 THEN 0 ELSE siread[k]
+LastReaderIfUpdated(t, k) == IF VersionAt(k, snap[t]) = 0 THEN 0 ELSE siread[k]
 
 \* Predicate reads leave locks on what they found.
 FoundKeys(t) == {read[1] : read \in {r \in rs[t] : r[2] # 0}}
@@ -41,7 +41,7 @@ FoundKeys(t) == {read[1] : read \in {r \in rs[t] : r[2] # 0}}
 NoBound(t) == 0
 
 \* Locks of readers are released when they commit, as all other locks are.
-Released(t) == 0
+BoundIfReleased(t) == 0
 
 \* A snapshot counts as safe although writers that began earlier still run.
 SafeAtOnce(t) ==
@@ -55,8 +55,7 @@ SafeAtOnce(t) ==
   /\ outSecond' = [outSecond EXCEPT ![t] = 0]
   /\ UNCHANGED <<mode, up, log, storeVars, snap, rs, ws, inMax, crashes>>
 
-\* Versions are kept for transactions that have written: only those have a
-\* number of their own.
+\* The horizon ignores read-only transactions, which have no transaction ID.
 HorizonOfWriters ==
   Min({clock} \cup {snap[t] : t \in {u \in Tx : Running(u) /\ ws[u] # {}}})
 

@@ -8,8 +8,8 @@ EXTENDS IdleTimeout
 CONSTANTS a1, a2, a3, a4, a5, b1, b2, b3, b4, b5, c1, c2, c3, c4, c5,
           r1, r2, r3, r4, r5, s1, x, y, z
 
-Alone == {}
-Everything == {Key}
+NoSessions == {}
+AllRanges == {Key}
 Neighbours == {{x, y}, {y, z}, {x, y, z}}
 
 InOrder ==

@@ -17,8 +17,7 @@
 (*                                                                         *)
 (* SSI summarises each committed transaction at once, in commit numbers.   *)
 (* That loses no precision (PreciseInv): only the last commit among its    *)
-(* readers matters, and the first among the transactions that have         *)
-(* overtaken it.                                                           *)
+(* readers matters, and the first among its out-conflicts.                 *)
 (*                                                                         *)
 (* Not modelled: values (a version is known by its commit), savepoints,    *)
 (* and that a transaction is rejected before it asks to commit.            *)
@@ -47,11 +46,11 @@ Begin(t) ==
   /\ snap' = [snap EXCEPT ![t] = clock]
   /\ UNCHANGED <<mode, up, log, storeVars, rs, ws, ssiVars, crashes>>
 
-MayDo(t, n) ==
+WithinOpsMax(t, n) ==
   Running(t) /\ Cardinality(rs[t]) + Cardinality(ws[t]) + n <= OpsMax
 
 \* A reader has an rw-antidependency to each writer that it does not see.
-Overtaken(t, keys) ==
+AddOutConflicts(t, keys) ==
   IF mode # "SSI" \/ st[t] = "safe"
   THEN UNCHANGED <<conflicts, outFirst, outSecond>>
   ELSE LET newer == UNION {Newer(t, k) : k \in keys}
@@ -67,9 +66,9 @@ Overtaken(t, keys) ==
 Observe(t, asked) ==
   LET keys == asked \ (KeysRead(t) \cup ws[t])
   IN  /\ keys # {}
-      /\ MayDo(t, Cardinality(keys))
+      /\ WithinOpsMax(t, Cardinality(keys))
       /\ rs' = [rs EXCEPT ![t] = @ \cup {<<k, Visible(t, k)>> : k \in keys}]
-      /\ Overtaken(t, keys)
+      /\ AddOutConflicts(t, keys)
 
 Read(t, k) ==
   /\ Observe(t, {k})
@@ -81,7 +80,7 @@ ReadRange(t, range) ==
   /\ UNCHANGED <<mode, up, log, storeVars, st, snap, ws, inMax, crashes>>
 
 Write(t, k) ==
-  /\ MayDo(t, 1)
+  /\ WithinOpsMax(t, 1)
   /\ t \notin ReadOnly
   /\ k \notin ws[t]
   /\ ws' = [ws EXCEPT ![t] = @ \cup {k}]
@@ -106,7 +105,7 @@ Forget(t) ==
   /\ ws' = [ws EXCEPT ![t] = {}]
   /\ conflicts' = Without(t)
 
-\* The commit that those who overtake the reader must not be older than.
+\* The timestamp under which the SIREAD locks of t are summarised.
 Bound(t) == IF ws[t] = {} THEN BoundOfReader(t) ELSE Len(log) + 1
 
 Summarise(t) ==
@@ -175,7 +174,7 @@ Abort(t) ==
 (* The internal actions of the store.                                      *)
 (***************************************************************************)
 \* No transaction that runs, or has committed since, can be a pivot between
-\* this reader and one that it sees: the reader need not be watched.
+\* this reader and one that it sees: SSI need not track the reader.
 SafeSnapshot(t) ==
   /\ mode = "SSI"
   /\ t \in ReadOnly
@@ -188,14 +187,14 @@ SafeSnapshot(t) ==
   /\ outSecond' = [outSecond EXCEPT ![t] = 0]
   /\ UNCHANGED <<mode, up, log, storeVars, snap, rs, ws, inMax, crashes>>
 
-\* Versions that no snapshot can see.
-Kept(k, horizon) ==
-  SelectSeq(vers[k], LAMBDA v : v.ts >= Upto(k, horizon))
+\* The versions that vacuum retains: those that a snapshot may still see.
+Retained(k, horizon) ==
+  SelectSeq(vers[k], LAMBDA v : v.ts >= VersionAt(k, horizon))
 
 Vacuum(k) ==
   /\ up
-  /\ Kept(k, Horizon) # vers[k]
-  /\ vers' = [vers EXCEPT ![k] = Kept(k, Horizon)]
+  /\ Retained(k, Horizon) # vers[k]
+  /\ vers' = [vers EXCEPT ![k] = Retained(k, Horizon)]
   /\ UNCHANGED <<mode, up, log, clock, siread, txVars, ssiVars, crashes>>
 
 \* Drops read locks that no running transaction can conflict with.
@@ -211,12 +210,12 @@ ForgetReaders ==
 (* transaction has to end.                                                 *)
 (***************************************************************************)
 \* The log shows that it has committed, or that its session has gone past it.
-IsUsedUp(t) ==
+HasEndedInLog(t) ==
   \E i \in DOMAIN log : log[i].tx = t \/ <<t, log[i].tx>> \in Older
 
-Idle ==
+ResetTransactions ==
   /\ siread' = [k \in Key |-> 0]
-  /\ st' = [t \in Tx |-> IF IsUsedUp(t) THEN "ended" ELSE "idle"]
+  /\ st' = [t \in Tx |-> IF HasEndedInLog(t) THEN "ended" ELSE "idle"]
   /\ snap' = [t \in Tx |-> 0]
   /\ rs' = [t \in Tx |-> {}]
   /\ ws' = [t \in Tx |-> {}]
@@ -231,7 +230,7 @@ Crash ==
   /\ up' = FALSE
   /\ clock' = 0
   /\ vers' = [k \in Key |-> << >>]
-  /\ Idle
+  /\ ResetTransactions
   /\ crashes' = crashes + 1
   /\ UNCHANGED <<mode, log>>
 
@@ -269,7 +268,7 @@ Work(t) ==
   \/ \E k \in Key : Read(t, k) \/ Write(t, k)
   \/ \E range \in Range : ReadRange(t, range)
 
-Others ==
+OtherNext ==
   \/ \E m \in Modes : Configure(m)
   \/ \E t \in Tx : Work(t)
   \/ \E k \in Key : Vacuum(k)
@@ -277,7 +276,7 @@ Others ==
   \/ Crash
   \/ Restart
 
-Next == (\E t \in Tx : Validate(t)) \/ Others
+Next == (\E t \in Tx : Validate(t)) \/ OtherNext
 
 \* Clients have no fairness. IdleTimeout.tla ends abandoned transactions.
 Fairness ==

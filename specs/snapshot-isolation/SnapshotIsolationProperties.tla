@@ -38,7 +38,7 @@ VacuumKeepsVisibleInv ==
     \A k \in Key :
       /\ Latest(k) = InSnapshot(k, clock)
       /\ \A t \in {u \in Tx : mode # "OCC" /\ Running(u)} :
-           /\ Upto(k, snap[t]) = InSnapshot(k, snap[t])
+           /\ VersionAt(k, snap[t]) = InSnapshot(k, snap[t])
            /\ {v.ts : v \in {w \in Elements(vers[k]) : w.ts > snap[t]}}
                 = {i \in Commits(k) : i > snap[t] /\ i <= clock}
 
@@ -49,7 +49,7 @@ EventuallyInstalledProp ==
 \* A long reader keeps the versions that it sees, and no older ones.
 CollectedProp ==
   \A k \in Key :
-    (up /\ Kept(k, Horizon) # vers[k]) ~> (Kept(k, Horizon) = vers[k])
+    (up /\ Retained(k, Horizon) # vers[k]) ~> (Retained(k, Horizon) = vers[k])
 
 \* Reachability checks; each is expected to fail.
 DebugSafe == \A t \in Tx : st[t] = "safe" => snap[t] = 0

@@ -26,16 +26,16 @@ VARIABLES
               \* a record is the commit's timestamp
   clock,      \* commits up to here are installed
   vers,       \* [Key -> chain of [ts, out]], the oldest first; out: the
-              \* first commit of those that had overtaken the writer, or 0
+              \* first commit among the writer's out-conflicts, or 0
   siread,     \* [Key -> the last commit of its ended readers]
   st,         \* [Tx -> "idle", "active", "safe", "validated", "ended"]
   snap,       \* [Tx -> the commit up to which it sees]
   rs,         \* [Tx -> what it has read, <<key, timestamp>>, 0: no version]
   ws,         \* [Tx -> keys it wants to write]
   conflicts,  \* anti-dependencies between active ones: <<reader, writer>>
-  inMax,      \* [Tx -> the last commit of those ended that it overtakes]
-  outFirst,   \* [Tx -> the first commit of those that have overtaken it]
-  outSecond,  \* [Tx -> the first of those that had overtaken one of those]
+  inMax,      \* [Tx -> the last commit among its ended in-conflicts]
+  outFirst,   \* [Tx -> the first commit among its out-conflicts]
+  outSecond,  \* [Tx -> the first commit among their out-conflicts]
   crashes
 
 txVars == <<st, snap, rs, ws>>
@@ -60,11 +60,11 @@ Pending == clock + 1 .. Len(log)
 
 Latest(k) == IF vers[k] = << >> THEN 0 ELSE vers[k][Len(vers[k])].ts
 
-Upto(k, ts) ==
+VersionAt(k, ts) ==
   Max({0} \cup {v.ts : v \in {w \in Elements(vers[k]) : w.ts <= ts}})
 
 \* The version that a transaction reads: of its snapshot, or what is current.
-Visible(t, k) == IF mode = "OCC" THEN Latest(k) ELSE Upto(k, snap[t])
+Visible(t, k) == IF mode = "OCC" THEN Latest(k) ELSE VersionAt(k, snap[t])
 
 \* Versions of a key that are not in the snapshot, installed or not.
 Newer(t, k) ==
@@ -82,15 +82,16 @@ Horizon ==
   ELSE Min({clock} \cup {snap[t] : t \in {u \in Tx : Running(u)}})
 
 (***************************************************************************)
-(* rw-antidependencies: a writer "overtakes" the concurrent readers of its *)
-(* keys. A predicate read is a read of all its keys, present or not.       *)
+(* rw-antidependencies lead from a reader to each concurrent writer of its *)
+(* keys: an out-conflict of the reader, and an in-conflict of the writer.  *)
+(* A predicate read is a read of all its keys, present or not.             *)
 (***************************************************************************)
 Locked(t) == KeysRead(t)
 ReadersOf(t, k) == {u \in Tx \ {t} : st[u] = "active" /\ k \in Locked(u)}
 LastReaderOf(t, k) == siread[k]
 
 (***************************************************************************)
-(* May it commit?                                                          *)
+(* Validation.                                                             *)
 (***************************************************************************)
 FirstCommitter(t) == \A k \in ws[t] : Newer(t, k) = {}
 

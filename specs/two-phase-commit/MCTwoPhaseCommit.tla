@@ -8,7 +8,7 @@ EXTENDS TwoPhaseCommitProperties
 \* For an action that a model leaves out.
 Never == FALSE
 
-\* For Patient, in the model without suspicion.
+\* For NoTimeouts, in the models without timeouts.
 Always == TRUE
 
 ----------------------------------------------------------------------------
@@ -35,7 +35,7 @@ DecideCommitEarly(rm) ==
     /\ UNCHANGED acks
 
 \* All agree, and it aborts, which no safety property forbids.
-DecideCommitNever(rm) ==
+AbortAlthoughPrepared(rm) ==
     /\ phase[TM] = "collecting"
     /\ Voted(rm)
     /\ votes \cup {rm} = RM
@@ -52,7 +52,7 @@ ForgetWithoutAcks ==
     /\ UNCHANGED votes
 
 \* The participants have acknowledged, and the client is not waited for.
-ForgetTheClient ==
+ForgetWithoutClientAck ==
     /\ \/ phase[TM] = "aborted" /\ UNCHANGED log
        \/ phase[TM] = "committed" /\ RM \subseteq acks /\ Write(TM, "forgotten")
     /\ Enter(TM, "forgotten")
@@ -66,7 +66,7 @@ PresumeAbortTooSoon(party) ==
     /\ Send("Abort", TM, party)
 
 \* Recovery ignores the log.
-RecoverCoordinatorForgetful(node) ==
+RecoverIgnoringLog(node) ==
     /\ phase[node] = "down"
     /\ Enter(node, IF node = TM THEN "forgotten" ELSE Recovered(node))
     /\ UNCHANGED <<votes, acks, log>>
@@ -106,16 +106,16 @@ RecoverWorking(node) ==
 \* A committed participant obeys a late abort.
 AbortLate(rm) ==
     /\ phase[rm] \in {"prepared", "committed"}
-    /\ Told(rm, "aborted")
+    /\ DecisionSent(rm, "aborted")
     /\ Enter(rm, "aborted")
     /\ Write(rm, "aborted")
     /\ UNCHANGED <<votes, acks>>
 
 \* A participant in doubt answers a peer as if undecided meant aborted.
-AdviseInDoubt(rm, peer) ==
+AnswerPeerInDoubt(rm, peer) ==
     /\ phase[rm] \in Decision \cup {"prepared"}
     /\ Sent("Inquiry", peer, rm)
-    /\ Send(Telling(phase[rm]), rm, peer)
+    /\ Send(DecisionType(phase[rm]), rm, peer)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -141,7 +141,7 @@ RecoverReaderAborting(node) ==
     /\ UNCHANGED <<votes, acks, log>>
 
 \* The commit record does not name the readers.
-CrashNameless(node) ==
+CrashLosingReaders(node) ==
     /\ node \in Fallible
     /\ phase[node] # "down"
     /\ crashes < MaxCrash
@@ -158,7 +158,7 @@ CrashNameless(node) ==
 \* The client confirms an outcome that it has only in memory.
 LearnOutcomeUnlogged(decision) ==
     /\ phase[Client] = "waiting"
-    /\ Told(Client, decision)
+    /\ DecisionSent(Client, decision)
     /\ Enter(Client, decision)
     /\ UNCHANGED <<votes, acks, log>>
 

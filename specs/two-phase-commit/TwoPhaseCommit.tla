@@ -78,10 +78,10 @@ Sent(type, source, dest) ==
     [type |-> type, source |-> source, dest |-> dest] \in messages
 
 \* The message that carries a decision.
-Telling(decision) == IF decision = "committed" THEN "Commit" ELSE "Abort"
+DecisionType(decision) == IF decision = "committed" THEN "Commit" ELSE "Abort"
 
-Told(party, decision) ==
-    \E node \in RM \cup {TM} : Sent(Telling(decision), node, party)
+DecisionSent(party, decision) ==
+    \E node \in RM \cup {TM} : Sent(DecisionType(decision), node, party)
 
 \* A step does one of two things: it changes its node and maybe writes ...
 Enter(node, next) ==
@@ -111,7 +111,7 @@ QueryOutcome ==
 \* Durable before it is acknowledged: then the coordinator may forget it.
 LearnOutcome(decision) ==
     /\ phase[Client] = "waiting"
-    /\ Told(Client, decision)
+    /\ DecisionSent(Client, decision)
     /\ Enter(Client, decision)
     /\ Write(Client, decision)
     /\ UNCHANGED <<votes, acks>>
@@ -158,14 +158,14 @@ DecideCommit(rm) ==
     /\ votes' = Readers(RM)
     /\ UNCHANGED acks
 
-\* Whether it never times out. Only where NontrivialProp is checked.
-Patient == FALSE
+\* Whether the coordinator never times out; TRUE for NontrivialProp.
+NoTimeouts == FALSE
 
 \* A no has arrived, or the request or a vote has timed out. An abort needs no
 \* record, since it is presumed.
 DecideAbort ==
     /\ phase[TM] \in {"working", "collecting"}
-    /\ Patient => \E rm \in RM : Sent("No", rm, TM)
+    /\ NoTimeouts => \E rm \in RM : Sent("No", rm, TM)
     /\ Enter(TM, "aborted")
     /\ votes' = Readers(votes)
     /\ UNCHANGED <<acks, log>>
@@ -173,7 +173,7 @@ DecideAbort ==
 SendDecision(party) ==
     /\ phase[TM] \in Decision
     /\ party \notin acks \cup votes
-    /\ Send(Telling(phase[TM]), TM, party)
+    /\ Send(DecisionType(phase[TM]), TM, party)
 
 CountAck(party) ==
     /\ phase[TM] = "committed"
@@ -181,7 +181,7 @@ CountAck(party) ==
     /\ acks' = acks \cup {party}
     /\ UNCHANGED <<phase, votes, log, messages, crashes>>
 
-\* An abort is forgotten at will, a commit when every party has it forever.
+\* An abort may be forgotten at any time, a commit once all have acknowledged.
 Forget ==
     /\ \/ phase[TM] = "aborted" /\ UNCHANGED log
        \/ /\ phase[TM] = "committed" /\ acks \cup votes = Party
@@ -199,7 +199,7 @@ PresumeAbort(party) ==
 (***************************************************************************)
 (* The participants.                                                       *)
 (***************************************************************************)
-\* From here on the participant can do both, and does neither by itself.
+\* A prepared participant can commit or abort, but not unilaterally.
 Prepare(rm) ==
     /\ phase[rm] = "working"      \* and so it is no reader
     /\ Sent("Prepare", TM, rm)
@@ -207,8 +207,8 @@ Prepare(rm) ==
     /\ Write(rm, "prepared")
     /\ UNCHANGED <<votes, acks>>
 
-\* A participant aborts: its work failed, it has waited too long, a peer in
-\* doubt asks, the coordinator has aborted.
+\* A unilateral abort, before the vote: the work failed or timed out, a peer in
+\* doubt has inquired, or the coordinator has aborted.
 Refuse(rm) ==
     /\ phase[rm] \in {"working", "reading"}
     /\ Enter(rm, "aborted")
@@ -241,21 +241,22 @@ Inquire(rm, node) ==
     /\ node = TM \/ Cooperative
     /\ Send("Inquiry", rm, node)
 
+\* Cooperative termination: answers a peer's inquiry with the decision.
 Advise(rm, peer) ==
     /\ phase[rm] \in Decision
     /\ Sent("Inquiry", peer, rm)
-    /\ Send(Telling(phase[rm]), rm, peer)
+    /\ Send(DecisionType(phase[rm]), rm, peer)
 
 Commit(rm) ==
     /\ phase[rm] = "prepared"
-    /\ Told(rm, "committed")
+    /\ DecisionSent(rm, "committed")
     /\ Enter(rm, "committed")
     /\ Write(rm, "committed")
     /\ UNCHANGED <<votes, acks>>
 
 Abort(rm) ==
     /\ phase[rm] = "prepared"
-    /\ Told(rm, "aborted")
+    /\ DecisionSent(rm, "aborted")
     /\ Enter(rm, "aborted")
     /\ Write(rm, "aborted")
     /\ UNCHANGED <<votes, acks>>
@@ -279,8 +280,9 @@ Crash(node) ==
     /\ crashes' = crashes + 1
     /\ UNCHANGED <<log, messages>>
 
-\* By the log alone.  Unprepared work is lost, and so are undecided votes.  A
-\* reader does not know whether it has voted: it must not say that it aborted.
+\* The phase after recovery, from the log alone.  Unprepared work is lost, and
+\* so are undecided votes.  A reader does not know whether it has voted: it must
+\* not say that it aborted.
 Recovered(node) ==
     CASE Durable(node) \notin {"working", "reading"} -> Durable(node)
       [] node \in Reader \cup {TM}                   -> "forgotten"

@@ -13,34 +13,38 @@ EXTENDS TwoPhaseCommit
 
 \* The phase of a node, or the one in which it will recover. A crash does not
 \* revoke a vote or a decision that is in the log.
-Fate(node) == IF phase[node] = "down" THEN Recovered(node) ELSE phase[node]
+StablePhase(node) ==
+    IF phase[node] = "down" THEN Recovered(node) ELSE phase[node]
 
 HasWritten(node, record) ==
     \E i \in 1..Len(log[node]) : log[node][i] = record
 
 \* No participant commits while another one aborts.
 ConsistentInv ==
-    \A a, b \in RM : ~(Fate(a) = "committed" /\ Fate(b) = "aborted")
+    \A a, b \in RM :
+        ~(StablePhase(a) = "committed" /\ StablePhase(b) = "aborted")
 
 \* No node commits, or learns of a commit, unless all had prepared.
 CommitOnlyIfAllPreparedInv ==
-    (\E node \in Node : Fate(node) = "committed" \/ Told(node, "committed"))
+    (\E node \in Node :
+        StablePhase(node) = "committed" \/ DecisionSent(node, "committed"))
         => \A rm \in RM :
             IF rm \in Reader THEN Sent("ReadOnly", rm, TM)
                             ELSE HasWritten(rm, "prepared")
 
 \* An announced commit is never aborted.  An announced abort binds as soon as
 \* the client has taken it; before that it may be a stale presumption.
-ClientTruthInv ==
-    /\ Fate(Client) = "committed" \/ Told(Client, "committed")
-        => /\ Fate(Client) # "aborted"
-           /\ \A rm \in RM : Fate(rm) # "aborted"
-    /\ Fate(Client) = "aborted" => \A rm \in RM : Fate(rm) # "committed"
+ClientOutcomeInv ==
+    /\ StablePhase(Client) = "committed" \/ DecisionSent(Client, "committed")
+        => /\ StablePhase(Client) # "aborted"
+           /\ \A rm \in RM : StablePhase(rm) # "aborted"
+    /\ StablePhase(Client) = "aborted"
+        => \A rm \in RM : StablePhase(rm) # "committed"
 
 \* When the coordinator has forgotten a commit, every party has logged it: a
 \* late inquiry may get the wrong answer, but no node acts on it.
 ForgetSafeInv ==
-    HasWritten(TM, "committed") /\ Fate(TM) # "committed"
+    HasWritten(TM, "committed") /\ StablePhase(TM) # "committed"
         => \A party \in Party \ Reader : Durable(party) = "committed"
 
 \* Votes, commits and acknowledgements are durable before they are sent.
@@ -61,14 +65,13 @@ ReadersLeaveInv ==
 NoUnilateralProp ==
     [][\A rm \in RM :
         phase[rm] = "prepared" /\ phase'[rm] \in Decision
-            => Told(rm, phase'[rm])]_vars
+            => DecisionSent(rm, phase'[rm])]_vars
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
-(* Liveness.  Every step but sending the same again brings the run nearer  *)
-(* to its end, so it is enough that no node rests while it can do          *)
-(* something.  To give up is such a thing, too: timeouts are finite.       *)
-(* Nothing is assumed of the client's asking, nor of crashes.              *)
+(* Liveness.  Every step except a retransmission makes progress, so weak   *)
+(* fairness of each node is enough.  That includes aborting, since         *)
+(* timeouts are finite.  Client requests and crashes have no fairness.     *)
 (***************************************************************************)
 NodeFairness ==
     /\ WF_vars(ClientNext)
@@ -89,12 +92,12 @@ EventuallyDecidedProp ==
             \/ phase[rm] \in Decision
             \/ rm \in Reader /\ phase[rm] \in {"left", "forgotten"})
 
-\* A client that asks, or asks how it ended, and remains, learns it.
+\* A client that has requested the commit eventually learns the decision.
 EventuallyAnsweredProp ==
     Sent("Request", Client, TM) ~> phase[Client] \in Decision
 
 \* If nothing fails and nothing times out, a transaction that all agree to
-\* commits. So it is true of a Patient coordinator, and without crashes.
+\* commits. So it holds with NoTimeouts and without crashes.
 NontrivialProp ==
     Sent("Request", Client, TM) ~>
         phase[Client] = "committed" \/ \E rm \in RM : Sent("No", rm, TM)
@@ -109,11 +112,13 @@ EventuallyForgottenProp == <>[](phase[TM] = "forgotten")
 (* TCommit sees no later step of it.                                       *)
 (***************************************************************************)
 TCommit == INSTANCE TCommit WITH
-    phase  <- [rm \in RM |-> CASE Sent("ReadOnly", rm, TM) -> "prepared"
-                              [] Fate(rm) \in {"reading", "left"} -> "working"
-                              [] Fate(rm) = "forgotten" -> "aborted"
-                              [] OTHER -> Fate(rm)],
-    answer <- IF Fate(Client) = "waiting" THEN "none" ELSE Fate(Client)
+    phase  <- [rm \in RM |->
+                 CASE Sent("ReadOnly", rm, TM) -> "prepared"
+                   [] StablePhase(rm) \in {"reading", "left"} -> "working"
+                   [] StablePhase(rm) = "forgotten" -> "aborted"
+                   [] OTHER -> StablePhase(rm)],
+    answer <- IF StablePhase(Client) = "waiting" THEN "none"
+              ELSE StablePhase(Client)
 
 RefinesTCommit == TCommit!Spec
 
@@ -130,7 +135,7 @@ DebugBlocked ==
     ~(phase[TM] = "down" /\ \A rm \in RM : phase[rm] = "prepared")
 
 \* A participant learns of a commit from a peer while the coordinator is down.
-DebugAdvised ==
+DebugCooperativeTermination ==
     ~(/\ phase[TM] = "down"
       /\ \E rm \in RM :
             /\ phase[rm] = "committed" /\ ~Sent("Commit", TM, rm))
@@ -138,6 +143,6 @@ DebugAdvised ==
 \* A participant receives an abort after it has committed, from a coordinator
 \* that has forgotten: harmless, as long as it is ignored.
 DebugStalePresumption ==
-    ~(\E rm \in RM : phase[rm] = "committed" /\ Told(rm, "aborted"))
+    ~(\E rm \in RM : phase[rm] = "committed" /\ DecisionSent(rm, "aborted"))
 
 ============================================================================

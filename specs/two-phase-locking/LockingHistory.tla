@@ -9,16 +9,16 @@ CONSTANT None
 
 VARIABLES
   reads,  \* [Tx -> what it has read, <<key, writer>>]
-  done    \* who has committed, also those who have only read
+  done    \* the committed transactions, read-only ones included
 
 history == <<reads, done>>
 historyVars == <<vars, history>>
 
-\* Commits of a key, by their places in a log; 0 is none.
-Places(entries, k) == {0} \cup {i \in DOMAIN entries : k \in entries[i].keys}
+\* Commits of a key, by their positions in a log; 0 is none.
+Positions(entries, k) == {0} \cup {i \in DOMAIN entries : k \in entries[i].keys}
 Last(S) == CHOOSE i \in S : \A j \in S : j <= i
 WriterIn(entries, k) ==
-  LET i == Last(Places(entries, k)) IN IF i = 0 THEN None ELSE entries[i].tx
+  LET i == Last(Positions(entries, k)) IN IF i = 0 THEN None ELSE entries[i].tx
 
 Seen(entries, keys) == {<<k, WriterIn(entries, k)>> : k \in keys}
 
@@ -26,18 +26,18 @@ HistoryInit == Init /\ reads = [t \in Tx |-> {}] /\ done = {}
 
 \* Reads that waited for t are executed in the step in which t ends. They see
 \* what t has written.
-ReadWhenServed(keys) == Seen(log', keys)
+ReadWhenGranted(keys) == Seen(log', keys)
 
 ReadsAfter(t, own) ==
   [u \in Tx |-> IF u = t THEN own
-                ELSE reads[u] \cup ReadWhenServed(Given(t, u, "read"))]
+                ELSE reads[u] \cup ReadWhenGranted(GrantedKeys(t, u, "read"))]
 
 HistoryNext ==
   \/ \E t \in Tx \ done :
        \/ \E keys \in Range :
             /\ Read(t, keys)
             /\ reads' = [reads EXCEPT ![t] =
-                 @ \cup Seen(log, Ask(t, "read", keys).keys)]
+                 @ \cup Seen(log, LockRequest(t, "read", keys).keys)]
             /\ UNCHANGED done
        \/ (\E k \in Key : Write(t, k)) /\ UNCHANGED history
        \/ (\E a \in Access : Wait(t, a[1], a[2])) /\ UNCHANGED history
@@ -63,20 +63,21 @@ RepeatableReadInv ==
 (* has an edge to every later writer of a key, not only to the next one:   *)
 (* that adds no cycle.                                                     *)
 (***************************************************************************)
-PlaceOf(t) ==
+PositionOf(t) ==
   IF t \in Committed THEN CHOOSE i \in DOMAIN log : log[i].tx = t ELSE 0
 
-\* t has read a version of k that u replaced.
-Overlooks(t, u, k) ==
+\* An rw-antidependency: t has read a version of k that u replaced.
+AntiDependency(t, u, k) ==
   /\ t # u
-  /\ PlaceOf(u) \in Places(log, k) \ {0}
-  /\ \E read \in reads[t] : read[1] = k /\ PlaceOf(read[2]) < PlaceOf(u)
+  /\ PositionOf(u) \in Positions(log, k) \ {0}
+  /\ \E read \in reads[t] : read[1] = k /\ PositionOf(read[2]) < PositionOf(u)
 
 Precedes(t, u) ==
   \/ \E read \in reads[u] : read[2] = t
-  \/ \E k \in Key : {PlaceOf(t), PlaceOf(u)} \subseteq Places(log, k) \ {0}
-                      /\ PlaceOf(t) < PlaceOf(u)
-  \/ \E k \in Key : Overlooks(t, u, k)
+  \/ \E k \in Key :
+       /\ {PositionOf(t), PositionOf(u)} \subseteq Positions(log, k) \ {0}
+       /\ PositionOf(t) < PositionOf(u)
+  \/ \E k \in Key : AntiDependency(t, u, k)
 
 \* In every set of transactions there is one that no other has to precede.
 SerializableInv ==
@@ -87,14 +88,14 @@ SerializableInv ==
 \* different keys: write skew.
 NoWriteSkewInv ==
   \A t, u \in done : \A j, k \in Key :
-    j # k => ~(Overlooks(t, u, j) /\ Overlooks(u, t, k))
+    j # k => ~(AntiDependency(t, u, j) /\ AntiDependency(u, t, k))
 
 \* No transaction reads a key and overwrites it if another one has written it
 \* in between.
 NoLostUpdateInv ==
   \A t, u \in done : \A k \in Key :
-    Overlooks(t, u, k) =>
-      ~(PlaceOf(u) < PlaceOf(t) /\ PlaceOf(t) \in Places(log, k))
+    AntiDependency(t, u, k) =>
+      ~(PositionOf(u) < PositionOf(t) /\ PositionOf(t) \in Positions(log, k))
 
 Serial == INSTANCE SerialStore WITH
   data <- [k \in Key |-> WriterIn(log, k)],

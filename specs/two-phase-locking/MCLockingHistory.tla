@@ -5,26 +5,26 @@
 (***************************************************************************)
 EXTENDS LockingHistory, TLC
 
-Everything == {{k} : k \in Key} \cup {Key}
+AllRanges == {{k} : k \in Key} \cup {Key}
 Symmetry == Permutations(Tx) \cup Permutations(Key)
 
 ----------------------------------------------------------------------------
 \* Read locks are released after the read.
-Nothing(keys) == {}
+ShortReadLocks(keys) == {}
 
 \* A read locks the keys that it finds, and no gaps.
-Found(keys) == {k \in keys : WriterIn(log, k) # None}
+ExistingKeys(keys) == {k \in keys : WriterIn(log, k) # None}
 
 \* A read asks for no lock.
 HoldersForWriters(r) ==
   IF r.mode = "read" THEN {}
   ELSE {u \in Tx \ {r.tx} : r.keys \cap exclusive[u] # {}}
 
-\* A lock to write is released after the write, and not at the end.
+\* An exclusive lock is released after the write, and not at the end.
 Readers(r) ==
   {u \in Tx \ {r.tx} : r.mode = "write" /\ r.keys \cap shared[u] # {}}
 
-\* Locks are handed over before the writes are there to be read.
-ReadBefore(keys) == Seen(log, keys)
+\* Locks are granted before the writes of their last holder are installed.
+ReadBeforeInstall(keys) == Seen(log, keys)
 
 =============================================================================

@@ -5,17 +5,17 @@
 (***************************************************************************)
 EXTENDS TwoPhaseLocking, TLC
 
-Everything == {{k} : k \in Key} \cup {Key}
+AllRanges == {{k} : k \in Key} \cup {Key}
 Symmetry == Permutations(Tx) \cup Permutations(Key)
 
 ----------------------------------------------------------------------------
 \* There is no deadlock detection.
-Unnoticed(r) == FALSE
+NoDetection(r) == FALSE
 
 \* The wait-for graph has no edges to readers.  Two transactions that have
 \* both read a key and both want to write it wait for each other's read lock,
 \* and this graph does not show it.
-AmongWriters(r) ==
+CycleAmongWriters(r) ==
   LET q == Queued(r)
       Writers(s) == {u \in Tx \ {s.tx} : s.keys \cap exclusive[u] # {}}
   IN  \E D \in SUBSET {s.tx : s \in Elements(q)} \ {{}} :
@@ -26,18 +26,19 @@ ReadersFirst(r) ==
   IF r.mode = "read" \/ Upgrades(r) THEN <<r>> \o queue ELSE Append(queue, r)
 
 \* Only the first unblocked request is granted.
-ServedFirst(t) ==
+GrantedFirstOnly(t) ==
   LET Is(i) == queue[i].tx # t /\ WaitsFor(queue, queue[i]) \subseteq {t}
   IN  {queue[i] : i \in {j \in DOMAIN queue :
                            Is(j) /\ \A k \in 1 .. j - 1 : ~Is(k)}}
 
 \* There is no idle timeout.
-Patience == TRUE
+NoIdleTimeout == TRUE
 
-\* For models that look for a way to a state; each is expected to fail.
+\* Reachability checks; each is expected to fail.
 DebugUpgraderFirst ==
   \A i \in DOMAIN queue : i > 1 => ~Upgrades(queue[1])
-DebugCircle ==
-  \A t \in Tx, a \in Access : Free(t) => ~ClosesCircle(Ask(t, a[1], a[2]))
+DebugDeadlock ==
+  \A t \in Tx, a \in Access :
+    CanStep(t) => ~ClosesCycle(LockRequest(t, a[1], a[2]))
 
 =============================================================================

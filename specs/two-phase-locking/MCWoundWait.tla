@@ -5,7 +5,7 @@
 (***************************************************************************)
 EXTENDS WoundWait, TLC
 
-Everything == {{k} : k \in Key} \cup {Key}
+AllRanges == {{k} : k \in Key} \cup {Key}
 Symmetry == Permutations(Tx) \cup Permutations(Key)
 Never == FALSE
 

@@ -7,7 +7,7 @@
 CONSTANTS Tx, Key, None
 
 VARIABLES
-  data,     \* [Key -> who has written it last, or None]
+  data,     \* [Key -> its last writer, or None]
   answers   \* [Tx -> what it has read, <<key, writer>>, or None before]
 
 vars == <<data, answers>>

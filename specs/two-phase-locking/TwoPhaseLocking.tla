@@ -67,10 +67,10 @@ Holding == {t \in Tx : shared[t] \cup exclusive[t] # {}}
 Committed == {entry.tx : entry \in Elements(log)}
 
 \* t can do its next step: it does not wait, and has not committed.
-Free(t) == up /\ t \notin Waiting /\ t \notin Committed
+CanStep(t) == up /\ t \notin Waiting /\ t \notin Committed
 
 \* A transaction asks only for locks that it does not have.
-Ask(t, mode, keys) ==
+LockRequest(t, mode, keys) ==
   [tx |-> t, mode |-> mode,
    keys |-> keys \ (exclusive[t] \cup IF mode = "read" THEN shared[t] ELSE {})]
 
@@ -80,18 +80,18 @@ Holders(r) ==
      r.keys \cap (exclusive[u] \cup IF r.mode = "write" THEN shared[u] ELSE {})
        # {}}
 
-Compete(r, s) == r.keys \cap s.keys # {} /\ "write" \in {r.mode, s.mode}
+Conflict(r, s) == r.keys \cap s.keys # {} /\ "write" \in {r.mode, s.mode}
 
 \* An upgrade: the transaction has read the key, and now wants to write it.
 \* It goes first, since all others would wait for its read lock anyway.
 Upgrades(r) == r.mode = "write" /\ r.keys \subseteq shared[r.tx]
 Queued(r) == IF Upgrades(r) THEN <<r>> \o queue ELSE Append(queue, r)
 
-\* The place of a request counts, so that a stream of readers cannot starve a
-\* writer.
+\* Requests are granted in FIFO order, so that a stream of readers cannot starve
+\* a writer.
 Ahead(q, r) ==
   LET i == CHOOSE j \in DOMAIN q : q[j] = r
-  IN  {q[j].tx : j \in {k \in 1 .. i - 1 : Compete(q[k], r)}}
+  IN  {q[j].tx : j \in {k \in 1 .. i - 1 : Conflict(q[k], r)}}
 
 WaitsFor(q, r) == Holders(r) \cup Ahead(q, r)
 
@@ -100,49 +100,51 @@ Deadlocked(q) ==
   \E D \in SUBSET {r.tx : r \in Elements(q)} \ {{}} :
     \A r \in Elements(q) : r.tx \in D => WaitsFor(q, r) \cap D # {}
 
-ClosesCircle(r) == Deadlocked(Queued(r))
+ClosesCycle(r) == Deadlocked(Queued(r))
 
-\* The read locks that are kept until the end: all.  A store that keeps none
-\* has degree 2 of Gray et al. (1976), which is read committed.
-Kept(keys) == keys
+\* The long-duration read locks, which are held until the end: all.  A store
+\* that keeps none has degree 2 of Gray et al. (1976), which is read committed.
+LongReadLocks(keys) == keys
 
 (***************************************************************************)
 (* The locks after t has ended.  Requests that waited for t alone get      *)
 (* theirs in the same step.                                                *)
 (***************************************************************************)
-Served(t) ==
+Granted(t) ==
   {r \in Elements(queue) : r.tx # t /\ WaitsFor(queue, r) \subseteq {t}}
 
-Given(t, u, mode) ==
-  UNION {r.keys : r \in {s \in Served(t) : s.tx = u /\ s.mode = mode}}
+GrantedKeys(t, u, mode) ==
+  UNION {r.keys : r \in {s \in Granted(t) : s.tx = u /\ s.mode = mode}}
 
 SharedAfter(t) ==
   [u \in Tx |->
      IF u = t THEN {}
-     ELSE (shared[u] \ Given(t, u, "write")) \cup Kept(Given(t, u, "read"))]
+     ELSE (shared[u] \ GrantedKeys(t, u, "write"))
+            \cup LongReadLocks(GrantedKeys(t, u, "read"))]
 
 ExclusiveAfter(t) ==
-  [u \in Tx |-> IF u = t THEN {} ELSE exclusive[u] \cup Given(t, u, "write")]
+  [u \in Tx |->
+     IF u = t THEN {} ELSE exclusive[u] \cup GrantedKeys(t, u, "write")]
 
 QueueAfter(t) ==
-  LET Stays(r) == r.tx # t /\ r \notin Served(t) IN SelectSeq(queue, Stays)
+  LET Stays(r) == r.tx # t /\ r \notin Granted(t) IN SelectSeq(queue, Stays)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
 (* Locks.                                                                  *)
 (***************************************************************************)
 Read(t, keys) ==
-  LET r == Ask(t, "read", keys) IN
-  /\ Free(t)
+  LET r == LockRequest(t, "read", keys) IN
+  /\ CanStep(t)
   /\ r.keys # {}
   /\ WaitsFor(Queued(r), r) = {}
-  /\ shared' = [shared EXCEPT ![t] = @ \cup Kept(r.keys)]
+  /\ shared' = [shared EXCEPT ![t] = @ \cup LongReadLocks(r.keys)]
   /\ UNCHANGED <<up, log, exclusive, queue, crashes>>
 
 \* A shared lock is upgraded to an exclusive one.
 Write(t, k) ==
-  LET r == Ask(t, "write", {k}) IN
-  /\ Free(t)
+  LET r == LockRequest(t, "write", {k}) IN
+  /\ CanStep(t)
   /\ r.keys # {}
   /\ WaitsFor(Queued(r), r) = {}
   /\ shared' = [shared EXCEPT ![t] = @ \ r.keys]
@@ -150,29 +152,29 @@ Write(t, k) ==
   /\ UNCHANGED <<up, log, queue, crashes>>
 
 Wait(t, mode, keys) ==
-  LET r == Ask(t, mode, keys) IN
-  /\ Free(t)
+  LET r == LockRequest(t, mode, keys) IN
+  /\ CanStep(t)
   /\ WaitsFor(Queued(r), r) # {}
-  /\ ~ClosesCircle(r)
+  /\ ~ClosesCycle(r)
   /\ queue' = Queued(r)
   /\ UNCHANGED <<up, log, shared, exclusive, crashes>>
 
 \* The request would close a cycle, so its transaction is aborted.
 BreakDeadlock(t, mode, keys) ==
-  LET r == Ask(t, mode, keys) IN
-  /\ Free(t)
-  /\ ClosesCircle(r)
+  LET r == LockRequest(t, mode, keys) IN
+  /\ CanStep(t)
+  /\ ClosesCycle(r)
   /\ shared' = SharedAfter(t)
   /\ exclusive' = ExclusiveAfter(t)
   /\ queue' = QueueAfter(t)
   /\ UNCHANGED <<up, log, crashes>>
 
 (***************************************************************************)
-(* Ends.                                                                   *)
+(* Commit and abort.                                                       *)
 (***************************************************************************)
 \* The writes are durable before another transaction gets the locks.
 Commit(t) ==
-  /\ Free(t)
+  /\ CanStep(t)
   /\ t \in Holding
   /\ log' = IF exclusive[t] = {} THEN log
             ELSE Append(log, [tx |-> t, keys |-> exclusive[t]])
@@ -244,8 +246,8 @@ NoDeadlockInv == ~Deadlocked(queue)
 
 \* Every request in the queue waits for another transaction: none was
 \* overlooked when locks became free.
-NoForgottenWaiterInv == \A r \in Elements(queue) : WaitsFor(queue, r) # {}
+NoLostWakeupInv == \A r \in Elements(queue) : WaitsFor(queue, r) # {}
 
-NobodyWaitsForeverProp == \A t \in Tx : t \in Waiting ~> t \notin Waiting
+WaitEndsProp == \A t \in Tx : t \in Waiting ~> t \notin Waiting
 
 =============================================================================

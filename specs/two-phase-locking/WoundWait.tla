@@ -181,7 +181,7 @@ WaitsForOlderInv ==
     Older(u, r.tx) \/ status[u] = "prepared"
 
 \* No request stays in the queue although nothing blocks it.
-NoForgottenWaiterInv == \A r \in waiting : WaitsFor(r, waiting) # {}
+NoLostWakeupInv == \A r \in waiting : WaitsFor(r, waiting) # {}
 
 \* A transaction releases no lock before it ends.
 StrictProp ==

@@ -142,7 +142,7 @@ describe('vacuum', () => {
 });
 
 describe('a phantom', () => {
-  test('is a conflict: an insert into a scanned range overtakes the reader', () => {
+  test('is a conflict: an insert into a scanned range overwrites what the reader has read', () => {
     const stage = new Stage().play(
       configure('SSI'),
       call('a', scan('x', 'zz'), append('x', 'a1')),

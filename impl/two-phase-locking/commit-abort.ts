@@ -6,7 +6,7 @@ import { replyTo } from '../lib/transactions/message.ts';
 import { numberOf, sessionOf, type Tx } from '../lib/transactions/names.ts';
 import type { Actions } from '../protocol.ts';
 import { execute } from './accesses.ts';
-import { type LockRequest, leave } from './locks.ts';
+import { type LockRequest, releaseAll } from './locks.ts';
 import type { Session, Store, StoreEffect, StoreStep } from './store.ts';
 
 export interface EndInputs {
@@ -56,7 +56,7 @@ export function rejection(tx: Tx): StoreEffect {
 }
 
 function ended(store: Store, tx: Tx, end: Session['end']): StoreStep {
-  return handOver(forget(store, tx, end));
+  return grantUnblocked(forget(store, tx, end));
 }
 
 /** Removes the transaction and its locks. */
@@ -64,14 +64,14 @@ export function forget(store: Store, tx: Tx, end: Session['end']): Store {
   const session = { number: numberOf(tx), end };
   return {
     ...store,
-    locks: leave(store.locks, tx),
+    locks: releaseAll(store.locks, tx),
     transactions: without(store.transactions, tx),
     sessions: withEntry(store.sessions, sessionOf(tx), session),
   };
 }
 
 /** Executes every waiting access that is no longer blocked, in the order of the queue. */
-export function handOver(store: Store): StoreStep {
+export function grantUnblocked(store: Store): StoreStep {
   return forEachItem<Store, StoreEffect, LockRequest>(
     { state: store, effects: [] },
     store.locks.queue,

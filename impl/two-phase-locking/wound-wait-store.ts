@@ -5,7 +5,7 @@
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import { sessionOf, type Tx } from '../lib/transactions/names.ts';
 import { type AccessInputs, lockFor } from './accesses.ts';
-import { forget, handOver, rejection } from './ends.ts';
+import { forget, grantUnblocked, rejection } from './commit-abort.ts';
 import { type Store, type StoreStep, type Transaction, withTransaction } from './store.ts';
 import { withTimestamp, woundAndEnqueue } from './wound-wait.ts';
 
@@ -28,6 +28,6 @@ export function acquire(store: Store, { tx, access }: AccessInputs['Wait']): Sto
     const priorities = withEntry(state.wounded, sessionOf(victim), timestamp);
     state = forget({ ...state, wounded: priorities }, victim, 'gone');
   }
-  const step = handOver(state);
+  const step = grantUnblocked(state);
   return { state: step.state, effects: [...wounded.map(rejection), ...step.effects] };
 }

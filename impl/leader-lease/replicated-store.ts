@@ -20,7 +20,7 @@ import {
   readIndex,
 } from '../raft/embedded-server.ts';
 import { firstMachine } from '../raft/machine.ts';
-import { lastIndex, waitForLeader } from '../raft/server.ts';
+import { lastIndex, resetElectionTimer } from '../raft/server.ts';
 import { mapSnapshot } from '../raft/state-machine.ts';
 import { encodeControl } from '../raft/storage.ts';
 import {
@@ -171,7 +171,7 @@ export function replicaProgram(setting: Setting, raft: EmbeddedOptions): Replica
     timeout(state, timer, now) {
       const { server: own } = state.raft;
       if (timer === 'election' && own.self !== setting.store && lastIndex(own) === 0)
-        return { state, effects: [waitForLeader(own)] };
+        return { state, effects: [resetElectionTimer(own)] };
       return server.timeout?.(state, timer, now);
     },
   };

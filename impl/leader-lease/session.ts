@@ -27,8 +27,8 @@ export interface Session {
   readonly since: number;
   /** How many beats have passed since it asked for the token. */
   readonly beat: number;
-  /** The beat at which it sent the last request that was answered. */
-  readonly heard: number;
+  /** The beat at which it sent the last request that the store has acknowledged. */
+  readonly ackedBeat: number;
 }
 
 export interface Client {
@@ -54,7 +54,14 @@ export function ask(
   now: Time,
 ): ClientStep | undefined {
   if (look.past >= token) return undefined;
-  const session: Session = { look, token, leads: false, since: now.monotonic, beat: 0, heard: 0 };
+  const session: Session = {
+    look,
+    token,
+    leads: false,
+    since: now.monotonic,
+    beat: 0,
+    ackedBeat: 0,
+  };
   return { state: withSession(state, look.lock, session), effects: [nextBeat(look.lock)] };
 }
 
@@ -78,8 +85,8 @@ export function stop(state: Client, lock: string): ClientStep {
   const next = { ...state, sessions: without(state.sessions, lock) };
   const cancel = cancelTimer(beatOf(lock));
   if (state.watched !== lock) return { state: next, effects: [cancel] };
-  const told = complete({ type: 'ok', output: false });
-  return { state: { ...next, watched: undefined }, effects: [cancel, told] };
+  const notification = complete({ type: 'ok', output: false });
+  return { state: { ...next, watched: undefined }, effects: [cancel, notification] };
 }
 
 /** A beat has passed. Returns undefined if that was the last one of the lease.
@@ -88,7 +95,7 @@ export function tick(state: Client, lock: string, now: Time): ClientStep | undef
   const session = state.sessions.get(lock);
   if (session === undefined) return undefined;
   const beat = Math.max(session.beat + 1, beatAt(session, now));
-  if (beat - session.heard >= state.setting.beats) return undefined;
+  if (beat - session.ackedBeat >= state.setting.beats) return undefined;
   return { state: withSession(state, lock, { ...session, beat }), effects: [nextBeat(lock)] };
 }
 
@@ -105,21 +112,21 @@ export function renew(state: Client, lock: string): ClientStep | undefined {
 }
 
 /** The renewed lease counts from the request. Answers may overtake each other.
- *  @spec SteadyClocks!GoOn */
-export function goOn(
+ *  @spec SteadyClocks!ReceiveRenewal */
+export function receiveRenewal(
   state: Client,
   { lock, token, beat }: MessageOf<'Renewed'>,
 ): ClientStep | undefined {
   const session = state.sessions.get(lock);
   if (session?.token !== token) return undefined;
-  const heard = Math.max(session.heard, beat);
-  return { state: withSession(state, lock, { ...session, heard }), effects: [] };
+  const ackedBeat = Math.max(session.ackedBeat, beat);
+  return { state: withSession(state, lock, { ...session, ackedBeat }), effects: [] };
 }
 
 /** At least so many ticks are left, by the leader's own clock. The current beat may be almost over, so it does not count. */
 export function timeLeft({ beats }: Setting, session: Session, now: Time): number {
   const beat = Math.max(session.beat, beatAt(session, now));
-  return (beats - 1 - (beat - session.heard)) * ticks.beat;
+  return (beats - 1 - (beat - session.ackedBeat)) * ticks.beat;
 }
 
 /** After a pause the clock is ahead of the timer. */

@@ -23,7 +23,7 @@ export function isSettled(server: Server): boolean {
   return termAt(server, commitIndex) === currentTerm;
 }
 
-/** The leader may begin a change. A removed leader only hands over. */
+/** The leader may begin a change. A removed leader only transfers leadership. */
 export function mayChange(server: Server): boolean {
   const { self, configuration } = server;
   return isSettled(server) && !isJoint(configuration) && configuration.voters.includes(self);

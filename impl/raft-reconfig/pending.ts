@@ -104,13 +104,13 @@ function obstacleTo(
   const newVoters = without(next.voters, ...server.configuration.voters);
   const lagging = newVoters.find((peer) => !isCaughtUp(server, peer, goal));
   if (lagging !== undefined) return `${lagging} has not caught up`;
-  if (isQuorumOf(next, [server.self, ...server.heard])) return undefined;
+  if (isQuorumOf(next, [server.self, ...server.recentActive])) return undefined;
   return 'the leader does not reach a quorum of the new configuration';
 }
 
 /** The peer has answered in this round, and has the round's goal and the current configuration. */
 function isCaughtUp(server: Server, peer: NodeId, goal: number): boolean {
-  if (!server.heard.includes(peer)) return false;
+  if (!server.recentActive.includes(peer)) return false;
   return (server.matchIndex[peer] ?? 0) >= Math.max(goal, server.configurationIndex);
 }
 

@@ -43,15 +43,16 @@ export function resign(server: Server): ServerStep | undefined {
 export function notifyRemoved(server: Server, candidate: NodeId): readonly NamedStep[] {
   const { configuration, leaving } = server;
   if (isMember(configuration, candidate) || leaving.includes(candidate)) return [];
-  const state = { ...server, leaving: [...leaving, candidate], announces: true };
+  const state = { ...server, leaving: [...leaving, candidate], needsBroadcast: true };
   return named(null, { state, effects: [] });
 }
 
 /** The leader gives up on a removed server that is silent, and is done with one that has its committed removal. */
 export function stillLeaving(server: Server): readonly NodeId[] {
-  const { leaving, heard, matchIndex, commitIndex, configurationIndex } = server;
+  const { leaving, recentActive, matchIndex, commitIndex, configurationIndex } = server;
   return leaving.filter(
     (peer) =>
-      heard.includes(peer) && Math.min(matchIndex[peer] ?? 0, commitIndex) < configurationIndex,
+      recentActive.includes(peer) &&
+      Math.min(matchIndex[peer] ?? 0, commitIndex) < configurationIndex,
   );
 }

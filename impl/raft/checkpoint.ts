@@ -1,6 +1,6 @@
 /**
  * A checkpoint makes a server's term, vote, snapshot and entries durable outside the write-ahead log, so that the log can be
- * cut. The order is: the pieces of the snapshot files, one sync at a time so that the server goes on between them; the names
+ * cut. The order is: the pieces of the snapshot files, one sync at a time so that the server keeps working between them; the names
  * of new files; the control file; its name. Files that the new control file does not list are removed only after that.
  */
 
@@ -86,20 +86,20 @@ function only(node: Node, effects: readonly StorageEffect[]): Advance {
 
 /** Begins a checkpoint if there is enough for a snapshot, or if the ring is half full and some of it can be cut. */
 export function checkpointIfDue(options: NodeOptions, node: Node): Advance {
-  const { checkpoint, stable, log, past } = node;
+  const { checkpoint, stable, log, candidates } = node;
   if (checkpoint !== null) return only(node, []);
   // A snapshot was just installed, and `stable` still has the entries that contradict it.
-  if (past.older.index > stable.applied) return only(node, []);
+  if (candidates.older.index > stable.applied) return only(node, []);
   const start = syncedRecordEnd(log) + 1;
   const isHalfFull = 2 * log.entries.length >= capacity(options.log) && start > log.start;
-  const hasEnough = past.older.index - stable.snapshot.index >= options.snapshotEntries;
+  const hasEnough = candidates.older.index - stable.snapshot.index >= options.snapshotEntries;
   if (!isHalfFull && !hasEnough) return only(node, []);
-  const isNeeded = node.saved !== null && hasLaggingPeer(stable, past.older);
+  const isNeeded = node.saved !== null && hasLaggingPeer(stable, candidates.older);
   if (isNeeded && !isHalfFull) return only(node, []);
   const snapshot =
     isNeeded && isLogLighter(options, stable)
       ? stable.snapshot
-      : encoded(options.stateMachine, past.older);
+      : encoded(options.stateMachine, candidates.older);
   const durable = withSnapshot(stable, snapshot);
   return beginCheckpoint(options, node, { start, durable, why: 'snapshot' });
 }

@@ -19,10 +19,10 @@ import {
   lastIndex,
   lastTerm,
   others,
+  resetElectionTimer,
   type Server,
   type ServerStep,
   voteIn,
-  waitForLeader,
   withMember,
 } from './server.ts';
 
@@ -45,9 +45,13 @@ export interface ElectionInputs {
 export function timeout(server: Server): ServerStep | undefined {
   if (server.role === 'Leader') return undefined;
   const state: Server = { ...server, role: 'PreCandidate', leader: null, votes: [server.self] };
-  const ask = { type: 'PreVoteRequest', term: server.currentTerm + 1, ...endOf(server) } as const;
-  const requests = others(server).map((dest) => send({ ...ask, source: server.self, dest }));
-  return { state, effects: [...requests, waitForLeader(state)] };
+  const request = {
+    type: 'PreVoteRequest',
+    term: server.currentTerm + 1,
+    ...lastLogOf(server),
+  } as const;
+  const requests = others(server).map((dest) => send({ ...request, source: server.self, dest }));
+  return { state, effects: [...requests, resetElectionTimer(state)] };
 }
 
 /** The election timeout of a server that may not campaign. It must vote again: it may have been promoted without knowing. */
@@ -60,7 +64,7 @@ export function forgetLeader(server: Server): ServerStep {
   return { state, effects: [] };
 }
 
-function endOf(server: Server) {
+function lastLogOf(server: Server) {
   return { lastLogIndex: lastIndex(server), lastLogTerm: lastTerm(server) };
 }
 
@@ -75,8 +79,8 @@ export function handlePreVoteRequest(
   if (server.leader !== null) return undefined;
   const voteGranted = message.term > server.currentTerm && isUpToDate(server, message);
   const term = voteGranted ? message.term : server.currentTerm;
-  const answer = { type: 'PreVoteResponse', source: server.self, dest: message.source } as const;
-  return { state: server, effects: [send({ ...answer, term, voteGranted })] };
+  const response = { type: 'PreVoteResponse', source: server.self, dest: message.source } as const;
+  return { state: server, effects: [send({ ...response, term, voteGranted })] };
 }
 
 /** @spec RaftElection!HandlePreVoteResponse */
@@ -85,7 +89,7 @@ export function handlePreVoteResponse(
   { message }: ElectionInputs['HandlePreVoteResponse'],
 ): ServerStep | undefined {
   const { term, source, voteGranted } = message;
-  if (!voteGranted) return seeTerm(server, term);
+  if (!voteGranted) return updateTerm(server, term);
   if (server.role !== 'PreCandidate') return undefined;
   if (term !== server.currentTerm + 1) return undefined;
   return { state: { ...server, votes: withMember(server, server.votes, source) }, effects: [] };
@@ -98,14 +102,17 @@ export function handlePreVoteResponse(
 export function startElection(server: Server): ServerStep | undefined {
   if (server.role !== 'PreCandidate') return undefined;
   if (!isQuorum(server, server.votes)) return undefined;
-  return stand(server, {});
+  return becomeCandidate(server, {});
 }
 
 /** The server begins the next term, and votes for itself. */
-export function stand(server: Server, why: Pick<RequestVoteRequest, 'transfer'>): ServerStep {
+export function becomeCandidate(
+  server: Server,
+  why: Pick<RequestVoteRequest, 'transfer'>,
+): ServerStep {
   const { self } = server;
   const term = server.currentTerm + 1;
-  const ask = { type: 'RequestVoteRequest', term, ...endOf(server), ...why } as const;
+  const request = { type: 'RequestVoteRequest', term, ...lastLogOf(server), ...why } as const;
   const state: Server = {
     ...server,
     currentTerm: term,
@@ -115,8 +122,8 @@ export function stand(server: Server, why: Pick<RequestVoteRequest, 'transfer'>)
     votes: [self],
   };
   const voters = others(server).filter((peer) => isVoter(server.configuration, peer));
-  const requests = voters.map((dest) => send({ ...ask, source: self, dest }));
-  return { state, effects: [...requests, waitForLeader(state)] };
+  const requests = voters.map((dest) => send({ ...request, source: self, dest }));
+  return { state, effects: [...requests, resetElectionTimer(state)] };
 }
 
 /**
@@ -132,13 +139,13 @@ export function handleRequestVoteRequest(
   const { self, currentTerm } = server;
   if (term > currentTerm && server.leader !== null && !message.transfer) return undefined;
   const vote = voteIn(server, term);
-  const isFree = vote === null || vote === source;
-  const voteGranted = term >= currentTerm && isFree && isUpToDate(server, message);
+  const canVote = vote === null || vote === source;
+  const voteGranted = term >= currentTerm && canVote && isUpToDate(server, message);
   const state = withVote(server, message, voteGranted);
-  const answer = { type: 'RequestVoteResponse', source: self, dest: source } as const;
-  const reply = send({ ...answer, term: Math.max(currentTerm, term), voteGranted });
+  const response = { type: 'RequestVoteResponse', source: self, dest: source } as const;
+  const reply = send({ ...response, term: Math.max(currentTerm, term), voteGranted });
   // Granting a vote restarts the election timer, so that the candidate has time to win.
-  return { state, effects: voteGranted ? [reply, waitForLeader(state)] : [reply] };
+  return { state, effects: voteGranted ? [reply, resetElectionTimer(state)] : [reply] };
 }
 
 function withVote(server: Server, { term, source }: RequestVoteRequest, granted: boolean): Server {
@@ -153,7 +160,7 @@ export function handleRequestVoteResponse(
   { message }: ElectionInputs['HandleRequestVoteResponse'],
 ): ServerStep | undefined {
   const { term, source, voteGranted } = message;
-  if (term > server.currentTerm) return seeTerm(server, term);
+  if (term > server.currentTerm) return updateTerm(server, term);
   if (term !== server.currentTerm) return undefined;
   if (!voteGranted) return undefined;
   if (server.role !== 'Candidate') return undefined;
@@ -161,7 +168,7 @@ export function handleRequestVoteResponse(
 }
 
 /** A server that sees a later term becomes a follower in it. */
-export function seeTerm(server: Server, term: number): ServerStep | undefined {
+export function updateTerm(server: Server, term: number): ServerStep | undefined {
   if (term <= server.currentTerm) return undefined;
   return { state: follow(server, { term, votedFor: null, leader: null }), effects: [] };
 }

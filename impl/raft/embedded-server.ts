@@ -50,7 +50,7 @@ export type RaftEvent<State, Command, Output> =
   | { readonly type: 'stoppedLeading'; readonly term: number }
   /** A quorum has confirmed the leader after the request, and `index` is applied: a read of the state is now linearizable. */
   | { readonly type: 'readIndex'; readonly id: number | string; readonly index: number }
-  /** The server does not lead, is handing over, or has no room in its log. The request had no effect. */
+  /** The server does not lead, is transferring leadership, or has no room in its log. The request had no effect. */
   | { readonly type: 'refused'; readonly request: RaftRequest<Command> };
 
 /** What a host's handler sees beside its own state. Its events may lag behind: one input can apply several commands. */

@@ -59,7 +59,7 @@ export function applyOperation(
   logged: Operation,
   { valueBytesMax }: ApplyContext,
 ): { readonly state: Values; readonly output: Answer } {
-  const operation = understood(store, logged, valueBytesMax);
+  const operation = parseOperation(store, logged, valueBytesMax);
   if (operation === undefined) return { state: store, output: false };
   return { state: written(store, operation), output: answer(store, operation) };
 }
@@ -93,7 +93,11 @@ function withValue(store: Values, key: string, value: Value): Values {
  * an append beyond its limit, and for malformed operations, which version 0.1.0 let into the log. Those that it gave a
  * meaning keep it: a key that is no string, or a value that is absent or of another type.
  */
-function understood(store: Values, logged: unknown, valueBytesMax?: number): Operation | undefined {
+function parseOperation(
+  store: Values,
+  logged: unknown,
+  valueBytesMax?: number,
+): Operation | undefined {
   const { type, key: name, value = null, from, to = null } = (logged ?? {}) as Loose;
   if (name === undefined || !isPrimitive(name)) return undefined;
   const key = `${name}`;

@@ -6,7 +6,7 @@ import type { InstallSnapshotRequest, RaftEffect } from './message.ts';
 import type { NamedStep } from './named-step.ts';
 import type { ReactionOptions } from './reaction.ts';
 import type { Server } from './server.ts';
-import type { Past } from './snapshot-candidates.ts';
+import type { SnapshotCandidates } from './snapshot-candidates.ts';
 import type { Saved, Writing } from './snapshot-files.ts';
 import type { RaftLogOptions } from './storage.ts';
 
@@ -45,7 +45,7 @@ export interface Node {
   readonly stable: Server;
   readonly waiting: readonly Waiting[];
   readonly log: Log<Bytes>;
-  readonly past: Past;
+  readonly candidates: SnapshotCandidates;
   readonly checkpoint: Checkpoint | null;
   /** The content of the snapshot files; null while there are none. */
   readonly saved: Saved | null;

@@ -20,7 +20,7 @@ import { mayCampaign } from './membership/configuration.ts';
 import type { Reconfiguration } from './membership/reconfiguration.ts';
 import type { ClientRequestMessage, Message, RaftEffect } from './message.ts';
 import { type NamedStep, named } from './named-step.ts';
-import { redirect, tellCallers } from './redirection.ts';
+import { redirect, redirectWaitingClients } from './redirection.ts';
 import {
   advanceCommit,
   handleAppendEntriesRequest,
@@ -56,7 +56,7 @@ import {
   type SnapshotInputs,
 } from './snapshots.ts';
 import type { StateMachine } from './state-machine.ts';
-import { handleTimeoutNowRequest, handOver } from './transfer.ts';
+import { handleTimeoutNowRequest, sendTimeoutNow } from './transfer.ts';
 
 export interface ReactionOptions extends SendingOptions {
   readonly sessionsMax: number;
@@ -79,7 +79,7 @@ export function react(
   if (last === undefined) return [];
   const isAnswer = message.type === 'AppendEntriesResponse';
   if (!isAnswer || message.source !== last.state.transferee) return taken;
-  return [...taken, ...handOver(last.state)];
+  return [...taken, ...sendTimeoutNow(last.state)];
 }
 
 export function fire(
@@ -94,15 +94,15 @@ function expired(options: ReactionOptions, server: Server, timer: string): reado
   const { self } = server;
   if (timer === 'election') {
     if (!mayCampaign(server)) return named(null, forgetLeader(server));
-    const mayStand = options.contenders.includes(self) && server.currentTerm < options.termMax;
-    return mayStand ? named(['Timeout', self], timeout(server)) : [];
+    const isContender = options.contenders.includes(self) && server.currentTerm < options.termMax;
+    return isContender ? named(['Timeout', self], timeout(server)) : [];
   }
   return timer === 'heartbeat' ? heartbeat(options, server) : checkQuorum(options, server);
 }
 
 /** CheckQuorum: a leader steps down unless a quorum has answered since the last check. An unfinished transfer is aborted. */
 function checkQuorum({ reconfiguration }: ReactionOptions, server: Server): readonly NamedStep[] {
-  if (!isQuorum(server, withMember(server, server.heard, server.self))) {
+  if (!isQuorum(server, withMember(server, server.recentActive, server.self))) {
     return named(['StepDown', server.self], stepDown(server));
   }
   const round = reconfiguration?.endRound(server) ?? [];
@@ -111,7 +111,7 @@ function checkQuorum({ reconfiguration }: ReactionOptions, server: Server): read
   const again: RaftEffect = { kind: 'setTimer', timer: 'quorum', ticks: electionTicks };
   return [
     ...round,
-    { action: null, state: { ...state, heard: [], transferee: null }, effects: [again] },
+    { action: null, state: { ...state, recentActive: [], transferee: null }, effects: [again] },
   ];
 }
 
@@ -218,7 +218,7 @@ function followUp(options: ReactionOptions, server: Server): NamedStep | undefin
     named(['AnswerRead', self, read], answerRead(server, { read, stateMachine }));
   const ready = server.reads.find((read) => answer(read).length > 0);
   const next = [
-    ...named(null, tellCallers(server)),
+    ...named(null, redirectWaitingClients(server)),
     ...named(['StartElection', self], startElection(server)),
     ...named(['BecomeLeader', self], becomeLeader(server)),
     ...named(['AdvanceCommit', self], advanceCommit(server)),
@@ -239,7 +239,7 @@ export function installed(
 }
 
 /** For the last chunk of a needed snapshot: the snapshot, or the step that asks for the missing chunks. */
-export function arrival(
+export function receiveLastChunk(
   server: Server,
   message: Message,
 ): Snapshot | readonly NamedStep[] | undefined {

@@ -9,7 +9,7 @@ import type { NodeId } from '../protocol.ts';
 import type { ClientRequestMessage, RaftEffect } from './message.ts';
 import type { Server, ServerStep } from './server.ts';
 
-/** A leader that is handing over expects another one. */
+/** A leader that is transferring leadership expects another one. */
 function successor({ leader, transferee }: Server): NodeId | null {
   return transferee === null ? leader : null;
 }
@@ -17,15 +17,19 @@ function successor({ leader, transferee }: Server): NodeId | null {
 export function redirect(
   server: Server,
   { source: client, request: { number } }: ClientRequestMessage,
-  callersMax: number,
+  clientsMax: number,
 ): ServerStep {
   const leader = successor(server);
-  const effects = [tell(server, leader, client, number)];
-  if (leader !== null || server.callers.size >= callersMax) return { state: server, effects };
-  return { state: { ...server, callers: withEntry(server.callers, client, number) }, effects };
+  const effects = [sendRedirect(server, leader, client, number)];
+  if (leader !== null || server.waitingClients.size >= clientsMax)
+    return { state: server, effects };
+  return {
+    state: { ...server, waitingClients: withEntry(server.waitingClients, client, number) },
+    effects,
+  };
 }
 
-function tell(
+function sendRedirect(
   { self: source }: Server,
   leader: NodeId | null,
   dest: NodeId,
@@ -34,11 +38,11 @@ function tell(
   return send({ type: 'Redirect', source, dest, number, leader });
 }
 
-export function tellCallers(server: Server): ServerStep | undefined {
+export function redirectWaitingClients(server: Server): ServerStep | undefined {
   const leader = successor(server);
-  if (leader === null || server.callers.size === 0) return undefined;
-  const effects = [...server.callers].map(([client, number]) =>
-    tell(server, leader, client, number),
+  if (leader === null || server.waitingClients.size === 0) return undefined;
+  const effects = [...server.waitingClients].map(([client, number]) =>
+    sendRedirect(server, leader, client, number),
   );
-  return { state: { ...server, callers: new Map() }, effects };
+  return { state: { ...server, waitingClients: new Map() }, effects };
 }

@@ -6,22 +6,22 @@
 import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
 import type { Entry } from './command.ts';
-import { seeTerm } from './election.ts';
+import { updateTerm } from './election.ts';
 import { latestConfiguration } from './membership/configuration.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, RaftEffect } from './message.ts';
 import {
   entriesFrom,
+  findConflictByTerm,
   follow,
   isQuorum,
   lastIndex,
-  lastNotLater,
   matches,
   type Read,
+  resetElectionTimer,
   type Server,
   type ServerStep,
   termAt,
   voteIn,
-  waitForLeader,
   withMember,
 } from './server.ts';
 
@@ -64,15 +64,15 @@ export function handleAppendEntriesResponse(
   { message }: ReplicationInputs['HandleAppendEntriesResponse'],
 ): ServerStep | undefined {
   const { term, source } = message;
-  if (term > server.currentTerm) return seeTerm(server, term);
+  if (term > server.currentTerm) return updateTerm(server, term);
   if (term !== server.currentTerm) return undefined;
   if (server.role !== 'Leader') return undefined;
   const progress = message.success
     ? withMatch(server, source, message.matchIndex)
     : withRefusal(server, message);
-  const heard = withMember(server, server.heard, source);
+  const recentActive = withMember(server, server.recentActive, source);
   return {
-    state: { ...server, ...progress, reads: confirmed(server, message), heard },
+    state: { ...server, ...progress, reads: confirmed(server, message), recentActive },
     effects: [],
   };
 }
@@ -93,7 +93,7 @@ function withRefusal(
   { source, prevLogIndex, hintIndex, hintTerm }: AppendEntriesResponse,
 ): Partial<Server> {
   if (prevLogIndex >= (server.nextIndex[source] as number)) return {};
-  const agreed = lastNotLater(server, hintIndex, hintTerm);
+  const agreed = findConflictByTerm(server, hintIndex, hintTerm);
   const next = Math.max(server.matchIndex[source] ?? 0, agreed) + 1;
   return {
     nextIndex: { ...server.nextIndex, [source]: next },
@@ -124,7 +124,7 @@ export function advanceCommit(server: Server): ServerStep | undefined {
   if (server.role !== 'Leader') return undefined;
   const commitIndex = replicated(server);
   if (commitIndex <= server.commitIndex) return undefined;
-  return { state: { ...server, commitIndex, announces: true }, effects: [] };
+  return { state: { ...server, commitIndex, needsBroadcast: true }, effects: [] };
 }
 
 /**
@@ -149,9 +149,9 @@ export function handleAppendEntriesRequest(
     return { state: server, effects: [refusal] };
   }
   const following = follow(server, { term, votedFor: voteIn(server, term), leader: source });
-  const wait = waitForLeader(following);
+  const wait = resetElectionTimer(following);
   if (!matches(server, prevLogIndex, prevLogTerm)) {
-    const hintIndex = lastNotLater(server, prevLogIndex, prevLogTerm);
+    const hintIndex = findConflictByTerm(server, prevLogIndex, prevLogTerm);
     const refusal = respond(server, message, { term, success: false, hintIndex });
     return { state: following, effects: [refusal, wait] };
   }
@@ -164,8 +164,8 @@ export function handleAppendEntriesRequest(
 
 function merged(server: Server, { prevLogIndex, entries }: AppendEntriesRequest): readonly Entry[] {
   const { index } = server.snapshot;
-  const isNews = ({ term }: Entry, n: number) => !matches(server, prevLogIndex + n + 1, term);
-  const first = entries.findIndex(isNews);
+  const isNew = ({ term }: Entry, n: number) => !matches(server, prevLogIndex + n + 1, term);
+  const first = entries.findIndex(isNew);
   if (first < 0) return server.log;
   return [...entriesFrom(server, index + 1, prevLogIndex + first), ...entries.slice(first)];
 }

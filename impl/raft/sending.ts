@@ -44,9 +44,9 @@ export function heartbeat(options: SendingOptions, server: Server) {
 export function replicate(options: SendingOptions, server: Server): readonly NamedStep[] {
   if (server.role !== 'Leader') return [];
   const taken: NamedStep[] = [];
-  let state: Server = { ...server, announces: false };
+  let state: Server = { ...server, needsBroadcast: false };
   for (const peer of replicas(server)) {
-    for (let isDue = server.announces; ; isDue = false) {
+    for (let isDue = server.needsBroadcast; ; isDue = false) {
       const sent = sendNext(options, state, peer, isDue);
       if (sent.length === 0) break;
       taken.push(...sent);

@@ -8,7 +8,7 @@ import { mayCampaign } from './membership/configuration.ts';
 import type { Message, RaftEffect } from './message.ts';
 import { advance } from './node.ts';
 import type { Advance, Node, NodeOptions } from './node-state.ts';
-import { electionTicks, waitForLeader } from './server.ts';
+import { electionTicks, resetElectionTimer } from './server.ts';
 import { start } from './startup.ts';
 import type { Transfer } from './transfer.ts';
 
@@ -66,6 +66,6 @@ function timersOf(node: Node | undefined): readonly string[] {
 }
 
 function setTimer({ heartbeatTicks }: NodeOptions, { server }: Node, timer: string): RaftEffect {
-  if (timer === 'election') return waitForLeader(server);
+  if (timer === 'election') return resetElectionTimer(server);
   return { kind: 'setTimer', timer, ticks: timer === 'heartbeat' ? heartbeatTicks : electionTicks };
 }

@@ -1,6 +1,6 @@
 /**
  * The state of a server: one field for each variable of specs/raft/RaftState.tla. Indexes refer to the whole log, including
- * the part that a snapshot has replaced. The fields from `heard` on are not in that specification: they decide when a step
+ * the part that a snapshot has replaced. The fields from `recentActive` on are not in that specification: they decide when a step
  * is taken.
  */
 import type { Bytes, NodeId, Step } from '../protocol.ts';
@@ -79,22 +79,22 @@ export interface Server extends Durable, Configured {
   readonly round: number;
   readonly reads: readonly Read[];
 
-  /** Of a leader: the peers that have answered since the last CheckQuorum. */
-  readonly heard: readonly NodeId[];
+  /** Of a leader: the peers that have answered since the last CheckQuorum (RecentActive in etcd). */
+  readonly recentActive: readonly NodeId[];
   /** Of a leader: all peers must be contacted, for a new commitIndex or to confirm a read. */
-  readonly announces: boolean;
+  readonly needsBroadcast: boolean;
   /** Of a leader: how it sends to each peer, see sending.ts. It begins with `Probing`. */
   readonly progress: Readonly<Record<NodeId, Progress>>;
   /** Of a leader: the snapshot transfers in progress, each with the offset that the peer has reached. */
   readonly sending: Readonly<Record<NodeId, { readonly index: number; readonly offset: number }>>;
-  /** Of a leader: the server that it hands over to. */
+  /** Of a leader: the server that it transfers leadership to (leadTransferee in etcd). */
   readonly transferee: NodeId | null;
   /** Of a leader: the membership changes that wait, at most one for each client. */
   readonly changes: readonly PendingChange[];
   /** Of a leader: removed servers that still receive its log, so that they learn of their removal. */
   readonly leaving: readonly NodeId[];
   /** The clients that wait to be redirected to the next leader, with their request numbers. */
-  readonly callers: ReadonlyMap<NodeId, number>;
+  readonly waitingClients: ReadonlyMap<NodeId, number>;
   /** The part of a snapshot that has arrived. */
   readonly receiving: (Held & { readonly index: number }) | null;
 }
@@ -109,13 +109,13 @@ export const nothingDurable: Durable = {
   snapshot: noSnapshot,
 };
 
-const leadsNobody = {
+const noLeaderState = {
   nextIndex: {},
   matchIndex: {},
   round: 0,
   reads: [],
-  heard: [],
-  announces: false,
+  recentActive: [],
+  needsBroadcast: false,
   progress: {},
   sending: {},
   transferee: null,
@@ -151,8 +151,8 @@ export function follower(
     commitIndex: index,
     applied: index,
     machine,
-    ...leadsNobody,
-    callers: new Map(),
+    ...noLeaderState,
+    waitingClients: new Map(),
     receiving: null,
   };
 }
@@ -169,7 +169,7 @@ export function follow(
     role: 'Follower',
     leader,
     votes: [],
-    ...leadsNobody,
+    ...noLeaderState,
   };
 }
 
@@ -235,7 +235,7 @@ export function matches(durable: Durable, index: number, term: number): boolean 
 }
 
 /** The conflict hint: the last index up to `index` whose term is at most `term`. It is 0 if the snapshot covers it. */
-export function lastNotLater(durable: Durable, index: number, term: number): number {
+export function findConflictByTerm(durable: Durable, index: number, term: number): number {
   for (let i = Math.min(index, lastIndex(durable)); i >= durable.snapshot.index; i--) {
     if (termAt(durable, i) <= term) return i;
   }
@@ -253,6 +253,6 @@ export function electionTimeoutTicks({ self, servers, currentTerm }: Server): nu
   return electionTicks + Math.floor((electionTicks * turn) / servers.length);
 }
 
-export function waitForLeader(server: Server): RaftEffect {
+export function resetElectionTimer(server: Server): RaftEffect {
   return { kind: 'setTimer', timer: 'election', ticks: electionTimeoutTicks(server) };
 }

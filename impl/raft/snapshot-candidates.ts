@@ -11,12 +11,12 @@ import { entryWeight, weighsMore } from './weight.ts';
  * Two decoded states that are at least `keptEntries` apart, or fewer entries that are large. The older one is therefore always
  * old enough: it is the next snapshot, or the one that the server has.
  */
-export interface Past {
+export interface SnapshotCandidates {
   readonly older: Snapshot<unknown>;
   readonly newer: Snapshot<unknown>;
 }
 
-export function pastOf(snapshot: Snapshot<unknown>): Past {
+export function candidatesOf(snapshot: Snapshot<unknown>): SnapshotCandidates {
   return { older: snapshot, newer: snapshot };
 }
 
@@ -32,12 +32,13 @@ export function decoded(stateMachine: StateMachine, snapshot: Snapshot): Snapsho
 }
 
 export function aged(
-  past: Past,
+  candidates: SnapshotCandidates,
   server: Server,
   { keptEntries, pieceBytes }: { readonly keptEntries: number; readonly pieceBytes: number },
-): Past {
+): SnapshotCandidates {
   const { applied: index, machine } = server;
-  const since = entriesFrom(server, past.newer.index + 1, index);
-  if (since.length < keptEntries && !weighsMore(since, entryWeight, 4 * pieceBytes)) return past;
-  return { older: past.newer, newer: { index, term: termAt(server, index), machine } };
+  const since = entriesFrom(server, candidates.newer.index + 1, index);
+  if (since.length < keptEntries && !weighsMore(since, entryWeight, 4 * pieceBytes))
+    return candidates;
+  return { older: candidates.newer, newer: { index, term: termAt(server, index), machine } };
 }

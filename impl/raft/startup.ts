@@ -9,7 +9,7 @@ import { beginCheckpoint, withSnapshot } from './checkpoint.ts';
 import type { RaftEffect } from './message.ts';
 import type { Advance, Node, NodeOptions } from './node-state.ts';
 import { follower } from './server.ts';
-import { decoded, pastOf } from './snapshot-candidates.ts';
+import { candidatesOf, decoded } from './snapshot-candidates.ts';
 import { isSnapshotFile } from './snapshot-files.ts';
 import { type Files, lastState, type Recovered, recover } from './storage.ts';
 
@@ -28,7 +28,7 @@ export function start(options: NodeOptions, self: NodeId, files: Files): Advance
     stable: server,
     waiting: [],
     log,
-    past: pastOf(restored),
+    candidates: candidatesOf(restored),
     checkpoint: null,
     saved: found?.saved ?? null,
     isRingComplete: found?.isSameRing === true && found.isRingComplete,

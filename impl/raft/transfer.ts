@@ -6,7 +6,7 @@
  */
 import { send } from '../lib/effects.ts';
 import type { Actions, NodeId } from '../protocol.ts';
-import { stand } from './election.ts';
+import { becomeCandidate } from './election.ts';
 import { mayCampaign } from './membership/configuration.ts';
 import type { TimeoutNowRequest } from './message.ts';
 import { type NamedStep, named } from './named-step.ts';
@@ -63,19 +63,19 @@ export function handleTimeoutNowRequest(
 ): ServerStep | undefined {
   if (message.term !== server.currentTerm) return undefined;
   if (!mayCampaign(server)) return undefined;
-  return stand(server, { transfer: true });
+  return becomeCandidate(server, { transfer: true });
 }
 
 /** The steps for an operator's request to transfer leadership. */
-export function obey(server: Server, order: Transfer): readonly NamedStep[] {
-  return named(null, beginTransfer(server, order)).flatMap((begun) => [
+export function handleTransfer(server: Server, transfer: Transfer): readonly NamedStep[] {
+  return named(null, beginTransfer(server, transfer)).flatMap((begun) => [
     begun,
-    ...handOver(begun.state),
+    ...sendTimeoutNow(begun.state),
   ]);
 }
 
 /** Sends TimeoutNow. It is repeated at each response of the target, because the message may be lost. */
-export function handOver(server: Server): readonly NamedStep[] {
+export function sendTimeoutNow(server: Server): readonly NamedStep[] {
   const { self, transferee: peer } = server;
   if (peer === null || !hasAnsweredAll(server)) return [];
   return named(['TransferLeadership', self, peer], transferLeadership(server, { peer }));

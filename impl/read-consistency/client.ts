@@ -17,7 +17,7 @@ import {
 import type { Effect, NodeId, Program, Step } from '../protocol.ts';
 import type { Message, Operation, Output, Setting } from './message.ts';
 
-export interface Client extends ClientState<Asked> {
+export interface Client extends ClientState<OpenRequest> {
   /** The session token. A crash ends the session, and the next one begins with 0. */
   readonly seen: number;
   /** The log index at which its Raft session began: see impl/raft/machine.ts. */
@@ -27,7 +27,7 @@ export interface Client extends ClientState<Asked> {
 }
 
 /** The operation that is open. */
-export interface Asked {
+export interface OpenRequest {
   readonly operation: Operation;
   /** The replica that was asked last. */
   readonly replica: NodeId;
@@ -44,7 +44,7 @@ export interface ClientSetting extends Pick<Setting, 'replicas'> {
 type ReadEffect = Effect<Message, BlockTaken, Output>;
 type ClientStep = Step<Client, ReadEffect> | undefined;
 
-function ask(client: Client, { operation, replica: dest }: Asked): Message {
+function requestOf(client: Client, { operation, replica: dest }: OpenRequest): Message {
   const { self: source, number, seen, opened } = client;
   if (operation.type === 'read') {
     const { level, keys } = operation;
@@ -59,16 +59,16 @@ function ask(client: Client, { operation, replica: dest }: Asked): Message {
 const untimed: RequestRules<Client, Message> = {
   retryTicks: Number.POSITIVE_INFINITY,
   cancelsTimersFirst: true,
-  request: ask,
+  request: requestOf,
 };
 
 /** A stale reply does not set the session back. */
-function show(client: Client, at: number, output: Output): ClientStep {
+function completeAt(client: Client, at: number, output: Output): ClientStep {
   const seen = Math.max(client.seen, at);
   return endRequest({ ...client, seen }, { type: 'ok', output }, untimed);
 }
 
-function hear(client: Client, message: Message): ClientStep {
+function receive(client: Client, message: Message): ClientStep {
   const { open } = client;
   if (open === undefined) return undefined;
   const number =
@@ -78,10 +78,12 @@ function hear(client: Client, message: Message): ClientStep {
   if (number !== client.number) return undefined;
   switch (message.type) {
     case 'ClientResponse':
-      return show({ ...client, leader: message.source }, message.answer, { at: message.answer });
+      return completeAt({ ...client, leader: message.source }, message.answer, {
+        at: message.answer,
+      });
     case 'Value': {
       const { at, values } = message;
-      return show(client, at, { at, values });
+      return completeAt(client, at, { at, values });
     }
     case 'Redirect': {
       const { leader } = message;
@@ -133,7 +135,7 @@ export function clientProgram(setting: ClientSetting): ClientProgram {
       const replica = operation.at ?? (isNear ? nearest(self) : leader);
       return beginRequest(client, { operation, replica }, rules);
     },
-    receive: hear,
+    receive: receive,
     timeout: (client) => retryRequest(client, rules),
   };
 }

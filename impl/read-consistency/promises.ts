@@ -11,7 +11,7 @@ import { andThen } from '../lib/steps.ts';
 import type { Effect, Envelope, Program, Step, Time } from '../protocol.ts';
 import type { Hosted } from '../raft/embedded-server.ts';
 import type { ServerMessage } from '../raft/message.ts';
-import { waitForLeader } from '../raft/server.ts';
+import { resetElectionTimer } from '../raft/server.ts';
 import { type Handover, promiseTicks } from './message.ts';
 import type { Reader } from './reading.ts';
 
@@ -44,17 +44,21 @@ function breaksPromise(message: ServerMessage): boolean {
 export function keepingPromises(server: ReplicaProgram): ReplicaProgram {
   const campaign = (state: Replica, now?: Time): ReplicaStep =>
     state.host.hasPromised
-      ? { state, effects: [waitForLeader(state.raft.server)] }
+      ? { state, effects: [resetElectionTimer(state.raft.server)] }
       : server.timeout?.(state, 'election', now);
 
-  function handOver(state: Replica, { source: target, term }: Handover, now?: Time): ReplicaStep {
+  function transferLeadership(
+    state: Replica,
+    { source: target, term }: Handover,
+    now?: Time,
+  ): ReplicaStep {
     if (term !== state.raft.server.currentTerm) return undefined;
-    const revoked = withHost(state, { lease: undefined, handoverTerm: term });
+    const revoked = withHost(state, { lease: undefined, transferTerm: term });
     return server.input?.(revoked, { type: 'transfer', target }, now);
   }
 
   function receive(state: Replica, message: ServerMessage | Handover, now?: Time): ReplicaStep {
-    if (message.type === 'Handover') return handOver(state, message, now);
+    if (message.type === 'Handover') return transferLeadership(state, message, now);
     if (state.host.hasPromised && breaksPromise(message)) return undefined;
     const step = server.receive(state, message, now);
     const isAccepted =
@@ -75,7 +79,7 @@ export function keepingPromises(server: ReplicaProgram): ReplicaProgram {
         return { state: withHost(state, { hasPromised: false }), effects: [] };
       return timer === 'election' ? campaign(state, now) : server.timeout?.(state, timer, now);
     },
-    /** `Elected`: asks the leader to hand over, or starts an election if no leader is known. */
+    /** `Elected`: asks the leader to transfer leadership, or starts an election if no leader is known. */
     input(state, _elected, now) {
       const { self: source, leader: dest, currentTerm: term } = state.raft.server;
       if (dest === source || state.raft.mode !== 'running') return undefined;

@@ -39,7 +39,7 @@ export interface Reader {
     | { readonly number: number; readonly until: number; readonly revision?: number }
     | undefined;
   /** The last term in which this replica began a leadership transfer. It holds no lease in that term: see promises.ts. */
-  readonly handoverTerm: number;
+  readonly transferTerm: number;
   /** Whether it has promised the leader not to vote: see promises.ts. */
   readonly hasPromised: boolean;
 }
@@ -120,7 +120,7 @@ function wait(state: Reader, read: Waiting, replica: View): ReaderStep {
 function askReadIndex(state: Reader, read: Waiting, replica: View): ReaderStep {
   const round = state.round + 1;
   const next = { ...state, round, reads: [...state.reads, { ...read, round }] };
-  const mayLease = state.setting.leaseTicks > 0 && state.handoverTerm !== replica.leadingTerm;
+  const mayLease = state.setting.leaseTicks > 0 && state.transferTerm !== replica.leadingTerm;
   const wantsLease = read.level === 'lease' && state.lease === undefined && mayLease;
   const step = wantsLease ? askLease(next, replica) : { state: next, effects: [] };
   return { state: step.state, effects: [...step.effects, readIndex(round)] };
@@ -194,7 +194,7 @@ export function readingHost(
         number: lastNumber(blocks),
         lease: undefined,
         bound: undefined,
-        handoverTerm: 0,
+        transferTerm: 0,
         hasPromised: false,
       },
       effects: [],

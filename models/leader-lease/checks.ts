@@ -6,12 +6,12 @@ import { leadersOf } from './steady-clocks.ts';
 
 /** The outcome of each call, in the order of the calls: `alice acquire 1, bob write unknown, carol read open`. */
 export function summary({ world: { history } }: FinishedRun): string {
-  const told = history.map(({ process, operation, outcome }) => {
+  const results = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.reason;
     const end = outcome?.type === 'info' ? 'unknown' : outcome === undefined ? 'open' : answer;
     return `${process} ${(operation as Operation).type} ${end}`;
   });
-  return told.join(', ');
+  return results.join(', ');
 }
 
 /** The same, and these clients lead at the end. */

@@ -47,7 +47,7 @@ const spec = defineSignature({
     Tick: ['s'],
     Renew: ['s'],
     Extend: ['s', 'age'],
-    GoOn: ['s', 'age'],
+    ReceiveRenewal: ['s', 'age'],
     TickStore: [],
     LeaseEnds: [],
     StoreFails: [],
@@ -72,7 +72,7 @@ export const clocksMapping = spec.mapping({
       sessionsOf(world).map((name) => [name, none]),
     );
     for (const [name, { session, renewals }] of runningIn(world)) {
-      since.set(name, clocksAt(session.beat - session.heard));
+      since.set(name, clocksAt(session.beat - session.ackedBeat));
       const records = [...renewals].map(([beat, isGranted]) => ({
         clocks: clocksAt(session.beat - beat),
         isGranted,
@@ -115,8 +115,8 @@ function sessionActions({ before, after }: MappingContext): readonly Action[] {
       if (!old.renewals.has(beat)) actions.push(['Renew', name]);
       if (isGranted && !old.renewals.get(beat)) actions.push(['Extend', name, session.beat - beat]);
     }
-    if (session.heard !== old.session.heard)
-      actions.push(['GoOn', name, session.beat - session.heard]);
+    if (session.ackedBeat !== old.session.ackedBeat)
+      actions.push(['ReceiveRenewal', name, session.beat - session.ackedBeat]);
   }
   return actions;
 }
@@ -144,7 +144,10 @@ function runningIn(world: World): ReadonlyMap<string, Running> {
     if (session === undefined) continue;
     const requests = sent(world, 'Renew').filter(
       ({ source, dest, token, beat }) =>
-        source === client && dest === 'store' && token === session.token && beat > session.heard,
+        source === client &&
+        dest === 'store' &&
+        token === session.token &&
+        beat > session.ackedBeat,
     );
     const renewals = new Map(requests.map((request) => [request.beat, isGranted(world, request)]));
     sessions.set(nameOf(world, client, session.look.number), { session, renewals });

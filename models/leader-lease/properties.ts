@@ -40,7 +40,7 @@ export const invariants = [
     isClient,
     ({ sessions, setting }) =>
       [...sessions.values()].every(
-        ({ beat, heard }) => heard <= beat && beat - heard < setting.beats,
+        ({ beat, ackedBeat }) => ackedBeat <= beat && beat - ackedBeat < setting.beats,
       ),
   ),
 ];
@@ -85,9 +85,9 @@ export const stepProperties = [
     (step) => step.event.type === 'call' && sent(step, 'Write').length > 0,
     ({ before, world, node }) => {
       const { lock, ticks: needed = 0 } = lastCall(world, node) as Operation & { type: 'write' };
-      const { since = 0, beat = 0, heard = 0 } = before.sessions.get(lock) ?? {};
+      const { since = 0, beat = 0, ackedBeat = 0 } = before.sessions.get(lock) ?? {};
       const passed = world.clock === undefined ? 0 : timeOf(world, node).monotonic - since;
-      const end = (heard + before.setting.beats) * ticks.beat;
+      const end = (ackedBeat + before.setting.beats) * ticks.beat;
       return Math.max(passed, (beat + 1) * ticks.beat - 1) + needed < end;
     },
   ),
@@ -96,11 +96,15 @@ export const stepProperties = [
     ({ before }) => isClient(before),
     ({ before, after, event }) => {
       const message = event.type === 'deliver' ? (event.message as Message) : undefined;
-      for (const [lock, { token, heard }] of after.sessions) {
+      for (const [lock, { token, ackedBeat }] of after.sessions) {
         const isOwn =
           message?.type === 'Renewed' && message.lock === lock && message.token === token;
-        const expected = Math.max(before.sessions.get(lock)?.heard ?? 0, isOwn ? message.beat : 0);
-        if (heard !== expected) return `${lock} counts from beat ${heard}, and not ${expected}`;
+        const expected = Math.max(
+          before.sessions.get(lock)?.ackedBeat ?? 0,
+          isOwn ? message.beat : 0,
+        );
+        if (ackedBeat !== expected)
+          return `${lock} counts from beat ${ackedBeat}, and not ${expected}`;
       }
       return true;
     },

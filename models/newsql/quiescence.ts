@@ -8,7 +8,7 @@ import type { Leader } from '../../impl/newsql/leader.ts';
 import type { Replicate } from '../../impl/newsql/newsql.ts';
 import type { ShardState } from '../../impl/newsql/shard-state.ts';
 import { embeddedServer, type Hosted, replicaOf } from '../../impl/raft/embedded-server.ts';
-import { electionTicks, lastIndex, waitForLeader } from '../../impl/raft/server.ts';
+import { electionTicks, lastIndex, resetElectionTimer } from '../../impl/raft/server.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
 
 /** No group is quiescent before this time. After it, a synchronized leader stops polling the time servers. */
@@ -36,7 +36,7 @@ function isIdle({ raft }: Server): boolean {
 }
 
 function timersOf({ raft: { server } }: Server): readonly Effect[] {
-  if (server.role !== 'Leader') return [waitForLeader(server)];
+  if (server.role !== 'Leader') return [resetElectionTimer(server)];
   return [setTimer('heartbeat', 1), setTimer('quorum', electionTicks)];
 }
 

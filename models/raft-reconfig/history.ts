@@ -22,9 +22,9 @@ export type Fact = { readonly term: number; readonly index: number } & (
 );
 
 /** The step that has installed a snapshot and still waits for the log. */
-function installing({ waiting: [first], stable, past }: Node): NamedStep | undefined {
+function installing({ waiting: [first], stable, candidates }: Node): NamedStep | undefined {
   const isNew = first !== undefined && first.state.snapshot.index > stable.applied;
-  return isNew && past.older.index === first.state.snapshot.index ? first : undefined;
+  return isNew && candidates.older.index === first.state.snapshot.index ? first : undefined;
 }
 
 /** The server without the steps that a crash would undo. */

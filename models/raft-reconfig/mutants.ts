@@ -69,7 +69,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro 2014, figure 4.4',
     harm: 'No write commits until the new voter has the log.',
     code: [patch(pending, 'obstacleTo', '!isCaughtUp(server, peer, goal)', 'false')],
-    shownBy: 'a learner that is down is not promoted, and writes go on',
+    shownBy: 'a learner that is down is not promoted, and writes continue',
     spec: brokenSpec('MCRaftReconfigBrokenNoCatchUp.cfg', 'ReconfigCompletesProp'),
   },
   {
@@ -150,6 +150,6 @@ export const mutants: readonly Mutant[] = [
         'command.number > request.number',
       ),
     ],
-    shownBy: 'a learner that is down is not promoted, and writes go on',
+    shownBy: 'a learner that is down is not promoted, and writes continue',
   },
 ];

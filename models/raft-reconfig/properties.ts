@@ -110,7 +110,7 @@ const members = [
 
 const leavingServers = (options: NodeOptions) => [
   stepProperty<Node>(
-    'a leader goes on sending to the servers that the latest configuration has removed, and so does its successor',
+    'a leader keeps sending to the servers that the latest configuration has removed, and so does its successor',
     ({ before, after }) =>
       leads(after) &&
       (!leads(before) || after.server.configuration !== before.server.configuration),
@@ -143,11 +143,11 @@ const leavingServers = (options: NodeOptions) => [
           dest: server.self,
           ...ask,
         });
-        const { role, leaving, announces } = steps.at(-1)?.state ?? server;
+        const { role, leaving, needsBroadcast } = steps.at(-1)?.state ?? server;
         const isKnown = [...membersOf(server.configuration), ...server.leaving].includes(source);
         return (
           role === 'Leader' &&
-          (isKnown ? leaving === server.leaving : leaving.includes(source) && announces)
+          (isKnown ? leaving === server.leaving : leaving.includes(source) && needsBroadcast)
         );
       }),
   ),
@@ -156,22 +156,22 @@ const leavingServers = (options: NodeOptions) => [
     ({ after }) => leads(after) && after.server.leaving.length > 0,
     ({ after: { server } }) => {
       const next = fire(options, server, 'quorum').find(({ action }) => action === null)?.state;
-      const { heard, matchIndex, configurationIndex, commitIndex } = server;
+      const { recentActive, matchIndex, configurationIndex, commitIndex } = server;
       const lacks = (name: NodeId) =>
         commitIndex < configurationIndex || (matchIndex[name] ?? 0) < configurationIndex;
       return (
         next === undefined ||
         sameData(
           next.leaving,
-          server.leaving.filter((name) => heard.includes(name) && lacks(name)),
+          server.leaving.filter((name) => recentActive.includes(name) && lacks(name)),
         )
       );
     },
   ),
 ];
 
-const handOver = stepProperty<Node>(
-  'a leader hands over when its removal is committed, to a voter with the longest log',
+const transfersLeadership = stepProperty<Node>(
+  'a leader transfers leadership when its removal is committed, to a voter with the longest log',
   (step) =>
     leads(step.before) &&
     leads(step.after) &&
@@ -194,7 +194,7 @@ export function propertiesOf(setting: Setting) {
       ...requestProperties(options, setting.roundsMax),
       ...members,
       ...leavingServers(options),
-      handOver,
+      transfersLeadership,
     ],
   };
 }

@@ -23,14 +23,14 @@ const isMajority = (some: readonly NodeId[], of: readonly NodeId[]) =>
 /** What the leader must do with a change whose round has this goal. */
 export function verdict(server: Server, change: Change, goal: number): Members | 'wait' | 'refuse' {
   if (!isFree(server)) return 'wait';
-  const { self, heard, matchIndex, configuration, configurationIndex } = server;
+  const { self, recentActive, matchIndex, configuration, configurationIndex } = server;
   const next = changed(configuration, change);
   if (next === undefined) return 'refuse';
   const keepsUp = (name: NodeId) =>
     configuration.voters.includes(name) ||
-    (heard.includes(name) && (matchIndex[name] ?? 0) >= Math.max(goal, configurationIndex));
+    (recentActive.includes(name) && (matchIndex[name] ?? 0) >= Math.max(goal, configurationIndex));
   const groups = change.type === 'voters' ? [configuration.voters, next.voters] : [next.voters];
-  const isAvailable = groups.every((group) => isMajority([self, ...heard], group));
+  const isAvailable = groups.every((group) => isMajority([self, ...recentActive], group));
   return isAvailable && next.voters.every(keepsUp) ? next : 'wait';
 }
 

@@ -67,7 +67,7 @@ export const scenarios: readonly Scenario[] = [
     .from('Ongaro 2014, section 4.2.1')
     .play(ready, add('s4'), all, members, all, promote('s4'), all, members, all)
     .expect(summary, 'ok, s1,s2,s3+s4, ok, s1,s2,s3,s4+', 's1 leads s1,s2,s3,s4 in term 1'),
-  scenario('a learner that is down is not promoted, and writes go on')
+  scenario('a learner that is down is not promoted, and writes continue')
     .from('Ongaro 2014, figure 4.4')
     .play(ready, crash('s3'), crash('s4'), add('s4'), all, promote('s4'), all, put('c2', 'a'), all)
     .play([1, 2, 3].flatMap(() => [timer('s1', 'quorum'), ...heartbeat('s1')]))
@@ -85,7 +85,7 @@ export const scenarios: readonly Scenario[] = [
       all,
     )
     .expect(summary, 'ok, ok', 's1 leads s1 in term 1'),
-  scenario('a leader removes itself, and hands over without an election timeout')
+  scenario('a leader removes itself, and transfers leadership without an election timeout')
     .from('Ongaro 2014, section 4.2.2')
     .play(ready, remove('s1'), all, put('c1', 'a'), all)
     .expect(summary, 'ok, ok', 's2 leads s2,s3 in term 2'),

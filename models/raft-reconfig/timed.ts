@@ -4,13 +4,13 @@ import type { Node } from '../../impl/raft/node-state.ts';
 import { fires, isServer, leads } from '../raft/steps.ts';
 import { isRemovedLeader } from './views.ts';
 
-const isHandingOver = (node: Node | undefined): boolean =>
+const isTransferring = (node: Node | undefined): boolean =>
   leads(node) && isRemovedLeader((node as Node).server);
 
 export const timed = [
   within<Node>('a removed leader steps down within an election timeout of the commit', {
     appliesTo: isServer,
-    pending: isHandingOver,
+    pending: isTransferring,
     // An operator's transfer restarts the wait, and so does a disk that is too busy for the timer.
     closes: ({ event, before, after }) =>
       event.type === 'input' || (event.type === 'timer' && before === after),

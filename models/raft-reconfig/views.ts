@@ -47,4 +47,4 @@ export const leaderLearns = ({ before, after }: Step): boolean =>
   (after.server.log !== before.server.log ||
     after.server.commitIndex !== before.server.commitIndex ||
     after.server.transferee !== before.server.transferee ||
-    after.server.heard.length !== before.server.heard.length);
+    after.server.recentActive.length !== before.server.recentActive.length);

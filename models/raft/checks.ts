@@ -53,7 +53,7 @@ function outcomes({ world }: FinishedRun): string {
 }
 
 /** `s1 Leader 2, 3 + 1 2 (4)`: its term, its snapshot, the terms of the entries after it, and its commit index. */
-function standing({ world }: FinishedRun): string {
+function serverStates({ world }: FinishedRun): string {
   return servers
     .map((name) => {
       const node = world.nodes.get(name)?.state as Node | undefined;
@@ -82,7 +82,7 @@ function machine({ world }: FinishedRun): string {
 export const reports =
   (...wanted: readonly string[]): RunCheck =>
   (run) => {
-    const found = [outcomes, costs, standing, machine].map((tell) => tell(run));
+    const found = [outcomes, costs, serverStates, machine].map((describe) => describe(run));
     const index = wanted.findIndex((text, i) => text !== found[i]);
     return index < 0 ? undefined : `it came to: ${found[index]}; wanted: ${wanted[index]}`;
   };
@@ -91,7 +91,7 @@ export const reports =
 export const ending =
   (...wanted: readonly [clients: string, servers: string]): RunCheck =>
   (run) => {
-    const found = [outcomes(run), standing(run)];
+    const found = [outcomes(run), serverStates(run)];
     const index = wanted.findIndex((text, i) => text !== found[i]);
     return index < 0 ? undefined : `it came to: ${found[index]}; wanted: ${wanted[index]}`;
   };

@@ -83,18 +83,18 @@ const sameResult = {
     'what a snapshot covers is committed',
   'server.ts matches: index <= durable.snapshot.index => (index < durable.snapshot.index)':
     'what a snapshot covers is committed, so the leader has the same term there',
-  'election.ts timeout: ...requests, waitForLeader(state) => waitForLeader(state), ...requests':
+  'election.ts timeout: ...requests, resetElectionTimer(state) => resetElectionTimer(state), ...requests':
     apart,
-  'election.ts stand: ...requests, waitForLeader(state) => waitForLeader(state), ...requests':
+  'election.ts becomeCandidate: ...requests, resetElectionTimer(state) => resetElectionTimer(state), ...requests':
     apart,
-  'election.ts handleRequestVoteRequest: reply, waitForLeader(state) => waitForLeader(state), reply':
+  'election.ts handleRequestVoteRequest: reply, resetElectionTimer(state) => resetElectionTimer(state), reply':
     apart,
   'replication.ts handleAppendEntriesRequest: refusal, wait => wait, refusal': apart,
   'replication.ts handleAppendEntriesRequest: respond(server, message, { term, success: true, last }), wait => wait, respond(server, message, { term, success: true, last })':
     apart,
-  'snapshots.ts receiveChunk: askFor(state, message, heldLength(next)), waitForLeader(server) => waitForLeader(server), askFor(state, message, heldLength(next))':
+  'snapshots.ts receiveChunk: askFor(state, message, heldLength(next)), resetElectionTimer(server) => resetElectionTimer(server), askFor(state, message, heldLength(next))':
     apart,
-  'snapshots.ts handleInstallSnapshotRequest: response, waitForLeader(following) => waitForLeader(following), response':
+  'snapshots.ts handleInstallSnapshotRequest: response, resetElectionTimer(following) => resetElectionTimer(following), response':
     apart,
   'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => false': sameSnapshot,
   'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => snapshot.index < server.snapshot.index':
@@ -110,7 +110,7 @@ const sameResult = {
   'service.ts readRequest: ...reads, read => read, ...reads':
     'reads are a set: any of them may be answered first',
   'server.ts electionTimeoutTicks: indexOf => lastIndexOf': 'server names are distinct',
-  'server.ts leadsNobody: false => true': 'a new leader sends its no-op to every peer anyway',
+  'server.ts noLeaderState: false => true': 'a new leader sends its no-op to every peer anyway',
   "sending.ts replicate: server.role !== 'Leader' => false": 'appendEntries checks it too',
 } as const;
 

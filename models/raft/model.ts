@@ -22,7 +22,7 @@ const calls = workload(anything, 5);
 const holding = [
   { file: 'MCReplicatedLog.cfg', expect: ok(15, 15, 4) },
   { file: 'MCRaftCore.cfg', expect: ok(1633, 16_047, 14) },
-  { file: 'MCRaftCoreRivals.cfg', expect: ok(1576, 23_858, 18) },
+  { file: 'MCRaftCoreDuelingLeaders.cfg', expect: ok(1576, 23_858, 18) },
   { file: 'MCRaftCoreClientLarge.cfg', expect: ok(6_739, 74_106, 15) },
   { file: 'MCRaftCoreLive.cfg', expect: ok(3_727, 39_400, 15) },
   { file: 'MCRaftCoreLiveLarge.cfg', expect: ok(32_502, 397_120, 20) },
@@ -55,7 +55,7 @@ const holding = [
 /** CI, `check` and `verify --thorough` run these. No planted bug breaks some of their properties, such as LogMatchingInv. */
 const failing = [
   { file: 'MCReplicatedLogBrokenForgets.cfg', expect: { violation: 'RefinesConsensus' } },
-  { file: 'MCRaftCoreLiveBrokenSilent.cfg', expect: { violation: 'RequestsCommitProp' } },
+  { file: 'MCRaftCoreLiveBrokenWithoutNoOp.cfg', expect: { violation: 'RequestsCommitProp' } },
   { file: 'MCRaftCoreLiveBrokenNoPreVote.cfg', expect: { violation: 'EventuallyLeaderProp' } },
   { file: 'MCRaftCoreLiveBrokenMinority.cfg', expect: { violation: 'EventuallyLeaderProp' } },
   { file: 'MCRaftCoreDebugFigure8.cfg', expect: { violation: 'DebugFigure8', states: 8 } },
@@ -102,7 +102,10 @@ const failing = [
     expect: { violation: 'TransferCanSucceedProp', states: 7 },
   },
   { file: 'MCRaftHistoryDebugInstalled.cfg', expect: { violation: 'DebugInstalled', states: 4 } },
-  { file: 'MCRaftHistoryBrokenCuts.cfg', expect: { violation: 'RefinesRaftCore', states: 10 } },
+  {
+    file: 'MCRaftHistoryBrokenTruncates.cfg',
+    expect: { violation: 'RefinesRaftCore', states: 10 },
+  },
   { file: 'MCRaftHistoryBrokenOldAck.cfg', expect: { violation: 'ReadsAreFreshProp', states: 18 } },
   {
     file: 'MCRaftLeadershipBrokenNoCheckQuorum.cfg',

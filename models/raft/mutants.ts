@@ -101,7 +101,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: "a slow disk delays the leader's messages and keeps their order",
-    spec: brokenSpec('MCRaftCoreBrokenCuts.cfg', 'CommittedDurableInv'),
+    spec: brokenSpec('MCRaftCoreBrokenTruncates.cfg', 'CommittedDurableInv'),
   },
   {
     name: 'a server answers before its disk is synced',
@@ -196,7 +196,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a client that has crashed counts its requests from 1 again',
-    source: 'Liskov and Cowling 2012: a client that recovers goes on with larger numbers',
+    source: 'Liskov and Cowling 2012: a client that recovers continues with larger numbers',
     harm: 'A new write is taken for a duplicate and is never executed.',
     code: [patch(numbers, 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a restarted client is not given an answer from before its crash',
@@ -219,7 +219,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCRaftLeadershipBrokenNoLease.cfg', 'EventuallyLeaderProp'),
   },
   {
-    name: 'a leader hands over to a server that lacks entries',
+    name: 'a leader transfers leadership to a server that lacks entries',
     source: 'Ongaro 2014, section 3.10, step 2',
     harm: 'The transfer fails, and clients wait until another election has ended.',
     code: [

@@ -48,9 +48,9 @@ const invariants = ({ sessionsMax }: Limits) => [
   nodeInvariant<Node>(
     'sessions and waiting callers are bounded, and no caller waits while the leader is known',
     isServer,
-    ({ server: { machine, callers, leader, transferee } }) =>
+    ({ server: { machine, waitingClients, leader, transferee } }) =>
       machine.sessions.size <= sessionsMax &&
-      callers.size <= (leader === null || transferee !== null ? sessionsMax : 0),
+      waitingClients.size <= (leader === null || transferee !== null ? sessionsMax : 0),
   ),
 ];
 
@@ -212,7 +212,7 @@ const service = ({ sessionsMax }: Limits) => [
     },
   ),
   stepProperty<Node>(
-    'a follower, or a leader that hands over, redirects a request',
+    'a follower, or a leader that transfers leadership, redirects a request',
     (step) =>
       received(step, 'ClientRequest') !== undefined &&
       isReady(step.before) &&
@@ -267,7 +267,7 @@ const elections = [
     (step) =>
       leads(step.after) && leads(step.before) && isReady(step.before) && !fires(step, 'quorum'),
     (step) => {
-      const [before, after] = [step.before.server.heard, step.after.server.heard];
+      const [before, after] = [step.before.server.recentActive, step.after.server.recentActive];
       const peer = hearsFrom(step);
       const isMissed =
         peer !== undefined && !after.includes(peer) && !received(step, 'SnapshotChunkResponse');
@@ -278,8 +278,8 @@ const elections = [
     'CheckQuorum deposes a leader without a majority, and ends a transfer',
     (step) => fires(step, 'quorum') && isReady(step.before),
     ({ before, after }) =>
-      leads(after) === 2 * (before.server.heard.length + 1) > before.server.servers.length &&
-      after.server.heard.length === 0 &&
+      leads(after) === 2 * (before.server.recentActive.length + 1) > before.server.servers.length &&
+      after.server.recentActive.length === 0 &&
       after.server.transferee === null,
   ),
 ];

@@ -24,7 +24,7 @@ function operations(client: NodeId, calls: number): readonly KvInput[] {
 
 const does = {
   Leader: 'leads',
-  Candidate: 'stands for election',
+  Candidate: 'campaigns',
   PreCandidate: 'asks for votes',
   Follower: 'follows',
 } as const;

@@ -222,7 +222,7 @@ export const serviceScenarios: readonly Scenario[] = [
       ),
     ),
   scenario('a restarted client is not given an answer from before its crash')
-    .from('Liskov and Cowling 2012: a client that recovers goes on with larger numbers')
+    .from('Liskov and Cowling 2012: a client that recovers continues with larger numbers')
     .play(ready, cas('c1', null, '1a'), all, crash('c1'), restart('c1'))
     .play(cas('c1', '2a', '1b'), all, get('c1'), all)
     .check(

@@ -13,10 +13,10 @@ export const timedOf = ({ heartbeatTicks = 2 }: Setting) => [
     opens(step) {
       const { before, after } = step;
       if (before === undefined || after === undefined || !isReady(before)) return false;
-      const heard = received(step, 'AppendEntriesRequest', 'SnapshotChunk');
+      const message = received(step, 'AppendEntriesRequest', 'SnapshotChunk');
       const { currentTerm, votedFor } = after.server;
       return (
-        heard?.term === currentTerm || (votedFor !== null && votedFor !== before.server.votedFor)
+        message?.term === currentTerm || (votedFor !== null && votedFor !== before.server.votedFor)
       );
     },
     forbids: (step) => fires(step, 'election'),

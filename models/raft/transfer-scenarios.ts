@@ -18,7 +18,7 @@ import { configured, replayedRaft } from './scopes.ts';
 const five = ['s1', 's2', 's3', 's4', 's5'];
 
 export const transferScenarios: readonly Scenario[] = [
-  scenario('s1 hands over to s2, and no request waits for a time-out')
+  scenario('s1 transfers leadership to s2, and no request waits for a time-out')
     .from('Ongaro 2014, section 3.10')
     .play(ready, put('c1', '1a'), deliver('ClientRequest', 'c1', 's1'), synced('s1'))
     // The leader has accepted this request, and accepts no more.
@@ -29,7 +29,7 @@ export const transferScenarios: readonly Scenario[] = [
         's1 Follower 2, 2 + 2 2 (4); s2 Leader 2, 1 + 1 2 2 (4); s3 Follower 2, 2 + 2 2 (4)',
       ),
     ),
-  scenario('a leader answers its reads before it hands over')
+  scenario('a leader answers its reads before it transfers leadership')
     .from('Ongaro 2014, section 3.10, step 1')
     .play(ready, get('c1'), deliver('ClientRequest', 'c1', 's1'), transfer('s1', 's2'), all)
     .check(
@@ -38,7 +38,7 @@ export const transferScenarios: readonly Scenario[] = [
         's1 Follower 2, 0 + 1 2 (2); s2 Leader 2, 0 + 1 2 (2); s3 Follower 2, 0 + 1 2 (2)',
       ),
     ),
-  scenario('the other server is down, and the leader goes on')
+  scenario('the other server is down, and the leader continues')
     .from('Ongaro 2014, section 3.10: the prior leader aborts the transfer')
     .play(ready, crash('s3'), transfer('s1', 's3'), put('c1', '1a'), two('c1'))
     .play(timer('s1', 'quorum'), two('c1'))
@@ -59,7 +59,7 @@ export const transferScenarios: readonly Scenario[] = [
         's1 Follower 2, 0 + 1 1 2 (3); s2 Follower 2, 0 + 1 1 2 (3); s3 Leader 2, 0 + 1 1 2 (3)',
       ),
     ),
-  scenario('the successor has a command, and it is answered before the leader hands over')
+  scenario('the successor has a command, and it is answered before the leader transfers leadership')
     .from('Ongaro 2014, section 3.10, step 1')
     .check(({ world: { options } }) => {
       const among = work(...five, 'c1');

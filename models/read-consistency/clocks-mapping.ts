@@ -28,8 +28,8 @@ const spec = defineSignature({
     'bound',
     'replies',
     'promised',
-    'lost',
-    'slept',
+    'leaseLag',
+    'boundLag',
     'ended',
   ],
   actions: {
@@ -43,7 +43,7 @@ const spec = defineSignature({
     ReadByLease: ['r'],
     ReadByIndex: ['r'],
     AskBound: ['r', 'k'],
-    HearBound: ['r', 'n'],
+    ReceiveBound: ['r', 'n'],
     DropBound: ['r'],
     ReadByBound: ['r', 'n'],
   },
@@ -57,7 +57,7 @@ const noLease = { request: 0, term: 0, left: 0 };
 const noBound = { request: 0, revision: 0, left: 0 };
 
 export const clocksMapping = spec.mapping({
-  hidden: ['promised', 'lost', 'slept', 'ended'],
+  hidden: ['promised', 'leaseLag', 'boundLag', 'ended'],
   abstraction: reusing((world) => {
     const { votes, replies } = trafficOf(world);
     return {
@@ -148,7 +148,7 @@ function reads(step: MappingContext): readonly Action[] {
   const [old, answer] = [replicaIn(before, node), received(step, 'Value')];
   const actions: Action[] = [];
   if (answer && boundAt(before, node) && answer.number === old?.host.bound?.number)
-    actions.push(['HearBound', node, answer.at]);
+    actions.push(['ReceiveBound', node, answer.at]);
   for (const { at } of newReplies(step, 'bounded')) actions.push(['ReadByBound', node, at]);
   for (const reply of newReplies(step, 'lease')) {
     const id = requestOf(old, reply);

@@ -54,7 +54,10 @@ export const model = defineModel({
     { file: 'MCReadIndex.cfg', expect: ok(1142, 8188, 15) },
     { file: 'MCReadClocksLease.cfg', expect: ok(46_716, 329_245, 17) },
     { file: 'MCReadClocksBound.cfg', expect: ok(688, 5_637, 13) },
-    { file: 'MCReadConsistencyDebugAny.cfg', expect: { violation: 'DebugAnyGoesOn', states: 6 } },
+    {
+      file: 'MCReadConsistencyDebugAny.cfg',
+      expect: { violation: 'DebugAnyIsMonotonic', states: 6 },
+    },
     {
       file: 'MCReadClocksDebugMissed.cfg',
       expect: { violation: 'DebugBoundedIsFresh', states: 6 },

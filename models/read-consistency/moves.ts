@@ -24,7 +24,7 @@ export function timeIsOver(timer: string, ...nodes: readonly NodeId[]): Move {
 
 /** The outcome of each call, in the order of the calls: `alice put, bob any a, carol strong open`. */
 export function summary({ world: { history } }: FinishedRun): string {
-  const told = history.map((entry) => {
+  const results = history.map((entry) => {
     const { process, outcome } = entry;
     const operation = asked(entry);
     if (operation.type === 'put') return `${process} put ${outcome?.type ?? 'open'}`;
@@ -32,7 +32,7 @@ export function summary({ world: { history } }: FinishedRun): string {
       outcome?.type === 'ok' ? (outcome.output as Output).values : [outcome?.type ?? 'open'];
     return `${process} ${operation.level} ${answer?.map((value) => value ?? 'nothing').join(' ')}`;
   });
-  return told.join(', ');
+  return results.join(', ');
 }
 
 /** How many messages were sent from each call to the next. */

@@ -96,7 +96,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a leader takes a lease again after a transfer has timed out',
     source: 'Ongaro 2014, section 6.4.1',
     harm: 'A late TimeoutNow elects the successor during that lease.',
-    code: [patch(reading, 'askReadIndex', ' && state.handoverTerm !== replica.leadingTerm', '')],
+    code: [patch(reading, 'askReadIndex', ' && state.transferTerm !== replica.leadingTerm', '')],
     shownBy:
       'a leader that has begun a transfer holds no lease, even if the transfer seems to fail',
   },
@@ -127,7 +127,7 @@ export const mutants: readonly Mutant[] = [
     name: 'the session token is replaced, and not merged',
     source: 'Terry et al. 1994',
     harm: 'After one stale read, session reads go back in time.',
-    code: [patch(client, 'show', 'Math.max(client.seen, at)', 'at')],
+    code: [patch(client, 'completeAt', 'Math.max(client.seen, at)', 'at')],
     shownBy: 'Alice reads a stale state, and her session does not go back',
     spec: brokenSpec('MCReadConsistencyBrokenLastAnswer.cfg', 'RefinesReadLevels'),
   },

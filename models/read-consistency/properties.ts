@@ -53,9 +53,9 @@ export const invariants = [
     'only a leader holds a lease, and none in a term in which it began a transfer',
     isReplica,
     ({ raft, host }) =>
-      (raft.server.transferee === null || host.handoverTerm === raft.server.currentTerm) &&
+      (raft.server.transferee === null || host.transferTerm === raft.server.currentTerm) &&
       (host.lease === undefined ||
-        ![null, host.handoverTerm].includes(replicaOf(raft).leadingTerm)),
+        ![null, host.transferTerm].includes(replicaOf(raft).leadingTerm)),
   ),
   nodeInvariant<Replica>(
     'at most readsMax reads wait, one for each client, and none that could be served',

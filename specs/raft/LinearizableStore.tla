@@ -41,7 +41,7 @@ Execute ==
               => hist'[j].number < hist'[i].number
   /\ UNCHANGED <<requested, answered>>
 
-IsRight(r, answer) ==
+IsCorrect(r, answer) ==
   IF IsQuery(r.request.operation)
   THEN \E n \in r.since .. Len(hist) :
          answer = Answer(Machine(n).store, r.request.operation)
@@ -52,7 +52,7 @@ IsRight(r, answer) ==
 Reply ==
   /\ \E a \in answered' \ answered :
        /\ answered' = answered \cup {a}
-       /\ \E r \in requested : r.request = a.request /\ IsRight(r, a.answer)
+       /\ \E r \in requested : r.request = a.request /\ IsCorrect(r, a.answer)
   /\ UNCHANGED <<hist, requested>>
 
 Spec == Init /\ [][Invoke \/ Execute \/ Reply]_vars

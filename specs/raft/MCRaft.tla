@@ -22,37 +22,37 @@ WritersAndReaders ==
 
 \* A cas that is executed twice is visible: the second execution fails.
 Cas(key, from, to) == [type |-> "cas", key |-> key, from |-> from, to |-> to]
-Swaps == [client \in Client |-> {Cas(key, Nil, client) : key \in Key}]
+CasOperations == [client \in Client |-> {Cas(key, Nil, client) : key \in Key}]
 
 \* A client reserves two request numbers at a time.
 SmallBlock == 2
 
 \* The operations of models/raft/workload.ts.
-Mark == {"1a", "1b", "1c", "1d", "1e", "2a", "2b", "2c", "2d", "2e",
-         "3a", "3b", "3c", "3d", "3e"}
+Value == {"1a", "1b", "1c", "1d", "1e", "2a", "2b", "2c", "2d", "2e",
+          "3a", "3b", "3c", "3d", "3e"}
 
-Everything ==
+AllOperations ==
   [client \in Client |->
     [type : {"get"}, key : Key]
-      \cup [type : {"put", "append"}, key : Key, value : Mark]
-      \cup [type : {"cas"}, key : Key, from : Mark \cup {Nil}, to : Mark]]
+      \cup [type : {"put", "append"}, key : Key, value : Value]
+      \cup [type : {"cas"}, key : Key, from : Value \cup {Nil}, to : Value]]
 
 (***************************************************************************)
 (* Limits on candidates, links and messages.                               *)
 (***************************************************************************)
-Everybody == [t \in 1 .. MaxTerm |-> Server]
-First == [t \in 1 .. MaxTerm |-> {s1}]
+AllServers == [t \in 1 .. MaxTerm |-> Server]
+OnlyS1 == [t \in 1 .. MaxTerm |-> {s1}]
 InTurn == [t \in 1 .. MaxTerm |-> IF t % 2 = 1 THEN {s1} ELSE {s3}]
-Both == [t \in 1 .. MaxTerm |-> {s1, s2}]
+S1AndS2 == [t \in 1 .. MaxTerm |-> {s1, s2}]
 
-\* No leader hands over.
-TransferNothing(s, p) == FALSE /\ UNCHANGED vars
+\* No leader transfers leadership.
+NoTransfer(s, p) == FALSE /\ UNCHANGED vars
 
 \* Every PreVote succeeds, which saves messages and allows more elections. A
 \* server that may not campaign only forgets its leader.
-TimeoutAtOnce(s) ==
+TimeoutSkippingPreVote(s) ==
   /\ role[s] \in {"Follower", "PreCandidate", "Candidate"}
-  /\ IF MayStand(s, currentTerm[s] + 1)
+  /\ IF MayCampaign(s, currentTerm[s] + 1)
      THEN /\ role' = [role EXCEPT ![s] = "PreCandidate"]
           /\ votes' = [votes EXCEPT ![s] = Server]
      ELSE UNCHANGED <<role, votes>>
@@ -61,7 +61,7 @@ TimeoutAtOnce(s) ==
                  clientVars>>
 
 \* A heartbeat is sent only for a new commit index or read round.
-SendsNews ==
+NoRedundantHeartbeat ==
   \A m \in messages' \ messages :
     \/ m.type # "AppendEntriesRequest"
     \/ m.entries # << >>
@@ -70,17 +70,17 @@ SendsNews ==
            => n.leaderCommit < m.leaderCommit \/ n.round < m.round
 
 \* No heartbeat is sent before the first commit.
-TellsCommits ==
+NoHeartbeatBeforeCommit ==
   \A m \in messages' \ messages :
     m.type = "AppendEntriesRequest" /\ m.entries = << >> => m.leaderCommit > 0
 
 \* One entry at a time, and no heartbeats at all.
-SendsOne ==
+SingleEntryAppends ==
   \A m \in messages' \ messages :
     m.type = "AppendEntriesRequest" => Len(m.entries) = 1
 
 \* A server that is elected sends nothing.
-ElectsOnly ==
+NoAppendEntries ==
   \A m \in messages' \ messages : m.type # "AppendEntriesRequest"
 
 \* In odd terms s1 and s3 are connected, in even terms s2 and s3.
@@ -105,21 +105,21 @@ OddAndEven == [t \in 1 .. MaxTerm |-> IF t % 2 = 1 THEN {s1} ELSE {s2}]
 
 \* Several steps in one: s steps down, times out, and campaigns up to the first
 \* unused term. The requests of the terms in between are lost.
-StandNext(s) ==
+CampaignInNextTerm(s) ==
   LET term == Max(Range(currentTerm)) + 1
-  IN  /\ MayStand(s, term)
+  IN  /\ MayCampaign(s, term)
       /\ role' = [role EXCEPT ![s] = "Candidate"]
       /\ leader' = [leader EXCEPT ![s] = Nil]
       /\ votes' = [votes EXCEPT ![s] = {s}]
       /\ currentTerm' = [currentTerm EXCEPT ![s] = term]
       /\ votedFor' = [votedFor EXCEPT ![s] = s]
-      /\ ForgetLeading(s)
+      /\ ResetLeaderState(s)
       /\ Send([type |-> "RequestVoteRequest", source |-> s, term |-> term,
                lastLogIndex |-> LastIndex(s), lastLogTerm |-> LastTerm(s)])
       /\ UNCHANGED <<logVars, clientVars>>
 
 \* An election timeout in which a follower only forgets its leader.
-WaitInVain(s) ==
+FollowerTimeout(s) ==
   /\ role[s] = "Follower"
   /\ leader[s] # Nil
   /\ leader' = [leader EXCEPT ![s] = Nil]
@@ -127,20 +127,20 @@ WaitInVain(s) ==
                  messages, clientVars>>
 
 \* Figure 8 does not need entries to be applied.
-ApplyNothing(s) == FALSE /\ UNCHANGED vars
+NoApply(s) == FALSE /\ UNCHANGED vars
 
 \* Messages are sent only in the latest term.
-SaysLast ==
+SendsInLatestTerm ==
   \A m \in messages' \ messages :
     \A s \in Server : currentTerm'[s] <= m.term
 
 \* The leaders of the first two terms replicate nothing.
-AppendsLate ==
+NoAppendBeforeTerm3 ==
   \A m \in messages' \ messages :
     m.type = "AppendEntriesRequest" => m.term > 2
 
 \* Clients neither receive responses nor give up.
-Patient == \A client \in Client : waiting[client] => waiting'[client]
+ClientsKeepWaiting == \A client \in Client : waiting[client] => waiting'[client]
 
 \* The indexes that a quorum has, also those of earlier terms.
 ReplicatedOfAnyTerm(s) ==
@@ -162,7 +162,7 @@ DebugFigure8 ==
           /\ TermAt(s, i) < currentTerm[s]
           /\ i \in ReplicatedOfAnyTerm(s)
 
-\* A leader can hand over.
+\* A leader can transfer leadership.
 DebugTransferred ==
   ~\E s \in Server :
      /\ role[s] = "Leader"
@@ -189,7 +189,7 @@ CrashForgetting(s, term, vote, entries) ==
   /\ commitIndex' = [commitIndex EXCEPT ![s] = snapshot[s].index]
   /\ applied' = [applied EXCEPT ![s] = snapshot[s].index]
   /\ machine' = [machine EXCEPT ![s] = snapshot[s].machine]
-  /\ ForgetLeading(s)
+  /\ ResetLeaderState(s)
   /\ UNCHANGED <<snapshot, messages, clientVars>>
 
 \* The vote does not survive a crash ...
@@ -201,20 +201,20 @@ CrashForgettingLog(s) ==
   CrashForgetting(s, currentTerm[s], votedFor[s], << >>)
 
 \* A leader transfers leadership without checking the target's log.
-AlwaysReady(s, p) == TRUE
+AlwaysCaughtUp(s, p) == TRUE
 
 \* A vote is given whatever the candidate's log is.
 AlwaysUpToDate(s, index, term) == TRUE
 
 \* A follower deletes all entries after those of a request.
-MergedByCutting(s, m) ==
+MergedByTruncating(s, m) ==
   EntriesFrom(s, snapshot[s].index + 1,
               Larger(m.prevLogIndex, snapshot[s].index))
     \o SubSeq(m.entries,
          Larger(1, snapshot[s].index + 1 - m.prevLogIndex), Len(m.entries))
 
 \* A leader answers reads without a quorum, although it may be deposed.
-AnswerReadAlone(s, r) ==
+AnswerReadWithoutQuorum(s, r) ==
   /\ r \in reads[s]
   /\ applied[s] >= r.index
   /\ Send(Response(r.request, Answer(machine[s].store, r.request.operation)))
@@ -223,7 +223,7 @@ AnswerReadAlone(s, r) ==
                  clientVars>>
 
 \* A response from before a read confirms that read.
-ConfirmedByAnything(s, m) ==
+ConfirmedByAnyResponse(s, m) ==
   {[r EXCEPT !.acks = @ \cup {m.source}] : r \in reads[s]}
 
 \* A new leader accepts reads before it knows the commit index.

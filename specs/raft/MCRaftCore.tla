@@ -6,18 +6,18 @@ EXTENDS RaftCore, TLC
 
 CONSTANTS a, b  \* two of the servers
 
-Everybody == [t \in Term |-> Server]
+AllServers == [t \in Term |-> Server]
 
 Alternating == [t \in Term |-> IF t % 2 = 1 THEN {a} ELSE {b}]
 
 \* As Alternating, but both may campaign in the first term.
-BothAtFirst == [t \in Term |-> IF t = 1 THEN {a, b} ELSE Alternating[t]]
+BothInFirstTerm == [t \in Term |-> IF t = 1 THEN {a, b} ELSE Alternating[t]]
 
 Symmetry == Permutations(Server)
 
 \* a and b never follow or step down. Each forms a quorum with the third
 \* server.
-Rivals == \A s \in {a, b} : role'[s] = "Follower" => currentTerm'[s] = 0
+DuelingLeaders == \A s \in {a, b} : role'[s] = "Follower" => currentTerm'[s] = 0
 
 (***************************************************************************)
 (* Negative controls: none of these holds, and the traces show why.        *)
@@ -48,7 +48,7 @@ MayCommitOfAnyTerm(s, n) == TRUE
 StepDownForgettingVote(s) ==
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
   /\ votedFor' = [votedFor EXCEPT ![s] = Nil]
   /\ UNCHANGED <<currentTerm, log, ledger>>
 
@@ -56,7 +56,7 @@ StepDownForgettingVote(s) ==
 StepDownForgettingTerm(s) ==
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
   /\ currentTerm' = [currentTerm EXCEPT ![s] = 0]
   /\ votedFor' = [votedFor EXCEPT ![s] = Nil]
   /\ UNCHANGED <<log, ledger>>
@@ -65,7 +65,7 @@ StepDownForgettingTerm(s) ==
 StepDownForgettingLog(s) ==
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
   /\ log' = [log EXCEPT ![s] = << >>]
   /\ UNCHANGED <<currentTerm, votedFor, ledger>>
 
@@ -76,7 +76,7 @@ AlwaysUpToDate(candidate, s) == TRUE
 LongerIsUpToDate(candidate, s) == Len(log[candidate]) >= Len(log[s])
 
 \* A follower deletes all entries after those of a request.
-MergedByCutting(mine, theirs) == theirs
+MergedByTruncating(mine, theirs) == theirs
 
 \* Half of the servers count as a quorum.
 HalfIsQuorum(Q) == 2 * Cardinality(Q) >= Cardinality(Server)

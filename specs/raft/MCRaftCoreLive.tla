@@ -7,12 +7,12 @@ EXTENDS RaftCoreLive
 CONSTANTS a, b  \* two of the servers
 
 \* The terms before have one contender each; the stable one has any.
-AnyAtLast ==
+AnyInLastTerm ==
   [t \in Term |-> IF t = MaxTerm THEN Server ELSE IF t = 1 THEN {a} ELSE {b}]
 
 \* A leader begins its term without an entry of its own: entries of earlier
 \* terms stay uncommitted until a client writes (section 8).
-BecomeLeaderSilently(s) ==
+BecomeLeaderWithoutNoOp(s) ==
   /\ role[s] = "Candidate"
   /\ IsQuorum(votes[s])
   /\ role' = [role EXCEPT ![s] = "Leader"]
@@ -22,5 +22,5 @@ BecomeLeaderSilently(s) ==
   /\ UNCHANGED <<currentTerm, votedFor, log, matchIndex>>
 
 \* Without PreVote, a server that cannot win may use up the stable term.
-AnybodyStands(c) == TRUE
+AlwaysElectable(c) == TRUE
 =============================================================================

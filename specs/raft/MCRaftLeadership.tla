@@ -21,10 +21,10 @@ OneWay == {<<a, b>>} \cup BothWays({<<b, c>>})
 (***************************************************************************)
 \* Without PreVote, any server without a leader begins a term, and the others
 \* adopt it. As in the paper, they do so even if they have a live leader.
-MayStartAtOnce(s) == TRUE
+MayStartWithoutPreVote(s) == TRUE
 
 \* A server grants votes although it has a live leader.
-IsAlwaysFree(p) == TRUE
+AlwaysLeaderless(p) == TRUE
 
 \* A leader does not step down when no quorum answers.
 NoStepDown(s) == FALSE /\ UNCHANGED vars

@@ -50,13 +50,13 @@ Ends(s, p) ==
       (IF HasBatch(s, p) THEN {Smaller(LastIndex(s), sent + BatchMax)} ELSE {})
 
 \* The leader answers all open requests before it transfers leadership.
-IsReadyAndIdle(s, p) ==
+IsCaughtUpAndIdle(s, p) ==
   /\ matchIndex[s][p] = LastIndex(s)
   /\ applied[s] = LastIndex(s)
   /\ reads[s] = {}
 
 \* Next with these choices, and without snapshots. The configurations replace
-\* IsReady by IsReadyAndIdle.
+\* IsCaughtUp by IsCaughtUpAndIdle.
 PolicyNext ==
   \/ Elect \/ Serve \/ Fail
   \/ \E s \in Server :

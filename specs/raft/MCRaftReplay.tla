@@ -8,7 +8,7 @@ EXTENDS MCRaft
 \* The operations of models/raft/workload.ts. To write Nil is to delete.
 WithDeletes ==
   [client \in Client |->
-    Everything[client] \cup [type : {"put"}, key : Key, value : {Nil}]]
+    AllOperations[client] \cup [type : {"put"}, key : Key, value : {Nil}]]
 
 \* The actions that must not be enabled when the code is at rest.
 Fairness ==

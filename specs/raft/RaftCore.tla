@@ -42,8 +42,8 @@ IsPrefix(s, t) == Len(s) <= Len(t) /\ SubSeq(t, 1, Len(s)) = s
 Prefix(s, n) == SubSeq(s, 1, n)
 LastTerm(s) == IF s = << >> THEN 0 ELSE s[Len(s)].term
 
-Unwritten == [log |-> << >>, commit |-> 0]
-Nobody == [s \in Server |-> 0]
+EmptyLedger == [log |-> << >>, commit |-> 0]
+Zeros == [s \in Server |-> 0]
 
 TypeOK ==
   /\ currentTerm \in [Server -> 0 .. MaxTerm]
@@ -62,8 +62,8 @@ Init ==
   /\ role = [s \in Server |-> "Follower"]
   /\ votes = [s \in Server |-> {}]
   /\ log = [s \in Server |-> << >>]
-  /\ matchIndex = [s \in Server |-> Nobody]
-  /\ ledger = [t \in Term |-> Unwritten]
+  /\ matchIndex = [s \in Server |-> Zeros]
+  /\ ledger = [t \in Term |-> EmptyLedger]
 
 (***************************************************************************)
 (* Elections.                                                              *)
@@ -76,7 +76,7 @@ StartElection(s, t) ==
   /\ votedFor' = [votedFor EXCEPT ![s] = s]
   /\ role' = [role EXCEPT ![s] = "Candidate"]
   /\ votes' = [votes EXCEPT ![s] = {s}]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
   /\ UNCHANGED <<log, ledger>>
 
 \* The log of c ends with a later term than that of s, or with the same term
@@ -105,7 +105,7 @@ Vote(s, c, t) ==
             ![s] = IF t > currentTerm[s] THEN {} ELSE @]
   /\ role' = [role EXCEPT ![s] = IF t > currentTerm[s] THEN "Follower" ELSE @]
   /\ matchIndex' = [matchIndex EXCEPT
-       ![s] = IF t > currentTerm[s] THEN Nobody ELSE @]
+       ![s] = IF t > currentTerm[s] THEN Zeros ELSE @]
   /\ UNCHANGED <<log, ledger>>
 
 \* The leader begins its term with an entry of its own.
@@ -128,7 +128,7 @@ LearnTerm(s, t) ==
   /\ votedFor' = [votedFor EXCEPT ![s] = Nil]
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
   /\ UNCHANGED <<log, ledger>>
 
 \* A timeout, or a crash and a restart: all other state is durable.
@@ -136,7 +136,7 @@ StepDown(s) ==
   /\ role[s] # "Follower"
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ matchIndex' = [matchIndex EXCEPT ![s] = Nobody]
+  /\ matchIndex' = [matchIndex EXCEPT ![s] = Zeros]
   /\ UNCHANGED <<currentTerm, votedFor, log, ledger>>
 
 (***************************************************************************)
@@ -168,7 +168,7 @@ AppendEntries(s, t, n) ==
   /\ votes' = [votes EXCEPT ![s] = {}]
   /\ log' = [log EXCEPT ![s] = Merged(@, Prefix(ledger[t].log, n))]
   /\ matchIndex' = [p \in Server |->
-       IF p = s THEN Nobody
+       IF p = s THEN Zeros
        ELSE IF role[p] = "Leader" /\ currentTerm[p] = t
             THEN [matchIndex[p] EXCEPT ![s] = Larger(@, n)]
             ELSE matchIndex[p]]

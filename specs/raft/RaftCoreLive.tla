@@ -24,15 +24,15 @@ IsStable == \E s \in Server : currentTerm[s] = MaxTerm
 
 WouldBeElected(c) == IsQuorum({s \in Up : s = c \/ IsUpToDate(c, s)})
 
-Stands(s) == currentTerm[s] < MaxTerm /\ role'[s] = "Candidate"
-               /\ currentTerm'[s] = MaxTerm
+Campaigns(s) == currentTerm[s] < MaxTerm /\ role'[s] = "Candidate"
+                  /\ currentTerm'[s] = MaxTerm
 
 \* The assumptions, as a condition on every step. RaftCore models the crash of
 \* a candidate as votes that come too late; the candidate of the stable term
 \* does not crash.
 Stable ==
   \A s \in Server :
-    /\ Stands(s) => s \in Up /\ ~IsStable /\ WouldBeElected(s)
+    /\ Campaigns(s) => s \in Up /\ ~IsStable /\ WouldBeElected(s)
     /\ currentTerm[s] = MaxTerm /\ role[s] # "Follower"
          => role'[s] # "Follower"
     /\ currentTerm'[s] = MaxTerm /\ votedFor'[s] \notin {Nil, s}

@@ -17,7 +17,7 @@ Crash(s) ==
   /\ commitIndex' = [commitIndex EXCEPT ![s] = snapshot[s].index]
   /\ applied' = [applied EXCEPT ![s] = snapshot[s].index]
   /\ machine' = [machine EXCEPT ![s] = snapshot[s].machine]
-  /\ ForgetLeading(s)
+  /\ ResetLeaderState(s)
   /\ UNCHANGED <<currentTerm, votedFor, log, snapshot, messages, clientVars>>
 
 Restart(s) ==
@@ -76,7 +76,7 @@ SurviveInstallation(s, m) ==
   /\ UNCHANGED volatileVars
 
 \* s had won a PreVote or received TimeoutNow, and was beginning the next term.
-WasStanding(s) ==
+WasCampaigning(s) ==
   \/ IsQuorum({s} \cup
        {m.source : m \in {v \in OfType("PreVoteResponse") :
           v.dest = s /\ v.term = currentTerm[s] + 1 /\ v.voteGranted}})
@@ -85,8 +85,8 @@ WasStanding(s) ==
 
 SurviveElection(s) ==
   /\ IsTorn(s)
-  /\ MayStand(s, currentTerm[s] + 1)
-  /\ WasStanding(s)
+  /\ MayCampaign(s, currentTerm[s] + 1)
+  /\ WasCampaigning(s)
   /\ LearnTerm(s, currentTerm[s] + 1, s)
   /\ UNCHANGED <<logVars, volatileVars>>
 

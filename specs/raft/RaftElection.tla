@@ -12,7 +12,7 @@ EXTENDS RaftState
 \* The election timeout of s: it forgets its leader and starts a PreVote.
 Timeout(s) ==
   /\ role[s] \in {"Follower", "PreCandidate", "Candidate"}
-  /\ MayStand(s, currentTerm[s] + 1)
+  /\ MayCampaign(s, currentTerm[s] + 1)
   /\ role' = [role EXCEPT ![s] = "PreCandidate"]
   /\ leader' = [leader EXCEPT ![s] = Nil]
   /\ votes' = [votes EXCEPT ![s] = {s}]
@@ -47,7 +47,7 @@ HandlePreVoteResponse(s, m) ==
   /\ UNCHANGED <<logVars, messages, clientVars>>
 
 \* s begins the next term, and votes for itself.
-Stand(s) ==
+BecomeCandidate(s) ==
   /\ currentTerm' = [currentTerm EXCEPT ![s] = @ + 1]
   /\ votedFor' = [votedFor EXCEPT ![s] = s]
   /\ role' = [role EXCEPT ![s] = "Candidate"]
@@ -59,20 +59,20 @@ Stand(s) ==
 StartElection(s) ==
   /\ role[s] = "PreCandidate"
   /\ IsQuorum(votes[s])
-  /\ Stand(s)
+  /\ BecomeCandidate(s)
   /\ Send([type |-> "RequestVoteRequest", source |-> s,
            term |-> currentTerm[s] + 1,
            lastLogIndex |-> LastIndex(s), lastLogTerm |-> LastTerm(s)])
 
 \* Leadership transfer: the leader s makes p campaign at once.
 \* p must have the whole log, or else it could not win.
-IsReady(s, p) == matchIndex[s][p] = LastIndex(s)
+IsCaughtUp(s, p) == matchIndex[s][p] = LastIndex(s)
 
 TransferLeadership(s, p) ==
   /\ role[s] = "Leader"
   /\ p # s
-  /\ IsReady(s, p)
-  /\ MayStand(p, currentTerm[s] + 1)
+  /\ IsCaughtUp(s, p)
+  /\ MayCampaign(p, currentTerm[s] + 1)
   /\ Send([type |-> "TimeoutNowRequest", source |-> s, dest |-> p,
            term |-> currentTerm[s]])
   /\ UNCHANGED <<electionVars, logVars, leaderVars, clientVars>>
@@ -83,7 +83,7 @@ HandleTimeoutNowRequest(s, m) ==
   /\ m.dest = s
   /\ IsUp(s)
   /\ m.term = currentTerm[s]
-  /\ Stand(s)
+  /\ BecomeCandidate(s)
   /\ Send([type |-> "RequestVoteRequest", source |-> s,
            term |-> currentTerm[s] + 1,
            lastLogIndex |-> LastIndex(s), lastLogTerm |-> LastTerm(s),

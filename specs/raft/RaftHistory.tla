@@ -47,7 +47,7 @@ HistoryInit ==
 
 \* A leader's commit index enters the ledger only once it has committed an
 \* entry of its own term.
-Entered(s) ==
+LedgerOf(s) ==
   LET before == SubSeq(CommittedLog, 1, snapshot'[s].index)
       index == commitIndex'[s]
       last == IF index = snapshot'[s].index THEN snapshot'[s].term
@@ -62,7 +62,7 @@ Record ==
               LET leaders == {s \in Server : role'[s] = "Leader"
                                              /\ currentTerm'[s] = t}
               IN  IF leaders = {} THEN ledger[t]
-                  ELSE Entered(CHOOSE s \in leaders : TRUE)]
+                  ELSE LedgerOf(CHOOSE s \in leaders : TRUE)]
   /\ requested' =
        IF number' = number THEN requested
        ELSE requested \cup

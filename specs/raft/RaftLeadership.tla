@@ -29,7 +29,7 @@ vars == <<term, role, leader>>
 IsQuorum(Q) == 2 * Cardinality(Q) > Cardinality(Server)
 
 Reaches(s, p) == s = p \/ <<s, p>> \in Link
-Talks(s, p) == Reaches(s, p) /\ Reaches(p, s)
+Connected(s, p) == Reaches(s, p) /\ Reaches(p, s)
 
 TypeOK ==
   /\ term \in [Server -> Nat]
@@ -71,9 +71,9 @@ Heartbeat(s, p) ==
           /\ role' = [role EXCEPT ![p] = "Follower"]
           /\ leader' = [leader EXCEPT ![p] = s]
 
-Quiet == \A s, p \in Server : ~HasEffect(s, p)
+NoHeartbeatInFlight == \A s, p \in Server : ~HasEffect(s, p)
 
-Hears(s) ==
+HasLiveLeader(s) ==
   /\ leader[s] # Nil
   /\ role[leader[s]] = "Leader"
   /\ term[leader[s]] = term[s]
@@ -81,9 +81,9 @@ Hears(s) ==
 
 \* An election timeout without a heartbeat.
 Timeout(s) ==
-  /\ Quiet
+  /\ NoHeartbeatInFlight
   /\ leader[s] # Nil
-  /\ ~Hears(s)
+  /\ ~HasLiveLeader(s)
   /\ leader' = [leader EXCEPT ![s] = Nil]
   /\ UNCHANGED <<term, role>>
 
@@ -91,12 +91,12 @@ Timeout(s) ==
 (* CheckQuorum (thesis, section 6.2): a leader that no quorum answers      *)
 (* steps down.                                                             *)
 (***************************************************************************)
-Answering(s) == {p \in Server : Talks(s, p) /\ leader[p] = s}
+RecentActive(s) == {p \in Server : Connected(s, p) /\ leader[p] = s}
 
 StepDown(s) ==
-  /\ Quiet
+  /\ NoHeartbeatInFlight
   /\ role[s] = "Leader"
-  /\ ~IsQuorum(Answering(s))
+  /\ ~IsQuorum(RecentActive(s))
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ leader' = [leader EXCEPT ![s] = Nil]
   /\ UNCHANGED term
@@ -106,20 +106,20 @@ StepDown(s) ==
 (* a quorum would elect it. A server with a live leader grants neither a   *)
 (* PreVote nor a vote (section 4.2.3).                                     *)
 (***************************************************************************)
-IsFree(p) == leader[p] = Nil
+IsLeaderless(p) == leader[p] = Nil
 
 \* The servers that grant the PreVote of s.
-Willing(s) ==
-  {p \in Server : Talks(s, p) /\ IsFree(p) /\ term[p] <= term[s]}
+PreVotes(s) ==
+  {p \in Server : Connected(s, p) /\ IsLeaderless(p) /\ term[p] <= term[s]}
 
-MayStart(s) == IsQuorum(Willing(s))
+MayStart(s) == IsQuorum(PreVotes(s))
 
 \* The servers that learn the new term of s.
 Reached(s) ==
-  {p \in Server : Reaches(s, p) /\ IsFree(p) /\ term[p] <= term[s]}
+  {p \in Server : Reaches(s, p) /\ IsLeaderless(p) /\ term[p] <= term[s]}
 
 StartElection(s) ==
-  /\ Quiet
+  /\ NoHeartbeatInFlight
   /\ leader[s] = Nil
   /\ MayStart(s)
   /\ LET reached == Reached(s)
@@ -135,11 +135,11 @@ StartElection(s) ==
 
 \* A server whose PreVote is rejected learns the term of the others.
 LearnTerm(s, p) ==
-  /\ Quiet
+  /\ NoHeartbeatInFlight
   /\ leader[s] = Nil
-  /\ Talks(s, p)
+  /\ Connected(s, p)
   /\ term[p] > term[s]
-  /\ IsFree(p)
+  /\ IsLeaderless(p)
   /\ term' = Relative([term EXCEPT ![s] = term[p]])
   /\ UNCHANGED <<role, leader>>
 
@@ -165,6 +165,6 @@ ElectionSafetyInv ==
 \* the same server, since a change of leader passes through a state without
 \* one.
 EventuallyLeaderProp ==
-  <>[](\E s \in Server : role[s] = "Leader" /\ IsQuorum(Answering(s)))
+  <>[](\E s \in Server : role[s] = "Leader" /\ IsQuorum(RecentActive(s)))
 =============================================================================
 Checked with the MCRaftLeadership*.cfg.  Sizes and times: README.md.

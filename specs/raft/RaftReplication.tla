@@ -30,7 +30,7 @@ AppendEntries(s, p, last) ==
 
 \* The conflict hint: the last index up to `index` whose term is at most
 \* `term`. It is 0 if the snapshot covers it.
-LastNotLater(s, index, term) ==
+FindConflictByTerm(s, index, term) ==
   Max({0} \cup
     {i \in snapshot[s].index .. Smaller(index, LastIndex(s)) :
        TermAt(s, i) <= term})
@@ -58,7 +58,7 @@ HandleAppendEntriesResponse(s, m) ==
                      ![s][m.source] =
                        IF m.prevLogIndex >= @ THEN @
                        ELSE Larger(matchIndex[s][m.source],
-                              LastNotLater(s, m.hintIndex, m.hintTerm)) + 1]
+                         FindConflictByTerm(s, m.hintIndex, m.hintTerm)) + 1]
                 /\ UNCHANGED matchIndex
         /\ reads' = [reads EXCEPT ![s] = Confirmed(s, m)]
         /\ UNCHANGED <<electionVars, round>>
@@ -91,12 +91,12 @@ Matches(s, index, term) ==
 \* may be stale, and later entries may have been committed since.
 Merged(s, m) ==
   LET IndexOf(n) == m.prevLogIndex + n
-      isNews(n) ==
+      isNew(n) ==
         /\ IndexOf(n) > snapshot[s].index
         /\ ~Matches(s, IndexOf(n), m.entries[n].term)
-      news == {n \in DOMAIN m.entries : isNews(n)}
-      first == CHOOSE n \in news : \A k \in news : n <= k
-  IN  IF news = {} THEN log[s]
+      added == {n \in DOMAIN m.entries : isNew(n)}
+      first == CHOOSE n \in added : \A k \in added : n <= k
+  IN  IF added = {} THEN log[s]
       ELSE EntriesFrom(s, snapshot[s].index + 1, IndexOf(first) - 1)
              \o SubSeq(m.entries, first, Len(m.entries))
 
@@ -124,7 +124,7 @@ AcceptAppendEntries(s, m) ==
                    ![s] = Larger(@, Smaller(m.leaderCommit, last))]
               /\ Send(AppendEntriesResponse(s, m, m.term, TRUE, last, 0))
          ELSE /\ Send(AppendEntriesResponse(s, m, m.term, FALSE, 0,
-                        LastNotLater(s, m.prevLogIndex, m.prevLogTerm)))
+                        FindConflictByTerm(s, m.prevLogIndex, m.prevLogTerm)))
               /\ UNCHANGED <<log, commitIndex>>
       /\ UNCHANGED <<snapshot, applied, machine>>
 
@@ -147,8 +147,8 @@ Compact(s, index) ==
                  EntriesFrom(s, snapshot[s].index + 1, index))]]
   /\ log' = [log EXCEPT ![s] = EntriesFrom(s, index + 1, LastIndex(s))]
 
-\* The server goes on while its snapshot is written, so it may have applied
-\* more since.
+\* The server keeps working while its snapshot is written, so it may have
+\* applied more since.
 TakeSnapshot(s, index) ==
   /\ IsUp(s)
   /\ index \in snapshot[s].index + 1 .. Smaller(applied[s], MaxSnapshot)

@@ -51,7 +51,7 @@ leaderVars == <<nextIndex, matchIndex, round, reads>>
 clientVars == <<number, waiting>>
 vars == <<electionVars, logVars, leaderVars, messages, clientVars>>
 
-MayStand(s, term) == term <= MaxTerm /\ s \in Contender[term]
+MayCampaign(s, term) == term <= MaxTerm /\ s \in Contender[term]
 
 Role == {"Crashed", "Follower", "PreCandidate", "Candidate", "Leader"}
 
@@ -153,7 +153,7 @@ Init ==
 (* Steps that several actions have in common.                              *)
 (***************************************************************************)
 \* Resets the variables that only a leader uses.
-ForgetLeading(s) ==
+ResetLeaderState(s) ==
   /\ nextIndex' = [nextIndex EXCEPT ![s] = [p \in Server |-> 1]]
   /\ matchIndex' = [matchIndex EXCEPT ![s] = [p \in Server |-> 0]]
   /\ round' = [round EXCEPT ![s] = 0]
@@ -166,7 +166,7 @@ Follow(s, term, vote, known) ==
   /\ role' = [role EXCEPT ![s] = "Follower"]
   /\ leader' = [leader EXCEPT ![s] = known]
   /\ votes' = [votes EXCEPT ![s] = {}]
-  /\ ForgetLeading(s)
+  /\ ResetLeaderState(s)
 
 \* The vote that s keeps when it sees `term`.
 VoteIn(s, term) == IF term > currentTerm[s] THEN Nil ELSE votedFor[s]

@@ -31,14 +31,14 @@ ReplaySpec == Init /\ [][ReplayNext]_vars
 \* The leader begins to count when the answers have come.
 TickFromAnswer ==
     \E slow \in SUBSET {r \in Replica : lease[r].left = Lease} :
-        lease' = Run(lease, slow, NoLease) /\ UNCHANGED lost
+        lease' = Run(lease, slow, NoLease) /\ UNCHANGED leaseLag
 
 \* A follower confirms the leader, and may vote in the next moment.
 ConfirmOnly(q, r) ==
     /\ q # r
     /\ voted[q] <= lease[r].term
     /\ promised' = [promised EXCEPT ![r] = @ \cup {q}]
-    /\ UNCHANGED <<voted, promise, lease, lost, following, replies, ended>>
+    /\ UNCHANGED <<voted, promise, lease, leaseLag, following, replies, ended>>
 
 \* The leader's revision is good for some reads, however long they take.
 TickWithoutBound == UNCHANGED following

@@ -34,12 +34,12 @@ VARIABLES
     bound,     \* bound[r]: the ticks left, and the leader's revision or 0
     replies,   \* how many lease reads and bounded reads were answered
     promised,  \* promised[r]: the replicas that have promised since r asked
-    lost,      \* lost[r]: ticks that the clock of r has lost in its lease
-    slept,     \* slept[r]: the same for its bound
+    leaseLag,  \* leaseLag[r]: ticks that the clock of r has lost in its lease
+    boundLag,  \* boundLag[r]: the same for its bound
     ended      \* ticks since the write has ended, or -1
 
-leasing == <<lease, promised, lost>>
-following == <<bound, slept>>
+leasing == <<lease, promised, leaseLag>>
+following == <<bound, boundLag>>
 vars == <<voted, promise, leasing, following, replies, ended>>
 
 Term == 1..MaxTerm
@@ -57,14 +57,14 @@ TypeOK ==
         /\ lease[r].left \in 0..Lease /\ lease[r].term \in 0..MaxTerm
         /\ bound[r].left \in 0..Bound /\ bound[r].revision \in 0..MaxRevision
         /\ promised[r] \subseteq Replica \ {r}
-        /\ {lost[r], slept[r]} \subseteq 0..Drift
+        /\ {leaseLag[r], boundLag[r]} \subseteq 0..Drift
     /\ replies \in 0..MaxReplies
     /\ ended \in -1..Oldest
 
 Init ==
     /\ voted = All(1) /\ promise = All(0)
-    /\ lease = All(NoLease) /\ promised = All({}) /\ lost = All(0)
-    /\ bound = All(NoBound) /\ slept = All(0)
+    /\ lease = All(NoLease) /\ promised = All({}) /\ leaseLag = All(0)
+    /\ bound = All(NoBound) /\ boundLag = All(0)
     /\ replies = 0 /\ ended = -1
 
 Reply ==
@@ -90,7 +90,7 @@ EndWrite ==
 SetLease(r, new) ==
     /\ lease' = [lease EXCEPT ![r] = new]
     /\ promised' = [promised EXCEPT ![r] = {}]
-    /\ lost' = [lost EXCEPT ![r] = 0]
+    /\ leaseLag' = [leaseLag EXCEPT ![r] = 0]
     /\ UNCHANGED <<voted, promise, following, replies, ended>>
 
 AskLease(r, k, t) ==
@@ -113,7 +113,7 @@ Confirm(q, r) ==
     /\ voted[q] <= lease[r].term
     /\ promise' = [promise EXCEPT ![q] = Lease + Margin]
     /\ promised' = [promised EXCEPT ![r] = @ \cup {q}]
-    /\ UNCHANGED <<voted, lease, lost, following, replies, ended>>
+    /\ UNCHANGED <<voted, lease, leaseLag, following, replies, ended>>
 
 HasLease(r) ==
     /\ lease[r].left > 0
@@ -125,7 +125,7 @@ ReadByLease(r) == HasLease(r) /\ Reply
 ----------------------------------------------------------------------------
 SetBound(r, new) ==
     /\ bound' = [bound EXCEPT ![r] = new]
-    /\ slept' = [slept EXCEPT ![r] = 0]
+    /\ boundLag' = [boundLag EXCEPT ![r] = 0]
     /\ UNCHANGED <<voted, promise, leasing, replies, ended>>
 
 AskBound(r, k) ==
@@ -136,11 +136,11 @@ DropBound(r) == SetBound(r, NoBound)
 
 \* The answer is a strong read, so it shows the write, revision 2, if that has
 \* ended.
-HearBound(r, n) ==
+ReceiveBound(r, n) ==
     /\ bound[r].left > 0
     /\ ended >= 0 => n >= 2
     /\ bound' = [bound EXCEPT ![r].revision = n]
-    /\ UNCHANGED <<voted, promise, leasing, slept, replies, ended>>
+    /\ UNCHANGED <<voted, promise, leasing, boundLag, replies, ended>>
 
 MayShow(r, n) == bound[r].left > 0 /\ bound[r].revision \in 1..n
 
@@ -161,12 +161,12 @@ Miss(missed, slow) ==
     [r \in Replica |-> IF r \in slow THEN missed[r] + 1 ELSE missed[r]]
 
 TickLeases ==
-    \E slow \in Slow(lease, lost) :
-        lease' = Run(lease, slow, NoLease) /\ lost' = Miss(lost, slow)
+    \E slow \in Slow(lease, leaseLag) :
+        lease' = Run(lease, slow, NoLease) /\ leaseLag' = Miss(leaseLag, slow)
 
 TickBounds ==
-    \E slow \in Slow(bound, slept) :
-        bound' = Run(bound, slow, NoBound) /\ slept' = Miss(slept, slow)
+    \E slow \in Slow(bound, boundLag) :
+        bound' = Run(bound, slow, NoBound) /\ boundLag' = Miss(boundLag, slow)
 
 Tick ==
     /\ promise' = [r \in Replica |-> IF promise[r] > 0 THEN promise[r] - 1
@@ -185,7 +185,7 @@ Step ==
         \/ ReadByLease(r) \/ DropLease(r)
     \/ \E r \in Follower :
         \/ \E k \in Request : AskBound(r, k)
-        \/ \E n \in Revision : HearBound(r, n) \/ ReadByBound(r, n)
+        \/ \E n \in Revision : ReceiveBound(r, n) \/ ReadByBound(r, n)
         \/ DropBound(r)
 
 ClockedNext == Step \/ Tick \/ EndWrite

@@ -183,6 +183,6 @@ ReadsEndProp ==
     \A c \in Client : open[c] \in Kind \ {"write"} ~> open[c] = "none"
 
 \* Expected to fail: without a session, a client can see less than before.
-DebugAnyGoesOn == \A c \in Client : \A n \in replies[c] : n >= token[c]
+DebugAnyIsMonotonic == \A c \in Client : \A n \in replies[c] : n >= token[c]
 
 ============================================================================

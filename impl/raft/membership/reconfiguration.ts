@@ -11,7 +11,7 @@ export interface Reconfiguration {
   request(server: Server, request: SessionRequest): readonly NamedStep[];
   /** The leader has received a PreVoteRequest. */
   preVote(server: Server, candidate: NodeId): readonly NamedStep[];
-  /** The leader has passed CheckQuorum, which it runs once in each election timeout. `heard` is not yet reset. */
+  /** The leader has passed CheckQuorum, which it runs once in each election timeout. `recentActive` is not yet reset. */
   endRound(server: Server): readonly NamedStep[];
   /** The leader's next step that needs no input, if there is one. */
   followUp(server: Server): readonly NamedStep[];

@@ -37,14 +37,14 @@ const renewal = [timer('alice', 'beat jobs'), all];
 
 test('a lease survives a failover, and the next one has the next token', () => {
   const world = after(aliceLeads(), crash('store'), ...failover, ...renewal, acquire('bob'), all);
-  expect(sessionOf(world, 'alice')?.heard).toBe(1);
+  expect(sessionOf(world, 'alice')?.ackedBeat).toBe(1);
   const later = after(world, timer('store2', 'lease jobs'), all, acquire('bob'), all);
   expect(outputs(later)).toEqual([1, null, 2]);
 });
 
 test('a leader that is cut off from its followers renews nothing', () => {
   const world = after(aliceLeads(), cut(['store'], replicas), ...renewal);
-  expect(sessionOf(world, 'alice')?.heard).toBe(0);
+  expect(sessionOf(world, 'alice')?.ackedBeat).toBe(0);
 });
 
 test('replicas that are added to a store continue from its last token', () => {

@@ -132,6 +132,8 @@ export function searchBreadthFirst(
 /** The state of one search. A parallel search takes the same steps, with successors that other threads computed. */
 export class BreadthFirstSearch {
   readonly taken: number[];
+  /** A parallel search replaces it between two states, when its workers start. */
+  table: StateTable;
   generated = 0;
   /** The row that is being expanded. Between two states, the next one. */
   parent = -1;
@@ -140,7 +142,6 @@ export class BreadthFirstSearch {
   levelEnd = Number.POSITIVE_INFINITY;
   private readonly plan: SearchPlan;
   private readonly resources: SearchResources;
-  private readonly table: StateTable;
   private readonly options: SearchOptions;
   private readonly parents = new IntList();
   private readonly fresh: number[];

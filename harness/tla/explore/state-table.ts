@@ -81,6 +81,19 @@ export class StateTable {
     return true;
   }
 
+  /** Adds all rows to `other` in order, and frees them. This table must not be used afterwards. */
+  moveTo(other: StateTable): void {
+    const codes = new Int32Array(this.width);
+    for (let row = 0; row < this.count; row++) {
+      const chunk = this.chunkOf(row);
+      const offset = this.offsetOf(row);
+      for (let i = 0; i < codes.length; i++) codes[i] = chunk[offset + i] as number;
+      other.add(codes);
+    }
+    this.chunks.length = 0;
+    this.slots = this.allocate(0);
+  }
+
   /** Stores a row without checking for duplicates, and returns its number. */
   protected append(codes: Int32Array): number {
     const row = this.count++;

@@ -148,11 +148,19 @@ export class ExpansionJob implements Job {
   }
 
   get known(): number {
-    return this.states.size;
+    return this.search.table.size;
   }
 
   isDone(): boolean {
     return this.search.isDone();
+  }
+
+  /** Moves the states that were found so far to the shared table, in the same rows. */
+  share(): void {
+    const { search, states } = this;
+    if (search.table === states) return;
+    search.table.moveTo(states);
+    search.table = states;
   }
 
   spanFrom(from: number): Span {

@@ -7,6 +7,7 @@ import {
   type SearchResult,
 } from '../explore/breadth-first.ts';
 import { type Simulated, Simulation, type SimulationSettings } from '../explore/simulation.ts';
+import { StateTable } from '../explore/state-table.ts';
 import { mayCallTlcGet } from '../run-host.ts';
 import type { Specification } from '../specification.ts';
 import type { Evaluator } from './batch.ts';
@@ -46,14 +47,21 @@ export class ParallelSearch {
   /** Set if workers left or were stopped. */
   remark: string | undefined;
   private readonly threads: Threads;
+  private states: SharedStates | undefined;
 
   constructor(threads: Threads) {
     this.threads = threads;
   }
 
-  /** The table for `search`. Throws EvaluationError if SYMMETRY is not a set of permutations. */
-  tableFor(spec: Specification): SharedStates {
-    return new SharedStates(spec, growingMemory(), true);
+  /**
+   * The table that `search` starts with. Until the workers start it is an ordinary one, which is faster, except under VIEW
+   * or SYMMETRY, where moving the states would compute every key again. Throws EvaluationError if SYMMETRY is not a set of
+   * permutations.
+   */
+  tableFor(spec: Specification): StateTable {
+    const states = new SharedStates(spec, growingMemory(), true);
+    this.states = states;
+    return states.isReduced ? states : new StateTable(states.width);
   }
 
   readonly search = (
@@ -62,7 +70,7 @@ export class ParallelSearch {
     options: SearchOptions,
   ): SearchResult => {
     const { steps, clock } = resources;
-    const states = resources.table as SharedStates;
+    const states = this.states as SharedStates;
     const withSteps = steps !== undefined;
     const search = new BreadthFirstSearch(plan, resources, options);
     const job = new ExpansionJob(search, states, steps, options.statesMax);

@@ -15,6 +15,8 @@ export interface Job {
   /** The number of items that exist so far. */
   readonly known: number;
   isDone(): boolean;
+  /** Called once, before the workers start. */
+  share?(): void;
   /** How far a batch that starts at this item may reach. */
   spanFrom(from: number): Span;
   /** Handles the items before `end` sequentially. */
@@ -79,8 +81,9 @@ export class Scheduler {
   run(): void {
     const { job, pool } = this;
     if (pool.batchSize === undefined) this.runAlone();
-    const startAt = this.clock();
     if (job.isDone()) return;
+    job.share?.();
+    const startAt = this.clock();
     try {
       pool.start(pool.batchSize === undefined ? 0 : testMilliseconds);
       while (!job.isDone() && this.fallback === undefined) this.step();

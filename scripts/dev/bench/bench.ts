@@ -25,11 +25,12 @@ import { measureSoaks } from './soak.ts';
 import { measureStores } from './store.ts';
 import { benchStudy } from './study.ts';
 import { median } from './timed.ts';
-import { measureTla, type TlaRow, type TlaTimes, tlaModels } from './tla.ts';
+import { measureTla, type TlaModel, type TlaRow, type TlaTimes, tlaModels } from './tla.ts';
 
 interface Options {
   readonly runs: number;
   readonly tlc: boolean;
+  readonly sequentialTlc: boolean;
   readonly write?: true;
   readonly jar?: string;
   readonly porcupine?: string;
@@ -45,6 +46,7 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .argument('[name...]', 'only suites and models whose names contain one of these (default: all)')
   .option('--runs <n>', 'runs per model; the median is reported', positive, 3)
   .option('--no-tlc', 'do not run TLC')
+  .option('--no-sequential-tlc', 'run TLC with all cores only, which saves half of the time')
   .option('--jar <file>', 'tla2tools.jar')
   .option('--write', 'put the table into docs/figures.md')
   .option('--porcupine <checkout>', 'compare with Porcupine on its own histories')
@@ -119,11 +121,13 @@ async function tlc(): Promise<{ java: string; jar: string } | undefined> {
 /** `npm run bench -- bench/tla specs/raft/` measures the models in these folders. */
 async function benchTla(selected: (name: string) => boolean): Promise<void> {
   const folders = names.filter((name) => name.includes('/')).map((name) => join(root, name));
-  const models = tlaModels().filter(
+  const all = await tlaModels();
+  const models = all.filter(
     ({ name, config }) => selected(name) || folders.some((folder) => config.startsWith(folder)),
   );
   if (models.length === 0) return;
-  const reference = await tlc();
+  const found = await tlc();
+  const reference = { one: options.sequentialTlc ? found : undefined, all: found };
   const rows: TlaRow[] = [];
   for (const model of models) {
     const row = await measureTla(model, options.runs, reference);
@@ -132,16 +136,18 @@ async function benchTla(selected: (name: string) => boolean): Promise<void> {
   }
   print(`\n${table(columns, rows.map(cells))}`);
   printSummary(rows);
-  if (options.write) writeTable(rows);
+  if (options.write) writeTable(rows, all);
   if (rows.some(({ wrong }) => wrong !== undefined)) process.exitCode = 4;
 }
 
 /** Keeps the rows of models that were not measured in this run. */
-function writeTable(rows: readonly TlaRow[]): void {
+function writeTable(rows: readonly TlaRow[], models: readonly TlaModel[]): void {
   const file = join(root, 'docs', 'figures.md');
-  const [before = '', old = '', after = ''] = readFileSync(file, 'utf8').split(
-    /(?<=<!-- bench: .* -->\n)|(?=<!-- \/bench -->)/,
+  const parts = /^(.*<!-- bench: [^\n]* -->\n)(.*)(<!-- \/bench -->.*)$/s.exec(
+    readFileSync(file, 'utf8'),
   );
+  if (parts === null) throw new Error(`${file} has no bench table`);
+  const [, before = '', old = '', after = ''] = parts;
   const lines = new Map(
     [...old.matchAll(/^\| (\w+) \|.*$/gm)].map(([line, name = '']) => [name, line]),
   );
@@ -151,7 +157,7 @@ function writeTable(rows: readonly TlaRow[]): void {
   const table = [
     line(titles.map(({ title }) => title)),
     line(titles.map((column) => ('align' in column ? '---:' : '---'))),
-    ...tlaModels().flatMap(({ name }) => lines.get(name) ?? []),
+    ...models.flatMap(({ name }) => lines.get(name) ?? []),
   ];
   writeFileSync(file, `${before}\n${table.join('\n')}\n\n${after}`);
 }

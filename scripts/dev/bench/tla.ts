@@ -3,11 +3,12 @@
  * the engine alternate, with one worker and with all cores, and ratios are taken per pair because
  * machine speed drifts. Times are for whole processes. Counts that differ from TLC's are an error.
  */
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { WorkerStatistics } from '../../../harness/tla/parallel/threads.ts';
 import { count } from '../../command/output.ts';
-import { root, rootModule } from '../../repository.ts';
+import { locateModel } from '../../models/located-model.ts';
+import { protocolNames, root, rootModule } from '../../repository.ts';
 import { runTlc, type TlcOptions } from '../../tlc/run.ts';
 import { median, timedNode } from './timed.ts';
 
@@ -39,20 +40,15 @@ export interface TlaModel {
   readonly config: string;
 }
 
-/** bench/tla/*.cfg, and specs/<protocol>/configs/*Large.cfg. */
-export function tlaModels(): readonly TlaModel[] {
-  const inFolder = (folder: string, ending: string): TlaModel[] =>
-    existsSync(join(root, folder))
-      ? readdirSync(join(root, folder))
-          .filter((name) => name.endsWith(ending))
-          .sort()
-          .map((name) => ({ name: basename(name, '.cfg'), config: join(root, folder, name) }))
-      : [];
-  const protocols = readdirSync(join(root, 'specs')).sort();
-  return [
-    ...inFolder('bench/tla', '.cfg'),
-    ...protocols.flatMap((name) => inFolder(`specs/${name}/configs`, 'Large.cfg')),
-  ];
+/** bench/tla/*.cfg, and the protocols' large configurations that `check --thorough` expects to pass. */
+export async function tlaModels(): Promise<readonly TlaModel[]> {
+  const own = readdirSync(join(root, 'bench', 'tla')).filter((file) => file.endsWith('.cfg'));
+  const configs = own.sort().map((file) => join(root, 'bench', 'tla', file));
+  for (const protocol of protocolNames())
+    for (const { file, expect } of (await locateModel(protocol)).configs)
+      if (file.endsWith('Large.cfg') && 'distinct' in expect)
+        configs.push(join(root, 'specs', protocol, 'configs', file));
+  return configs.map((config) => ({ name: basename(config, '.cfg'), config }));
 }
 
 interface Counts {
@@ -68,15 +64,18 @@ interface Run extends Counts, TlaTimes {
 
 type Tlc = Pick<TlcOptions, 'java' | 'jar'>;
 
-/** `tlc`: the paths of Java and the jar, if TLC is to run. */
+/** `tlc`: the paths of Java and the jar, for each number of workers with which TLC is to run. */
 export async function measureTla(
   { name, config }: TlaModel,
   runs: number,
-  tlc: Tlc | undefined,
+  tlc: Readonly<Record<'one' | 'all', Tlc | undefined>>,
 ): Promise<TlaRow> {
   const pairs: { readonly one: Run; readonly all: Run }[] = [];
   for (let run = 0; run < runs; run++)
-    pairs.push({ one: await measure(config, '1', tlc), all: await measure(config, 'auto', tlc) });
+    pairs.push({
+      one: await measure(config, '1', tlc.one),
+      all: await measure(config, 'auto', tlc.all),
+    });
   const { distinct, generated, depth } = (pairs[0] as (typeof pairs)[number]).one;
   const serialOf = ({ seconds, parallel }: Run): number =>
     seconds - (parallel?.parallelSeconds ?? 0);

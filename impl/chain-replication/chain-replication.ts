@@ -15,7 +15,7 @@ import { chainReplicationShapes } from './shapes.ts';
 
 export interface ChainOptions {
   readonly servers: readonly NodeId[];
-  /** The first chain, head first; the other servers are spares. */
+  /** The initial chain, head first; the other servers are spares. */
   readonly founders: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /** Default: `master`. */
@@ -33,8 +33,8 @@ export function firstConfiguration({
   servers,
   founders,
 }: Pick<ChainOptions, 'servers' | 'founders'>): Configuration {
-  const lives = servers.map((server) => [server, founders.includes(server) ? 1 : 0]);
-  return { epoch: 1, chain: founders, incarnation: Object.fromEntries(lives) };
+  const incarnations = servers.map((server) => [server, founders.includes(server) ? 1 : 0]);
+  return { epoch: 1, chain: founders, incarnation: Object.fromEntries(incarnations) };
 }
 
 /** Throws TypeError if the initial chain is empty, or has a node that is not a server. */

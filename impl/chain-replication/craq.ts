@@ -52,7 +52,7 @@ export function queryVersion(
 
 /**
  * A new tail first makes clean what it has of the key: the old one may have reported a later version
- * than the new one knows to be committed (ReadsNeverGoBackProp).
+ * than the new one knows to be committed (MonotonicReadsProp).
  * @spec Craq!ReceiveVersionQuery
  */
 export function receiveVersionQuery(
@@ -65,8 +65,8 @@ export function receiveVersionQuery(
   if (role !== 'Tail') return undefined;
   if (dirty(server, key).length > 0) return undefined;
   const version = versionOf(store, key).position;
-  const told = { type: 'VersionReply', source, dest, server: dest, request, version } as const;
-  return { state: server, effects: [send(told)] };
+  const response = { type: 'VersionReply', source, dest, server: dest, request, version } as const;
+  return { state: server, effects: [send(response)] };
 }
 
 /**
@@ -101,6 +101,6 @@ function reply(server: Server, request: Request, store: Store): ServerStep {
   const { client: dest, operation } = request;
   const version = versionOf(store, operation.key).position;
   const given = answer(store, operation);
-  const told = { type: 'ReadReply', source, dest, request, version, answer: given } as const;
-  return { state: server, effects: [send(told)] };
+  const response = { type: 'ReadReply', source, dest, request, version, answer: given } as const;
+  return { state: server, effects: [send(response)] };
 }

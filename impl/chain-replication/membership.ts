@@ -14,7 +14,6 @@ import {
   successor,
 } from './message.ts';
 import {
-  behind,
   emptyServer,
   isActive,
   isComplete,
@@ -22,6 +21,7 @@ import {
   type Role,
   type Server,
   type ServerStep,
+  successorOf,
   withCommitted,
 } from './server.ts';
 
@@ -81,10 +81,10 @@ export function receiveAttach(
   { message }: { readonly message: Attach },
 ): ServerStep | undefined {
   const { config, received, complete } = message;
-  const isNews = mayAdopt(server, config);
-  if (!isNews && !(isActive(server) && server.view.epoch === config.epoch)) return undefined;
+  const isNewer = mayAdopt(server, config);
+  if (!isNewer && !(isActive(server) && server.view.epoch === config.epoch)) return undefined;
   const known = withCommitted(server, message.committed);
-  const role = isNews ? roleUnder(config, server) : server.role;
+  const role = isNewer ? roleUnder(config, server) : server.role;
   return {
     state: {
       ...server,
@@ -92,9 +92,9 @@ export function receiveAttach(
       view: config,
       forwarded: received,
       ...known,
-      announced: isNews ? known.committed : server.announced,
+      announced: isNewer ? known.committed : server.announced,
     },
-    effects: isNews ? attach(server, config, known.committed) : [],
+    effects: isNewer ? attach(server, config, known.committed) : [],
   };
 }
 
@@ -102,7 +102,7 @@ export function receiveAttach(
  *  @spec ChainReplication!HandOver */
 export function handOver(server: Server): ServerStep | undefined {
   const { self, role, view, hist, forwarded, committed } = server;
-  const dest = behind(server);
+  const dest = successorOf(server);
   if (role !== 'Tail') return undefined;
   if (dest === undefined) return undefined;
   if (forwarded !== hist.size) return undefined;
@@ -135,17 +135,17 @@ export function receiveRetire(
   if (role !== 'Spare' && !isActive(server)) return undefined;
   return {
     state: emptyServer({ self, master, incarnation, role: 'Retired' }),
-    effects: [sayRetired(server)],
+    effects: [reportRetired(server)],
   };
 }
 
 /**
  * The master has missed the report that this server has stopped. A retransmission is a stuttering step of the spec.
  */
-export function sayRetiredAgain(server: Server, message: Retire): ServerStep | undefined {
+export function repeatRetired(server: Server, message: Retire): ServerStep | undefined {
   if (server.role !== 'Retired') return undefined;
   if (message.incarnation !== server.incarnation) return undefined;
-  return { state: server, effects: [sayRetired(server)] };
+  return { state: server, effects: [reportRetired(server)] };
 }
 
 /** The master retires a server only if it knows of another one that has caught up. */
@@ -155,6 +155,6 @@ export function answerProbe(server: Server): ServerStep | undefined {
   return { state: server, effects: [send({ type: 'CaughtUp', source, dest, incarnation })] };
 }
 
-function sayRetired({ self, master, incarnation }: Server): ChainEffect {
+function reportRetired({ self, master, incarnation }: Server): ChainEffect {
   return send({ type: 'Retired', source: self, dest: master, server: self, incarnation });
 }

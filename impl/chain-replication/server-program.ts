@@ -13,29 +13,29 @@ import {
   receiveAttach,
   receiveHandOver,
   receiveRetire,
-  sayRetiredAgain,
+  repeatRetired,
 } from './membership.ts';
 import type { ChainEffect, Configuration, Durable, Message, RequestMessage } from './message.ts';
 import {
-  before,
-  behind,
   emptyServer,
   isActive,
+  predecessorOf,
   type Server,
   type ServerInputs,
   type ServerStep,
+  successorOf,
 } from './server.ts';
 import {
   acceptUpdate,
   acknowledge,
   afterBacklog,
-  answerAgain,
   answerQuery,
   commit,
   forward,
   receiveAck,
   receiveUpdate,
   relayQuery,
+  repeatReply,
 } from './service.ts';
 import type { Operation } from './store.ts';
 
@@ -74,9 +74,9 @@ function isDue(timer: (typeof timers)[number], server: Server): boolean {
     case 'commit':
       return role === 'Tail' && committed < hist.size;
     case 'acknowledge':
-      return isActive(server) && before(server) !== undefined && announced < committed;
+      return isActive(server) && predecessorOf(server) !== undefined && announced < committed;
     case 'handOver':
-      return role === 'Tail' && behind(server) !== undefined && forwarded === hist.size;
+      return role === 'Tail' && successorOf(server) !== undefined && forwarded === hist.size;
     case 'register':
       return role === 'Spare';
   }
@@ -109,7 +109,7 @@ function receiveRequest(server: Server, message: RequestMessage): ServerStep | u
         relayQuery(server, message)
       );
     default:
-      return acceptUpdate(server, { message }) ?? answerAgain(server, message);
+      return acceptUpdate(server, { message }) ?? repeatReply(server, message);
   }
 }
 
@@ -142,7 +142,7 @@ function receive(server: Server, message: Message): ServerStep | undefined {
     case 'Probe':
       return answerProbe(server);
     case 'Retire':
-      return receiveRetire(server, { message }) ?? sayRetiredAgain(server, message);
+      return receiveRetire(server, { message }) ?? repeatRetired(server, message);
     default:
       return undefined;
   }
@@ -187,7 +187,7 @@ export function serverProgram({
       const incarnation = records.length + 1;
       const persist = { kind: 'persist', record: { incarnation } } as const;
       const empty = emptyServer({ self, master, role: 'Spare', incarnation });
-      const state = incarnation === 1 ? asFounder(empty, firstConfig) : empty;
+      const state = incarnation === 1 ? asInitialMember(empty, firstConfig) : empty;
       return withTimers({ state, effects: [persist] }, undefined);
     },
     receive(server, message) {
@@ -201,7 +201,7 @@ export function serverProgram({
   };
 }
 
-function asFounder(server: Server, config: Configuration): Server {
+function asInitialMember(server: Server, config: Configuration): Server {
   const { self } = server;
   if (!config.chain.includes(self)) return server;
   const isLast = config.chain.at(-1) === self;

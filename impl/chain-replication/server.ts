@@ -100,11 +100,11 @@ export function isComplete({ role }: Server): boolean {
   return role === 'Member' || role === 'Tail';
 }
 
-export function before(server: Server): NodeId | undefined {
+export function predecessorOf(server: Server): NodeId | undefined {
   return predecessor(server.view, server.self);
 }
 
-export function behind(server: Server): NodeId | undefined {
+export function successorOf(server: Server): NodeId | undefined {
   return successor(server.view, server.self);
 }
 

@@ -8,13 +8,13 @@ import { send } from '../lib/effects.ts';
 import { andThen, sequence } from '../lib/steps.ts';
 import type { Ack, RequestMessage, Update } from './message.ts';
 import {
-  before,
-  behind,
   isActive,
   isComplete,
   isCurrent,
+  predecessorOf,
   type Server,
   type ServerStep,
+  successorOf,
   withCommitted,
   withUpdate,
 } from './server.ts';
@@ -34,7 +34,7 @@ export function acceptUpdate(
   { message }: { readonly message: RequestMessage },
 ): ServerStep | undefined {
   if (!isComplete(server)) return undefined;
-  if (before(server) !== undefined) return undefined;
+  if (predecessorOf(server) !== undefined) return undefined;
   if (isQuery(message.request.operation)) return undefined;
   if (!isNew(server, message.request)) return undefined;
   return { state: { ...server, ...withUpdate(server, message.request) }, effects: [] };
@@ -45,7 +45,7 @@ export function acceptUpdate(
 export function forward(server: Server): ServerStep | undefined {
   const { self, view, hist, forwarded } = server;
   const request = hist.get(forwarded + 1);
-  const dest = behind(server);
+  const dest = successorOf(server);
   if (!isActive(server)) return undefined;
   if (request === undefined || dest === undefined) return undefined;
   const { epoch } = view;
@@ -112,7 +112,7 @@ export function afterBacklog(
 
 /** Clients treat the last server as the tail, so one that is still joining passes their queries to its predecessor. */
 export function relayQuery(server: Server, message: RequestMessage): ServerStep | undefined {
-  const dest = before(server);
+  const dest = predecessorOf(server);
   if (server.role !== 'Joining' || dest === undefined) return undefined;
   return { state: server, effects: [send({ ...message, source: server.self, dest })] };
 }
@@ -123,7 +123,7 @@ export function relayQuery(server: Server, message: RequestMessage): ServerStep 
  */
 export function acknowledge(server: Server): ServerStep | undefined {
   const { self, view, committed, announced } = server;
-  const dest = before(server);
+  const dest = predecessorOf(server);
   if (!isActive(server)) return undefined;
   if (dest === undefined) return undefined;
   if (announced >= committed) return undefined;
@@ -167,7 +167,7 @@ export function answerQuery(
  * A client has retransmitted a processed update, because the reply was lost. Repeating the reply is a stuttering step of the spec,
  * where messages are never consumed.
  */
-export function answerAgain(server: Server, { request }: RequestMessage): ServerStep | undefined {
+export function repeatReply(server: Server, { request }: RequestMessage): ServerStep | undefined {
   const session = server.store.sessions.get(request.client);
   if (server.role !== 'Tail') return undefined;
   if (session?.number !== request.number) return undefined;

@@ -7,7 +7,7 @@
 import type { Actor, Dot } from './dot.ts';
 
 /** The dot and the clocks of an update. */
-export interface Moment {
+export interface UpdateEvent {
   /** The name of this event, and the actor in it. */
   readonly dot: Dot;
   readonly actor: Actor;
@@ -39,7 +39,7 @@ export interface Crdt<State, Update, Value> {
    */
   joinDelta?(state: State, delta: Mutation<State>): State | undefined;
   /** The delta of an update in this state; undefined if it is invalid, such as the deletion of an absent element. */
-  mutate(state: State, update: Update, moment: Moment): Mutation<State> | undefined;
+  mutate(state: State, update: Update, event: UpdateEvent): Mutation<State> | undefined;
   /** The value that a read returns. */
   value(state: State): Value;
 }

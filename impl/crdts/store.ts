@@ -5,7 +5,7 @@
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { joinVectors } from '../lib/version-vector.ts';
 import { type CausalContext, contains, withDot } from './causal-context.ts';
-import type { Crdt, Moment, Seen } from './crdt.ts';
+import type { Crdt, Seen, UpdateEvent } from './crdt.ts';
 import type { Dot } from './dot.ts';
 import { gCounter } from './g-counter.ts';
 import { lwwRegister } from './lww-register.ts';
@@ -61,10 +61,10 @@ export function deltaOf(
   schema: Schema,
   store: Store,
   { object, update }: { readonly object: ObjectName; readonly update: unknown },
-  moment: Moment,
+  event: UpdateEvent,
 ): Delta | undefined {
-  const mutation = typeOf(schema, object).mutate(store.objects.get(object), update, moment);
-  return mutation === undefined ? undefined : { dot: moment.dot, object, ...mutation };
+  const mutation = typeOf(schema, object).mutate(store.objects.get(object), update, event);
+  return mutation === undefined ? undefined : { dot: event.dot, object, ...mutation };
 }
 
 /** The store that has seen this update as well; its author's past is in it, and the update is not. */
@@ -120,7 +120,7 @@ export function withoutElements(schema: Schema, store: Store, dots: readonly Dot
 }
 
 /** Whether the element of a delta has its place in the store, if it belongs to a sequence. */
-export function isWhole(schema: Schema, { objects }: Store, { object, state }: Delta): boolean {
+export function isRootedIn(schema: Schema, { objects }: Store, { object, state }: Delta): boolean {
   return schema[object] !== 'Rga' || isRooted(objects.get(object) as Rga, (state as Rga).keys());
 }
 

@@ -59,7 +59,8 @@ export function clientProgram(
       const begun: ClientStep = beginRequest(client, operation, silent);
       return andThen(begun, (state) => end(state, { type: 'ok', output: null }));
     },
-    receive: (client, message) => (message.type === 'Reply' ? hear(client, message) : undefined),
+    receive: (client, message) =>
+      message.type === 'Reply' ? receiveReply(client, message) : undefined,
     timeout: (client, timer) => (timer === abortTimer ? abortOld(client) : ask(client)),
     input: giveUp,
   };
@@ -96,14 +97,14 @@ function ask(client: Client): ClientStep {
   return sendRequest(isCommit ? { ...client, askedToCommit: true } : client, rules);
 }
 
-function hear(client: Client, { number, step, result }: Reply): ClientStep | undefined {
+function receiveReply(client: Client, { number, step, result }: Reply): ClientStep | undefined {
   if (result.type === 'ended') {
     if (number !== client.old) return undefined;
     return { state: client, effects: [cancelTimer(abortTimer)] };
   }
   if (client.open === undefined || number !== client.number) {
     // A late put has started a transaction that this client has abandoned.
-    return result.type === 'done' ? withdraw(client, number) : undefined;
+    return result.type === 'done' ? requestAbort(client, number) : undefined;
   }
   if (result.type === 'committed') return end(client, { type: 'ok', output: null });
   if (step !== client.step) return undefined;
@@ -118,12 +119,12 @@ function hear(client: Client, { number, step, result }: Reply): ClientStep | und
       return abandon(client, result.reason);
     case 'locked':
       // An earlier `Commit` may still arrive, so the operation cannot fail. It releases its locks and retries later.
-      return client.askedToCommit ? withdraw(client, number) : abandon(client, 'locked');
+      return client.askedToCommit ? requestAbort(client, number) : abandon(client, 'locked');
   }
 }
 
 /** Asks the store to roll the transaction back. If the request is lost, the store's idle timeout does it. */
-function withdraw(client: Client, number: number): ClientStep {
+function requestAbort(client: Client, number: number): ClientStep {
   const { self: source, store: dest, step } = client;
   return { state: client, effects: [send({ type: 'Abort', source, dest, number, step })] };
 }
@@ -138,7 +139,7 @@ function abandon(client: Client, reason: string): ClientStep | undefined {
   const fail = (state: Client) => end(state, { type: 'fail', reason });
   return client.open?.type === 'read'
     ? fail(client)
-    : andThen(withdraw(client, client.number), fail);
+    : andThen(requestAbort(client, client.number), fail);
 }
 
 function end(client: Client, outcome: Outcome): ClientStep | undefined {

@@ -47,6 +47,7 @@ export interface Store {
   /** The number of pages up to which the file is durable: up to the last one whose `home` is not 0. */
   readonly pageCount: number;
   readonly flushing: { readonly page: Page; readonly image: Image } | null;
+  /** The checkpoint in progress: the control file that is being written. */
   readonly cutting: { readonly control: Control; readonly phase: 'file' | 'name' } | null;
   /** The phase of each open transaction. All others are idle. */
   readonly st: ReadonlyMap<Tx, Phase>;
@@ -120,7 +121,7 @@ export function canAppend({ log: ring, lsnMax }: StoreOptions, { mode, log }: St
 
 /**
  * Whether the log has room to roll back all open transactions: an undo record for each update, and an abort record. Without that
- * room a full log could not be cut, since open transactions need their records, and none of them could end.
+ * room a full log could not be truncated, since open transactions need their records, and none of them could end.
  */
 export function canEnd({ log: ring, lsnMax }: StoreOptions, store: Store): boolean {
   let records = store.log.entries.length;

@@ -30,7 +30,7 @@ export const craqMutants: readonly Mutant[] = [
     harm: 'A read misses an update that has been acknowledged.',
     code: [patch(craq, 'readClean', fewEnough, '')],
     shownBy: 'the tail names a version that has been overwritten since',
-    spec: brokenSpec('MCCraqBrokenWithoutAsking.cfg', 'StrongReadsAtomicProp'),
+    spec: brokenSpec('MCCraqBrokenNoVersionQuery.cfg', 'StrongReadsAtomicProp'),
   },
   {
     name: 'a new tail answers reads before the state is transferred',
@@ -49,7 +49,7 @@ export const craqMutants: readonly Mutant[] = [
     spec: brokenSpec('MCCraqBrokenWhileJoining.cfg', 'StrongReadsAtomicProp'),
   },
   {
-    name: 'a new tail tells of versions before it has worked off its backlog',
+    name: 'a new tail reports versions before it has processed its backlog',
     source: 'van Renesse and Schneider 2004, section 3, failure of the tail, as CRAQ inherits it',
     harm: 'A read returns a version older than one that the old tail has acknowledged.',
     code: [

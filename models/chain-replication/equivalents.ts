@@ -29,10 +29,10 @@ const neverFalse = {
   'membership.ts receiveRetire: message.server !== self => false':
     'the master sends it to the server that it names',
   "membership.ts receiveRetire: role !== 'Spare' && !isActive(server) => false":
-    'any other server has retired, and repeats its report, as sayRetiredAgain does',
-  "membership.ts sayRetiredAgain: server.role !== 'Retired' => false":
+    'any other server has retired, and repeats its report, as repeatRetired does',
+  "membership.ts repeatRetired: server.role !== 'Retired' => false":
     'it runs after receiveRetire has refused: the incarnation differs, which the next guard checks, or the server has retired',
-  'membership.ts sayRetiredAgain: message.incarnation !== server.incarnation => false':
+  'membership.ts repeatRetired: message.incarnation !== server.incarnation => false':
     'a stale request reaches a server that has retired since, which repeats its report',
   'craq.ts queryVersion: dirty(server, operation.key).length <= operation.bound => false':
     'it runs after readClean has refused: too many versions are dirty, or the server is not a member, which is checked first',
@@ -46,21 +46,21 @@ const neverFalse = {
     'its only caller, receiveRegister, has refused a known incarnation',
   'master.ts addServer: config.incarnation[server] ?? 0 => 0':
     'its only caller, receiveRegister, has refused a known incarnation',
-  'master.ts addServer: life <= (config.incarnation[server] ?? 0) => false':
+  'master.ts addServer: incarnationNumber <= (config.incarnation[server] ?? 0) => false':
     'its only caller, receiveRegister, has refused a known incarnation',
-  'master.ts addServer: life <= (config.incarnation[server] ?? 0) => life < (config.incarnation[server] ?? 0)':
+  'master.ts addServer: incarnationNumber <= (config.incarnation[server] ?? 0) => incarnationNumber < (config.incarnation[server] ?? 0)':
     'its only caller, receiveRegister, has refused a known incarnation',
   'master.ts receiveRegister: 0 => 1': 'a configuration has an incarnation for every server',
   'master.ts askToRetire: 0 => 1': 'a configuration has an incarnation for every server',
-  'master.ts masterProgram.timeout: hasNews(master) ? [rearm] : [] => [rearm]':
-    'every step of the master is news, and news does not end: the epoch only grows',
-  'master.ts withTimer: step === undefined || hasNews(was) || !hasNews(step.state) => step === undefined || hasNews(was)':
-    'every step of the master is news, and news does not end: the epoch only grows',
+  'master.ts masterProgram.timeout: needsAnnouncing(master) ? [rearm] : [] => [rearm]':
+    'every step of the master needs announcing, and that does not end: the epoch only grows',
+  'master.ts withTimer: step === undefined || needsAnnouncing(was) || !needsAnnouncing(step.state) => step === undefined || needsAnnouncing(was)':
+    'every step of the master needs announcing, and that does not end: the epoch only grows',
 } as const;
 
 /** The change has no effect in any reachable state. */
 const unobservable = {
-  'server-program.ts isDue: isActive(server) && before(server) !== undefined => (before(server) !== undefined)':
+  'server-program.ts isDue: isActive(server) && predecessorOf(server) !== undefined => (predecessorOf(server) !== undefined)':
     'a server in no chain is empty: its view has epoch 0 and no members, and forwarded is -1',
   'server-program.ts isDue: isActive(server) && forwarded >= 0 => (forwarded >= 0)':
     'a server in no chain is empty: its view has epoch 0 and no members, and forwarded is -1',
@@ -68,9 +68,9 @@ const unobservable = {
     'a server in no chain is empty: its view has epoch 0 and no members, and forwarded is -1',
   'membership.ts receiveAttach: isActive(server) && server.view.epoch === config.epoch => server.view.epoch === config.epoch':
     'a server in no chain is empty: its view has epoch 0 and no members, and forwarded is -1',
-  "server-program.ts isDue: role === 'Tail' && behind(server) !== undefined => (role === 'Tail')":
+  "server-program.ts isDue: role === 'Tail' && successorOf(server) !== undefined => (role === 'Tail')":
     'a server without a successor has forwarded -1, which is not a valid length',
-  'membership.ts receiveAttach: isNews ? roleUnder(config, server) : server.role => roleUnder(config, server)':
+  'membership.ts receiveAttach: isNewer ? roleUnder(config, server) : server.role => roleUnder(config, server)':
     'in the same configuration an active server with a successor has the role that it has',
   'membership.ts mayAdopt: config.chain.includes(self) && config.incarnation[self] === incarnation => config.incarnation[self] === incarnation':
     'configurations go only to their members, and an incarnation that has left the chain has failed or retired',
@@ -81,7 +81,7 @@ const unobservable = {
     'a client that sends to all servers does so whatever configuration it has learned',
   'client.ts learn: epoch <= client.epoch => epoch < client.epoch':
     'an epoch has one configuration, so adopting it again changes nothing',
-  "service.ts answerAgain: server.role !== 'Tail' => false":
+  "service.ts repeatReply: server.role !== 'Tail' => false":
     "a server's store holds what the tail has processed, so the answer is the tail's; it comes more often",
 } as const;
 
@@ -93,15 +93,15 @@ const orderAndTime = {
     'a list in which something is looked for',
   "server-program.ts timers: 'handOver', 'register' => 'register', 'handOver'":
     'timers are set in one order or the other; any may fire first',
-  'master.ts announce: ...tellServers(master), ...tellClients(master) => ...tellClients(master), ...tellServers(master)':
+  'master.ts announce: ...configureServers(master), ...configureClients(master) => ...configureClients(master), ...configureServers(master)':
     'its links have no order, and the master does not fail between two sendings',
-  'master.ts masterProgram.timeout: ...(master.config.epoch > 1 ? tellServers(master) : []), ...askToRetire(master) => ...askToRetire(master), ...(master.config.epoch > 1 ? tellServers(master) : [])':
+  'master.ts masterProgram.timeout: ...(master.config.epoch > 1 ? configureServers(master) : []), ...askToRetire(master) => ...askToRetire(master), ...(master.config.epoch > 1 ? configureServers(master) : [])':
     'its links have no order, and the master does not fail between two sendings',
   'chain-replication.ts chainReplication: master, ...clients => ...clients, master':
     'the order in which nodes are listed is nothing that the protocol knows',
   'chain-replication.ts chainReplication: ...servers, master => master, ...servers':
     'the order in which nodes are listed is nothing that the protocol knows',
-  'master.ts withTimer: step === undefined || hasNews(was) => (step === undefined)':
+  'master.ts withTimer: step === undefined || needsAnnouncing(was) => (step === undefined)':
     'a timer that is set is set again: it takes longer',
   'server-program.ts withTimers: isWanted && !isSet => isWanted':
     'a timer that is set is set again: it takes longer',

@@ -132,9 +132,11 @@ function isIgnored({ before, after, node }: MappingContext): boolean {
 /**
  * A server that registers while it is in the chain has failed since it was added. A server in no chain may be added.
  */
-function registered(before: World, server: NodeId, life: number): Mapped {
+function registered(before: World, server: NodeId, incarnationNumber: number): Mapped {
   const { chain } = stateOf<Master>(before, masterName).config;
-  return chain.includes(server) ? ['RemoveServer', server] : ['AddServer', server, life];
+  return chain.includes(server)
+    ? ['RemoveServer', server]
+    : ['AddServer', server, incarnationNumber];
 }
 
 const actionOfTimer: Readonly<Record<string, string>> = {
@@ -278,9 +280,9 @@ function clientOf({ protocol, nodes }: World, name: NodeId): Client {
 }
 
 /** The state of a server that is down: all of its memory is lost. */
-const nobody = emptyServer({ self: '', master: masterName, role: 'Spare', incarnation: 0 });
+const crashedServer = emptyServer({ self: '', master: masterName, role: 'Spare', incarnation: 0 });
 
 function serverOf(world: World, name: NodeId): Server {
   const { up, state } = nodeOf(world, name);
-  return up ? (state as Server) : nobody;
+  return up ? (state as Server) : crashedServer;
 }

@@ -19,13 +19,13 @@ export const mutants: readonly Mutant[] = [
         service,
         'commit',
         `if (role !== 'Tail') return undefined;`,
-        `if (role !== 'Tail' && !(role === 'Member' && before(server) === undefined)) return undefined;`,
+        `if (role !== 'Tail' && !(role === 'Member' && predecessorOf(server) === undefined)) return undefined;`,
       ),
       patch(
         program,
         'isDue',
         `return role === 'Tail' && committed < hist.size;`,
-        `return (role === 'Tail' || (role === 'Member' && before(server) === undefined)) &&
+        `return (role === 'Tail' || (role === 'Member' && predecessorOf(server) === undefined)) &&
            committed < hist.size;`,
       ),
     ],
@@ -46,11 +46,11 @@ export const mutants: readonly Mutant[] = [
         'if (!isComplete(server)) return undefined;',
       ),
     ],
-    shownBy: 'news of an older chain arrives late',
+    shownBy: 'an older configuration arrives late',
     spec: brokenSpec('MCChainReplicationBrokenAnswerAnywhere.cfg', 'ReadsAtomicProp'),
   },
   {
-    name: 'a new tail answers queries before it has worked off its backlog',
+    name: 'a new tail answers queries before it has processed its backlog',
     source:
       'van Renesse and Schneider 2004, section 3, failure of the tail: what it had processed must stay processed',
     harm: 'A read misses an update that the old tail has acknowledged.',
@@ -208,7 +208,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A new update is mistaken for a duplicate and is never executed.',
     code: [patch('impl/lib/client/request-numbers.ts', 'lastNumber', 'records.length * size', '0')],
     shownBy: 'a client crashes, and starts afresh',
-    spec: brokenSpec('MCChainReplicationBrokenForgetsNumbers.cfg', 'NumbersGrowProp'),
+    spec: brokenSpec('MCChainReplicationBrokenReusedNumbers.cfg', 'UniqueRequestNumbersProp'),
   },
   ...craqMutants,
   {
@@ -250,6 +250,8 @@ export const mutants: readonly Mutant[] = [
     name: 'a new configuration is sent to clients only once',
     source: 'van Renesse and Schneider 2004, section 3',
     harm: 'A client that misses the announcement waits for a timeout in every later request.',
-    code: [patch(master, 'timeout', 'master.config.epoch > 1 ? tellClients(master) : []', '[]')],
+    code: [
+      patch(master, 'timeout', 'master.config.epoch > 1 ? configureClients(master) : []', '[]'),
+    ],
   },
 ];

@@ -23,7 +23,7 @@ import type { Operation } from '../../impl/chain-replication/store.ts';
 const call = (node: NodeId, operation: Operation): Event => ({ type: 'call', node, operation });
 const deliver = (message: Message): Event => ({ type: 'deliver', message });
 const drop = (message: Message): Event => ({ type: 'drop', message });
-const tell = (type: 'Failed' | 'Retire', server: NodeId): Event => {
+const masterInput = (type: 'Failed' | 'Retire', server: NodeId): Event => {
   return { type: 'input', node: 'master', input: { type, server } };
 };
 
@@ -38,7 +38,7 @@ const ask = (dest: NodeId, asked: ReturnType<typeof request>): Message => {
   return { type: 'Request', source: asked.client, dest, request: asked };
 };
 /** One request, asked of these servers one after another; all of it is lost, and the client gives up. */
-const inVain = (asked: ReturnType<typeof request>, dests: string): readonly Event[] => [
+const unanswered = (asked: ReturnType<typeof request>, dests: string): readonly Event[] => [
   call(asked.client, asked.operation),
   ...[...dests].flatMap((dest) => [drop(ask(dest, asked)), timer(asked.client, 'retry')]),
 ];
@@ -163,8 +163,11 @@ export const scenarios: readonly Scenario[] = [
     .check(answering('null,v1,v1')),
   scenario('a client gets no reply, and tries one server after another')
     .from('impl/chain-replication/client.ts: the configuration of a client may be stale')
-    .play(inVain(request('c1', 1, get), 'cccdca'), inVain(request('c1', 2, put('v2')), 'adaaab'))
-    .play(inVain(request('c1', 3, read(0)), 'bcabca'))
+    .play(
+      unanswered(request('c1', 1, get), 'cccdca'),
+      unanswered(request('c1', 2, put('v2')), 'adaaab'),
+    )
+    .play(unanswered(request('c1', 3, read(0)), 'bcabca'))
     .check(answering('info,info,info')),
   scenario('an answer is lost, and the client asks again')
     .from(
@@ -212,7 +215,7 @@ export const scenarios: readonly Scenario[] = [
     .check(answering('null,null,null,null,v3')),
   scenario('the head crashes, and the chain continues without it')
     .from('van Renesse and Schneider 2004, section 3: the master informs the clients')
-    .play({ type: 'crash', node: 'a' } as const, tell('Failed', 'a'))
+    .play({ type: 'crash', node: 'a' } as const, masterInput('Failed', 'a'))
     .play(['b', 'c', 'c1', 'c2', 'c3'].map((dest) => deliver(configure(dest, shorter('b', 'c')))))
     .play(timer('master', 'announce'), drop(configure('b', shorter('b', 'c'))))
     .play(timer('master', 'announce'), drop(configure('c', shorter('b', 'c'))))
@@ -223,7 +226,7 @@ export const scenarios: readonly Scenario[] = [
     .from(
       'van Renesse and Schneider 2004, section 3: what the old tail answered must not be missing',
     )
-    .play(processed, deliver(reply), crash('c'), tell('Failed', 'c'))
+    .play(processed, deliver(reply), crash('c'), masterInput('Failed', 'c'))
     .play(['b', 'a', 'c2', 'c3'].map((dest) => deliver(configure(dest, shorter('a', 'b')))))
     // Neither the tail nor a server that queries it returns the older value.
     .play(call('c2', get), arrive('Request c2 b'))
@@ -232,7 +235,7 @@ export const scenarios: readonly Scenario[] = [
     .check(answering('true,v1,v1')),
   scenario('the tail crashes, and the new one processes its backlog before it names a version')
     .from('Terrace and Freedman 2009, section 2.3: the tail names the last committed version')
-    .play(processed, deliver(reply), crash('c'), tell('Failed', 'c'))
+    .play(processed, deliver(reply), crash('c'), masterInput('Failed', 'c'))
     .play(['b', 'a', 'c3'].map((dest) => deliver(configure(dest, shorter('a', 'b')))))
     .play(call('c3', read(0)), arrive('Request c3 a', 'VersionQuery a b'))
     .settle()
@@ -241,14 +244,14 @@ export const scenarios: readonly Scenario[] = [
     .from('van Renesse and Schneider 2004, section 3, failure of other servers: Sent is sent again')
     .play(call('c1', first.operation), deliver(ask('a', first)))
     .play(timer('a', 'forward'), deliver(update('a', 'b')), timer('b', 'forward'))
-    .play(crash('b'), drop(update('b', 'c')), tell('Failed', 'b'))
+    .play(crash('b'), drop(update('b', 'c')), masterInput('Failed', 'b'))
     .settle()
     .check(answering('true')),
   scenario('a server that joins answers nothing before it has taken over')
     .from('van Renesse and Schneider 2004, section 3, extending a chain')
     .play(call('c2', put('v2')))
     .settle()
-    .play(crash('a'), tell('Failed', 'a'), timer('d', 'register'), deliver(register('d', 1)))
+    .play(crash('a'), masterInput('Failed', 'a'), timer('d', 'register'), deliver(register('d', 1)))
     .play(['d', 'c1'].map((dest) => deliver(configure(dest, longer('b', 'c', 'd')))))
     .play(call('c1', read(0)), arrive('Request c1 d'))
     .settle()
@@ -256,20 +259,25 @@ export const scenarios: readonly Scenario[] = [
   scenario('an update of an older chain arrives late')
     .from('Oki and Liskov, Viewstamped Replication, 1988: messages carry their view')
     .play(call('c1', put('v1')), arrive('Request c1 a'), timer('a', 'forward'))
-    .play(crash('c'), tell('Failed', 'c'), deliver(configure('b', shorter('a', 'b'))))
+    .play(crash('c'), masterInput('Failed', 'c'), deliver(configure('b', shorter('a', 'b'))))
     .play(arrive('Update a b'))
     .settle()
     .check(answering('null')),
   scenario('a server restarts, and the chain names its earlier incarnation')
     .from('Michael et al. 2017: a server that has lost its memory is another one')
-    .play(crash('a'), tell('Failed', 'a'), reboot('b'), deliver(configure('b', shorter('b', 'c'))))
+    .play(
+      crash('a'),
+      masterInput('Failed', 'a'),
+      reboot('b'),
+      deliver(configure('b', shorter('b', 'c'))),
+    )
     .settle()
     .play(call('c1', get))
     .settle()
     .check(answering('null')),
   scenario('a server is retired, though messages get lost')
     .from('impl/chain-replication/master.ts: links to the master lose messages')
-    .play(tell('Retire', 'b'), drop(retire), timer('master', 'announce'), deliver(retire))
+    .play(masterInput('Retire', 'b'), drop(retire), timer('master', 'announce'), deliver(retire))
     .play(drop(retired), timer('master', 'announce'), deliver(retire), deliver(retired))
     .play(['a', 'c'].map((dest) => deliver(configure(dest, shorter('a', 'c')))))
     .play(['c1', 'c2', 'c3'].map((dest) => drop(configure(dest, shorter('a', 'c')))))
@@ -315,9 +323,9 @@ export const scenarios: readonly Scenario[] = [
     .play(deliver(version))
     .settle()
     .check(answering('null,null,null,v3')),
-  scenario('news of an older chain arrives late')
+  scenario('an older configuration arrives late')
     .from('impl/chain-replication/client.ts: links to clients overtake')
-    .play({ type: 'crash', node: 'a' } as const, tell('Failed', 'a'))
+    .play({ type: 'crash', node: 'a' } as const, masterInput('Failed', 'a'))
     .play(timer('d', 'register'), deliver(register('d', 1)))
     .play(deliver(configure('c1', longer('b', 'c', 'd'))))
     .play(deliver(configure('c1', shorter('b', 'c'))))
@@ -326,20 +334,23 @@ export const scenarios: readonly Scenario[] = [
     .check(answering('null')),
   scenario('a server is retired before it has joined')
     .from('van Renesse and Schneider 2004, section 3')
-    .play({ type: 'crash', node: 'a' } as const, tell('Failed', 'a'))
-    .play(timer('d', 'register'), deliver(register('d', 1)), tell('Retire', 'd'))
+    .play({ type: 'crash', node: 'a' } as const, masterInput('Failed', 'a'))
+    .play(timer('d', 'register'), deliver(register('d', 1)), masterInput('Retire', 'd'))
     .play(deliver(retireOf('d')), deliver(retiredOf('d')))
     .check(chained('b,c')),
   scenario('a chain of three shrinks to a single server')
     .from('van Renesse and Schneider 2004, section 3')
-    .play(tell('Retire', 'b'), deliver(retire), deliver(retired), reboot('b'))
-    .play(tell('Retire', 'c'), deliver(retireOf('c')), deliver(retiredOf('c')))
+    .play(masterInput('Retire', 'b'), deliver(retire), deliver(retired), reboot('b'))
+    .play(masterInput('Retire', 'c'), deliver(retireOf('c')), deliver(retiredOf('c')))
     .check(chained('a')),
   scenario('a Retired message of an earlier incarnation arrives late')
     .from('impl/chain-replication/message.ts: who came back is not who was meant')
-    .play(tell('Retire', 'b'), deliver(retire), { type: 'duplicate', message: retired } as const)
+    .play(masterInput('Retire', 'b'), deliver(retire), {
+      type: 'duplicate',
+      message: retired,
+    } as const)
     .play(deliver(retired), reboot('b'), timer('b', 'register'), deliver(register('b', 2)))
-    .play(tell('Retire', 'b'), deliver(retired))
+    .play(masterInput('Retire', 'b'), deliver(retired))
     .check(chained('a,c,b')),
   scenario('the head crashes with an update that it has not passed on, and has not acknowledged')
     .from('van Renesse and Schneider 2004, section 3, failure of the head')

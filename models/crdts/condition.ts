@@ -105,10 +105,10 @@ function stampOf({ state }: Delta): readonly (number | string)[] {
 
 function describe({ input, outcome, output }: Judged): string {
   const operation = input as Operation;
-  const said = outcome === 'ok' ? ` -> ${JSON.stringify(output)}` : ' (unknown)';
+  const result = outcome === 'ok' ? ` -> ${JSON.stringify(output)}` : ' (unknown)';
   const what =
     operation.type === 'read'
       ? 'read'
       : `${JSON.stringify(operation.update)} clock ${operation.clock ?? '-'}`;
-  return `${operation.object}: ${what}${said}`;
+  return `${operation.object}: ${what}${result}`;
 }

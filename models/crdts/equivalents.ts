@@ -26,7 +26,7 @@ export const equivalents: Readonly<Record<string, string>> = {
     'deletions are a set; that equal states are equal texts, test/protocols/crdts/algebra.test.ts asks',
   'rga.ts withDeletions: ...node.deleted, ...deletions => ...deletions, ...node.deleted':
     'they are sorted',
-  'rga.ts stands: every => some': 'a delta has one element',
+  'rga.ts hasLiveParents: every => some': 'a delta has one element',
   'rga.ts visibleDots: push => unshift': 'siblings are sorted afterwards',
   'rga.ts isOlder: partsOf(a).actor < partsOf(b).actor => (partsOf(a).actor <= partsOf(b).actor)':
     'two elements of one time are of two actors',

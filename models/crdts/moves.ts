@@ -37,7 +37,7 @@ export const hear = inTransit(-1);
 /** The oldest one. */
 export const deliverLate = inTransit(0);
 /** One replica sends to the other, and the message is delivered at once. */
-export const tell = (source: string, dest: string): readonly Move[] => [
+export const syncTo = (source: string, dest: string): readonly Move[] => [
   sync(source, dest),
   hear(dest, source),
 ];

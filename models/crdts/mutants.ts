@@ -92,7 +92,7 @@ export const mutants: readonly Mutant[] = [
         'return contains(replica.store.context, dot) || contains(seen, dot);',
       ),
     ],
-    shownBy: 'a deleted letter stays, since some news is missing',
+    shownBy: 'a tombstone stays, since its deletion is not causally stable',
     spec: brokenSpec('MCCrdtCoreBrokenGcTooSoon.cfg', 'GcSafeInv'),
   },
   {

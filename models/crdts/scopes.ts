@@ -10,7 +10,7 @@ export interface Setting {
   readonly replicas: readonly NodeId[];
 }
 
-/** As `Six` in specs/crdts/MCCrdtCoreCode.tla. */
+/** As `SixTypes` in specs/crdts/MCCrdtCoreCode.tla. */
 const replayedSetting = {
   schema: {
     clicks: 'GCounter',
@@ -26,21 +26,21 @@ const replayedSetting = {
 
 export const { schema } = replayedSetting;
 
-/** As `One`: the type with the most to go wrong, with crashes and old backups. */
+/** As `TextSchema`: the type with the most to go wrong, with crashes and old backups. */
 const refinedSetting = {
   schema: { text: 'Rga' },
   restoresMax: 1,
   replicas: ['a', 'b'],
 } as const satisfies Setting;
 
-/** As `One`, on three replicas. */
+/** As `TextSchema`, on three replicas. */
 const threeSetting = {
   ...refinedSetting,
   restoresMax: 0,
   replicas: ['a', 'b', 'c'],
 } as const satisfies Setting;
 
-/** As `Five`. */
+/** As `FiveTypes`. */
 const typesSetting = {
   schema: {
     clicks: 'GCounter',

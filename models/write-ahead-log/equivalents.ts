@@ -61,14 +61,14 @@ const sameResult = {
   'durability.ts firstNeeded: 0 => 1': 'there is an LSN for every page',
   'store.ts committedNumbers: 0 => 1': 'the first transaction of a session has number 1',
   'store.ts committedNumbers: log.start + index >= before => (log.start + index > before)':
-    'a cut is never before a commit alone: where that is needed, the updates before it are',
+    'a truncation is never before a commit alone: where that is needed, the updates before it are',
   'session.ts serve: numberOf(other) < request.number => (numberOf(other) <= request.number)':
     'they are two transactions of one session, with two numbers',
   'log.ts newFile: 0 => 1': 'nothing is written there',
   'log.ts rewrite: durable: [] => nothing':
-    'nobody looks at it afterwards; what is forgotten makes no difference between stores',
+    'it is not read afterwards; what is forgotten makes no difference between stores',
   'log.ts readLog: 0 => 1': 'the value is never read for a slot without a frame',
-  'log.ts placesOf: 1 => 2':
+  'log.ts slotsOf: 1 => 2':
     'of a longer piece the first block is read, or it looks torn and not empty: the log ends there in both cases',
   'record.ts decodeControl: 2 => 3 #3': 'nothing is behind the block in a control file',
   'write-ahead-log.ts valueBytesMax: bytes > 0 => (bytes >= 0)':

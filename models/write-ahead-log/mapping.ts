@@ -191,7 +191,7 @@ function crashed({ event, before, after }: MappingContext): Mapped {
   const is = diskOf(after, storeNode(after).disk);
   if (kept === undefined) return ['PowerFails', new Set(), new Set()];
   if (kept === 'cache') {
-    // The step that was cut may have written something.
+    // The interrupted step may have written something.
     const isUnsynced = [...is.values()].some((at) => !isSame(at.cached, at.durable));
     return isUnsynced ? ['ProcessFails'] : ['PowerFails', new Set(), new Set()];
   }

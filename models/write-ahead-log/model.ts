@@ -19,7 +19,7 @@ const configs = [
   { file: 'MCWriteAheadLogLarge.cfg', expect: ok(11_709, 25_963, 30) },
   { file: 'MCWriteAheadLogFramesLarge.cfg', expect: ok(21_287, 75_278, 33) },
   { file: 'MCWriteAheadLogRing.cfg', expect: ok(595, 1_032, 33) },
-  { file: 'MCWriteAheadLogRound.cfg', expect: ok(1_611, 3_623, 30) },
+  { file: 'MCWriteAheadLogWraparound.cfg', expect: ok(1_611, 3_623, 30) },
   { file: 'MCWriteAheadLogLiveness.cfg', expect: ok(3_482, 6_035, 30) },
   { file: 'MCWriteAheadLogStealLarge.cfg', expect: ok(27_988, 94_624, 33) },
   {

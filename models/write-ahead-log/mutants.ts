@@ -64,14 +64,14 @@ export const mutants: readonly Mutant[] = [
         log,
         'beginLogSync',
         'Math.min(lastLsn(log), segmentEnd(ring, first))',
-        `placeOf(ring, lastLsn(log)).segment === placeOf(ring, first).segment
+        `locationOf(ring, lastLsn(log)).segment === locationOf(ring, first).segment
           ? lastLsn(log) : segmentEnd(ring, first)`,
       ),
     ],
     spec: brokenSpec('MCWriteAheadLogBrokenNewerSynced.cfg', 'DurableInv'),
   },
   {
-    name: 'a failed sync is tried again, and the second answer is believed',
+    name: 'a failed sync is retried, and its success is trusted',
     source: 'PostgreSQL fsyncgate, 2018; Rebello et al. 2020',
     harm: 'An acknowledged commit was never written.',
     code: [
@@ -101,7 +101,7 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCWriteAheadLogBrokenDirectoryNotSynced.cfg', 'AtomicInv'),
   },
   {
-    name: 'the log is cut before the pages of its records are durable',
+    name: 'the log is truncated before the pages of its records are durable',
     source:
       'the WAL-reset class: a new start or salt that is durable before old frames are checkpointed (SQLite)',
     harm: 'Committed values revert after a crash.',
@@ -114,10 +114,10 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'every message is lost once, and each write happens once',
-    spec: brokenSpec('MCWriteAheadLogBrokenCutTooSoon.cfg', 'ReadsInv'),
+    spec: brokenSpec('MCWriteAheadLogBrokenTruncateDirty.cfg', 'ReadsInv'),
   },
   {
-    name: 'the log is cut before a rollback is durable',
+    name: 'the log is truncated before a rollback is durable',
     source: 'the abort record is assumed to be durable when it is written',
     harm: 'An aborted write survives a crash.',
     code: [
@@ -129,17 +129,17 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'refine',
-    spec: brokenSpec('MCWriteAheadLogBrokenCutUndone.cfg', 'AtomicInv'),
+    spec: brokenSpec('MCWriteAheadLogBrokenTruncateRollback.cfg', 'AtomicInv'),
   },
   {
     name: 'a checkpoint forgets which transactions have committed',
-    source: 'exactly-once tables that are kept in the log alone, and cut with it',
+    source: 'exactly-once tables that are kept in the log alone, and truncated with it',
     harm: 'A repeated transaction commits twice.',
     code: [
       patch(durability, 'checkpoint', 'ended: committedNumbers(store, start)', 'ended: new Map()'),
     ],
     shownBy: 'every message is lost once, and each write happens once',
-    spec: brokenSpec('MCWriteAheadLogBrokenForgetful.cfg', 'AtomicInv'),
+    spec: brokenSpec('MCWriteAheadLogBrokenCommitsNotRecorded.cfg', 'AtomicInv'),
   },
   {
     name: 'frames that survived behind a hole are left there',
@@ -178,7 +178,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'the power fails during recovery, and nothing durable is lost',
-    spec: brokenSpec('MCWriteAheadLogBrokenTrusting.cfg', 'RefinesDurableMap'),
+    spec: brokenSpec('MCWriteAheadLogBrokenNotRewritten.cfg', 'RefinesDurableMap'),
   },
   {
     name: 'an embedded transaction may use the log space that is reserved for rollbacks',

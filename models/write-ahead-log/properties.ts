@@ -249,7 +249,7 @@ export const storeTimed: readonly TimedProperty[] = [
         .map(([page]) => page),
     ticks: flushTicks,
   }),
-  within<Store>('a log that can be cut gets a checkpoint', {
+  within<Store>('a log that can be truncated gets a checkpoint', {
     appliesTo: isRunning,
     pending: awaitsCheckpoint,
     ticks: checkpointTicks,

@@ -20,8 +20,8 @@ const pagesOf = ({ pages }: Setting): readonly string[] => nodeNames('p', pages)
 /** The timers of the store, and the longest sync. */
 const [flushTicks, checkpointTicks, syncTicks] = [12, 20, 1];
 
-/** A full log is cut after its pages are flushed and a checkpoint is written. Then a client repeats its request. */
-const cutTicks = ({ pages }: Setting): number =>
+/** A full log is truncated after its pages are flushed and a checkpoint is written. Then a client repeats its request. */
+const truncationTicks = ({ pages }: Setting): number =>
   pages * (flushTicks + syncTicks) + checkpointTicks + 2 * syncTicks + retryTicks;
 
 const segmentFramesOf = ({ pages, segments, spareFrames }: Setting): number =>
@@ -67,10 +67,10 @@ export const soak = defineSoak<Setting>({
   stepProperties: (setting) => stepProperties(setting.segments * segmentFramesOf(setting)),
   ticks: 300,
   bounds: {
-    // Recovery, or the abort of a restarted client's transaction, comes before a cut of the log.
-    recoveryTicks: (setting) => retryTicks + 2 * cutTicks(setting),
-    // The failed client's transaction times out, and may have kept the log from being cut until then.
-    failoverTicks: (setting) => defaultIdleTicks + cutTicks(setting),
+    // Recovery, or the abort of a restarted client's transaction, comes before a truncation of the log.
+    recoveryTicks: (setting) => retryTicks + 2 * truncationTicks(setting),
+    // The failed client's transaction times out, and may have kept the log from being truncated until then.
+    failoverTicks: (setting) => defaultIdleTicks + truncationTicks(setting),
     starvationTicks: conflicts,
     errorRate: conflicts,
     errorRateWithFault: conflicts,

@@ -8,7 +8,7 @@ EXTENDS ChainReplication
 
 \* s is upstream of t in the newest chain, and both take part.
 IsUpstream(s, t) ==
-  /\ \A u \in {s, t} : IsActive(u) /\ Names(config, u)
+  /\ \A u \in {s, t} : IsActive(u) /\ IsMemberOf(config, u)
   /\ Index(config.chain, s) < Index(config.chain, t)
 
 \* Update Propagation Invariant: the history of a server is a prefix of that
@@ -30,7 +30,7 @@ InFlightInv ==
     /\ forwarded[s] >= 0 /\ IsActive(t)
     /\ view[s] = view[t] /\ HasSuccessor(view[s], s)
     /\ Successor(view[s], s) = t
-    => hist[t] \o Underway(s, t) = SubSeq(hist[s], 1, forwarded[s])
+    => hist[t] \o InFlight(s, t) = SubSeq(hist[s], 1, forwarded[s])
 
 \* No server considers an update committed before the tail has processed it.
 CommittedInv == \A s \in Server : committed[s] <= Len(Committed)
@@ -48,7 +48,7 @@ AckedDurableInv ==
 \* At most one server answers, and it is in the newest chain.
 EpochFencedInv ==
   \A s \in Server : role[s] = "Tail" =>
-    Names(config, s) /\ \A t \in Server : role[t] = "Tail" => t = s
+    IsMemberOf(config, s) /\ \A t \in Server : role[t] = "Tail" => t = s
 
 \* A query is answered from all that is committed when it is answered.
 ReadsAtomicProp ==
@@ -57,7 +57,7 @@ ReadsAtomicProp ==
 
 \* A client never gives two requests the same number: otherwise it would get
 \* the reply to the older one.
-NumbersGrowProp ==
+UniqueRequestNumbersProp ==
   [][\A c \in Client : ~waiting[c] /\ waiting'[c] =>
        \A m \in OfType("Request") :
          m.request.client = c => m.request.number < number'[c]]_clientVars
@@ -69,7 +69,7 @@ IsSettled(request) ==
     /\ Committed[n].client = request.client
     /\ Committed[n].number >= request.number
 HasSurvivor ==
-  \E s \in Range(config.chain) : Names(config, s) /\ IsComplete(s)
+  \E s \in Range(config.chain) : IsMemberOf(config, s) /\ IsComplete(s)
 EveryWriteCommitsProp ==
   \A request \in Request :
     ~IsQuery(request.operation) =>

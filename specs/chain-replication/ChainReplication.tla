@@ -21,7 +21,7 @@ EXTENDS ChainService
 MayAdopt(s, c) ==
   /\ role[s] = "Spare" \/ IsActive(s)
   /\ c.epoch > view[s].epoch
-  /\ Names(c, s)
+  /\ IsMemberOf(c, s)
 
 \* The last server of the chain is the tail, unless it has yet to catch up.
 RoleUnder(c, s) ==
@@ -53,19 +53,19 @@ AdoptView(s, c) ==
 ReceiveAttach(s, t) ==
   /\ channel[t][s] # << >>
   /\ LET m == Head(channel[t][s])
-         isNews == MayAdopt(s, m.config)
-         known == Larger(committed[s], m.committed)
-         roleNow == IF isNews THEN RoleUnder(m.config, s) ELSE role[s]
+         isNewer == MayAdopt(s, m.config)
+         known == Max(committed[s], m.committed)
+         roleNow == IF isNewer THEN RoleUnder(m.config, s) ELSE role[s]
          emptied == Receive(channel, s, t)
      IN  /\ m.type = "Attach"
-         /\ isNews \/ (IsActive(s) /\ view[s] = m.config)
+         /\ isNewer \/ (IsActive(s) /\ view[s] = m.config)
          /\ role' = [role EXCEPT ![s] =
               IF roleNow = "Member" /\ ~m.complete THEN "Tail" ELSE roleNow]
          /\ view' = [view EXCEPT ![s] = m.config]
          /\ forwarded' = [forwarded EXCEPT ![s] = m.received]
          /\ committed' = [committed EXCEPT ![s] = known]
-         /\ announced' = [announced EXCEPT ![s] = IF isNews THEN known ELSE @]
-         /\ channel' = IF isNews THEN SendAttach(emptied, s, m.config, known)
+         /\ announced' = [announced EXCEPT ![s] = IF isNewer THEN known ELSE @]
+         /\ channel' = IF isNewer THEN SendAttach(emptied, s, m.config, known)
                        ELSE emptied
   /\ UNCHANGED <<incarnation, hist, masterVars, messages, clientVars>>
 
@@ -123,7 +123,7 @@ Issue(chain, known) ==
 \* The server's incarnation that is in the chain has failed.
 RemoveServer(s) ==
   /\ s \in Range(config.chain)
-  /\ role[s] = "Crashed" \/ ~Names(config, s)
+  /\ role[s] = "Crashed" \/ ~IsMemberOf(config, s)
   /\ Len(config.chain) > 1
   /\ Issue(Without(config.chain, s), config.incarnation)
   /\ leaving' = IF leaving = s THEN Nil ELSE leaving
@@ -131,15 +131,16 @@ RemoveServer(s) ==
 
 \* A server that is in no chain is added at the end. Its registration may be
 \* stale: it may have failed since.
-AddServer(s, life) ==
+AddServer(s, inc) ==
   /\ s \notin Range(config.chain)
   /\ Len(config.chain) < ChainLength
-  /\ life \in config.incarnation[s] + 1 .. incarnation[s]
-  /\ Issue(Append(config.chain, s), [config.incarnation EXCEPT ![s] = life])
+  /\ inc \in config.incarnation[s] + 1 .. incarnation[s]
+  /\ Issue(Append(config.chain, s), [config.incarnation EXCEPT ![s] = inc])
   /\ UNCHANGED <<role, incarnation, serverVars, channel, leaving, clientVars>>
 
 \* The master has learned that t has caught up. It may have failed since.
-MayHaveCaughtUp(t) == ~Names(config, t) \/ role[t] \notin {"Spare", "Joining"}
+MayHaveCaughtUp(t) ==
+  ~IsMemberOf(config, t) \/ role[t] \notin {"Spare", "Joining"}
 
 \* The shorter chain is announced only after the retiring server has stopped: a
 \* tail needs no other server to answer a query. Another server must have the
@@ -166,9 +167,9 @@ ReceiveRetired(m) ==
 (* Failures. A crash loses everything but the incarnation number.          *)
 (***************************************************************************)
 Dead ==
-  {<<s, life>> \in Server \X (1 .. MaxCrash) :
-     \/ life < incarnation[s]
-     \/ life = incarnation[s] /\ role[s] = "Crashed"}
+  {<<s, inc>> \in Server \X (1 .. MaxCrash) :
+     \/ inc < incarnation[s]
+     \/ inc = incarnation[s] /\ role[s] = "Crashed"}
 
 Crash(s) ==
   /\ role[s] # "Crashed"
@@ -195,7 +196,7 @@ Restart(s) ==
   /\ UNCHANGED <<serverVars, channel, masterVars, messages, clientVars>>
 
 (***************************************************************************)
-(* All together.                                                           *)
+(* The specification.                                                      *)
 (***************************************************************************)
 Serve ==
   \/ \E c \in Client :
@@ -219,7 +220,7 @@ Reconfigure ==
 Administer ==
   \/ \E s \in Server :
        \/ RemoveServer(s) \/ Retire(s)
-       \/ \E life \in 1 .. MaxCrash + 1 : AddServer(s, life)
+       \/ \E inc \in 1 .. MaxCrash + 1 : AddServer(s, inc)
   \/ \E m \in OfType("Retired") : ReceiveRetired(m)
 
 Fail ==

@@ -4,7 +4,7 @@
 (* ChainService and ChainReplication use.                                  *)
 (*                                                                         *)
 (* Assumed, as in the paper: servers are fail-stop and their failure is    *)
-(* detected without error (RemoveServer sees the truth); the master never  *)
+(* detected without error (a perfect failure detector); the master never   *)
 (* fails; links between servers are FIFO connections. A connection is lost *)
 (* with the server at its end, and a server that crashes may lose its last *)
 (* messages. Messages of clients and of the master are a growing set: they *)
@@ -23,7 +23,7 @@ EXTENDS Integers, FiniteSets, KeyValue
 CONSTANTS
   Server,       \* those in the chain and the spare ones
   Client,
-  Founder,      \* the first chain, head first
+  Founder,      \* the initial chain, head first
   ChainLength,  \* the master adds a server while the chain is shorter
   Retirable,    \* the servers that an operator may retire
   Workload,     \* for each client, the operations it may request
@@ -69,7 +69,7 @@ IsComplete(s) == role[s] \in {"Member", "Tail"}
 
 Range(sequence) == {sequence[n] : n \in DOMAIN sequence}
 Last(sequence) == sequence[Len(sequence)]
-Larger(m, n) == IF m > n THEN m ELSE n
+Max(m, n) == IF m > n THEN m ELSE n
 IsPrefix(a, b) == Len(a) <= Len(b) /\ a = SubSeq(b, 1, Len(a))
 
 Without(sequence, s) == SelectSeq(sequence, LAMBDA t : t # s)
@@ -85,7 +85,7 @@ Configuration ==
   [epoch : Nat, chain : Seq(Server), incarnation : [Server -> Nat]]
 NoView ==
   [epoch |-> 0, chain |-> << >>, incarnation |-> [s \in Server |-> 0]]
-Names(c, s) == s \in Range(c.chain) /\ c.incarnation[s] = incarnation[s]
+IsMemberOf(c, s) == s \in Range(c.chain) /\ c.incarnation[s] = incarnation[s]
 
 Request == [client : Client, number : 1 .. MaxRequest,
             operation : UNION {Workload[c] : c \in Client}]
@@ -157,7 +157,7 @@ Send(channels, s, t, m) ==
 Receive(channels, s, t) == [channels EXCEPT ![t][s] = Tail(@)]
 
 \* The updates in flight from s to t in the epoch of both, in order.
-Underway(s, t) ==
+InFlight(s, t) ==
   LET updates == SelectSeq(channel[s][t], LAMBDA m :
                    m.type = "Update" /\ m.epoch = view[t].epoch)
   IN  [n \in 1 .. Len(updates) |-> updates[n].request]

@@ -43,7 +43,7 @@ ReadReply(s, request, version) ==
   [type |-> "ReadReply", request |-> request, version |-> version,
    answer |-> Answer(SubSeq(hist[s], 1, version), request.operation)]
 
-Say(m) ==
+SendMessage(m) ==
   /\ messages' = messages \cup {m}
   /\ UNCHANGED <<role, incarnation, serverVars, channel, masterVars,
                  clientVars>>
@@ -59,7 +59,7 @@ ReadClean(s, m) ==
   /\ IsRead(m)
   /\ LET operation == m.request.operation
      IN  /\ Cardinality(Dirty(s, operation.key)) <= operation.bound
-         /\ Say(ReadReply(s, m.request, Clean(s, operation.key)))
+         /\ SendMessage(ReadReply(s, m.request, Clean(s, operation.key)))
 
 \* A tail sends no version query: its dirty versions are about to be clean.
 QueryVersion(s, m) ==
@@ -67,8 +67,8 @@ QueryVersion(s, m) ==
   /\ IsRead(m)
   /\ LET operation == m.request.operation
      IN  Cardinality(Dirty(s, operation.key)) > operation.bound
-  /\ Say([type |-> "VersionQuery", server |-> s, tail |-> Last(view[s].chain),
-          request |-> m.request])
+  /\ SendMessage([type |-> "VersionQuery", server |-> s,
+                  tail |-> Last(view[s].chain), request |-> m.request])
 
 \* A new tail first commits its versions of the key: the old tail may have
 \* reported a later version than the new one knows to be committed.
@@ -76,8 +76,9 @@ ReceiveVersionQuery(s, m) ==
   /\ m.tail = s
   /\ role[s] = "Tail"
   /\ Dirty(s, m.request.operation.key) = {}
-  /\ Say([type |-> "VersionReply", server |-> m.server, request |-> m.request,
-          version |-> Clean(s, m.request.operation.key)])
+  /\ SendMessage([type |-> "VersionReply", server |-> m.server,
+                  request |-> m.request,
+                  version |-> Clean(s, m.request.operation.key)])
 
 \* If the version was discarded, a newer one is clean: the client will ask
 \* again.
@@ -85,7 +86,7 @@ ReceiveVersionReply(s, m) ==
   /\ m.server = s
   /\ role[s] # "Crashed"
   /\ m.version \in Versions(s, m.request.operation.key)
-  /\ Say(ReadReply(s, m.request, m.version))
+  /\ SendMessage(ReadReply(s, m.request, m.version))
 
 ReadAnywhere ==
   \E s \in Server :
@@ -125,7 +126,7 @@ StrongReadsAtomicProp ==
 
 \* Reads are monotonic: no version is older than one that any server has
 \* returned to any client before.
-ReadsNeverGoBackProp ==
+MonotonicReadsProp ==
   [][\A c \in Chosen' \ Chosen, m \in OfType("ReadReply") :
        /\ c.request.operation.bound = 0
        /\ c.request.operation.key = m.request.operation.key
@@ -150,7 +151,7 @@ EveryReadAnsweredProp ==
 (* Refinement of section 2 of the chain's paper. A read that asks the tail *)
 (* happens when the tail answers.                                          *)
 (***************************************************************************)
-Told ==
+ClientReplies ==
   {[request |-> m.request, answer |-> m.answer] : m \in Replies}
     \cup {[request |-> c.request,
            answer |-> Answer(SubSeq(Committed, 1, c.version),
@@ -159,7 +160,7 @@ Told ==
 Bounded == INSTANCE BoundedObject WITH
   hist <- Committed,
   pending <- {m.request : m \in OfType("Request")} \ Range(Committed),
-  replies <- Told
+  replies <- ClientReplies
 
 \* With bounds of 0 alone this is the object of chain replication itself.
 CraqRefinesReplicatedObject == Bounded!Spec

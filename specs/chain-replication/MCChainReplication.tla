@@ -10,8 +10,8 @@ CONSTANTS
   Reader,       \* clients that get
   Value         \* what clients may put and compare with, where they do all
 
-FounderTwo == <<a, b>>
-FounderThree == <<a, b, c>>
+ChainOfTwo == <<a, b>>
+ChainOfThree == <<a, b, c>>
 
 Get(key) == [type |-> "get", key |-> key]
 Put(key, value) == [type |-> "put", key |-> key, value |-> value]
@@ -22,7 +22,7 @@ WritersAndReaders ==
     {Put(key, client) : key \in IF client \in Writer THEN Key ELSE {}}
       \cup {Get(key) : key \in IF client \in Reader THEN Key ELSE {}}]
 
-Everything ==
+AllOperations ==
   [client \in Client |->
     {Get(key) : key \in Key}
       \cup {Put(key, value) : key \in Key, value \in Value}
@@ -61,7 +61,7 @@ Answered(s, n) ==
    answer |-> Answer(SubSeq(hist[s], 1, n - 1), hist[s][n].operation)]
 
 \* A client that crashes counts from the beginning again.
-CrashClientForgetting(client) ==
+CrashClientReusingNumbers(client) ==
   /\ number' = [number EXCEPT ![client] = 0]
   /\ waiting' = [waiting EXCEPT ![client] = FALSE]
   /\ UNCHANGED <<role, incarnation, serverVars, channel, masterVars, messages>>
@@ -101,20 +101,20 @@ AnswerQueryAtOnce(s, m) ==
 ReceiveAttachWithoutResend(s, t) ==
   /\ channel[t][s] # << >>
   /\ LET m == Head(channel[t][s])
-         isNews == MayAdopt(s, m.config)
-         known == Larger(committed[s], m.committed)
-         roleNow == IF isNews THEN RoleUnder(m.config, s) ELSE role[s]
+         isNewer == MayAdopt(s, m.config)
+         known == Max(committed[s], m.committed)
+         roleNow == IF isNewer THEN RoleUnder(m.config, s) ELSE role[s]
          emptied == Receive(channel, s, t)
      IN  /\ m.type = "Attach"
-         /\ isNews \/ (IsActive(s) /\ view[s] = m.config)
+         /\ isNewer \/ (IsActive(s) /\ view[s] = m.config)
          /\ role' = [role EXCEPT ![s] =
               IF roleNow = "Member" /\ ~m.complete THEN "Tail" ELSE roleNow]
          /\ view' = [view EXCEPT ![s] = m.config]
          /\ forwarded' = [forwarded EXCEPT ![s] =
               IF m.complete THEN Len(hist[s]) ELSE m.received]
          /\ committed' = [committed EXCEPT ![s] = known]
-         /\ announced' = [announced EXCEPT ![s] = IF isNews THEN known ELSE @]
-         /\ channel' = IF isNews THEN SendAttach(emptied, s, m.config, known)
+         /\ announced' = [announced EXCEPT ![s] = IF isNewer THEN known ELSE @]
+         /\ channel' = IF isNewer THEN SendAttach(emptied, s, m.config, known)
                        ELSE emptied
   /\ UNCHANGED <<incarnation, hist, masterVars, messages, clientVars>>
 
@@ -123,7 +123,7 @@ ForwardAndDrop(s) ==
   /\ IsActive(s)
   /\ forwarded[s] \in 0 .. Len(hist[s]) - 1
   /\ forwarded' = [forwarded EXCEPT ![s] = @ + 1]
-  /\ committed' = [committed EXCEPT ![s] = Larger(@, forwarded[s] + 1)]
+  /\ committed' = [committed EXCEPT ![s] = Max(@, forwarded[s] + 1)]
   /\ channel' = Send(channel, s, Successor(view[s], s),
        [type |-> "Update", epoch |-> view[s].epoch,
         position |-> forwarded[s] + 1, request |-> hist[s][forwarded[s] + 1]])
@@ -170,7 +170,8 @@ RetireAtOnce(s) ==
   /\ Issue(Without(config.chain, s), config.incarnation)
   /\ UNCHANGED <<role, incarnation, serverVars, channel, clientVars>>
 
-\* Any other server will do for a retirement, even one that is still joining.
+\* Any other server counts as a survivor for a retirement, even one that is
+\* still joining.
 AnyServer(t) == t \in Server
 
 \* Messages of an older epoch are accepted.
@@ -183,5 +184,5 @@ IsCurrentInAnyEpoch(s, t, type) ==
 IsAlwaysNew(requests, request) == TRUE
 
 \* A server accepts a configuration that names another incarnation of it.
-NamesAnyIncarnation(chain, s) == s \in Range(chain.chain)
+IsMemberInAnyIncarnation(chain, s) == s \in Range(chain.chain)
 =============================================================================

@@ -7,7 +7,7 @@ EXTENDS Craq, MCChainReplication
 CONSTANT
   Bound         \* how many versions reads may lack
 
-FounderOne == <<a>>
+ChainOfOne == <<a>>
 
 Read(key, bound) == [type |-> "read", key |-> key, bound |-> bound]
 
@@ -18,7 +18,8 @@ WritersAndCraqReaders ==
     {Put(key, client) : key \in IF client \in Writer THEN Key ELSE {}}
       \cup (IF client \in Reader THEN Reads ELSE {})]
 
-EverythingAndReads == [client \in Client |-> Everything[client] \cup Reads]
+AllOperationsAndReads ==
+  [client \in Client |-> AllOperations[client] \cup Reads]
 
 (***************************************************************************)
 (* Negative controls: none of these holds, and the traces show why.        *)
@@ -51,13 +52,14 @@ EveryReadAnsweredAnywayProp ==
 ReadDirty(s, m) ==
   /\ IsComplete(s)
   /\ IsRead(m)
-  /\ Say(ReadReply(s, m.request, Newest(hist[s], m.request.operation.key)))
+  /\ SendMessage(
+       ReadReply(s, m.request, Newest(hist[s], m.request.operation.key)))
 
 \* The newest clean version is returned, even if the key is dirty.
-ReadWithoutAsking(s, m) ==
+ReadWithoutVersionQuery(s, m) ==
   /\ IsComplete(s)
   /\ IsRead(m)
-  /\ Say(ReadReply(s, m.request, Clean(s, m.request.operation.key)))
+  /\ SendMessage(ReadReply(s, m.request, Clean(s, m.request.operation.key)))
 
 \* A server answers before it has caught up.
 ReadWhileJoining(s, m) ==
@@ -65,14 +67,15 @@ ReadWhileJoining(s, m) ==
   /\ IsRead(m)
   /\ LET operation == m.request.operation
      IN  /\ Cardinality(Dirty(s, operation.key)) <= operation.bound
-         /\ Say(ReadReply(s, m.request, Clean(s, operation.key)))
+         /\ SendMessage(ReadReply(s, m.request, Clean(s, operation.key)))
 
 \* A new tail names versions before it has processed its backlog.
 ReceiveVersionQueryAtOnce(s, m) ==
   /\ m.tail = s
   /\ role[s] = "Tail"
-  /\ Say([type |-> "VersionReply", server |-> m.server, request |-> m.request,
-          version |-> Clean(s, m.request.operation.key)])
+  /\ SendMessage([type |-> "VersionReply", server |-> m.server,
+                  request |-> m.request,
+                  version |-> Clean(s, m.request.operation.key)])
 
 OnlyTheTailCrashes == {role[a], role[b]} \cap {"Crashed"} = {}
 

@@ -23,7 +23,7 @@ Of(o, tags, known) == {t \in tags : known[t].object = o}
 
 \* Each replica returns what its type specifies for the visible updates, and
 \* equal sets of updates give equal values.
-Lawful(s, b, v) ==
+MeetsSpecification(s, b, v) ==
   /\ \A r \in Replica : \A o \in Object :
        Allowed(o, v[r][o], Of(o, s[r], b), b)
   /\ \A p, q \in Replica : \A o \in Object :
@@ -35,7 +35,7 @@ Closed(tags, b) ==
 Init ==
   /\ seen = [r \in Replica |-> {}]
   /\ obs = << >>
-  /\ Lawful(seen, obs, value)
+  /\ MeetsSpecification(seen, obs, value)
 
 OnlyOf(r) == \A p \in Replica \ {r} : seen'[p] = seen[p]
 
@@ -47,21 +47,21 @@ Do(r) ==
        /\ \A u \in DOMAIN obs : obs'[u] = obs[u]
        /\ obs'[t].saw = seen[r]
        /\ seen'[r] = seen[r] \cup {t}
-  /\ Lawful(seen', obs', value')
+  /\ MeetsSpecification(seen', obs', value')
 
 See(r) ==
   /\ OnlyOf(r)
   /\ UNCHANGED obs
   /\ seen[r] \subseteq seen'[r]
   /\ Closed(seen'[r], obs)
-  /\ Lawful(seen', obs', value')
+  /\ MeetsSpecification(seen', obs', value')
 
 Forget(r) ==
   /\ OnlyOf(r)
   /\ UNCHANGED obs
   /\ seen'[r] \subseteq seen[r]
   /\ Closed(seen'[r], obs)
-  /\ Lawful(seen', obs', value')
+  /\ MeetsSpecification(seen', obs', value')
 
 Next == \E r \in Replica : Do(r) \/ See(r) \/ Forget(r)
 

@@ -34,7 +34,7 @@ VARIABLES
   buffer,       \* the individual deltas that each keeps
   known,        \* each replica's knowledge of what another has seen
   net,          \* every message that was ever sent
-  mode,         \* "down", "nameless", or "named": with an incarnation
+  mode,         \* "down"; "nameless": up, without an incarnation; "named"
   crashes,      \* of each replica
   saved,        \* the backups of each replica's disk, oldest first
   restores      \* of old backups, of all replicas
@@ -58,15 +58,15 @@ Begin(r) ==
   /\ mode' = [mode EXCEPT ![r] = "named"]
   /\ UNCHANGED <<diskVars, known, net, faultVars>>
 
-\* The name of r's next update: no two updates ever have the same.
+\* The tag (dot) of r's next update, which is unique.
 NextTag(r) ==
   LET own == {t \in seen[r] : t[1] = r /\ t[2] = Incarnation(r)}
   IN  <<r, Incarnation(r), Cardinality(own) + 1>>
 
 DeltaOf(r, o, u) ==
-  LET moment == [tag |-> NextTag(r), lamport |-> Cardinality(seen[r]) + 1]
-      made == Mutate(o, state[r][o], u, moment)
-  IN  [tag |-> moment.tag, state |-> made.state, covers |-> made.covers]
+  LET event == [tag |-> NextTag(r), lamport |-> Cardinality(seen[r]) + 1]
+      made == Mutate(o, state[r][o], u, event)
+  IN  [tag |-> event.tag, state |-> made.state, covers |-> made.covers]
 
 MayUpdate(r) ==
   /\ NextTag(r)[3] <= UpdatesMax
@@ -97,7 +97,7 @@ Group(r, p) == Unseen(buffer[r], known[r][p])
 
 \* A deleted element may have been discarded where this delta arrives, and then
 \* nothing can be inserted after it there.
-Stands(r, o, d) ==
+HasLiveParent(r, o, d) ==
   Schema[o] = "Rga" =>
     \A t \in DOMAIN d.state :
       LET parent == d.state[t].parent
@@ -108,10 +108,10 @@ Stands(r, o, d) ==
 CanDelta(r, p) ==
   /\ Deltas
   /\ Missing(r, p) \subseteq TagsOf(buffer[r])
-  /\ \A o \in Object : \A d \in Group(r, p)[o] : Stands(r, o, d)
+  /\ \A o \in Object : \A d \in Group(r, p)[o] : HasLiveParent(r, o, d)
 
 \* For models that bound how much is sent, and when whole states are.
-Room(m) == TRUE
+WithinNetBound(m) == TRUE
 MaySend(r) == TRUE
 
 StateMessage(r) ==
@@ -120,7 +120,7 @@ StateMessage(r) ==
 Send(r) ==
   /\ mode[r] # "down"
   /\ MaySend(r)
-  /\ Room(StateMessage(r))
+  /\ WithinNetBound(StateMessage(r))
   /\ net' = net \cup {StateMessage(r)}
   /\ UNCHANGED <<diskVars, known, mode, faultVars>>
 
@@ -132,7 +132,7 @@ DeltaSend(r, p) ==
   /\ mode[r] # "down"
   /\ p \in Peer(r)
   /\ CanDelta(r, p)
-  /\ Room(DeltaMessage(r, p))
+  /\ WithinNetBound(DeltaMessage(r, p))
   /\ net' = net \cup {DeltaMessage(r, p)}
   /\ UNCHANGED <<diskVars, known, mode, faultVars>>
 
@@ -148,19 +148,19 @@ Joined(r, m) ==
 
 \* A delta is merged only if the receiver has seen its causal past, and has the
 \* parent of each inserted element.
-Fits(r, m, after) ==
-  m.type = "State" \/ (m.since \subseteq seen[r] /\ IsWholeStore(after))
+CanMerge(r, m, after) ==
+  m.type = "State" \/ (m.since \subseteq seen[r] /\ IsRootedStore(after))
 
 NewDeltas(r, m) ==
   IF m.type = "State" THEN NoDeltas ELSE Unseen(m.deltas, seen[r])
 
-\* Any message that was ever sent. One that does not fit only updates known.
+\* Any message that was ever sent. One that cannot be merged only updates known.
 Merge(r, m) ==
   /\ mode[r] # "down"
   /\ m \in net
   /\ m.source # r
   /\ LET after == Joined(r, m)
-     IN  IF Fits(r, m, after)
+     IN  IF CanMerge(r, m, after)
          THEN /\ state' = [state EXCEPT ![r] = after.state]
               /\ seen' = [seen EXCEPT ![r] = after.seen]
               /\ LET new == NewDeltas(r, m)
@@ -195,7 +195,7 @@ GcCausallyStable(r) ==
 (***************************************************************************)
 (* Crashes, backups, and disks that are old backups.                       *)
 (***************************************************************************)
-Nothing == [p \in Replica |-> {}]
+NoKnowledge == [p \in Replica |-> {}]
 
 Total(f) == RGA!Sum(f, Replica)
 
@@ -205,7 +205,7 @@ Crash(r) ==
   /\ Total(crashes) < MaxCrash
   /\ mode' = [mode EXCEPT ![r] = "down"]
   /\ crashes' = [crashes EXCEPT ![r] = @ + 1]
-  /\ known' = [known EXCEPT ![r] = Nothing]
+  /\ known' = [known EXCEPT ![r] = NoKnowledge]
   /\ UNCHANGED <<diskVars, net, saved, restores>>
 
 Restart(r) ==
@@ -242,7 +242,7 @@ InitAs(first) ==
   /\ state = [r \in Replica |-> NewDisk.state]
   /\ seen = [r \in Replica |-> NewDisk.seen]
   /\ buffer = [r \in Replica |-> NewDisk.buffer]
-  /\ known = [r \in Replica |-> Nothing]
+  /\ known = [r \in Replica |-> NoKnowledge]
   /\ net = {}
   /\ mode = [r \in Replica |-> first]
   /\ crashes = [r \in Replica |-> 0]
@@ -257,14 +257,14 @@ Faults(r) ==
   Crash(r) \/ \E k \in DOMAIN saved[r] : RestoreOldBackup(r, k)
 
 \* Everything but updates.
-Rest(r) ==
+NonUpdate(r) ==
   Begin(r) \/ Sync(r) \/ Learn(r) \/ GcCausallyStable(r) \/ Restart(r)
     \/ Snapshot(r) \/ Faults(r)
 
 Change(r) ==
   \E o \in Object : \E u \in Updates(o, state[r][o]) : Update(r, o, u)
 
-Next == \E r \in Replica : Change(r) \/ Rest(r)
+Next == \E r \in Replica : Change(r) \/ NonUpdate(r)
 
 Spec == Init /\ [][Next]_vars
 

@@ -24,13 +24,13 @@ ObservedUpdate(r, o, u) == Update(r, o, u) /\ obs' = Observed(r, o, u)
 HistoryChange(r) ==
   \E o \in Object : \E u \in Updates(o, state[r][o]) : ObservedUpdate(r, o, u)
 
-HistoryRest(r) == Rest(r) /\ UNCHANGED obs
+HistoryNonUpdate(r) == NonUpdate(r) /\ UNCHANGED obs
 
 HistoryInit == Init /\ obs = << >>
 \* For models in which every replica has an incarnation.
 HistoryInitNamed == InitAs("named") /\ obs = << >>
 
-HistoryNext == \E r \in Replica : HistoryChange(r) \/ HistoryRest(r)
+HistoryNext == \E r \in Replica : HistoryChange(r) \/ HistoryNonUpdate(r)
 
 \* A replica that is up keeps sending its current state, and a message that is
 \* sent infinitely often arrives. Updates and faults need not happen.

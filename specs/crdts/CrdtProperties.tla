@@ -74,7 +74,7 @@ GcSafeInv ==
   restores = 0 =>
     \A m \in net : \A r \in Replica :
       (m.type = "Delta" /\ m.since \subseteq seen[r]) =>
-        IsWholeStore(Joined(r, m))
+        IsRootedStore(Joined(r, m))
 
 \* When updates stop, all replicas converge, and stay so.
 ConvergesProp ==
@@ -84,9 +84,9 @@ ConvergesProp ==
 \* Reachability checks; each is expected to fail.
 DebugDeltaRefused ==
   \A m \in net : \A r \in Replica :
-    (m.type = "Delta" /\ m.source # r) => Fits(r, m, Joined(r, m))
+    (m.type = "Delta" /\ m.source # r) => CanMerge(r, m, Joined(r, m))
 DebugConverged ==
   ~(Cardinality(Tags) = OpsMax
-      /\ \A r \in Replica : seen[r] = Tags /\ known[r] # Nothing)
+      /\ \A r \in Replica : seen[r] = Tags /\ known[r] # NoKnowledge)
 
 =============================================================================

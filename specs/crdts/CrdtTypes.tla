@@ -20,7 +20,7 @@ Object == DOMAIN Schema
 
 \* Separate definitions, which the broken models override.
 JoinLww(a, b) == LWW!Join(a, b)
-MutateLww(state, update, moment) == LWW!Mutate(state, update, moment)
+MutateLww(state, update, event) == LWW!Mutate(state, update, event)
 
 Bottom(o) ==
   CASE Schema[o] = "LwwRegister" -> None
@@ -43,13 +43,13 @@ Updates(o, state) ==
     [] Schema[o] = "Rga" -> RGA!Updates(state)
 
 \* An update as a lattice element: what it adds, and the tags that it replaces.
-Mutate(o, state, update, moment) ==
-  CASE Schema[o] = "GCounter" -> GC!Mutate(state, update, moment)
-    [] Schema[o] = "PnCounter" -> PN!Mutate(state, update, moment)
-    [] Schema[o] = "LwwRegister" -> MutateLww(state, update, moment)
-    [] Schema[o] = "MvRegister" -> MV!Mutate(state, update, moment)
-    [] Schema[o] = "OrSet" -> ORS!Mutate(state, update, moment)
-    [] Schema[o] = "Rga" -> RGA!Mutate(state, update, moment)
+Mutate(o, state, update, event) ==
+  CASE Schema[o] = "GCounter" -> GC!Mutate(state, update, event)
+    [] Schema[o] = "PnCounter" -> PN!Mutate(state, update, event)
+    [] Schema[o] = "LwwRegister" -> MutateLww(state, update, event)
+    [] Schema[o] = "MvRegister" -> MV!Mutate(state, update, event)
+    [] Schema[o] = "OrSet" -> ORS!Mutate(state, update, event)
+    [] Schema[o] = "Rga" -> RGA!Mutate(state, update, event)
 
 Value(o, state) ==
   CASE Schema[o] = "GCounter" -> GC!Value(state)
@@ -70,7 +70,7 @@ Allowed(o, value, visible, obs) ==
     [] Schema[o] = "OrSet" -> ORS!Allowed(value, visible, obs)
     [] Schema[o] = "Rga" -> RGA!Allowed(value, visible, obs)
 
-IsWhole(o, state) == Schema[o] # "Rga" \/ RGA!IsWhole(state)
+IsRooted(o, state) == Schema[o] # "Rga" \/ RGA!IsRooted(state)
 
 Discard(o, state, stable) ==
   IF Schema[o] = "Rga" THEN RGA!Discard(state, stable) ELSE state
@@ -88,12 +88,12 @@ JoinStores(a, b) ==
 
 \* Each delta is one update of one object. The join of several does not depend
 \* on their order.
-RECURSIVE Together(_, _)
-Together(o, deltas) ==
+RECURSIVE JoinDeltas(_, _)
+JoinDeltas(o, deltas) ==
   IF deltas = {} THEN [state |-> Bottom(o), seen |-> {}]
   ELSE LET d == CHOOSE d \in deltas : TRUE
            one == [state |-> d.state, seen |-> {d.tag} \cup d.covers]
-           rest == Together(o, deltas \ {d})
+           rest == JoinDeltas(o, deltas \ {d})
        IN  [state |-> Join(o, one, rest), seen |-> one.seen \cup rest.seen]
 
 NoDeltas == [o \in Object |-> {}]
@@ -110,9 +110,9 @@ Unseen(deltas, tags) ==
 WithDeltas(store, deltas) ==
   LET new == Unseen(deltas, store.seen)
   IN  [state |-> [o \in Object |->
-         Join(o, Part(store, o), Together(o, new[o]))],
+         Join(o, Part(store, o), JoinDeltas(o, new[o]))],
        seen |-> store.seen \cup TagsOf(new)]
 
-IsWholeStore(store) == \A o \in Object : IsWhole(o, store.state[o])
+IsRootedStore(store) == \A o \in Object : IsRooted(o, store.state[o])
 
 =============================================================================

@@ -17,8 +17,8 @@ Join(a, b) ==
 
 Updates(state) == {[type |-> "increment", amount |-> n] : n \in Amount}
 
-Mutate(state, update, moment) ==
-  LET actor == Actor(moment.tag)
+Mutate(state, update, event) ==
+  LET actor == Actor(event.tag)
   IN  [state |-> [x \in {actor} |-> Count(state, actor) + update.amount],
        covers |-> {}]
 

@@ -29,9 +29,9 @@ Updates(state) ==
 Stamp(state, clock) ==
   IF state = None THEN clock ELSE Max(clock, state.time + 1)
 
-Mutate(state, update, moment) ==
+Mutate(state, update, event) ==
   [state |-> [time |-> Stamp(state, update.clock),
-              actor |-> Actor(moment.tag), value |-> update.value],
+              actor |-> Actor(event.tag), value |-> update.value],
    covers |-> {}]
 
 Value(state) == IF state = None THEN None ELSE state.value

@@ -8,7 +8,7 @@ EXTENDS CrdtHistory, TLC
 CONSTANTS a, b, c,
           NetMax        \* how many different messages are sent
 
-RoomFor(m) == m \in net \/ Cardinality(net) < NetMax
+FewMessages(m) == m \in net \/ Cardinality(net) < NetMax
 
 \* Whole states go only where deltas do not suffice.
 OnlyIfNeeded(r) == (\E p \in Peer(r) : ~CanDelta(r, p)) = TRUE
@@ -42,8 +42,8 @@ JoinByTimeAlone(x, y) ==
   ELSE IF x.state.time < y.state.time THEN y.state ELSE x.state
 
 \* A write is stamped with the local clock, even if it replaces a later write.
-MutateByWallClock(old, update, moment) ==
-  LWW!Mutate(None, update, moment)
+MutateByWallClock(old, update, event) ==
+  LWW!Mutate(None, update, event)
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -53,10 +53,10 @@ MutateByWallClock(old, update, moment) ==
 SameIncarnation(r) == 1
 
 \* An update that was seen here counts as seen by all.
-SeenHere(r) == seen[r]
+StableIfSeenLocally(r) == seen[r]
 
 \* Deltas are joined wherever they arrive.
-Anywhere(r, m, after) == TRUE
+MergeWithoutCausalCheck(r, m, after) == TRUE
 
 \* Messages to b need not arrive.
 CurrentOneWay(r, p) ==

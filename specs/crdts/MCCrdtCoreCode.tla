@@ -17,11 +17,13 @@ OneObject ==
 Ranks == [r \in Replica |-> IF r = a THEN 1 ELSE IF r = b THEN 2 ELSE 3]
 
 \* The most complex type: it has an order, tombstones, and their collection.
-One == [text |-> "Rga"]
-Five == [clicks |-> "GCounter", stock |-> "PnCounter", title |-> "LwwRegister",
-         shape |-> "MvRegister", labels |-> "OrSet"]
-Six == [clicks |-> "GCounter", stock |-> "PnCounter", title |-> "LwwRegister",
-        shape |-> "MvRegister", labels |-> "OrSet", text |-> "Rga"]
+TextSchema == [text |-> "Rga"]
+FiveTypes ==
+  [clicks |-> "GCounter", stock |-> "PnCounter", title |-> "LwwRegister",
+   shape |-> "MvRegister", labels |-> "OrSet"]
+SixTypes ==
+  [clicks |-> "GCounter", stock |-> "PnCounter", title |-> "LwwRegister",
+   shape |-> "MvRegister", labels |-> "OrSet", text |-> "Rga"]
 
 \* The two replicas are symmetric, so only one has a bad disk.
 FaultsOfA(r) ==

@@ -11,8 +11,8 @@ CONSTANT Elem       \* the values that may be written
 
 Updates(state) == {[type |-> "write", value |-> v] : v \in Elem}
 
-Mutate(state, update, moment) ==
-  [state |-> [t \in {moment.tag} |-> update.value],
+Mutate(state, update, event) ==
+  [state |-> [t \in {event.tag} |-> update.value],
    covers |-> DOMAIN state]
 
 Value(state) == Items(state)

@@ -13,9 +13,9 @@ CONSTANT Elem       \* what may be in the set
 Updates(state) ==
   {[type |-> t, elem |-> e] : t \in {"add", "remove"}, e \in Elem}
 
-Mutate(state, update, moment) ==
+Mutate(state, update, event) ==
   [state |-> IF update.type = "add"
-             THEN [t \in {moment.tag} |-> update.elem] ELSE << >>,
+             THEN [t \in {event.tag} |-> update.elem] ELSE << >>,
    covers |-> {t \in DOMAIN state : state[t] = update.elem}]
 
 Value(state) == Items(state)

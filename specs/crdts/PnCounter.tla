@@ -22,8 +22,8 @@ Updates(state) ==
   {[type |-> t, amount |-> n] :
      t \in {"increment", "decrement"}, n \in Amount}
 
-Mutate(state, update, moment) ==
-  LET actor == Actor(moment.tag)
+Mutate(state, update, event) ==
+  LET actor == Actor(event.tag)
       entry == Entry(state, actor)
   IN  [state |-> [x \in {actor} |->
          IF update.type = "increment"

@@ -46,17 +46,17 @@ Updates(state) ==
       \cup {[type |-> "delete", target |-> t] : t \in present}
 
 \* The time of an element is larger than that of each one its author saw.
-Mutate(state, update, moment) ==
+Mutate(state, update, event) ==
   [state |-> IF update.type = "insert"
-     THEN [t \in {moment.tag} |->
-            [parent |-> update.after, time |-> moment.lamport,
+     THEN [t \in {event.tag} |->
+            [parent |-> update.after, time |-> event.lamport,
              elem |-> update.elem, deleted |-> {}]]
      ELSE [t \in {update.target} |->
-            [state[t] EXCEPT !.deleted = {moment.tag}]],
+            [state[t] EXCEPT !.deleted = {event.tag}]],
    covers |-> {}]
 
-\* Whether each element has its place.
-IsWhole(state) ==
+\* Whether the parent of each element is in the tree.
+IsRooted(state) ==
   \A t \in DOMAIN state : state[t].parent \in DOMAIN state \cup {Root}
 
 \* Without the leaves of which a deletion is stable; one layer.
@@ -87,7 +87,7 @@ Order(state) == Walk(state, Children(state, Root))
 Value(state) ==
   SelectSeq(Order(state), LAMBDA t : ~IsTombstone(state, t))
 
-Place(list, x) == CHOOSE i \in DOMAIN list : list[i] = x
+Position(list, x) == CHOOSE i \in DOMAIN list : list[i] = x
 
 IsIn(list, x) == \E i \in DOMAIN list : list[i] = x
 
@@ -99,12 +99,12 @@ Allowed(value, visible, obs) ==
       /\ Len(value) = Cardinality(inserted \ deleted)
       /\ \A t \in inserted \ deleted :
            LET after == obs[t].update.after
-           IN  IsIn(value, after) => Place(value, after) < Place(value, t)
+           IN  IsIn(value, after) => Position(value, after) < Position(value, t)
 
 \* Two lists have their common elements in the same order.
 Agree(list, other) ==
   \A i, j \in DOMAIN list :
     (i < j /\ IsIn(other, list[i]) /\ IsIn(other, list[j])) =>
-      Place(other, list[i]) < Place(other, list[j])
+      Position(other, list[i]) < Position(other, list[j])
 
 =============================================================================

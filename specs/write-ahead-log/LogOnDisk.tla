@@ -14,7 +14,7 @@ CONSTANTS
   Tx,
   Page,
   None,          \* no transaction, no page, no frame
-  Older,         \* <<t, u>>: the session of t has gone on to u
+  Older,         \* <<t, u>>: t precedes u in their session
   Segments,      \* the number of files in the ring
   SegmentFrames, \* the number of frames in each of them
   MaxLog         \* a bound on the frames that are ever written
@@ -28,10 +28,10 @@ Slot(n) == <<"log", ((n - 1) % Capacity) + 1>>
 Segment(k) == {<<"log", i>> : i \in (k - 1) * SegmentFrames + 1
                                      .. k * SegmentFrames}
 Log == {<<"log", i>> : i \in 1 .. Capacity}
-Home(p) == <<"page", p>>
-Homes == {Home(p) : p \in Page}
+PageSlot(p) == <<"page", p>>
+PageFile == {PageSlot(p) : p \in Page}
 Control == <<"control", 0>>
-Place == Log \cup Homes \cup {Control}
+Place == Log \cup PageFile \cup {Control}
 
 Min(S) == CHOOSE n \in S : \A m \in S : n <= m
 Max(S) == CHOOSE n \in S : \A m \in S : m <= n
@@ -42,16 +42,16 @@ SegmentEnd(n) == (((n - 1) \div SegmentFrames) + 1) * SegmentFrames
 FileOf(n) == ((n - 1) % Capacity) \div SegmentFrames
 
 Blank == [value |-> None, lsn |-> 0]
-Gone == [type |-> "gone"]
+Truncated == [type |-> "gone"]
 
 \* A new disk. There is no control file before the others are durable.
 Empty ==
   [place \in Place |->
-    Settled(IF place \in Homes THEN Blank ELSE None)]
+    Settled(IF place \in PageFile THEN Blank ELSE None)]
 
 ----------------------------------------------------------------------------
-\* Op(x). TLC computes arguments and LETs anew at every use where they are
-\* primed; what a name is bound to here, it computes once.
+\* Op(x), with x evaluated once.  TLC evaluates a primed argument or LET at
+\* every use, but a bound variable only once.
 Once(Op(_), x) == CHOOSE result \in {Op(value) : value \in {x}} : TRUE
 
 IsFrame(content, n) ==
@@ -72,13 +72,13 @@ EndedOf(content) ==
 ReadLog(content) ==
   LET start == StartOf(content)
   IN  ReadFrom(content, start, Min({MaxLog, start - 1 + Capacity}),
-               [n \in 1 .. start - 1 |-> Gone])
+               [n \in 1 .. start - 1 |-> Truncated])
 
 \* The log records of a transaction. One that was rolled back may begin again
 \* under its name, and its earlier records then no longer count.
 Frames(frames, t, type) ==
   {n \in DOMAIN frames : frames[n].type = type /\ frames[n].tx = t}
-Of(frames, t) ==
+RecordsOf(frames, t) ==
   UNION {Frames(frames, t, type) :
            type \in {"update", "undo", "commit", "abort"}}
 Updates(frames, t) ==
@@ -90,8 +90,8 @@ Changes(frames, p) ==
 
 HasCommitted(frames, t) == Frames(frames, t, "commit") # {}
 IsLoser(frames, t) ==
-  Of(frames, t) # {}
-    /\ frames[Max(Of(frames, t))].type \in {"update", "undo"}
+  RecordsOf(frames, t) # {}
+    /\ frames[Max(RecordsOf(frames, t))].type \in {"update", "undo"}
 
 \* Updates that have not been undone: an undo is always of the last of them.
 ToUndo(frames, t) ==
@@ -106,7 +106,7 @@ Latest(S) == {t \in S : \A u \in S : <<t, u>> \notin Older}
 ----------------------------------------------------------------------------
 Images(content) ==
   [p \in Page |->
-    IF content[Home(p)] = Torn THEN Blank ELSE content[Home(p)]]
+    IF content[PageSlot(p)] = Torn THEN Blank ELSE content[PageSlot(p)]]
 
 \* Redo repeats history: every frame is applied. Skipping a frame because the
 \* page has a larger LSN would assume that the image is durable.

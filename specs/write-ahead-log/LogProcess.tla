@@ -1,14 +1,14 @@
 ----------------------------- MODULE LogProcess -----------------------------
 (***************************************************************************)
 (* The process of WriteAheadLog while it runs: transactions are logged,    *)
-(* the log is synced, pages are flushed, the log is cut.                   *)
+(* the log is synced, pages are flushed, the log is truncated.             *)
 (***************************************************************************)
 EXTENDS LogOnDisk
 
 CONSTANTS
   UpdatesMax,   \* of one transaction
   MaxCrash,     \* a bound on the stops of the process
-  MaxFailure,   \* so many syncs fail
+  MaxFailure,   \* a bound on the failed syncs
   TornMax       \* a bound on the torn places in one power failure
 
 VARIABLES
@@ -21,9 +21,9 @@ VARIABLES
   syncing,    \* the sync in progress: of the log up to here, or, while the
               \* ring is rewritten, of this segment
   mem,        \* [Page -> [value, lsn]], the buffer pool
-  home,       \* [Page -> lsn], the image that is known to be durable
+  home,       \* [Page -> the page LSN that is known to be durable on disk]
   flushing,   \* the page that is being written and its image, or None
-  cutting,    \* the control file that is being written, or None
+  cutting,    \* the checkpoint in progress: its control file, or None
   st,         \* [Tx -> "idle", "active", "committing", "rolling back"]
   crashes,
   failures
@@ -111,13 +111,13 @@ EndAbort(t) ==
 (* wrapped around, newer frames in it may become durable before their      *)
 (* turn, and the process does not count on them.                           *)
 (***************************************************************************)
-ComeRound ==
+WrappedSlots ==
   {Slot(n) : n \in {m \in SegmentEnd(synced + 1) + 1 .. Len(log) :
                        FileOf(m) = FileOf(synced + 1)}}
 
 Covered ==
   {{Slot(n) : n \in synced + 1 .. syncing} \cup newer :
-     newer \in SUBSET ComeRound}
+     newer \in SUBSET WrappedSlots}
 
 BeginSync ==
   /\ mode = "running"
@@ -149,14 +149,14 @@ Flush(p) ==
   /\ mem[p].lsn > home[p]
   /\ mem[p].lsn <= synced
   /\ flushing' = [page |-> p, image |-> mem[p]]
-  /\ disk' = Put(disk, Home(p), mem[p])
+  /\ disk' = Put(disk, PageSlot(p), mem[p])
   /\ UNCHANGED <<mode, controlVars, logVars, mem, home, st, faultVars>>
 
 PageSynced ==
   /\ mode = "running"
   /\ flushing # None
   /\ home' = [home EXCEPT ![flushing.page] = flushing.image.lsn]
-  /\ disk' = SyncOf(disk, Homes)
+  /\ disk' = SyncOf(disk, PageFile)
   /\ flushing' = None
   /\ UNCHANGED <<mode, controlVars, logVars, mem, st, faultVars>>
 
@@ -176,14 +176,15 @@ MayBeUndone(t) ==
 FirstNeeded ==
   Min({synced + 1}
       \cup UNION {{n \in Changes(log, p) : n > home[p]} : p \in Page}
-      \cup UNION {Of(log, t) : t \in {u \in Tx : MayBeUndone(u)}})
+      \cup UNION {RecordsOf(log, t) : t \in {u \in Tx : MayBeUndone(u)}})
 
 EndedBefore(n) ==
   Latest(ended \cup {t \in Tx : \E m \in Frames(log, t, "commit") : m < n})
 
-Cut(n, done) == [start |-> n, ended |-> done]
+ControlOf(n, done) == [start |-> n, ended |-> done]
 
-\* All of the ring: the log, and nothing where it holds no frame of it.
+\* The disk after the ring is rewritten: the log's frames, and all other slots
+\* erased.
 Rewritten(d) ==
   [place \in Place |->
     IF place \notin Log THEN d[place]
@@ -194,7 +195,7 @@ Checkpoint ==
   /\ mode = "running"
   /\ cutting = None
   /\ FirstNeeded > start
-  /\ cutting' = [control |-> Cut(FirstNeeded, EndedBefore(FirstNeeded)),
+  /\ cutting' = [control |-> ControlOf(FirstNeeded, EndedBefore(FirstNeeded)),
                  phase |-> "file"]
   /\ UNCHANGED <<disk, mode, start, ended, logVars, pageVars, st, faultVars>>
 
@@ -213,7 +214,7 @@ ControlSynced ==
   /\ cutting' = None
   /\ start' = cutting.control.start
   /\ ended' = cutting.control.ended
-  /\ log' = [n \in DOMAIN log |-> IF n < start' THEN Gone ELSE log[n]]
+  /\ log' = [n \in DOMAIN log |-> IF n < start' THEN Truncated ELSE log[n]]
   /\ LET settled == SyncOf(disk, {Control})
      IN  IF mode = "running"
          THEN disk' = settled /\ UNCHANGED <<mode, syncing>>

@@ -6,7 +6,7 @@
 EXTENDS WriteAheadLogProperties, TLC
 
 Symmetry == Permutations(Tx) \cup Permutations(Page)
-EachAlone == {}
+NoSessions == {}
 
 ----------------------------------------------------------------------------
 (***************************************************************************)
@@ -18,11 +18,11 @@ FlushTooSoon(p) ==
   /\ flushing = None
   /\ mem[p].lsn > home[p]
   /\ flushing' = [page |-> p, image |-> mem[p]]
-  /\ disk' = Put(disk, Home(p), mem[p])
+  /\ disk' = Put(disk, PageSlot(p), mem[p])
   /\ UNCHANGED <<mode, controlVars, logVars, mem, home, st, faultVars>>
 
 \* A commit is acknowledged before it is synced.
-CommitAndTell(t) ==
+CommitWithoutSync(t) ==
   /\ CanAppend
   /\ st[t] = "active"
   /\ Write([type |-> "commit", lsn |-> Len(log) + 1, tx |-> t])
@@ -34,7 +34,7 @@ NewerSynced ==
   /\ mode = "running"
   /\ syncing # 0
   /\ \E places \in Covered : disk' = SyncOf(disk, places)
-  /\ synced' = IF ComeRound = {} THEN syncing ELSE Len(log)
+  /\ synced' = IF WrappedSlots = {} THEN syncing ELSE Len(log)
   /\ syncing' = 0
   /\ st' = [t \in Tx |->
        IF st[t] = "committing"
@@ -42,16 +42,16 @@ NewerSynced ==
        THEN "idle" ELSE st[t]]
   /\ UNCHANGED <<mode, controlVars, log, pageVars, faultVars>>
 
-\* The log is cut where no transaction needs it, ignoring dirty pages.
+\* The log is truncated where no transaction needs it, ignoring dirty pages.
 NeededByTransactions ==
   Min({synced + 1}
-      \cup UNION {Of(log, t) : t \in {u \in Tx : MayBeUndone(u)}})
+      \cup UNION {RecordsOf(log, t) : t \in {u \in Tx : MayBeUndone(u)}})
 
 \* A rollback counts as complete before its abort record is durable.
-OpenAlone(t) == IsOpen(t)
+OnlyIfOpen(t) == IsOpen(t)
 
 \* The checkpoint forgets which transactions have committed.
-EndedNobody(n) == {}
+NoCommitsRecorded(n) == {}
 
 \* The ring is used again as soon as the new control file has its name, which
 \* is lost if the directory was not synced.
@@ -63,7 +63,8 @@ ControlRenamed ==
      THEN /\ cutting' = None
           /\ start' = cutting.control.start
           /\ ended' = cutting.control.ended
-          /\ log' = [n \in DOMAIN log |-> IF n < start' THEN Gone ELSE log[n]]
+          /\ log' = [n \in DOMAIN log |->
+                       IF n < start' THEN Truncated ELSE log[n]]
      ELSE /\ cutting' = [cutting EXCEPT !.phase = "name"]
           /\ UNCHANGED <<start, ended, log>>
   /\ UNCHANGED <<mode, synced, syncing, pageVars, st, faultVars>>
@@ -82,7 +83,7 @@ SyncFailsAndIsRetried(places) ==
 (* Bugs of recovery.                                                       *)
 (***************************************************************************)
 \* Losers are not undone.
-NobodyLost(frames, t) == FALSE
+NoLosers(frames, t) == FALSE
 
 \* Redo is skipped, and the images are trusted.
 NoRedo(frames, n, pages) == pages

@@ -2,9 +2,9 @@
 (***************************************************************************)
 (* A write-ahead log in the manner of ARIES (Mohan et al., ACM TODS 17(1), *)
 (* 1992): transactions over pages, steal and no-force, compensation        *)
-(* records, group commit, checkpoints that cut the log, and a recovery     *)
-(* that may crash and begin again. The disk is that of Disk.tla; what lies *)
-(* on it, and how it is read, is in LogOnDisk.tla.                         *)
+(* records, group commit, checkpoints that truncate the log, and a         *)
+(* recovery that may crash and begin again. The disk is that of Disk.tla;  *)
+(* what lies on it, and how it is read, is in LogOnDisk.tla.               *)
 (*                                                                         *)
 (* After a failed sync the process stops. On its restart it rewrites the   *)
 (* data that it has read, since reading does not prove it durable: first   *)
@@ -20,7 +20,7 @@ EXTENDS LogProcess
 (* Recovery: analysis and redo in one step. The data that was read is then *)
 (* rewritten, and losers are undone in the background (Undo).              *)
 (***************************************************************************)
-Idle ==
+ClearMemory ==
   /\ start' = 1
   /\ ended' = {}
   /\ log' = << >>
@@ -42,11 +42,11 @@ Open(content) ==
       /\ synced' = StartOf(content) - 1
       /\ syncing' = 0
       /\ mem' = redone
-      \* A page without a log record was durable when the log was cut.
+      \* A page without a log record was durable when the log was truncated.
       /\ home' = [p \in Page |->
            IF Changes(frames, p) = {} THEN redone[p].lsn ELSE 0]
       /\ flushing' = None
-      /\ cutting' = [control |-> Cut(start', ended'), phase |-> "file"]
+      /\ cutting' = [control |-> ControlOf(start', ended'), phase |-> "file"]
       /\ st' = [t \in Tx |->
            IF IsLoser(frames, t) THEN "rolling back" ELSE "idle"]
 
@@ -54,7 +54,7 @@ Open(content) ==
 Restart ==
   /\ mode = "down"
   /\ IF disk[Control].cached = None
-     THEN mode' = "formatting" /\ Idle
+     THEN mode' = "formatting" /\ ClearMemory
      ELSE Open(Cached(disk))
   /\ UNCHANGED <<disk, faultVars>>
 
@@ -79,7 +79,7 @@ Stop ==
   /\ mode # "down"
   /\ mode' = "down"
   /\ crashes' = crashes + 1
-  /\ Idle
+  /\ ClearMemory
 
 PowerFails(kept, torn) ==
   /\ crashes < MaxCrash
@@ -103,7 +103,7 @@ BeingSynced ==
   \cup (IF syncing = 0 THEN {}
         ELSE IF mode = "running" THEN Covered
         ELSE {Segment(syncing)})
-  \cup (IF flushing = None THEN {} ELSE {Homes})
+  \cup (IF flushing = None THEN {} ELSE {PageFile})
   \cup (IF cutting = None THEN {} ELSE
          {IF cutting.phase = "file" THEN {} ELSE {Control}})
 
@@ -137,7 +137,7 @@ Transaction(t) ==
   (\E p \in Page : Update(t, p)) \/ Commit(t) \/ Abort(t) \/ Undo(t)
     \/ EndAbort(t)
 
-Work ==
+Background ==
   BeginSync \/ LogSynced \/ (\E p \in Page : Flush(p)) \/ PageSynced
     \/ Checkpoint \/ ControlWritten \/ ControlSynced
 
@@ -149,7 +149,7 @@ Faults ==
   \/ ProcessFails
   \/ \E places \in BeingSynced : SyncFails(places)
 
-Next == (\E t \in Tx : Transaction(t)) \/ Work \/ Recovery \/ Faults
+Next == (\E t \in Tx : Transaction(t)) \/ Background \/ Recovery \/ Faults
 
 \* Clients, checkpoints and faults have no fairness.
 Fairness ==

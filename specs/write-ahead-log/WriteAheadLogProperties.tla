@@ -15,7 +15,7 @@ Frame ==
 
 IsContent(place, content) ==
   CASE place \in Log -> content \in Frame \cup {None, Torn}
-    [] place \in Homes -> content \in Image \cup {Torn}
+    [] place \in PageFile -> content \in Image \cup {Torn}
     [] OTHER -> content \in ControlFile \cup {None}
 
 TypeOK ==
@@ -27,7 +27,7 @@ TypeOK ==
   /\ start \in 1 .. MaxLog + 1
   /\ ended \subseteq Tx
   /\ Len(log) <= MaxLog
-  /\ \A n \in DOMAIN log : log[n] \in Frame \cup {Gone}
+  /\ \A n \in DOMAIN log : log[n] \in Frame \cup {Truncated}
   /\ synced \in 0 .. MaxLog
   /\ syncing \in 0 .. MaxLog
   /\ mem \in [Page -> Image]
@@ -60,7 +60,7 @@ DurableProp == [][CommittedNow \subseteq CommittedNow']_vars
 \* An image reaches the disk only after its log records.
 WalRuleInv ==
   \A p \in Page :
-    LET image == disk[Home(p)].durable
+    LET image == disk[PageSlot(p)].durable
     IN  image = Torn \/ image.lsn <= Len(ReadLog(Durable(disk)))
 
 \* Recovery would read a prefix of the written log, and no stale frame from
@@ -72,14 +72,14 @@ NoGarbageReplayedInv ==
         /\ \A n \in start .. Len(frames) : frames[n] = log[n]
 
 \* Commits become durable in the order of the log.
-CommitOrderKeptInv ==
+CommitOrderInv ==
   \A t, u \in Tx : \A n \in Frames(log, t, "commit") :
     \A m \in Frames(log, u, "commit") :
       (n < m /\ u \in CommittedNow) => t \in CommittedNow
 
 \* If a page is torn, the log has a full image of it.
 TornPageInv ==
-  \A p \in Page : disk[Home(p)].durable = Torn =>
+  \A p \in Page : disk[PageSlot(p)].durable = Torn =>
     Changes(ReadLog(Durable(disk)), p) # {}
 
 \* A read of an unlocked page returns what a crash would leave.
@@ -122,7 +122,7 @@ RefinesDurableMap == Map!Spec
 DebugCommitted == CommittedNow # Tx
 DebugStolen ==
   \A p \in Page :
-    LET image == disk[Home(p)].durable
+    LET image == disk[PageSlot(p)].durable
     IN  image = Torn \/ image.value = None \/ image.value \in CommittedNow
 DebugGarbage ==
   mode = "opening" => \A n \in Lsn :

@@ -65,7 +65,7 @@ export const duplicate =
 function inTransit(world: World, type: string, source: NodeId, dest: NodeId): Envelope {
   const isIt = (one: Envelope) => one.type === type && one.source === source && one.dest === dest;
   const message = world.network.inFlight.find(isIt);
-  if (message === undefined) throw new Error(`no ${type} is under way from ${source} to ${dest}`);
+  if (message === undefined) throw new Error(`no ${type} is in flight from ${source} to ${dest}`);
   return message;
 }
 
@@ -102,11 +102,11 @@ export class Stage {
    * Runs the servers, the master and the network until only retry timers are left.
    */
   work(): this {
-    const patient = new Set(['retry', 'register', 'announce']);
+    const timeouts = new Set(['retry', 'register', 'announce']);
     for (let limit = 0; limit < 500; limit++) {
       const next = enabledEvents(this.world).find(
         (event) =>
-          event.type === 'deliver' || (event.type === 'timer' && !patient.has(event.timer)),
+          event.type === 'deliver' || (event.type === 'timer' && !timeouts.has(event.timer)),
       );
       if (next === undefined) return this;
       this.#take(next);

@@ -53,10 +53,10 @@ test('an update that never left a server that crashed is sent again by the one b
 
   const model = await locateModel('chain-replication');
   const folder = journalsOf(stage);
-  const told = eventsFromJournals(model, folder);
-  expect(told.repeated).toBe(told.steps);
-  expect(told.events).toEqual(stage.steps.map(({ event }) => event).map(withKept));
-  expect(await runRecorded(model, told.events)).toEqual({
+  const recovered = eventsFromJournals(model, folder);
+  expect(recovered.repeated).toBe(recovered.steps);
+  expect(recovered.events).toEqual(stage.steps.map(({ event }) => event).map(withKept));
+  expect(await runRecorded(model, recovered.events)).toEqual({
     failure: undefined,
     unjudged: undefined,
   });

@@ -13,7 +13,7 @@ import type { PnCounter } from '../../../impl/crdts/pn-counter.ts';
 import type { Rga } from '../../../impl/crdts/rga.ts';
 import type { TypeName } from '../../../impl/crdts/store.ts';
 
-/** An element, and the events that it tells of. */
+/** An element, and the events that it covers. */
 export interface Part<State = unknown> {
   readonly state: State;
   readonly dots: ReadonlySet<Dot>;
@@ -72,7 +72,7 @@ const decompositions = {
 /** `bottom`: of the type. */
 export function decompose(type: TypeName, whole: Part, bottom: unknown): readonly Part[] {
   const parts = (decompositions[type] as Decompose<unknown>)(whole);
-  const told = new Set(parts.flatMap(({ dots }) => [...dots]));
-  const others = [...whole.dots].filter((dot) => !told.has(dot));
+  const covered = new Set(parts.flatMap(({ dots }) => [...dots]));
+  const others = [...whole.dots].filter((dot) => !covered.has(dot));
   return [...parts, ...others.map((dot) => ({ state: bottom, dots: new Set([dot]) }))];
 }

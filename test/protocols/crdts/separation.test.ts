@@ -10,17 +10,17 @@ import { kv } from '../../../harness/consistency/objects/kv.ts';
 import { judgeRegisters } from '../../../harness/consistency/registers/judge.ts';
 import { crdts } from '../../../impl/crdts/crdts.ts';
 import type { Operation as Called, Output } from '../../../impl/crdts/replica-program.ts';
-import { begin, read, tell, update } from '../../../models/crdts/moves.ts';
+import { begin, read, syncTo, update } from '../../../models/crdts/moves.ts';
 import { Stage } from './stage.ts';
 
 type Choice = readonly [
-  'write x' | 'write y' | 'read x' | 'read y' | 'tell',
+  'write x' | 'write y' | 'read x' | 'read y' | 'sync',
   node: number,
   other: number,
 ];
 
 const choices = fc.array(
-  fc.tuple(fc.constantFrom('write x', 'write y', 'read x', 'read y', 'tell'), fc.nat(1), fc.nat(3)),
+  fc.tuple(fc.constantFrom('write x', 'write y', 'read x', 'read y', 'sync'), fc.nat(1), fc.nat(3)),
   { minLength: 4, maxLength: 20 },
 ) as fc.Arbitrary<Choice[]>;
 
@@ -32,7 +32,7 @@ function play(list: readonly Choice[]): Stage {
   for (const [index, [what, at, other]] of list.entries()) {
     const node = names[at] as string;
     const object = what.slice(-1);
-    if (what === 'tell') stage.play(...tell(node, names[1 - at] as string));
+    if (what === 'sync') stage.play(...syncTo(node, names[1 - at] as string));
     else if (what.startsWith('read')) stage.play(read(node, object));
     else stage.play(update(node, object, { type: 'write', value: `v${index}` }, other));
   }

@@ -12,7 +12,7 @@ import {
   deadElements,
   deltaOf,
   emptyStore,
-  isWhole,
+  isRootedIn,
   joinStores,
   readObject,
   type Store,
@@ -167,6 +167,6 @@ describe('tombstones', () => {
     const moment = { dot: 'b#1.1', actor: 'b#1', lamport: 2, clock: 0 };
     const update = { type: 'insert', after: b.dots[0], elem: 'y' };
     const delta = deltaOf(schema, b.store, { object: 'text', update }, moment) as Delta;
-    expect(isWhole(schema, withDelta(schema, gone, delta), delta)).toBe(false);
+    expect(isRootedIn(schema, withDelta(schema, gone, delta), delta)).toBe(false);
   });
 });

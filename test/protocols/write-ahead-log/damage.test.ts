@@ -42,7 +42,7 @@ function refusalOf(stage: Stage, files: ReadonlyMap<string, string>): string | u
 
 describe.each([
   ['with a commit in its log', logged],
-  ['whose log was cut', cut],
+  ['whose log was truncated', cut],
 ])('a store %s', (_, moves) => {
   test.each([
     ['control', undefined, /^the control file is missing, although log.1 has content$/],

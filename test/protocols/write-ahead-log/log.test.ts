@@ -17,7 +17,6 @@ import {
   append,
   beginLogSync,
   capacity,
-  cutBefore,
   endLogSync,
   entryAt,
   format,
@@ -27,6 +26,7 @@ import {
   nextSegment,
   readLog,
   rewrite,
+  truncateBefore,
 } from '../../../impl/write-ahead-log/log.ts';
 
 const options: LogOptions<string> = {
@@ -106,7 +106,7 @@ describe('a log', () => {
         const { synced, start } = driver.log;
         if (what === 'append') driver.append(argument as string);
         else if (what === 'sync') driver.sync();
-        else if (what === 'cut') driver.log = cutBefore(driver.log, Math.max(start, synced));
+        else if (what === 'cut') driver.log = truncateBefore(driver.log, Math.max(start, synced));
         else {
           const written = [...driver.written];
           driver.crash(argument as number);
@@ -118,14 +118,14 @@ describe('a log', () => {
     },
   );
 
-  test('is full when its ring is, until its first frames are cut', () => {
+  test('is full when its ring is, until its first frames are truncated', () => {
     const driver = new Driver();
     for (let n = 1; n <= capacity(options); n++) expect(driver.append(`n${n}`)).toBe(true);
     expect(driver.append('more')).toBe(false);
     driver.sync();
     expect(driver.log.synced).toBe(3); // one sync, one file
     driver.sync();
-    driver.log = cutBefore(driver.log, 3);
+    driver.log = truncateBefore(driver.log, 3);
     expect(driver.append('seven')).toBe(true);
     expect(entryAt(driver.log, 7)).toBe('seven');
     expect(entryAt(driver.log, 2)).toBe(undefined);

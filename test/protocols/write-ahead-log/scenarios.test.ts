@@ -74,7 +74,7 @@ describe('a torn tail', () => {
 });
 
 describe('a failed sync', () => {
-  test('stops the store; what it reads again is written again before anybody relies on it', async () => {
+  test('stops the store; what it reads again is written again before any step relies on it', async () => {
     const stage = ready().play(...committing('a'), timer('sync'), synced('log', 'io error'));
     expect(stage.store()).toBe(undefined);
     expect(atRisk(stage)).toBe(0); // nothing of it will ever be durable

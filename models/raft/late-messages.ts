@@ -13,6 +13,7 @@ import {
 } from '../../impl/raft/replication.ts';
 import { lastIndex, lastTerm, type Server, termAt } from '../../impl/raft/server.ts';
 import { receiveChunk } from '../../impl/raft/snapshots.ts';
+import { cached } from '../lib/cached.ts';
 import { leads, type MessageOf, received, sent } from './steps.ts';
 
 const around = (value: number): readonly number[] => [value - 1, value, value + 1];
@@ -50,11 +51,12 @@ function appendsNothing(server: Server, message: AppendEntriesRequest): boolean 
 }
 
 function candidates(server: Server, source: string): readonly RequestVoteRequest[] {
-  const envelope = { type: 'RequestVoteRequest', source, dest: server.self } as const;
   return around(server.currentTerm).flatMap((term) =>
     around(lastTerm(server)).flatMap((lastLogTerm) =>
       around(lastIndex(server)).map((lastLogIndex) => ({
-        ...envelope,
+        type: 'RequestVoteRequest' as const,
+        source,
+        dest: server.self,
         term,
         lastLogTerm,
         lastLogIndex,
@@ -77,6 +79,16 @@ function votesByTheRules(server: Server, message: RequestVoteRequest): boolean {
     isGranted(preVote) === isPreVoted && isGranted(vote) === (isPreVoted || (isFree && lead >= 0))
   );
 }
+
+/** Cached, because most requests for votes leave the server as it is. */
+const checkVotes = cached((server: Server) =>
+  firstProblem(
+    server.servers
+      .filter((name) => name !== server.self)
+      .flatMap((name) => candidates(server, name)),
+    (message) => votesByTheRules(server, message),
+  ),
+);
 
 type Response = MessageOf<'AppendEntriesResponse'>;
 
@@ -187,13 +199,7 @@ export const lateMessages = [
   stepProperty<Node>(
     'a vote or pre-vote depends on the term, the earlier vote, the lease and the log',
     (step) => received(step, 'PreVoteRequest', 'RequestVoteRequest') !== undefined,
-    ({ after: { server } }) =>
-      firstProblem(
-        server.servers
-          .filter((name) => name !== server.self)
-          .flatMap((name) => candidates(server, name)),
-        (message) => votesByTheRules(server, message),
-      ),
+    ({ after }) => checkVotes(after.server),
   ),
   stepProperty<Node>(
     'a late response neither moves matchIndex nor confirms a read',

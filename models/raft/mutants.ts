@@ -192,6 +192,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro 2014, section 6.3',
     harm: 'A command that has already taken effect is executed a second time.',
     code: [patch(machine, 'hasSession', 'opened >= machine.ended', 'opened >= 0')],
+    shownBy: 'the oldest session expires, and its client is notified',
     spec: brokenSpec('MCSessionsBrokenReopens.cfg', 'AtMostOnceInv'),
   },
   {
@@ -254,7 +255,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro and Ousterhout 2014, figure 13: a new snapshot begins a new file',
     harm: 'The follower installs a state that never existed, and can serve it once it leads.',
     code: [patch(snapshots, 'heldOf', 'receiving?.index === index', 'receiving')],
-    shownBy: 'soak',
+    shownBy: 'a server that was away gets a snapshot in chunks, and lost chunks again',
     spec: brokenSpec('MCSnapshotTransferBrokenMixed.cfg', 'OneSnapshotInv'),
   },
   {
@@ -269,7 +270,7 @@ export const mutants: readonly Mutant[] = [
         `server.role === 'Leader' || message.term > server.currentTerm`,
       ),
     ],
-    shownBy: 'soak',
+    shownBy: 'one heartbeat restarts an election timer, and another leads to a snapshot',
   },
   {
     name: 'a follower commits up to the end of its own log',
@@ -293,7 +294,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(node, 'install', 'currentTerm, votedFor, log,', 'currentTerm, votedFor: null, log,'),
     ],
-    shownBy: 'soak',
+    shownBy: 'a snapshot arrives, and matching entries after it stay',
   },
   {
     name: 'the refusal of an earlier term echoes its round',

@@ -12,6 +12,7 @@ import type { Message } from '../../impl/raft/message.ts';
 import type { NamedStep } from '../../impl/raft/named-step.ts';
 import type { Input } from '../../impl/raft/node.ts';
 import { entryAt, type Server } from '../../impl/raft/server.ts';
+import { foldSent } from '../lib/fold-sent.ts';
 import { nodeOf, viewOf } from './abstraction.ts';
 import { releasedSteps } from './mapping.ts';
 import { settingOf } from './scopes.ts';
@@ -40,7 +41,8 @@ export const sessionMapping = spec.mapping({
     return {
       table: new Map(servers.map((name) => [name, tableOf(world, viewOf(world, name).server)])),
       opened: new Map(clients.map((name) => [name, openedBy(name)])),
-      ...messagesIn(world.network.everSent as readonly Message[]),
+      commands: commandsIn(world),
+      notices: noticesIn(world),
     };
   },
   actions: {
@@ -98,7 +100,6 @@ function applied(world: World, { action, state }: NamedStep): readonly Action[] 
 
 /** The engine converts only objects that it has not seen before. */
 const tables = new WeakMap<object, { readonly index: number }>();
-const sets = new WeakMap<object, { readonly commands: unknown; readonly notices: unknown }>();
 
 function tableOf(world: World, { applied: index, machine }: Server): object {
   const known = tables.get(machine);
@@ -112,19 +113,12 @@ function tableOf(world: World, { applied: index, machine }: Server): object {
   return table;
 }
 
-function messagesIn(everSent: readonly Message[]) {
-  const known = sets.get(everSent) ?? {
-    commands: new Set(
-      everSent.flatMap((one) =>
-        one.type === 'ClientRequest' && isWrite(one)
-          ? [commandOf({ ...one.request, opened: one.opened })]
-          : [],
-      ),
-    ),
-    notices: new Set(
-      everSent.flatMap((one) => (one.type === 'SessionExpired' ? [noticeOf(one)] : [])),
-    ),
-  };
-  sets.set(everSent, known);
-  return known;
-}
+const commandsIn = foldSent<ReadonlySet<object>, Message>(new Set(), (commands, message) =>
+  message.type === 'ClientRequest' && isWrite(message)
+    ? new Set(commands).add(commandOf({ ...message.request, opened: message.opened }))
+    : commands,
+);
+
+const noticesIn = foldSent<ReadonlySet<object>, Message>(new Set(), (notices, message) =>
+  message.type === 'SessionExpired' ? new Set(notices).add(noticeOf(message)) : notices,
+);

@@ -11,11 +11,11 @@ export function sent<Type extends Message['type']>(
   { effects }: { readonly effects: readonly Effect[] },
   ...types: readonly Type[]
 ): readonly MessageOf<Type>[] {
-  return effects.flatMap((effect) =>
-    effect.kind === 'send' && types.includes(effect.message.type as Type)
-      ? [effect.message as MessageOf<Type>]
-      : [],
-  );
+  const messages: MessageOf<Type>[] = [];
+  for (const effect of effects)
+    if (effect.kind === 'send' && types.includes(effect.message.type as Type))
+      messages.push(effect.message as MessageOf<Type>);
+  return messages;
 }
 
 export function received<Type extends Message['type']>(

@@ -3,6 +3,7 @@ import { type ActionOf, defineSignature, type MappingContext, type World } from 
 import { murmur3 } from '../../impl/lib/hash/murmur3.ts';
 import type { Message, Pair, SnapshotChunk } from '../../impl/raft/message.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
+import { foldSent } from '../lib/fold-sent.ts';
 import { settingOf } from './scopes.ts';
 
 const spec = defineSignature({
@@ -14,7 +15,7 @@ type SpecAction = ActionOf<typeof spec>;
 
 export const transferMapping = spec.mapping({
   abstraction: (world) => ({
-    chunks: new Set((world.network.everSent as readonly Message[]).filter(isChunk).map(chunkOf)),
+    chunks: chunksIn(world),
     held: new Map(settingOf(world).servers.map((name) => [name, heldBy(world, name)])),
   }),
   actions: {
@@ -35,6 +36,10 @@ export const transferMapping = spec.mapping({
 });
 
 const nothing = { index: 0, data: [] };
+
+const chunksIn = foldSent<ReadonlySet<object>, Message>(new Set(), (chunks, message) =>
+  isChunk(message) ? new Set(chunks).add(chunkOf(message)) : chunks,
+);
 
 function isChunk(message: Message): message is SnapshotChunk {
   return message.type === 'SnapshotChunk';

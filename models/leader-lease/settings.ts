@@ -10,7 +10,7 @@ import {
 } from 'lockstep/model';
 import { leaderLease } from '../../impl/leader-lease/leader-lease.ts';
 import { jobs } from './mapping.ts';
-import { anything } from './workload.ts';
+import { anything, sessionPauses } from './workload.ts';
 
 export const nodes = { store: 'store', storage: 'storage' };
 export const clients = ['alice', 'bob', 'carol'];
@@ -33,23 +33,25 @@ function allAnswered(world: World): string | undefined {
 }
 
 export const settings = defineSettings({
-  histories: 24,
+  histories: 36,
   draw: (fc) =>
     fc.record({
       replicated: fc.constantFrom(false, false, true),
       beats: fc.constantFrom(2, 3, 5),
       renewalsMax: fc.constantFrom(0, 1, 4),
       waitingMax: fc.constantFrom(1_000, 1),
+      pausesSessions: fc.constantFrom(false, false, true),
       other: fc.oneof(
         fc.constantFrom('election', 'jobs jobs'),
         similarNames(fc, 2).map(([one = '', other = '']) => other.replace(one, jobs)),
       ),
     }),
-  scope({ replicated, waitingMax, other, ...options }): SettingScope {
+  scope({ replicated, waitingMax, pausesSessions, other, ...options }): SettingScope {
+    const calls = anything(clients, { other });
     const group = replicated ? { replicas, raft: { ...smallRaft, waitingMax } } : {};
     return {
       protocol: leaderLease({ ...nodes, clients, ...group, ...options }),
-      workload: anything(clients, { other }),
+      workload: pausesSessions ? (world) => [...calls(world), ...sessionPauses(world)] : calls,
       constants: { Length: options.beats + 1 },
       faults: [...usualFaults, 'clock drift', 'clock jump', 'pause'],
       // The margin of one beat covers this drift for leases of up to five beats.

@@ -3,6 +3,15 @@ import { complete } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
 import type { NodeId, Program } from '../protocol.ts';
 import { deliver } from './delivery.ts';
+import {
+  compare,
+  digest,
+  forget,
+  gossipTimer,
+  receiveBuffered,
+  relay,
+  repair,
+} from './dissemination.ts';
 import { acknowledge, isInboxFull, poll } from './inbox.ts';
 import {
   answering,
@@ -17,9 +26,15 @@ import {
   withRecord,
   write,
 } from './member.ts';
-import type { BroadcastEffect, DiskRecord, Message, MessageOf, Post, Setting } from './message.ts';
+import type {
+  AppMessage,
+  BroadcastEffect,
+  DiskRecord,
+  Message,
+  MessageOf,
+  Setting,
+} from './message.ts';
 import { withCopy } from './reorder-buffer.ts';
-import { compare, digest, forget, gossipTimer, receiveBuffered, relay, repair } from './spread.ts';
 
 /** Returns the message's sequence number, once this node has delivered it. */
 export interface Broadcast {
@@ -35,7 +50,7 @@ export interface Poll {
 
 export type Operation = Broadcast | Poll;
 
-/** An operator's input: the node has failed for good. Give it to that node first, if possible, and then to all others. */
+/** An operator's input: the node has failed permanently. Give it to that node first, if possible, and then to all others. */
 export interface Remove {
   readonly type: 'remove';
   readonly node: NodeId;
@@ -52,7 +67,7 @@ function refusalOf(state: Member): string | undefined {
 /** @spec CausalBroadcast!Broadcast */
 export function broadcast(state: Member, value: string): MemberStep {
   const number = countOf(state, state.self) + 1;
-  const post: Post = { origin: state.self, number, past: state.delivered, value };
+  const post: AppMessage = { origin: state.self, number, past: state.delivered, value };
   const step = write({ ...state, open: number }, { type: 'held', post });
   return andThen(step, (next) => relay(next, post));
 }

@@ -5,7 +5,14 @@
 
 import { countAt, raised, type VectorClock } from '../lib/vector-clock.ts';
 import type { NodeId, Outcome, Step } from '../protocol.ts';
-import type { BroadcastEffect, Digest, DiskRecord, Durable, Post, Setting } from './message.ts';
+import type {
+  AppMessage,
+  BroadcastEffect,
+  Digest,
+  DiskRecord,
+  Durable,
+  Setting,
+} from './message.ts';
 
 export interface Member extends Durable {
   readonly setting: Setting;
@@ -13,7 +20,7 @@ export interface Member extends Durable {
   /** The number of the node's own message whose call is open. */
   readonly open: number | undefined;
   /** The reorder buffer: for each origin, copies by their number. */
-  readonly buffered: readonly ReadonlyMap<number, Post>[];
+  readonly buffered: readonly ReadonlyMap<number, AppMessage>[];
   /** The state of the random generator. */
   readonly draws: number;
   /** The peers that anti-entropy has contacted in its current pass over all peers. */
@@ -53,7 +60,7 @@ export function haveOf(state: Member): VectorClock {
   return knownOf(state, state.self);
 }
 
-export function keptOf(state: Member, origin: NodeId): readonly Post[] {
+export function keptOf(state: Member, origin: NodeId): readonly AppMessage[] {
   return state.kept[indexOf(state, origin)] ?? [];
 }
 
@@ -62,13 +69,13 @@ export function isRemoved(state: Member, node = state.self): boolean {
 }
 
 /** The nodes that are not removed, including this one. */
-export function presentIn(state: Member): readonly NodeId[] {
+export function remainingIn(state: Member): readonly NodeId[] {
   return state.setting.nodes.filter((node) => !isRemoved(state, node));
 }
 
 /** The stable messages: those that all remaining nodes are known to have. */
 export function stableOf(state: Member): VectorClock {
-  const clocks = presentIn(state).map((node) => knownOf(state, node));
+  const clocks = remainingIn(state).map((node) => knownOf(state, node));
   return state.setting.nodes.map((_, index) =>
     Math.min(...clocks.map((clock) => countAt(clock, index))),
   );
@@ -117,8 +124,11 @@ export function compacted(first: Member, records: readonly DiskRecord[]): readon
 }
 
 /** Appends the next message of its origin to the inbox. Without a subscriber, only the newest deliveries stay there. */
-function withDelivery(state: Member, { origin, number }: Pick<Post, 'origin' | 'number'>): Member {
-  const { value } = nextOf(state, origin) as Post;
+function withDelivery(
+  state: Member,
+  { origin, number }: Pick<AppMessage, 'origin' | 'number'>,
+): Member {
+  const { value } = nextOf(state, origin) as AppMessage;
   const inbox = [...state.inbox, { position: deliveredCount(state) + 1, origin, number, value }];
   return {
     ...state,
@@ -128,7 +138,7 @@ function withDelivery(state: Member, { origin, number }: Pick<Post, 'origin' | '
 }
 
 /** The oldest stored message of this origin that is not yet delivered. */
-export function nextOf(state: Member, origin: NodeId): Post | undefined {
+export function nextOf(state: Member, origin: NodeId): AppMessage | undefined {
   const waiting = countOf(state, origin) - countAt(state.delivered, indexOf(state, origin));
   return waiting === 0 ? undefined : keptOf(state, origin).at(-waiting);
 }
@@ -138,7 +148,7 @@ export function deliveredCount({ delivered }: Member): number {
 }
 
 /** Stores a message. Its origin is known to have it too. */
-function withPost(state: Member, post: Post): Member {
+function withPost(state: Member, post: AppMessage): Member {
   const index = indexOf(state, post.origin);
   const own = indexOf(state, state.self);
   const raise = (clock: VectorClock, node: number) =>

@@ -32,7 +32,7 @@ export interface Setting {
 }
 
 /** One message of the application. */
-export interface Post {
+export interface AppMessage {
   readonly origin: NodeId;
   /** The sequence number among the messages of its origin, from 1. */
   readonly number: number;
@@ -62,7 +62,7 @@ type Of<Type extends string, Content = unknown> = Envelope &
   Digest & { readonly type: Type } & Readonly<Content>;
 
 export type Message =
-  | Of<'Copy', { post: Post }>
+  | Of<'Copy', { post: AppMessage }>
   /** The reply to a copy. */
   | Of<'Ack'>
   /** Starts anti-entropy: the receiver sends what the sender lacks, and its own digest. */
@@ -78,7 +78,7 @@ export interface Durable {
   readonly known: readonly VectorClock[];
   readonly delivered: VectorClock;
   /** For each origin, the stored messages that are not yet forgotten, oldest first. */
-  readonly kept: readonly (readonly Post[])[];
+  readonly kept: readonly (readonly AppMessage[])[];
   /** For each node, whether an operator has removed it. */
   readonly removed: readonly boolean[];
   /** The deliveries that the application has not acknowledged, oldest first. */
@@ -90,7 +90,7 @@ export interface Durable {
 type InboxField = 'inbox' | 'isSubscribed';
 
 export type DiskRecord =
-  | { readonly type: 'held'; readonly post: Post }
+  | { readonly type: 'held'; readonly post: AppMessage }
   /** The message enters the inbox. */
   | { readonly type: 'delivered'; readonly origin: NodeId; readonly number: number }
   /** The application has subscribed, and has processed the deliveries up to this position. */

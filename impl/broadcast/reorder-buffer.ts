@@ -6,29 +6,33 @@
 import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
 import { countOf, indexOf, type Member } from './member.ts';
-import type { Post } from './message.ts';
+import type { AppMessage } from './message.ts';
 
 /** Buffers the copy, unless it is a duplicate or more than `reorderMax` messages before it are missing. */
-export function withCopy(state: Member, post: Post): Member {
+export function withCopy(state: Member, post: AppMessage): Member {
   const missing = post.number - countOf(state, post.origin) - 1;
   if (missing < 0 || missing > state.setting.reorderMax) return state;
   return withBuffer(state, post.origin, withEntry(bufferOf(state, post.origin), post.number, post));
 }
 
-export function withoutCopy(state: Member, { origin, number }: Post): Member {
+export function withoutCopy(state: Member, { origin, number }: AppMessage): Member {
   return withBuffer(state, origin, without(bufferOf(state, origin), number));
 }
 
 /** The buffered message of this origin with the lowest number. */
-export function firstCopy(state: Member, origin: NodeId): Post | undefined {
+export function firstCopy(state: Member, origin: NodeId): AppMessage | undefined {
   const [first] = bufferOf(state, origin).values();
   return first;
 }
 
-function bufferOf(state: Member, origin: NodeId): ReadonlyMap<number, Post> {
-  return state.buffered[indexOf(state, origin)] as ReadonlyMap<number, Post>;
+function bufferOf(state: Member, origin: NodeId): ReadonlyMap<number, AppMessage> {
+  return state.buffered[indexOf(state, origin)] as ReadonlyMap<number, AppMessage>;
 }
 
-function withBuffer(state: Member, origin: NodeId, buffer: ReadonlyMap<number, Post>): Member {
+function withBuffer(
+  state: Member,
+  origin: NodeId,
+  buffer: ReadonlyMap<number, AppMessage>,
+): Member {
   return { ...state, buffered: state.buffered.with(indexOf(state, origin), buffer) };
 }

@@ -1,6 +1,6 @@
 /**
  * Replicas compare their Merkle trees and send each other what differs. Once all others have had the same root as a replica,
- * they have seen all that it has written, and tombstones can go. Only the floor stays, a stable version vector. A late
+ * they have seen all that it has written, and tombstones can be collected. Only the floor stays, a stable version vector. A late
  * copy of a deleted value lies below the floor, and is ignored. specs/dynamo-store/MerkleSync.tla models the design,
  * and AntiEntropy.tla these messages.
  */
@@ -17,7 +17,7 @@ import { childrenOf, hashAt, isLeaf, leafAt, rootHash, textOf } from './merkle.t
 import type { MessageOf, StoreEffect, TreeNode } from './message.ts';
 import {
   changed,
-  compareLater,
+  compareTimer,
   type Replica,
   type ReplicaStep,
   store,
@@ -45,7 +45,7 @@ export function start(state: Replica): ReplicaStep | undefined {
   const nodes = [{ path: '', hash: rootOf(state) }];
   return {
     state: { ...state, behind: [...others, dest] },
-    effects: [send({ type: 'Compare', source, dest, nodes, floor }), compareLater],
+    effects: [send({ type: 'Compare', source, dest, nodes, floor }), compareTimer],
   };
 }
 

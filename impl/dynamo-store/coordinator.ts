@@ -31,7 +31,7 @@ import type {
 import type { Placement, PreferenceList } from './placement.ts';
 import { countRepair, receivePage } from './query-coordinator.ts';
 
-type Spreading = Phase<'spread'>;
+type Replicating = Phase<'spread'>;
 
 /** @spec DynamoQuorum!Begin */
 export function begin(client: Client, operation: Operation, nodes: PreferenceList): ClientStep {
@@ -72,7 +72,7 @@ export function gather(
   if (operation.type === 'put') return write(state, operation, { context: seenIn(known), author });
   const whole = [...answers].filter(([, answer]) => hasAll(answer, known));
   const kept = new Map(whole.map(([replica]) => [replica, replica]));
-  const open: Spreading = { phase: 'spread', operation, known, kept, fallback: 0 };
+  const open: Replicating = { phase: 'spread', operation, known, kept, fallback: 0 };
   const next = { ...state, open };
   const ended = end(next, open);
   if (whole.length === answers.size && ended.state.open === undefined) return ended;
@@ -89,7 +89,7 @@ function write(
 }
 
 /** The author has created and stored the version. The other replicas get it now. */
-function spread(state: Client, { source, known }: MessageOf<'Written'>): ClientStep | undefined {
+function replicate(state: Client, { source, known }: MessageOf<'Written'>): ClientStep | undefined {
   const { open } = state;
   if (open?.phase !== 'write') return undefined;
   const { operation } = open;
@@ -124,28 +124,28 @@ function countHint(
 
 function count(
   state: Client,
-  before: Spreading,
-  [replica, keeper]: readonly [NodeId, NodeId],
+  before: Replicating,
+  [replica, holder]: readonly [NodeId, NodeId],
 ): ClientStep {
-  const open = { ...before, kept: withEntry(before.kept, replica, keeper) };
+  const open = { ...before, kept: withEntry(before.kept, replica, holder) };
   return end({ ...state, open }, open);
 }
 
 /** Ends the operation if enough nodes have it. */
-function end(state: Client, open: Spreading): ClientStep {
+function end(state: Client, open: Replicating): ClientStep {
   const ended = open.operation.type === 'get' ? endRead(state, open) : endWrite(state, open);
   return ended ?? { state, effects: [] };
 }
 
 /** @spec DynamoQuorum!EndRead */
-export function endRead(state: Client, open: Spreading): ClientStep | undefined {
+export function endRead(state: Client, open: Replicating): ClientStep | undefined {
   const { operation, known, kept } = open;
   if (operation.strong && kept.size < state.setting.writeQuorum) return undefined;
   return endRequest(state, { type: 'ok', output: foundIn(known) });
 }
 
 /** @spec DynamoQuorum!EndWrite */
-export function endWrite(state: Client, { kept }: Spreading): ClientStep | undefined {
+export function endWrite(state: Client, { kept }: Replicating): ClientStep | undefined {
   if (kept.size < state.setting.writeQuorum) return undefined;
   return endRequest(state, { type: 'ok', output: null });
 }
@@ -201,7 +201,7 @@ export function clientProgram(setting: Setting, placement: Placement): ClientPro
         case 'Known':
           return receiveAnswer(state, message);
         case 'Written':
-          return spread(state, message);
+          return replicate(state, message);
         case 'Stored':
           return countStored(state, message);
         case 'Hinted':

@@ -70,7 +70,7 @@ export function create(
   return keep(state, { type: 'entry', key, entry, made: { client, number } });
 }
 
-/** Returns the entry, which the client takes to the other replicas. A retry is answered again.
+/** Replication: returns the entry, which the client sends to the other replicas. A retry is answered again.
  *  @spec DynamoQuorum!Tell */
 export function tell(state: Replica, { source: dest, key, number }: MessageOf<'Write'>) {
   const known = knownAt(state, key);
@@ -99,11 +99,11 @@ export function changed(state: Replica): ReplicaStep {
   if (!setting.compares) return { state, effects: [] };
   const behind = setting.replicas.filter((replica) => replica !== self);
   // A timer that each write sets again would never fire.
-  const effects = state.behind.length === 0 ? [compareLater] : [];
+  const effects = state.behind.length === 0 ? [compareTimer] : [];
   return { state: { ...state, behind }, effects };
 }
 
-export const compareLater: StoreEffect = {
+export const compareTimer: StoreEffect = {
   kind: 'setTimer',
   timer: 'compare',
   ticks: ticks.compare,

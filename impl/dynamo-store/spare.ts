@@ -18,7 +18,7 @@ import {
 } from './message.ts';
 
 /** The hints for one replica. */
-interface Kept {
+interface HintQueue {
   /** One for each key, however often the key is written. */
   readonly hints: ReadonlyMap<string, Known>;
   /** The number of each client's last hint: a copy that arrives after the handoff is not kept again. */
@@ -27,29 +27,29 @@ interface Kept {
 
 export interface Spare {
   readonly self: NodeId;
-  readonly kept: ReadonlyMap<NodeId, Kept>;
+  readonly kept: ReadonlyMap<NodeId, HintQueue>;
 }
 
 type SpareStep = Step<Spare, StoreEffect>;
 
-const nothingKept: Kept = { hints: new Map(), taken: new Map() };
+const emptyQueue: HintQueue = { hints: new Map(), taken: new Map() };
 
 /** @spec DynamoQuorum!KeepHint */
 export function keepHint(
   state: Spare,
   { source: client, number, replica, key, known }: MessageOf<'Hint'>,
 ): SpareStep | undefined {
-  const { hints, taken } = state.kept.get(replica) ?? nothingKept;
+  const { hints, taken } = state.kept.get(replica) ?? emptyQueue;
   if (!isNewRequest(taken, client, number)) return undefined;
   const old = hints.get(key);
   const all = old === undefined ? known : join(old, known);
   const record: HintRecord = { type: 'hint', client, number, replica, key, known: all };
   // Restarting a running timer would postpone the handoff for as long as hints arrive.
-  const timer = keepsAny(state) ? [] : [later];
+  const timer = hasHints(state) ? [] : [handOffTimer];
   return { state: withRecord(state, record), effects: [{ kind: 'persist', record }, ...timer] };
 }
 
-const later: StoreEffect = { kind: 'setTimer', timer: 'hand off', ticks: ticks.handOff };
+const handOffTimer: StoreEffect = { kind: 'setTimer', timer: 'hand off', ticks: ticks.handOff };
 
 /** Sends all hints. The timer repeats until none is left.
  *  @spec DynamoQuorum!HandOff */
@@ -58,10 +58,10 @@ export function handOff(state: Spare): SpareStep {
   const stores = [...state.kept].flatMap(([dest, { hints }]) =>
     [...hints].map(([key, known]) => send({ type: 'Store', source, dest, key, number: 0, known })),
   );
-  return { state, effects: [...stores, later] };
+  return { state, effects: [...stores, handOffTimer] };
 }
 
-/** The hint goes only if the replica has all of it: it may have grown since it was sent.
+/** The hint is dropped only if the replica has all of it: it may have grown since it was sent.
  *  @spec DynamoQuorum!DropHint */
 export function dropHint(
   state: Spare,
@@ -71,21 +71,21 @@ export function dropHint(
   if (known === undefined || !isWithin(known.context, seen)) return undefined;
   const record: HintRecord = { type: 'handed off', replica, key };
   const next = withRecord(state, record);
-  const rest: StoreEffect[] = keepsAny(next) ? [] : [{ kind: 'cancelTimer', timer: 'hand off' }];
+  const rest: StoreEffect[] = hasHints(next) ? [] : [{ kind: 'cancelTimer', timer: 'hand off' }];
   return { state: next, effects: [{ kind: 'persist', record }, ...rest] };
 }
 
-export function keepsAny({ kept }: Spare): boolean {
+export function hasHints({ kept }: Spare): boolean {
   return [...kept.values()].some(({ hints }) => hints.size > 0);
 }
 
 /** Applies a record: at once, and again after a crash. */
 function withRecord(state: Spare, record: HintRecord): Spare {
-  const kept = keptAfter(state.kept.get(record.replica) ?? nothingKept, record);
+  const kept = queueAfter(state.kept.get(record.replica) ?? emptyQueue, record);
   return { ...state, kept: withEntry(state.kept, record.replica, kept) };
 }
 
-function keptAfter({ hints, taken }: Kept, record: HintRecord): Kept {
+function queueAfter({ hints, taken }: HintQueue, record: HintRecord): HintQueue {
   switch (record.type) {
     case 'hint':
       return {
@@ -116,7 +116,7 @@ export const spareProgram: SpareProgram = {
     })),
   start(self, records) {
     const state = recover(self, records);
-    return { state, effects: keepsAny(state) ? [later] : [] };
+    return { state, effects: hasHints(state) ? [handOffTimer] : [] };
   },
   receive(state, message) {
     if (message.type === 'Stored') return dropHint(state, message);

@@ -2,27 +2,34 @@
 import { cancelTimer, complete, send } from '../lib/effects.ts';
 import { sequence } from '../lib/steps.ts';
 import type { NodeId, Program } from '../protocol.ts';
-import { claimOf, everything, gossip } from './gossip.ts';
+import { allClaims, claimOf, gossip } from './gossip.ts';
 import { type Detector, hear, join, leave, own, refute, type SwimStep } from './membership.ts';
 import type {
-  Begun,
   Claim,
+  IncarnationRecord,
   Message,
   MessageOf,
   Operation,
   Setting,
   SwimEffect,
 } from './message.ts';
-import { answered, beat, callLost, nextBeat, ping } from './probe.ts';
+import { answered, beat, nextBeat, ping, reconnect } from './probe.ts';
 
-export type DetectorProgram = Program<Detector, Message, Begun, Operation, never, SwimEffect>;
+export type DetectorProgram = Program<
+  Detector,
+  Message,
+  IncarnationRecord,
+  Operation,
+  never,
+  SwimEffect
+>;
 
 export function detectorProgram(setting: Setting): DetectorProgram {
   return {
     /** Only the last incarnation matters. */
     compacted: (_self, records) => records.slice(-1),
     start(self, records) {
-      const nobody: Detector = {
+      const empty: Detector = {
         setting,
         self,
         members: new Map(),
@@ -30,16 +37,16 @@ export function detectorProgram(setting: Setting): DetectorProgram {
         number: 0,
         probed: self,
         called: self,
-        doubt: 0,
+        localHealth: 0,
       };
-      return sequence(nobody, [(state) => join(state, records.at(-1) ?? 0), callLost, nextBeat]);
+      return sequence(empty, [(state) => join(state, records.at(-1) ?? 0), reconnect, nextBeat]);
     },
     receive: (state, message) =>
       sequence(state, [...message.claims.map(learn), (next) => answer(next, message)]),
     timeout: beat,
     call(state, { type }) {
-      if (type === 'members') return withReply({ state, effects: [] }, everything(state));
-      return withReply(sequence(state, [leave, sayGoodbye]), null);
+      if (type === 'members') return withReply({ state, effects: [] }, allClaims(state));
+      return withReply(sequence(state, [leave, announceLeave]), null);
     },
   };
 }
@@ -66,7 +73,7 @@ function answer(state: Detector, message: Message): SwimStep | undefined {
           acknowledge(state, message.asker, message);
     case 'Join': {
       const news = { type: 'News', source: self, dest: message.source } as const;
-      return { state, effects: [send({ ...news, claims: everything(state) })] };
+      return { state, effects: [send({ ...news, claims: allClaims(state) })] };
     }
   }
 }
@@ -80,13 +87,13 @@ function acknowledge(state: Detector, dest: NodeId, { node, asker, number }: Ans
 }
 
 /** The announcement goes to every node, once. A node that misses it will probe this one, and learn it from the reply. */
-function sayGoodbye(state: Detector): SwimStep {
+function announceLeave(state: Detector): SwimStep {
   const { self: source, members, setting } = state;
   const others = new Set<NodeId>([...members.keys(), ...setting.seeds]);
   others.delete(source);
   const claims = [claimOf(source, own(state))];
-  const goodbyes = [...others].map((dest) => send({ type: 'News', source, dest, claims }));
-  return { state, effects: [cancelTimer('beat'), ...goodbyes] };
+  const announcements = [...others].map((dest) => send({ type: 'News', source, dest, claims }));
+  return { state, effects: [cancelTimer('beat'), ...announcements] };
 }
 
 function withReply({ state, effects }: SwimStep, output: readonly Claim[] | null): SwimStep {

@@ -8,34 +8,34 @@ import type { NodeId } from '../protocol.ts';
 import { type Detector, type Member, roundsOf } from './membership.ts';
 import type { Claim } from './message.ts';
 
-export interface Told {
+export interface Piggyback {
   readonly state: Detector;
   readonly claims: readonly Claim[];
 }
 
 /** `about`: nodes that the message is about. The receiver knows itself that it is alive. */
-export function gossip(state: Detector, dest: NodeId, ...about: readonly NodeId[]): Told {
+export function gossip(state: Detector, dest: NodeId, ...about: readonly NodeId[]): Piggyback {
   const { setting, members, self } = state;
   const must = new Set([self, ...about]);
   if (members.get(dest)?.status !== 'alive') must.add(dest);
-  const enough = setting.copies * roundsOf(state);
-  const news = [...members]
-    .filter(([node, { told }]) => node !== dest && !must.has(node) && told < enough)
-    .sort(([, one], [, other]) => one.told - other.told)
+  const transmitsMax = setting.copies * roundsOf(state);
+  const updates = [...members]
+    .filter(([node, { transmits }]) => node !== dest && !must.has(node) && transmits < transmitsMax)
+    .sort(([, one], [, other]) => one.transmits - other.transmits)
     .slice(0, setting.claimsMax);
-  const passedOn = new Set(news.map(([node]) => node));
+  const piggybacked = new Set(updates.map(([node]) => node));
   return {
     state: {
       ...state,
       members: mapValues(members, (member, node) =>
-        passedOn.has(node) ? { ...member, told: member.told + 1 } : member,
+        piggybacked.has(node) ? { ...member, transmits: member.transmits + 1 } : member,
       ),
     },
-    claims: everything(state).filter(({ node }) => must.has(node) || passedOn.has(node)),
+    claims: allClaims(state).filter(({ node }) => must.has(node) || piggybacked.has(node)),
   };
 }
 
-export function everything({ members }: Detector): readonly Claim[] {
+export function allClaims({ members }: Detector): readonly Claim[] {
   return [...members].map(([node, member]) => claimOf(node, member));
 }
 

@@ -14,7 +14,7 @@ export interface Member {
   /** For how many of the observer's protocol periods (beats) the node has been suspect. */
   readonly beats: number;
   /** How often this update has been gossiped. */
-  readonly told: number;
+  readonly transmits: number;
 }
 
 export interface Probe {
@@ -34,11 +34,11 @@ export interface Detector {
   readonly probe: Probe | undefined;
   /** The number of the last probe. */
   readonly number: number;
-  /** The node that was probed last, and the lost node that was called last. */
+  /** The node that was probed last, and the dead or unknown node that was contacted last. */
   readonly probed: NodeId;
   readonly called: NodeId;
   /** Lifeguard's local health multiplier. It grows when a probe fails and no helper answers either, and shrinks with each answer. */
-  readonly doubt: number;
+  readonly localHealth: number;
 }
 
 export type SwimStep = Step<Detector, SwimEffect>;
@@ -52,7 +52,7 @@ export function isMember(state: Detector): boolean {
   return own(state).status === 'alive';
 }
 
-/** Within one incarnation, each is newer news than the one before. */
+/** Within one incarnation, each status overrides those before it. */
 const statuses: readonly Status[] = ['alive', 'suspect', 'dead', 'left'];
 const rankOf = (status: Status): number => statuses.indexOf(status);
 
@@ -65,7 +65,7 @@ function isNewer(claim: Claim, old: Member): boolean {
 export function suspect(state: Detector, node: NodeId): SwimStep | undefined {
   const member = state.members.get(node);
   if (member?.status !== 'alive') return undefined;
-  return believe(state, { node, status: 'suspect', incarnation: member.incarnation });
+  return applyClaim(state, { node, status: 'suspect', incarnation: member.incarnation });
 }
 
 /** A suspect is not declared dead before a refutation could have arrived.
@@ -74,7 +74,7 @@ export function confirm(state: Detector, node: NodeId): SwimStep | undefined {
   const member = state.members.get(node);
   if (member?.status !== 'suspect') return undefined;
   if (member.beats < windowOf(state)) return undefined;
-  return believe(state, { node, status: 'dead', incarnation: member.incarnation });
+  return applyClaim(state, { node, status: 'dead', incarnation: member.incarnation });
 }
 
 /** @spec Swim!Hear */
@@ -82,7 +82,7 @@ export function hear(state: Detector, claim: Claim): SwimStep | undefined {
   if (claim.node === state.self) return undefined;
   const old = state.members.get(claim.node);
   if (old !== undefined && !isNewer(claim, old)) return undefined;
-  return believe(state, claim);
+  return applyClaim(state, claim);
 }
 
 /**
@@ -108,17 +108,17 @@ export function join(state: Detector, last: number): SwimStep {
 export function leave(state: Detector): SwimStep | undefined {
   if (!isMember(state)) return undefined;
   const { self: node } = state;
-  return believe(state, { node, status: 'left', incarnation: own(state).incarnation });
+  return applyClaim(state, { node, status: 'left', incarnation: own(state).incarnation });
 }
 
 /** The incarnation is on disk before any message carries it, so none is used twice. */
 function begin(state: Detector, incarnation: number): SwimStep {
-  const { state: next } = believe(state, { node: state.self, status: 'alive', incarnation });
+  const { state: next } = applyClaim(state, { node: state.self, status: 'alive', incarnation });
   return { state: next, effects: [persist(incarnation)] };
 }
 
-function believe(state: Detector, { node, status, incarnation }: Claim): SwimStep {
-  const member: Member = { status, incarnation, beats: 0, told: 0 };
+function applyClaim(state: Detector, { node, status, incarnation }: Claim): SwimStep {
+  const member: Member = { status, incarnation, beats: 0, transmits: 0 };
   return { state: { ...state, members: withEntry(state.members, node, member) }, effects: [] };
 }
 
@@ -129,5 +129,5 @@ export function roundsOf({ members }: Detector): number {
 
 /** How many beats a suspicion lasts: more in a larger group, and more with the local health multiplier. */
 export function windowOf(state: Detector): number {
-  return (state.setting.windowBeats + roundsOf(state) - 1) * (1 + state.doubt);
+  return (state.setting.windowBeats + roundsOf(state) - 1) * (1 + state.localHealth);
 }

@@ -37,8 +37,8 @@ export type Operation =
   | { readonly type: 'leave' };
 
 /** The incarnation that a node has begun. */
-export type Begun = number;
-export type SwimEffect = Effect<Message, Begun, readonly Claim[] | null>;
+export type IncarnationRecord = number;
+export type SwimEffect = Effect<Message, IncarnationRecord, readonly Claim[] | null>;
 
 export interface Setting {
   /** The nodes that a new node asks for the others. */
@@ -57,6 +57,6 @@ export interface Setting {
   readonly claimsMax: number;
   /** Probes are numbered modulo this. */
   readonly numbers: number;
-  /** For small worlds: the last incarnation with which a node refutes anything. */
+  /** The last incarnation with which a node refutes anything. It bounds exhaustive searches. */
   readonly incarnationMax: number;
 }

@@ -1,13 +1,13 @@
 /**
- * In each protocol period (beat) a node probes the next member. It also pings one dead node, which may have restarted, or alive
- * and not yet know that it was declared dead.
+ * In each protocol period (beat) a node probes the next member. It also pings one dead node, which may have restarted, or may be
+ * alive and not yet know that it was declared dead.
  */
 
 import { mapValues } from '../lib/collections/sorted-map.ts';
 import { send, setTimer } from '../lib/effects.ts';
 import { type Action, forEachItem, sequence } from '../lib/steps.ts';
 import type { NodeId } from '../protocol.ts';
-import { everything, gossip } from './gossip.ts';
+import { allClaims, gossip } from './gossip.ts';
 import { confirm, type Detector, type Member, type SwimStep, suspect } from './membership.ts';
 import type { MessageOf, SwimEffect } from './message.ts';
 
@@ -26,7 +26,7 @@ export function beat(state: Detector): SwimStep {
       (next) =>
         confirm(next, node),
   );
-  return sequence({ ...state, members: older }, [...late, miss, probeNext, callLost, nextBeat]);
+  return sequence({ ...state, members: older }, [...late, miss, probeNext, reconnect, nextBeat]);
 }
 
 export const nextBeat: Move = (state) => {
@@ -42,12 +42,14 @@ const miss: Move = (state) => {
   if (helpers.length > 0) {
     const asking: Detector = { ...state, probe: { ...probe, asked: true } };
     return forEachItem({ state: asking, effects: [] }, helpers, (next, helper) =>
-      askToTry(next, helper, probe.node),
+      requestIndirectProbe(next, helper, probe.node),
     );
   }
   // If no helper has answered either, the network of this node may be the problem.
-  const doubt = probe.helped ? state.doubt : Math.min(setting.doubtMax, state.doubt + 1);
-  const failed = { ...state, probe: undefined, doubt };
+  const localHealth = probe.helped
+    ? state.localHealth
+    : Math.min(setting.doubtMax, state.localHealth + 1);
+  const failed = { ...state, probe: undefined, localHealth };
   const step = suspect(failed, probe.node);
   return step ? beginProbe(step.state, probe.node) : { state: failed, effects: [] };
 };
@@ -55,7 +57,7 @@ const miss: Move = (state) => {
 /** Suspects are probed too: they learn of the suspicion, and can refute it. */
 const probeNext: Move = (state) => {
   if (state.probe !== undefined) return undefined;
-  const node = nextOf(othersThat(state, isThere), state.probed);
+  const node = nextOf(othersWhere(state, isAliveOrSuspect), state.probed);
   return node === undefined ? undefined : beginProbe(state, node);
 };
 
@@ -76,7 +78,7 @@ export function ping(
   return { state: next, effects: [send(message)] };
 }
 
-function askToTry(state: Detector, dest: NodeId, node: NodeId): SwimStep {
+function requestIndirectProbe(state: Detector, dest: NodeId, node: NodeId): SwimStep {
   const { state: next, claims } = gossip(state, dest, node);
   const { self: source, number } = state;
   const message = { type: 'PingRequest', source, dest, node, number, claims } as const;
@@ -86,24 +88,25 @@ function askToTry(state: Detector, dest: NodeId, node: NodeId): SwimStep {
 /** Each probe takes other helpers, since the last ones may share the broken link. */
 function helpersFor(state: Detector, node: NodeId): readonly NodeId[] {
   const { setting, number } = state;
-  const others = othersThat(state, ({ status }) => status === 'alive').filter((it) => it !== node);
+  const others = othersWhere(state, ({ status }) => status === 'alive').filter((it) => it !== node);
   return others.filter((_, index) => (index + number) % others.length < setting.helpers);
 }
 
 /** The next unknown seed or dead node. After a partition each side has declared the other dead. */
-export const callLost: Move = (state) => {
+export const reconnect: Move = (state) => {
   const { setting, members, self: source, called } = state;
   const unknown = setting.seeds.filter((seed) => !members.has(seed));
-  const lost = [...unknown, ...othersThat(state, ({ status }) => status === 'dead')].sort();
+  const lost = [...unknown, ...othersWhere(state, ({ status }) => status === 'dead')].sort();
   const dest = nextOf(lost, called);
   if (dest === undefined) return undefined;
-  const message = { type: 'Join', source, dest, claims: everything(state) } as const;
+  const message = { type: 'Join', source, dest, claims: allClaims(state) } as const;
   return { state: { ...state, called: dest }, effects: [send(message)] };
 };
 
-const isThere = ({ status }: Member): boolean => status === 'alive' || status === 'suspect';
+const isAliveOrSuspect = ({ status }: Member): boolean =>
+  status === 'alive' || status === 'suspect';
 
-function othersThat(
+function othersWhere(
   { members, self }: Detector,
   does: (member: Member) => boolean,
 ): readonly NodeId[] {
@@ -122,7 +125,7 @@ export function answered(state: Detector, node: NodeId, number: number): SwimSte
   if (probe.node !== node)
     return { state: { ...state, probe: { ...probe, helped: true } }, effects: [] };
   return {
-    state: { ...state, probe: undefined, doubt: Math.max(0, state.doubt - 1) },
+    state: { ...state, probe: undefined, localHealth: Math.max(0, state.localHealth - 1) },
     effects: [],
   };
 }

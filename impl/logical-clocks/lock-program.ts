@@ -8,24 +8,24 @@ import type { Effect, Program, Step } from '../protocol.ts';
 import type { Ticket } from './lamport-clock.ts';
 import { acknowledged, type Link } from './link.ts';
 import {
-  type Happened,
-  type Letter,
+  type LinkMessage,
   type Message,
   type Operation,
+  type ProcessEvent,
   type ProcessInput,
   retryTicks,
   type Setting,
 } from './message.ts';
-import { after, isInside, linkTo, newProcess, type Process, ticketFor } from './process.ts';
+import { after, holdsLock, linkTo, newProcess, type Process, ticketFor } from './process.ts';
 import { stampAfter } from './stamp.ts';
 
 /** A snapshot, which replaces many events: the state of the process after them. */
-interface Known {
+interface Snapshot {
   readonly type: 'known';
   readonly known: Process;
 }
 
-export type LockEffect = Effect<Message, Happened | Known, Ticket | boolean>;
+export type LockEffect = Effect<Message, ProcessEvent | Snapshot, Ticket | boolean>;
 
 export interface LockNode {
   /** The state after the events so far. */
@@ -35,14 +35,14 @@ export interface LockNode {
   /** The lock that the client has asked for, until it is granted. */
   readonly wanted: string | undefined;
   /** The reorder buffer. Its messages are not acknowledged, so a crash may lose them. */
-  readonly early: readonly Letter[];
+  readonly early: readonly LinkMessage[];
 }
 
 type NodeStep = Step<LockNode, LockEffect>;
 export type LockProgram = Program<
   LockNode,
   Message,
-  Happened | Known,
+  ProcessEvent | Snapshot,
   Operation,
   ProcessInput,
   LockEffect
@@ -51,7 +51,7 @@ export type LockProgram = Program<
 type Unstamped<Event> = Event extends unknown ? Omit<Event, 'stamp'> : never;
 
 /** The state after these events. */
-export function recall(first: Process, events: readonly (Happened | Known)[]): Process {
+export function replay(first: Process, events: readonly (ProcessEvent | Snapshot)[]): Process {
   return events.reduce(
     (state, event) => (event.type === 'known' ? event.known : (after(state, event) ?? state)),
     first,
@@ -61,12 +61,12 @@ export function recall(first: Process, events: readonly (Happened | Known)[]): P
 export function lockProgram(setting: Setting): LockProgram {
   const { processes, driftMax, waitingMax, reorderMax } = setting;
 
-  function happen(state: LockNode, what: Unstamped<Happened>): NodeStep | undefined {
+  function applyEvent(state: LockNode, what: Unstamped<ProcessEvent>): NodeStep | undefined {
     const { known, now } = state;
     const place = processes.indexOf(known.self);
     const heard = what.type === 'take' ? what.letter.stamp : undefined;
     const stamp = stampAfter(known.stamp, { place, now, driftMax }, heard);
-    const event = { ...what, stamp } as Happened;
+    const event = { ...what, stamp } as ProcessEvent;
     const next = after(known, event);
     if (next === undefined) return undefined;
     const letters = [...next.links].flatMap(([name, { waiting }]) =>
@@ -82,28 +82,28 @@ export function lockProgram(setting: Setting): LockProgram {
     const links = [...state.known.links.values()];
     if (links.some(({ waiting }) => waiting.length >= waitingMax))
       return finish(state, { type: 'fail', reason: 'somebody has not answered for long' });
-    const step = happen(state, { type: 'request', lock });
+    const step = applyEvent(state, { type: 'request', lock });
     if (step === undefined) return finish(state, { type: 'fail', reason: 'is inside already' });
     return enter({ ...step, state: { ...step.state, wanted: lock } });
   }
 
   function leave(state: LockNode, lock: string): NodeStep {
-    const step = happen(state, { type: 'release', lock });
+    const step = applyEvent(state, { type: 'release', lock });
     if (step === undefined) return finish(state, { type: 'fail', reason: 'is not inside' });
     return ending(step, { type: 'ok', output: true });
   }
 
   function giveUp(state: LockNode): NodeStep | undefined {
     const { wanted: lock } = state;
-    const step = lock === undefined ? undefined : happen(state, { type: 'release', lock });
+    const step = lock === undefined ? undefined : applyEvent(state, { type: 'release', lock });
     return step && ending(step, { type: 'fail', reason: 'has given up' });
   }
 
   /** Delivers the message if it is the next one, and then the buffered messages that follow it. */
-  function take(state: LockNode, letter: Letter): NodeStep {
+  function take(state: LockNode, letter: LinkMessage): NodeStep {
     const first: NodeStep = { state: buffered(state, letter, reorderMax), effects: [] };
     const step = forEachItem(first, [letter, ...state.early], (now, next) =>
-      happen(
+      applyEvent(
         { ...now, early: now.early.filter((one) => one !== next) },
         { type: 'take', letter: next },
       ),
@@ -113,14 +113,15 @@ export function lockProgram(setting: Setting): LockProgram {
 
   return {
     compacted: (self, records) => [
-      { type: 'known', known: recall(newProcess(self, processes), records) },
+      { type: 'known', known: replay(newProcess(self, processes), records) },
     ],
     start(self, records) {
-      const known = recall(newProcess(self, processes), records);
+      const known = replay(newProcess(self, processes), records);
       // Until the clock is read, take the lowest time that it can have shown: a hybrid time is at most `driftMax` ahead of it.
       const now = known.stamp.hybrid.time - driftMax;
       const first: NodeStep = { state: { known, now, wanted: undefined, early: [] }, effects: [] };
-      const release = (state: LockNode, lock: string) => happen(state, { type: 'release', lock });
+      const release = (state: LockNode, lock: string) =>
+        applyEvent(state, { type: 'release', lock });
       const free = forEachItem(first, [...known.queue.keys()], release);
       return isWaiting(free.state) ? { ...free, effects: [...free.effects, retryLater] } : free;
     },
@@ -162,7 +163,7 @@ function finish(state: LockNode, outcome: Outcome): NodeStep {
 /** The client is granted the lock. */
 function enter(step: NodeStep): NodeStep {
   const { known, wanted } = step.state;
-  if (wanted === undefined || !isInside(known, wanted)) return step;
+  if (wanted === undefined || !holdsLock(known, wanted)) return step;
   const output = ticketFor(known, wanted) as NonNullable<ReturnType<typeof ticketFor>>;
   return ending({ ...step, state: { ...step.state, wanted: undefined } }, { type: 'ok', output });
 }
@@ -181,7 +182,7 @@ function acknowledging(step: NodeStep, dest: string): NodeStep {
 }
 
 /** Without this buffer each overtaking message would wait for a retransmission, and so would all behind it. */
-function buffered(state: LockNode, letter: Letter, reorderMax: number): LockNode {
+function buffered(state: LockNode, letter: LinkMessage, reorderMax: number): LockNode {
   const gap = letter.number - linkTo(state.known, letter.source).taken - 1;
   if (gap < 1 || gap > reorderMax) return state;
   const others = state.early.filter(

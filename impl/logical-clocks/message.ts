@@ -25,24 +25,24 @@ interface Numbered extends Envelope {
 }
 
 /** The messages that a link delivers in order, each exactly once. */
-export type Letter =
+export type LinkMessage =
   | (Numbered & { readonly type: 'Request'; readonly lock: string })
   | (Numbered & { readonly type: 'Release'; readonly lock: string })
   /** The sender will make no earlier request. */
   | (Numbered & { readonly type: 'Reply' });
 
-export type LetterOf<Type extends Letter['type']> = Extract<Letter, { type: Type }>;
+export type LinkMessageOf<Type extends LinkMessage['type']> = Extract<LinkMessage, { type: Type }>;
 
 export type Message =
-  | Letter
+  | LinkMessage
   /** A cumulative acknowledgement. */
   | (Envelope & { readonly type: 'Received'; readonly taken: number });
 
 /** An event with its timestamps. The state of a process follows from its events. */
-export type Happened =
+export type ProcessEvent =
   | { readonly type: 'request'; readonly lock: string; readonly stamp: Stamp }
   | { readonly type: 'release'; readonly lock: string; readonly stamp: Stamp }
-  | { readonly type: 'take'; readonly letter: Letter; readonly stamp: Stamp };
+  | { readonly type: 'take'; readonly letter: LinkMessage; readonly stamp: Stamp };
 
 export interface Setting {
   /** In the order of their names. */

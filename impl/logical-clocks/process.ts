@@ -7,7 +7,7 @@ import { withEntry, without } from '../lib/collections/sorted-map.ts';
 import type { NodeId } from '../protocol.ts';
 import { isBefore, type Ticket } from './lamport-clock.ts';
 import { isNext, type Link, newLink, sending, taking } from './link.ts';
-import type { Happened, Letter, LetterOf } from './message.ts';
+import type { LinkMessage, LinkMessageOf, ProcessEvent } from './message.ts';
 import { firstStamp, type Stamp } from './stamp.ts';
 
 export interface Process {
@@ -43,7 +43,7 @@ export function ticketFor({ self, queue }: Process, lock: string): Ticket | unde
 }
 
 /** The fifth rule: this process's request is before all others, and before the last message of every other process. */
-export function isInside(state: Process, lock: string): boolean {
+export function holdsLock(state: Process, lock: string): boolean {
   const own = ticketFor(state, lock);
   if (own === undefined) return false;
   const others = [...(state.queue.get(lock) ?? []), ...state.heard];
@@ -52,14 +52,14 @@ export function isInside(state: Process, lock: string): boolean {
   );
 }
 
-type Asked = Extract<Happened, { lock: string }>;
-interface Taken<One extends Letter = Letter> {
+type LockEvent = Extract<ProcessEvent, { lock: string }>;
+interface Receipt<One extends LinkMessage = LinkMessage> {
   readonly letter: One;
   readonly stamp: Stamp;
 }
 
 /** @spec LamportMutex!Request */
-export function request(state: Process, { lock, stamp }: Asked): Process | undefined {
+export function request(state: Process, { lock, stamp }: LockEvent): Process | undefined {
   if (ticketFor(state, lock) !== undefined) return undefined;
   const asked = withRequest({ ...state, stamp }, lock, { time: stamp.time, process: state.self });
   return toAll(asked, { type: 'Request', lock });
@@ -67,7 +67,7 @@ export function request(state: Process, { lock, stamp }: Asked): Process | undef
 
 /** This process leaves the lock, or no longer waits for it.
  *  @spec LamportMutex!Release */
-export function release(state: Process, { lock, stamp }: Asked): Process | undefined {
+export function release(state: Process, { lock, stamp }: LockEvent): Process | undefined {
   if (ticketFor(state, lock) === undefined) return undefined;
   return toAll(withoutRequest({ ...state, stamp }, lock, state.self), { type: 'Release', lock });
 }
@@ -76,7 +76,7 @@ export function release(state: Process, { lock, stamp }: Asked): Process | undef
  *  @spec LamportMutex!TakeRequest */
 export function takeRequest(
   state: Process,
-  taken: Taken<LetterOf<'Request'>>,
+  taken: Receipt<LinkMessageOf<'Request'>>,
 ): Process | undefined {
   const { source, lock, stamp } = taken.letter;
   if (!isNext(linkTo(state, source), taken.letter)) return undefined;
@@ -85,7 +85,10 @@ export function takeRequest(
 }
 
 /** @spec LamportMutex!TakeReply */
-export function takeReply(state: Process, taken: Taken<LetterOf<'Reply'>>): Process | undefined {
+export function takeReply(
+  state: Process,
+  taken: Receipt<LinkMessageOf<'Reply'>>,
+): Process | undefined {
   if (!isNext(linkTo(state, taken.letter.source), taken.letter)) return undefined;
   return hear(state, taken);
 }
@@ -93,7 +96,7 @@ export function takeReply(state: Process, taken: Taken<LetterOf<'Reply'>>): Proc
 /** @spec LamportMutex!TakeRelease */
 export function takeRelease(
   state: Process,
-  taken: Taken<LetterOf<'Release'>>,
+  taken: Receipt<LinkMessageOf<'Release'>>,
 ): Process | undefined {
   const { source, lock } = taken.letter;
   if (!isNext(linkTo(state, source), taken.letter)) return undefined;
@@ -101,7 +104,7 @@ export function takeRelease(
 }
 
 /** The state after an event; `undefined` if the event is not enabled. */
-export function after(state: Process, event: Happened): Process | undefined {
+export function after(state: Process, event: ProcessEvent): Process | undefined {
   switch (event.type) {
     case 'request':
       return request(state, event);
@@ -112,7 +115,7 @@ export function after(state: Process, event: Happened): Process | undefined {
   }
 }
 
-function take(state: Process, letter: Letter, stamp: Stamp): Process | undefined {
+function take(state: Process, letter: LinkMessage, stamp: Stamp): Process | undefined {
   switch (letter.type) {
     case 'Request':
       return takeRequest(state, { letter, stamp });
@@ -123,7 +126,7 @@ function take(state: Process, letter: Letter, stamp: Stamp): Process | undefined
   }
 }
 
-function hear(state: Process, { letter, stamp }: Taken): Process {
+function hear(state: Process, { letter, stamp }: Receipt): Process {
   const { source } = letter;
   return {
     ...state,
@@ -141,7 +144,7 @@ function send(state: Process, dest: NodeId, content: Content): Process {
   const { self: source, stamp } = state;
   const link = linkTo(state, dest);
   const { sent, taken } = link;
-  const letter: Letter = { ...content, source, dest, number: sent + 1, taken, stamp };
+  const letter: LinkMessage = { ...content, source, dest, number: sent + 1, taken, stamp };
   return { ...state, links: withEntry(state.links, dest, sending(link, letter)) };
 }
 

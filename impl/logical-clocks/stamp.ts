@@ -18,7 +18,7 @@ export interface Stamp {
 }
 
 /** The index of the event's process, and the reading of its physical clock. */
-export interface Circumstances extends PhysicalClock {
+export interface EventContext extends PhysicalClock {
   readonly place: number;
 }
 
@@ -30,11 +30,11 @@ export function firstStamp(processes: number): Stamp {
  * `heard`: the stamp of the received message. A physical time that is too far ahead is ignored. The message itself is accepted,
  * with its other two clocks, which only count events: if it were refused, one wrong physical clock would stop every lock.
  */
-export function stampAfter(last: Stamp, at: Circumstances, heard = last): Stamp {
-  const believed = isTooFar(heard.hybrid, at) ? last.hybrid : heard.hybrid;
+export function stampAfter(last: Stamp, at: EventContext, heard = last): Stamp {
+  const accepted = isTooFar(heard.hybrid, at) ? last.hybrid : heard.hybrid;
   return {
     time: timeAfter(last.time, heard.time),
-    hybrid: hybridAfter(last.hybrid, at.now, believed),
+    hybrid: hybridAfter(last.hybrid, at.now, accepted),
     vector: vectorAfter(last.vector, at.place, heard.vector),
   };
 }

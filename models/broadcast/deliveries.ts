@@ -16,52 +16,54 @@ import { isMajority } from '../../impl/lib/quorum.ts';
 import { isGone, memberIn, repliesOf } from './mapping.ts';
 import { isFull } from './properties.ts';
 
-/** A broadcast (`said`) or a delivery (`given`) at one node. */
-interface Moment {
-  readonly what: 'said' | 'given';
+/** A broadcast or a delivery at one node. */
+interface NodeEvent {
+  readonly what: 'broadcast' | 'deliver';
   readonly origin: NodeId;
   readonly number: number;
   readonly value: string;
 }
 
 /** For each node, its broadcasts and deliveries in order. */
-export type Account = ReadonlyMap<NodeId, readonly Moment[]>;
+export type EventsByNode = ReadonlyMap<NodeId, readonly NodeEvent[]>;
 
 /** From the records, so nodes that are down or removed count too. */
-export function accountOf(world: World): Account {
-  return new Map(world.protocol.nodes.map((node) => [node, momentsOf(world, node)]));
+export function eventsByNodeOf(world: World): EventsByNode {
+  return new Map(world.protocol.nodes.map((node) => [node, eventsOf(world, node)]));
 }
 
-const nameOf = ({ origin, number }: Pick<Moment, 'origin' | 'number'>) => `${number} ${origin}`;
+const nameOf = ({ origin, number }: Pick<NodeEvent, 'origin' | 'number'>) => `${number} ${origin}`;
 
-function momentsOf({ nodes }: World, node: NodeId): readonly Moment[] {
+function eventsOf({ nodes }: World, node: NodeId): readonly NodeEvent[] {
   const values = new Map<string, string>();
   return ((nodes.get(node)?.records ?? []) as readonly DiskRecord[]).flatMap(
-    (record): readonly Moment[] => {
+    (record): readonly NodeEvent[] => {
       if (record.type === 'held') {
         const { origin, number, value } = record.post;
         values.set(nameOf(record.post), value);
-        return origin === node ? [{ what: 'said', origin, number, value }] : [];
+        return origin === node ? [{ what: 'broadcast', origin, number, value }] : [];
       }
       if (record.type !== 'delivered') return [];
       const { origin, number } = record;
-      return [{ what: 'given', origin, number, value: values.get(nameOf(record)) ?? '' }];
+      return [{ what: 'deliver', origin, number, value: values.get(nameOf(record)) ?? '' }];
     },
   );
 }
 
-export function deliveredTo(account: Account, node: NodeId): readonly Moment[] {
-  return (account.get(node) ?? []).filter(({ what }) => what === 'given');
+export function deliveredTo(byNode: EventsByNode, node: NodeId): readonly NodeEvent[] {
+  return (byNode.get(node) ?? []).filter(({ what }) => what === 'deliver');
 }
 
 /** Describes the violation, if there is one. */
-type Guarantee = (account: Account, world: World) => string | undefined;
+type Guarantee = (byNode: EventsByNode, world: World) => string | undefined;
 
 /** The first problem in the deliveries of any node. */
-function ofEachNode(problemOf: (given: readonly Moment[], account: Account) => string | undefined) {
-  return (account: Account): string | undefined => {
-    for (const node of account.keys()) {
-      const words = problemOf(deliveredTo(account, node), account);
+function ofEachNode(
+  problemOf: (given: readonly NodeEvent[], byNode: EventsByNode) => string | undefined,
+) {
+  return (byNode: EventsByNode): string | undefined => {
+    for (const node of byNode.keys()) {
+      const words = problemOf(deliveredTo(byNode, node), byNode);
       if (words !== undefined) return `${node} ${words}`;
     }
     return undefined;
@@ -69,9 +71,9 @@ function ofEachNode(problemOf: (given: readonly Moment[], account: Account) => s
 }
 
 /** Every message that was delivered was broadcast by its origin's client, and that call has not failed. */
-const noCreation: Guarantee = (account, { history }) =>
+const noCreation: Guarantee = (byNode, { history }) =>
   ofEachNode((given) => {
-    const isAsked = ({ origin, value }: Moment) =>
+    const isAsked = ({ origin, value }: NodeEvent) =>
       history.some(
         ({ process, operation, outcome }) =>
           process === origin &&
@@ -79,16 +81,16 @@ const noCreation: Guarantee = (account, { history }) =>
           outcome?.type !== 'fail',
       );
     const made = given.find((moment) => !isAsked(moment));
-    return made && `was given '${made.value}', which ${made.origin} has not said`;
-  })(account);
+    return made && `delivered '${made.value}', which ${made.origin} has not broadcast`;
+  })(byNode);
 
 /** If a broadcast was acknowledged to its client, the client's own node has delivered it. */
-const validity: Guarantee = (account, { history }) => {
+const validity: Guarantee = (byNode, { history }) => {
   const lost = history.find(
     ({ process, outcome }) =>
       outcome?.type === 'ok' &&
       typeof outcome.output === 'number' &&
-      !deliveredTo(account, process).some(
+      !deliveredTo(byNode, process).some(
         ({ origin, number }) => origin === process && number === outcome.output,
       ),
   );
@@ -116,29 +118,29 @@ const noDuplication: Guarantee = ofEachNode((given) => {
   return again && `was given '${again.value}' twice`;
 });
 
-function isSame(one: Moment, other: Moment): boolean {
+function isSame(one: NodeEvent, other: NodeEvent): boolean {
   return one.origin === other.origin && one.number === other.number;
 }
 
 /** The messages that must precede a message, as far as its sender knew. */
-type Past = (said: Moment, account: Account) => readonly Moment[];
+type Past = (broadcast: NodeEvent, byNode: EventsByNode) => readonly NodeEvent[];
 
-const ownPast: Past = (said, account) => {
-  const moments = account.get(said.origin) ?? [];
-  const until = moments.findIndex((one) => one.what === 'said' && isSame(one, said));
-  return moments.slice(0, Math.max(until, 0)).filter(({ what }) => what === 'said');
+const ownPast: Past = (broadcast, byNode) => {
+  const events = byNode.get(broadcast.origin) ?? [];
+  const until = events.findIndex((one) => one.what === 'broadcast' && isSame(one, broadcast));
+  return events.slice(0, Math.max(until, 0)).filter(({ what }) => what === 'broadcast');
 };
 
-const wholePast: Past = (said, account) => {
-  const moments = account.get(said.origin) ?? [];
-  const until = moments.findIndex((one) => one.what === 'said' && isSame(one, said));
-  return moments.slice(0, Math.max(until, 0));
+const wholePast: Past = (broadcast, byNode) => {
+  const events = byNode.get(broadcast.origin) ?? [];
+  const until = events.findIndex((one) => one.what === 'broadcast' && isSame(one, broadcast));
+  return events.slice(0, Math.max(until, 0));
 };
 
 function after(past: Past): Guarantee {
-  return ofEachNode((given, account) => {
+  return ofEachNode((given, byNode) => {
     for (const [i, one] of given.entries()) {
-      const missing = past(one, account).find(
+      const missing = past(one, byNode).find(
         (earlier) => !given.slice(0, i).some((other) => isSame(earlier, other)),
       );
       if (missing) return `was given '${one.value}' before '${missing.value}'`;
@@ -147,13 +149,13 @@ function after(past: Past): Guarantee {
   });
 }
 
-/** Any two nodes were given the messages that both have in the same order. */
-const totalOrder: Guarantee = ofEachNode((given, account) => {
-  for (const other of account.keys()) {
-    const places = deliveredTo(account, other);
+/** Any two nodes deliver their common messages in the same order. */
+const totalOrder: Guarantee = ofEachNode((given, byNode) => {
+  for (const other of byNode.keys()) {
+    const places = deliveredTo(byNode, other);
     const both = given.filter((one) => places.some((place) => isSame(one, place)));
-    const placeOf = (one: Moment) => places.findIndex((place) => isSame(one, place));
-    const late = both.find((one, i) => i > 0 && placeOf(one) < placeOf(both[i - 1] as Moment));
+    const placeOf = (one: NodeEvent) => places.findIndex((place) => isSame(one, place));
+    const late = both.find((one, i) => i > 0 && placeOf(one) < placeOf(both[i - 1] as NodeEvent));
     if (late) return `was given '${late.value}' later than ${other} was`;
   }
   return undefined;
@@ -165,13 +167,13 @@ function isPresent(world: World, node: NodeId): boolean {
 
 /** At the end of a run, all remaining nodes have delivered each message that one of these nodes has. */
 function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee {
-  return (account, world) => {
-    const there = [...account.keys()].filter((node) => isPresent(world, node));
-    for (const giver of account.keys()) {
+  return (byNode, world) => {
+    const there = [...byNode.keys()].filter((node) => isPresent(world, node));
+    for (const giver of byNode.keys()) {
       if (!isGiver(world, giver)) continue;
-      for (const one of deliveredTo(account, giver)) {
+      for (const one of deliveredTo(byNode, giver)) {
         const lacking = there.find(
-          (node) => !deliveredTo(account, node).some((o) => isSame(one, o)),
+          (node) => !deliveredTo(byNode, node).some((o) => isSame(one, o)),
         );
         if (lacking) return `${lacking} was never given '${one.value}', and ${giver} was`;
       }
@@ -181,7 +183,7 @@ function agreement(isGiver: (world: World, node: NodeId) => boolean): Guarantee 
 }
 
 /** The properties, by their names in the literature. Agreement applies to runs that have settled. */
-export const promises = {
+export const guarantees = {
   'no creation': noCreation,
   'no duplication': noDuplication,
   validity,
@@ -193,16 +195,16 @@ export const promises = {
   'uniform agreement': agreement(() => true),
 } as const satisfies Readonly<Record<string, Guarantee>>;
 
-export type PropertyName = keyof typeof promises;
+export type PropertyName = keyof typeof guarantees;
 
 /** The first of these that is broken, and why. */
 export function brokenOf(
   world: World,
   names: readonly PropertyName[],
 ): readonly [name: PropertyName, words: string] | undefined {
-  const account = accountOf(world);
+  const byNode = eventsByNodeOf(world);
   for (const name of names) {
-    const words = promises[name](account, world);
+    const words = guarantees[name](byNode, world);
     if (words !== undefined) return [name, words];
   }
   return undefined;

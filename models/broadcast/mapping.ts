@@ -14,7 +14,7 @@ import {
   type World,
 } from 'lockstep/model';
 import { isRemoved, type Member, withRecord } from '../../impl/broadcast/member.ts';
-import type { Delivery, DiskRecord, Message, Post } from '../../impl/broadcast/message.ts';
+import type { AppMessage, Delivery, DiskRecord, Message } from '../../impl/broadcast/message.ts';
 
 const spec = defineSignature({
   module: 'CausalBroadcast',
@@ -106,7 +106,7 @@ function originOf(record: Written<'forgotten' | 'held'>): NodeId {
 }
 
 /** The messages that a node has had, oldest first. */
-export function postsOf(world: World, node: NodeId): readonly Post[] {
+export function postsOf(world: World, node: NodeId): readonly AppMessage[] {
   return recordsOf(world, node, 'held').map(({ post }) => post);
 }
 

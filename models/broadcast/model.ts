@@ -35,7 +35,7 @@ export const model = defineModel({
     { file: 'MCReliableBroadcastLivenessReliable.cfg', expect: ok(133, 340, 9) },
     { file: 'MCReliableBroadcastLivenessBestEffort.cfg', expect: ok(133, 308, 9) },
     {
-      file: 'MCReliableBroadcastBrokenOnlyTheDead.cfg',
+      file: 'MCReliableBroadcastBrokenNotUniform.cfg',
       expect: { violation: 'UniformAgreementProp' },
     },
     {
@@ -46,7 +46,7 @@ export const model = defineModel({
     { file: 'MCInbox.cfg', expect: ok(251, 1_491, 7) },
     { file: 'MCGossip.cfg', expect: ok(1_723, 7_136, 20) },
     { file: 'MCGossipLiveness.cfg', expect: ok(360, 1_131, 11) },
-    { file: 'MCGossipBrokenAlwaysApart.cfg', expect: { violation: 'GossipReachesAllProp' } },
+    { file: 'MCGossipBrokenRecurringPartition.cfg', expect: { violation: 'GossipReachesAllProp' } },
     {
       file: 'MCGossipBrokenForgetsTooSoon.cfg',
       expect: { violation: 'NothingLostInv', states: 5 },
@@ -57,8 +57,8 @@ export const model = defineModel({
     { file: 'MCCausalBroadcastLiveness.cfg', expect: ok(158, 371, 11) },
     { file: 'MCCausalBroadcastLarge.cfg', expect: ok(217_587, 1_198_224, 28) },
     {
-      file: 'MCCausalBroadcastDebugAnswerWaits.cfg',
-      expect: { violation: 'DebugAnswerWaits', states: 6 },
+      file: 'MCCausalBroadcastDebugDeliveryDelayed.cfg',
+      expect: { violation: 'DebugDeliveryDelayed', states: 6 },
     },
     {
       file: 'MCCausalBroadcastDebugTwoOrders.cfg',

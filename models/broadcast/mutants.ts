@@ -6,10 +6,10 @@ const program = 'impl/broadcast/member-program.ts';
 const member = 'impl/broadcast/member.ts';
 const peers = 'impl/broadcast/peers.ts';
 const buffer = 'impl/broadcast/reorder-buffer.ts';
-const spread = 'impl/broadcast/spread.ts';
+const dissemination = 'impl/broadcast/dissemination.ts';
 
-const halfWay = 'the sender crashes between two copies, and Bob relays its message to Carol';
-const onlyTheDead =
+const senderCrash = 'the sender crashes between two copies, and Bob relays its message to Carol';
+const notUniform =
   'uniform agreement: Alice fails before a majority has her message, and no node delivers it';
 const answerFirst = 'the answer arrives before its question, and Carol delivers the question first';
 const lateCopy =
@@ -29,14 +29,14 @@ export const mutants: readonly Mutant[] = [
     harm: 'Only some nodes get the message of a crashed sender.',
     code: [
       patch(
-        spread,
-        'passesOn',
+        dissemination,
+        'forwardsFor',
         `setting.kind !== 'best effort' || origin === self`,
         'origin === self',
       ),
     ],
-    shownBy: halfWay,
-    spec: brokenSpec('MCReliableBroadcastBrokenHalfWay.cfg', 'AgreementProp'),
+    shownBy: senderCrash,
+    spec: brokenSpec('MCReliableBroadcastBrokenSenderCrash.cfg', 'AgreementProp'),
   },
   {
     name: 'a message is delivered as soon as it is here, and the broadcast called uniform',
@@ -51,15 +51,15 @@ export const mutants: readonly Mutant[] = [
         'true',
       ),
     ],
-    shownBy: onlyTheDead,
-    spec: brokenSpec('MCCausalBroadcastBrokenOnlyTheDead.cfg', 'SurvivesInv'),
+    shownBy: notUniform,
+    spec: brokenSpec('MCCausalBroadcastBrokenNotUniform.cfg', 'SurvivesInv'),
   },
   {
     name: 'the sender delivers its own message before it is sent',
     source: 'an application that updates itself first',
     harm: 'A broadcast returns ok and is then lost.',
     code: [patch(delivery, 'deliver', 'if (!isSafe(', 'if (origin !== state.self && !isSafe(')],
-    shownBy: onlyTheDead,
+    shownBy: notUniform,
     spec: brokenSpec('MCCausalBroadcastBrokenOwnFirst.cfg', 'SurvivesInv'),
   },
   {
@@ -75,7 +75,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: answerFirst,
-    spec: brokenSpec('MCCausalBroadcastBrokenAnswerFirst.cfg', 'CausalOrderInv'),
+    spec: brokenSpec('MCCausalBroadcastBrokenNotCausal.cfg', 'CausalOrderInv'),
   },
   {
     name: 'a message may leave a gap behind the last one of its sender',
@@ -83,7 +83,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A message is skipped forever.',
     code: [
       patch(
-        spread,
+        dissemination,
         'receive',
         'post.number !== countOf(state, post.origin) + 1',
         'post.number <= countOf(state, post.origin)',
@@ -99,7 +99,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A message is delivered twice.',
     code: [
       patch(
-        spread,
+        dissemination,
         'receive',
         'post.number !== countOf(state, post.origin) + 1',
         'keptOf(state, post.origin).some(({ number }) => number === post.number)',
@@ -107,13 +107,13 @@ export const mutants: readonly Mutant[] = [
       patch(buffer, 'withCopy', 'missing < 0 || ', ''),
     ],
     shownBy: lateCopy,
-    spec: brokenSpec('MCCausalBroadcastBrokenTwice.cfg', 'NoDuplicationInv'),
+    spec: brokenSpec('MCCausalBroadcastBrokenDuplicate.cfg', 'NoDuplicationInv'),
   },
   {
     name: 'a message is forgotten as soon as it is delivered',
     source: 'Birman, Schiper and Stephenson 1991: message stability',
     harm: 'A node that was down never gets the message.',
-    code: [patch(spread, 'forget', 'countAt(stableOf(state), index) < number', 'false')],
+    code: [patch(dissemination, 'forget', 'countAt(stableOf(state), index) < number', 'false')],
     spec: brokenSpec('MCCausalBroadcastBrokenForgetsTooSoon.cfg', 'RefinesGossip'),
   },
   {
@@ -122,13 +122,13 @@ export const mutants: readonly Mutant[] = [
     harm: 'Each of two nodes never gets the message that the other has.',
     code: [
       patch(
-        spread,
+        dissemination,
         'compare',
         'covers(knownOf(before, node), have)',
         `(${sum('knownOf(before, node)')} >= ${sum('have')})`,
       ),
       patch(
-        spread,
+        dissemination,
         'repair',
         'return owed',
         `if (${sum('knownOf(state, dest)')} >= ${sum('haveOf(state)')}) return []; return owed`,
@@ -141,7 +141,7 @@ export const mutants: readonly Mutant[] = [
     name: 'anti-entropy runs once, and is not repeated',
     source: 'a repair that is not retried',
     harm: 'A node misses a message forever.',
-    code: [patch(spread, 'compare', ', startTimer(state)]', ']')],
+    code: [patch(dissemination, 'compare', ', startTimer(state)]', ']')],
     shownBy: lostTwice,
     spec: brokenSpec('MCGossipBrokenSentOnce.cfg', 'GossipReachesAllProp'),
   },
@@ -163,7 +163,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a message is announced as stable when only a minority has it',
     source: 'removed nodes count towards the quorum',
     harm: 'Both sides of a split group deliver.',
-    code: [patch(spread, 'announce', "state.setting.kind !== 'uniform'", 'true')],
+    code: [patch(dissemination, 'announce', "state.setting.kind !== 'uniform'", 'true')],
     shownBy: 41,
     spec: brokenSpec('MCMemberRemovalBrokenStable.cfg', 'QuorumDeliveryInv'),
   },
@@ -173,7 +173,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'While a node is down, a lost message is never sent again.',
     code: [
       patch(
-        spread,
+        dissemination,
         'repair',
         'state.kept.flat()',
         'state.kept.flat().slice(0, state.setting.window)',

@@ -16,15 +16,15 @@ import {
   keptOf,
   knownOf,
   type Member,
-  presentIn,
+  remainingIn,
 } from '../../impl/broadcast/member.ts';
 import type { Operation, Poll } from '../../impl/broadcast/member-program.ts';
 import type {
+  AppMessage,
   Delivery,
   DiskRecord,
   Message,
   MessageOf,
-  Post,
 } from '../../impl/broadcast/message.ts';
 
 type Step = NodeStep<Member>;
@@ -36,22 +36,22 @@ export function isFull({ isSubscribed, inbox, setting }: Member): boolean {
 const isPaused = (state: Member): boolean => isFull(state) && state.open === undefined;
 const isActive = (state: Member): boolean => !isRemoved(state) && state.kept.flat().length > 0;
 
-const bufferedIn = ({ buffered }: Member): readonly Post[] =>
+const bufferedIn = ({ buffered }: Member): readonly AppMessage[] =>
   buffered.flatMap((copies) => [...copies.values()]);
 
-const missingBefore = (state: Member, { origin, number }: Post): number =>
+const missingBefore = (state: Member, { origin, number }: AppMessage): number =>
   number - countOf(state, origin) - 1;
 
-function lacks(state: Member, peer: NodeId, { origin, number }: Post): boolean {
+function lacks(state: Member, peer: NodeId, { origin, number }: AppMessage): boolean {
   return (knownOf(state, peer)[state.setting.nodes.indexOf(origin)] ?? 0) < number;
 }
 
-function forwards({ setting, self }: Member, { origin }: Post): boolean {
+function forwards({ setting, self }: Member, { origin }: AppMessage): boolean {
   return origin === self || setting.kind !== 'best effort';
 }
 
 function laggingIn(state: Member): readonly NodeId[] {
-  return presentIn(state).filter((peer) =>
+  return remainingIn(state).filter((peer) =>
     haveOf(state).some((count, index) => (knownOf(state, peer)[index] ?? 0) < count),
   );
 }
@@ -64,7 +64,7 @@ function sent<Type extends Message['type']>(effects: readonly Effect[], type: Ty
   );
 }
 
-function storedIn({ effects }: Step): readonly Post[] {
+function storedIn({ effects }: Step): readonly AppMessage[] {
   const records = effects.flatMap((one) =>
     one.kind === 'persist' ? (one.record as DiskRecord) : [],
   );
@@ -154,7 +154,7 @@ export const stepProperties = [
       storedIn(step).every((post) => {
         const { after, effects } = step;
         const copies = sent(effects, 'Copy').filter((copy) => copy.post === post);
-        const peers = presentIn(after).filter((peer) => lacks(after, peer, post));
+        const peers = remainingIn(after).filter((peer) => lacks(after, peer, post));
         return reachFanout(copies, forwards(after, post) ? peers : [], after);
       }),
   ),
@@ -172,7 +172,8 @@ export const stepProperties = [
       const choices = storedIn(step).filter(
         (post) =>
           forwards(after, post) &&
-          presentIn(after).filter((peer) => lacks(after, peer, post)).length > after.setting.fanout,
+          remainingIn(after).filter((peer) => lacks(after, peer, post)).length >
+            after.setting.fanout,
       );
       return after.draws >= before.draws + choices.length;
     },

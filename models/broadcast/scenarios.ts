@@ -10,7 +10,7 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Message } from '../../impl/broadcast/message.ts';
-import { accountOf, deliveredTo, settled } from './deliveries.ts';
+import { deliveredTo, eventsByNodeOf, settled } from './deliveries.ts';
 import { repliesOf } from './mapping.ts';
 import { poll, remove, say } from './workload.ts';
 
@@ -43,7 +43,7 @@ const crash = (node: string): Event => ({ type: 'crash', node });
 const restart = (node: string): Event => ({ type: 'restart', node });
 const gossip = (node: string): Event => ({ type: 'timer', node, timer: 'gossip' });
 
-/** Alice fails for good, and the operator removes her at the others. */
+/** Alice fails permanently, and the operator removes her at the others. */
 const aliceIsRemoved = ['alice', 'bob', 'carol'].map((teller) => remove(teller, 'alice'));
 
 const cutOff = (node: string, ...others: readonly string[]): readonly Event[] => [
@@ -53,7 +53,7 @@ const cutOff = (node: string, ...others: readonly string[]): readonly Event[] =>
 
 /** `alice: one; bob: one; carol: one; 8 messages, 0 timers`: each node's deliveries, in order, and the cost. */
 function summary({ world, steps }: FinishedRun): string {
-  const account = accountOf(world);
+  const account = eventsByNodeOf(world);
   const valuesOf = (node: string) => deliveredTo(account, node).map(({ value }) => value);
   const given = [...account.keys()].map((node) => `${node}: ${valuesOf(node).join(', ')}`);
   const sent = steps.flatMap(({ effects }) => effects).filter(({ kind }) => kind === 'send');

@@ -14,13 +14,13 @@ export const replayed = {
   config: 'MCCausalBroadcastReplay.cfg',
   protocol: broadcastGroup({ nodes: three, window, reorderMax: 0 }),
   options: { network: 'copies' },
-  workload: anything({ speakers: three, messagesMax: 5, pollsMax: 1, mortal: three }),
+  workload: anything({ senders: three, messagesMax: 5, pollsMax: 1, mayFail: three }),
 } as const;
 
 /** For real processes. */
 export const running = {
   protocol: () => broadcastGroup({ nodes: three, window: 1_000 }),
-  workload: anything({ speakers: three, messagesMax: 1_000, pollsMax: 1_000, mortal: [] }),
+  workload: anything({ senders: three, messagesMax: 1_000, pollsMax: 1_000, mayFail: [] }),
   status: ({ delivered, kept }: Member) =>
     `has delivered ${delivered.reduce((all, count) => all + count, 0)}, and keeps ${kept.flat().length}`,
 } as const;
@@ -38,7 +38,7 @@ const refine = { options: { network: 'set' }, crashesMax: 0, worldsMax: 100_000 
 
 const crashes = {
   ...refine,
-  workload: anything({ speakers: ['alice'], messagesMax: 1, mortal: [] }),
+  workload: anything({ senders: ['alice'], messagesMax: 1, mayFail: [] }),
   faults: ['crash', 'crash in the middle of a step'],
   crashesMax: 1,
 } as const;
@@ -62,15 +62,15 @@ export const refinedAnswer = {
   ...refine,
   config: 'MCCausalBroadcastRefineAnswer.cfg',
   protocol: silent(broadcastGroup({ nodes: pair, window })),
-  workload: anything({ speakers: pair, messagesMax: 1, mortal: [] }),
+  workload: anything({ senders: pair, messagesMax: 1, mayFail: [] }),
   faults: [],
 } as const;
 
-/** One message, whose sender may fail for good. */
+/** One message, whose sender may fail permanently. */
 export const refinedGone = {
   ...refine,
   config: 'MCCausalBroadcastRefineGone.cfg',
   protocol: silent(broadcastGroup({ nodes: three, window })),
-  workload: anything({ speakers: ['alice'], messagesMax: 1, mortal: ['alice'] }),
+  workload: anything({ senders: ['alice'], messagesMax: 1, mayFail: ['alice'] }),
   faults: [],
 } as const;

@@ -24,16 +24,16 @@ export const settings = defineSettings({
   scope({ size, removes, ...options }) {
     const nodes = names.slice(0, size);
     const removalsMax = Math.floor(size / 2);
-    // Only the uniform kind promises anything about a node that is lost for good.
+    // Only the uniform kind guarantees anything about a node that is lost permanently.
     const isUniform = options.kind === 'uniform';
     return {
       protocol: broadcastGroup({ nodes, ...options }),
       workload: anything({
         // The specification has causal order, which is the same as FIFO order for a single sender.
-        speakers: options.order === 'fifo' ? nodes.slice(0, 1) : nodes,
+        senders: options.order === 'fifo' ? nodes.slice(0, 1) : nodes,
         messagesMax: 4,
         pollsMax: 2,
-        mortal: removes && isUniform ? nodes.slice(1) : [],
+        mayFail: removes && isUniform ? nodes.slice(1) : [],
         removalsMax,
       }),
       survives: isUniform ? minoritiesOf(nodes) : [],

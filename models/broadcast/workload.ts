@@ -1,4 +1,4 @@
-/** The workload of the group: applications broadcast and poll, and an operator removes nodes that have failed for good. */
+/** The workload of the group: applications broadcast and poll, and an operator removes nodes that have failed permanently. */
 import { type Event, type NodeId, type NodeWorld, openOperation, type World } from 'lockstep/model';
 import { deliveredCount, isRemoved, type Member } from '../../impl/broadcast/member.ts';
 import type { Broadcast, Operation, Poll, Remove } from '../../impl/broadcast/member-program.ts';
@@ -25,31 +25,29 @@ export const remove = (informed: NodeId, node: NodeId): Event => ({
 });
 
 export interface Load {
-  readonly speakers: readonly NodeId[];
-  /** The broadcasts of each speaker. */
+  readonly senders: readonly NodeId[];
+  /** The broadcasts of each sender. */
   readonly messagesMax: number;
   /** The polls of each node, apart from those of a full inbox. Default: none at all. */
   readonly pollsMax?: number;
   /** The nodes that may be removed. */
-  readonly mortal: readonly NodeId[];
+  readonly mayFail: readonly NodeId[];
   /** The number of such nodes. Default: 1. */
   readonly removalsMax?: number;
 }
 
 /** Every message has a distinct value. */
-export function anything({ speakers, messagesMax, pollsMax = 0, mortal, removalsMax = 1 }: Load) {
+export function anything({ senders, messagesMax, pollsMax = 0, mayFail, removalsMax = 1 }: Load) {
   return (world: World): readonly Event[] => {
     const free = world.protocol.nodes.filter(
       (node) => isUp(world, node) && openOperation(world, node) === undefined,
     );
     const broadcasts = free.flatMap((node) => {
       const count = callCount(world, node, 'broadcast');
-      return speakers.includes(node) && count < messagesMax
-        ? say(node, `${node} ${count + 1}`)
-        : [];
+      return senders.includes(node) && count < messagesMax ? say(node, `${node} ${count + 1}`) : [];
     });
     const polls = pollsMax === 0 ? [] : free.flatMap((node) => pollsOf(world, node, pollsMax));
-    return [...broadcasts, ...polls, ...removals(world, mortal, removalsMax)];
+    return [...broadcasts, ...polls, ...removals(world, mayFail, removalsMax)];
   };
 }
 
@@ -79,11 +77,11 @@ function isUp({ nodes }: World, node: NodeId): boolean {
 }
 
 /** A node is removed at itself first, and then at the others. */
-function removals(world: World, mortal: readonly NodeId[], removalsMax: number): readonly Event[] {
+function removals(world: World, mayFail: readonly NodeId[], removalsMax: number): readonly Event[] {
   const { nodes } = world.protocol;
   const gone = nodes.filter((node) => isGone(world, node));
   const there = nodes.filter((node) => !gone.includes(node) && isUp(world, node));
-  const next = there.filter((node) => gone.length < removalsMax && mortal.includes(node));
+  const next = there.filter((node) => gone.length < removalsMax && mayFail.includes(node));
   const notices = there.flatMap((informed) => {
     const member = (world.nodes.get(informed) as NodeWorld).state as Member;
     return gone.filter((node) => !isRemoved(member, node)).map((node) => remove(informed, node));

@@ -1,4 +1,4 @@
-/** The ways in which reads at every server are got wrong, in the code and in the spec. */
+/** Known bugs of CRAQ, planted in the code and in the specification. */
 import { brokenSpec, type Mutant, patch } from 'lockstep/model';
 
 const craq = 'impl/chain-replication/craq.ts';

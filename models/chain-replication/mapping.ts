@@ -239,7 +239,7 @@ function remembered(copies: Copies, original: object, convert: () => unknown): u
 }
 const plainCopies: Copies = new WeakMap();
 
-/** Copies that speak of all servers are good for one protocol only: `noView` is part of every one. */
+/** Copies that list all servers are valid for one protocol only: `noView` is part of every one. */
 function copiesIn({ protocol }: World): Copies {
   let copies = copiesOfProtocol.get(protocol);
   if (copies === undefined) {

@@ -32,7 +32,7 @@ const inTransit =
     // If no such message is in flight, the event is impossible, and the scenario fails.
     return [{ type: 'deliver', message: all.at(index) ?? { type: 'none', source, dest } }];
   };
-/** The youngest message from one to the other. */
+/** The newest message from one to the other. */
 export const hear = inTransit(-1);
 /** The oldest one. */
 export const deliverLate = inTransit(0);

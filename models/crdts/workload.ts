@@ -108,7 +108,7 @@ export function lateEdits({ store }: Replica, object = 'text'): readonly Update[
   return updates.map((update) => ({ object, update }));
 }
 
-/** One of each kind, with one element, and two clocks for what looks at them. */
+/** One update of each kind, with one element, and two clocks for the LWW register. */
 function smallUpdates(replica: Replica): readonly Update[] {
   const write = { type: 'write', value: 'x' };
   const all: readonly Update[] = [

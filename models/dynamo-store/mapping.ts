@@ -62,7 +62,7 @@ export const mapping = spec.mapping({
       ),
       view: ofEach((operation) => viewOf(projection, operation)),
       store: new Map(replicas.map((replica) => [replica, projection.stored(replica)])),
-      sent: new Set(projection.told().map((known) => projection.knowledge(known))),
+      sent: new Set(projection.sentEntries().map((known) => projection.knowledge(known))),
       hint: new Map(replicas.map((replica) => [replica, projection.hint(replica)])),
     };
   },
@@ -113,9 +113,9 @@ function received(context: MappingContext, message: Message): Mapped {
     const stored = projection
       .inLeaf(message)
       .map((known) => ['Store', node, projection.knowledge(known)] as const);
-    return [...stored, ...told(context)];
+    return [...stored, ...replicated(context)];
   }
-  if (message.type === 'Compare') return told(context);
+  if (message.type === 'Compare') return replicated(context);
   if (!('key' in message) || message.key !== watched) return stutter;
   const persists = effects.some(({ kind }) => kind === 'persist');
   switch (message.type) {
@@ -125,7 +125,7 @@ function received(context: MappingContext, message: Message): Mapped {
     }
     case 'Write': {
       const { name } = projection.operation(message.source, message.number);
-      return [...(persists ? [['Create', node, name] as const] : []), ...told(context)];
+      return [...(persists ? [['Create', node, name] as const] : []), ...replicated(context)];
     }
     case 'Store':
       return ['Store', node, projection.knowledge(message.known)];
@@ -157,14 +157,14 @@ function ended({ effects }: MappingContext, { name, operation }: Named) {
 }
 
 /** A replica has sent its entry for the key. */
-function told({ node, effects, after }: MappingContext) {
+function replicated({ node, effects, after }: MappingContext) {
   const projection = projectionOf(after);
-  const isTold = messagesIn(effects).some(
+  const isSent = messagesIn(effects).some(
     (message) =>
       message.type === 'Written' ||
       (message.type === 'Leaf' && projection.inLeaf(message).length > 0),
   );
-  return isTold ? [['Tell', node] as const] : [];
+  return isSent ? [['Tell', node] as const] : [];
 }
 
 /** The messages that were sent about this key, or about several. */

@@ -29,7 +29,7 @@ const last =
       return [{ type: what, message, ...rest }];
     });
 export const arrive = last('deliver');
-export const double = last('duplicate');
+export const duplicate = last('duplicate');
 /** The receiver fails after this number of effects. */
 export const arriveAndFail = (effects: number, text: string): Moves =>
   last('deliver', { crashAfter: effects })(text);
@@ -50,11 +50,11 @@ export const make = (client: string, replica: string): Moves =>
 
 /** `alice put ok, bob get new + old, carol get open`: siblings, the newest first. */
 export function summary({ world: { history } }: FinishedRun): string {
-  const told = history.map(({ process, operation, outcome }) => {
+  const outcomes = history.map(({ process, operation, outcome }) => {
     const { type } = operation as Operation;
     return `${process} ${type} ${outcome?.type === 'ok' ? answer(outcome.output) : (outcome?.type ?? 'open')}`;
   });
-  return told.join(', ');
+  return outcomes.join(', ');
 }
 
 function answer(output: unknown): string {

@@ -67,7 +67,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'n1 crashes as it stores a version, and has not acknowledged what it lost',
-    spec: brokenSpec('MCDynamoQuorumBrokenMemory.cfg', 'NoResurrectionProp'),
+    spec: brokenSpec('MCDynamoQuorumBrokenVolatile.cfg', 'NoResurrectionProp'),
   },
   {
     name: 'tombstones go before all replicas have seen the deletion',
@@ -137,7 +137,7 @@ export const mutants: readonly Mutant[] = [
       patch(
         'impl/dynamo-store/spare.ts',
         'handOff',
-        '{ state, effects: [...stores, later] }',
+        '{ state, effects: [...stores, handOffTimer] }',
         '{ state: { ...state, kept: new Map() }, effects: stores }',
       ),
     ],
@@ -200,7 +200,12 @@ export const mutants: readonly Mutant[] = [
     source: 'a timer that load postpones',
     harm: 'No hint is handed off while others arrive, so reads stay stale.',
     code: [
-      patch('impl/dynamo-store/spare.ts', 'keepHint', 'keepsAny(state) ? [] : [later]', '[later]'),
+      patch(
+        'impl/dynamo-store/spare.ts',
+        'keepHint',
+        'hasHints(state) ? [] : [handOffTimer]',
+        '[handOffTimer]',
+      ),
     ],
     shownBy: 'soak',
   },

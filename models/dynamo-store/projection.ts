@@ -96,7 +96,7 @@ export class Projection {
   }
 
   /** Every entry that was ever sent to a replica. */
-  told(): readonly Known[] {
+  sentEntries(): readonly Known[] {
     return [
       ...this.messages('Written').map(({ known }) => known),
       ...this.messages('Store').map(({ known }) => known),

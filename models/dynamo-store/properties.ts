@@ -20,7 +20,7 @@ import {
 } from '../../impl/dynamo-store/merkle.ts';
 import { type Message, type MessageOf, ticks } from '../../impl/dynamo-store/message.ts';
 import { knownAt, type Replica } from '../../impl/dynamo-store/replica.ts';
-import { keepsAny } from '../../impl/dynamo-store/spare.ts';
+import { hasHints } from '../../impl/dynamo-store/spare.ts';
 import { pieceOf, valueAt } from '../../impl/lib/collections/large-map.ts';
 import { isWithin } from '../../impl/lib/version-vector.ts';
 import { entriesIn, type NodeState, preferenceOf, rangesIn, replicaIn, spareIn } from './layout.ts';
@@ -187,7 +187,7 @@ export const timed = [
   within<NodeState>('a spare node hands off its hints periodically, also while more arrive', {
     pending(state) {
       const spare = spareIn(state);
-      return spare !== undefined && keepsAny(spare);
+      return spare !== undefined && hasHints(spare);
     },
     closes: ({ effects }) => sends(effects, 'Store'),
     ticks: ticks.handOff,

@@ -15,7 +15,7 @@ import {
   arrive,
   arriveAndFail,
   crash,
-  double,
+  duplicate,
   expectsRest,
   hear,
   make,
@@ -143,7 +143,7 @@ export const scenarios: readonly Scenario[] = [
     .play(get('bob', strong), hear('bob', 'n2', 'n3'), settle, get('bob', strong), settle)
     .check(expectsRest('alice put ok, alice get new, bob get nothing, bob get new')),
   scenario('a strong write waits for the replicas themselves, and no hint counts')
-    .from(`${dynamo} 4.6: a sloppy quorum is none`)
+    .from(`${dynamo} 4.6: a sloppy quorum need not overlap a read quorum`)
     .play(onlyAtN1, timer('alice', 'retry'), get('bob', strong), hear('bob', 'n1', 'n3'), settle)
     .check(expectsRest('alice put ok, bob get nothing')),
   scenario('the deleted item that comes back: n3 was down when it was deleted')
@@ -183,7 +183,7 @@ export const scenarios: readonly Scenario[] = [
     .from('Cassandra: a write that timed out has not failed')
     .play(put('alice', 'new'), hear('alice', 'n1'), giveUp('alice'))
     .play(get('bob'), hear('bob', 'n2', 'n3'), arrive('Write alice n1'))
-    // Only n1 knows of it, and fails before it can tell the others.
+    // Only n1 knows of it, and fails before it can replicate it.
     .play(crash('n1'), restart('n1'), settle, get('bob'), hear('bob', 'n2', 'n3'), settle)
     .check(expectsRest('alice put info, bob get nothing, bob get new')),
   scenario(
@@ -286,7 +286,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('n1 gets a version twice, and writes it once')
     .from('each record begins another round of comparisons')
     .play(put('alice', 'new', strong), hear('alice', 'n1', 'n2'), make('alice', 'n2'))
-    .play(double('Store alice n1'), storeAt('alice', 'n1'), arrive('Store alice n1'))
+    .play(duplicate('Store alice n1'), storeAt('alice', 'n1'), arrive('Store alice n1'))
     .check(({ world }) =>
       world.nodes.get('n1')?.records.length === 1 ? undefined : 'n1 has written it twice',
     ),
@@ -297,7 +297,7 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary, 'alice put open'),
   scenario('a duplicate of a write arrives late, and makes no second version')
     .from('a retry without a number: the old value comes back after a later write')
-    .play(put('alice', 'one', strong), hear('alice', 'n2', 'n1'), double('Write alice n1'))
+    .play(put('alice', 'one', strong), hear('alice', 'n2', 'n1'), duplicate('Write alice n1'))
     .play(make('alice', 'n1'), storeAt('alice', 'n2'))
     .play(put('bob', 'two', strong), hear('bob', 'n1', 'n2'), make('bob', 'n2'))
     .play(storeAt('bob', 'n1'), arrive('Write alice n1'), settle, get('carol', strong), settle)
@@ -315,7 +315,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('n1 acknowledges one hint while the spare node gets another one for it, and both arrive')
     .from(`${dynamo} 4.6: a hint goes when its replica has it`)
     .play(hinted(put('alice', 'a'), 'n2'), timer('spare', 'hand off'))
-    .play(arrive('Store spare n1'), hinted(put('bob', 'b'), 'n3', double))
+    .play(arrive('Store spare n1'), hinted(put('bob', 'b'), 'n3', duplicate))
     // This is about Alice's write alone.
     .play(arrive('Stored n1 spare'), timer('spare', 'hand off'), lose('Store spare n1'))
     .play(timer('spare', 'hand off'))
@@ -331,7 +331,9 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Equal n2 n1', 'Equal n3 n1'), timer('n1', 'compare'))
     .play(arrive('Compare n1 n2'), get('bob', strong), hear('bob', 'n2', 'n3'))
     .expect(summary, 'alice put ok, alice put open, bob get one'),
-  scenario('Carol dies as she asks, and late answers do not pass for those to her next question')
+  scenario(
+    'Carol dies as she asks, and late replies are not mistaken for those to her next request',
+  )
     .from('impl/lib/client/request-numbers.ts: a number is on disk before it is used')
     .play({ ...get('carol', strong), crashAfter: 3 }, arrive('Read carol n1', 'Read carol n2'))
     .play(restart('carol'), put('alice', 'new', strong), hear('alice', 'n1', 'n2'))

@@ -7,7 +7,7 @@ import { contains } from '../../impl/crdts/causal-context.ts';
 import { type Entry, isDeleted } from '../../impl/dynamo-store/entry.ts';
 import { itemKey, partitionOf } from '../../impl/dynamo-store/items.ts';
 import type { Operation, Setting } from '../../impl/dynamo-store/message.ts';
-import { keepsAny } from '../../impl/dynamo-store/spare.ts';
+import { hasHints } from '../../impl/dynamo-store/spare.ts';
 import { entriesIn, type NodeState, ownersOf, rangesIn, settingOf, spareIn } from './layout.ts';
 import { entryRecords } from './operations.ts';
 
@@ -33,7 +33,7 @@ export function unconverged(setting: Setting, stateOf: StateOf): string | undefi
   const spares = [...setting.replicas, ...setting.spares].flatMap(
     (node) => spareIn(stateOf(node)) ?? [],
   );
-  if (spares.some(keepsAny)) return 'a hint is still kept: HintDeliveredProp';
+  if (spares.some(hasHints)) return 'a hint is still kept: HintDeliveredProp';
   const waiting = setting.replicas.find((node) =>
     [...rangesIn(stateOf(node)).values()].some(({ behind }) => behind.length > 0),
   );

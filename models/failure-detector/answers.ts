@@ -7,7 +7,7 @@ export interface Broken {
   readonly words: string;
 }
 
-/** Within one incarnation, from old news to new. */
+/** Within one incarnation, each status overrides those before it. */
 const statuses = ['alive', 'suspect', 'dead', 'left'];
 
 type Claims = ReadonlyMap<NodeId, Claim>;
@@ -19,9 +19,9 @@ export function wrongAnswer({ history }: World): Broken | undefined {
     if (outcome?.type !== 'ok' || outcome.output === null) continue;
     const claims = new Map((outcome.output as readonly Claim[]).map((one) => [one.node, one]));
     const own = claims.get(process)?.incarnation ?? 0;
-    for (const [observer, told] of answers) {
-      const incarnation = told.claims.get(process)?.incarnation ?? 0;
-      if (incarnation <= own || told.at > invoke) continue;
+    for (const [observer, listed] of answers) {
+      const incarnation = listed.claims.get(process)?.incarnation ?? 0;
+      if (incarnation <= own || listed.at > invoke) continue;
       const words = `${observer} told of incarnation ${incarnation} of ${process}, which is at ${own}`;
       return { broken: 'incarnations that come from their owners', words };
     }
@@ -29,7 +29,8 @@ export function wrongAnswer({ history }: World): Broken | undefined {
     // With a new incarnation it may have restarted, and a restart forgets what it knew of others.
     const isSameIncarnation = before?.get(process)?.incarnation === own;
     const words = isSameIncarnation ? regression(before, claims) : undefined;
-    if (words !== undefined) return { broken: 'newer news', words: `${process} told ${words}` };
+    if (words !== undefined)
+      return { broken: 'monotonic views', words: `${process} told ${words}` };
     answers.set(process, { claims, at });
   }
   return undefined;

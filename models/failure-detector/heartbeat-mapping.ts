@@ -32,7 +32,7 @@ type Action = ActionOf<typeof spec>;
 
 const observer = 'a';
 const processes = ['b', 'c'];
-/** `Enough` in the configuration. */
+/** `MaxTicks` in the configuration. */
 const enough = 200;
 
 /** Of the two detectors, only this one reads the clock. A SWIM group stays in this module's initial state. */

@@ -12,7 +12,7 @@ const statusCell = (status: Status, incarnation: number): Cell => ({
   tone: tones[status],
 });
 
-function beliefOf(state: Detector | Observer, node: string): Cell {
+function viewOf(state: Detector | Observer, node: string): Cell {
   if ('members' in state) {
     const member = state.members.get(node);
     return member === undefined ? { text: '–' } : statusCell(member.status, member.incarnation);
@@ -28,8 +28,8 @@ function picture(world: World): readonly Widget[] {
   const rows = nodes.map((node) =>
     rowOf(
       node,
-      'believes',
-      columns.map((name) => beliefOf(node.state, name)),
+      'lists',
+      columns.map((name) => viewOf(node.state, name)),
     ),
   );
   return [{ kind: 'table', title: 'Status and incarnation of each node', columns, rows }];

@@ -20,7 +20,7 @@ const spec = defineSignature({
   actions: {
     Suspect: ['i', 'j'],
     Confirm: ['i', 'j'],
-    Hear: ['i', 'j', 'news'],
+    Hear: ['i', 'j', 'update'],
     Refute: ['j'],
     Join: ['j'],
     Leave: ['j'],
@@ -91,7 +91,7 @@ const accusationsIn = remembered((messages: readonly unknown[]) => {
   return new Set(accusations.values());
 });
 
-/** The actions of a step follow from how beliefs change. If the node crashed in the middle, they follow from what others can see. */
+/** The actions of a step follow from how the membership list changes. If the node crashed in the middle, they follow from what others can see. */
 function changes(context: MappingContext): readonly Action[] {
   const { before, after, node, event } = context;
   const [old, now] = [detectorOf(before, node), detectorOf(after, node)];
@@ -112,8 +112,8 @@ function seenByOthers({ before, node, event, effects }: MappingContext): readonl
   const begun = effects.some(({ kind }) => kind === 'persist');
   if (begun) return [[event.type === 'restart' ? 'Join' : 'Refute', node]];
   const known = detectorOf(before, node)?.members;
-  const said = new Map(effects.flatMap(claimsOf).map((claim) => [claim.node, claim]));
-  return [...said.values()].flatMap(({ node: other, status }): Action[] => {
+  const sent = new Map(effects.flatMap(claimsOf).map((claim) => [claim.node, claim]));
+  return [...sent.values()].flatMap(({ node: other, status }): Action[] => {
     if (event.type === 'deliver' || known?.get(other)?.status === status) return [];
     if (status === 'left') return [['Leave', node]];
     return [[status === 'dead' ? 'Confirm' : 'Suspect', node, other]];

@@ -1,4 +1,4 @@
-/** Short names for the moves of scenarios with detectors, and for what must come of them. */
+/** Short names for the moves of scenarios with detectors, and their expected results. */
 import {
   type Applied,
   type Event,
@@ -23,18 +23,20 @@ export function calm(beats: number, ...nodes: readonly NodeId[]): readonly (Even
 }
 
 /** After a pause, overdue timers fire before any message is read. */
-export function wakeUp(node: NodeId): Move {
+export function resume(node: NodeId): Move {
   return ({ nodes }) => [...(nodes.get(node)?.timers.keys() ?? [])].map((it) => timer(node, it));
 }
 
 /** The membership lists of these nodes: `a: b alive 1, c dead 1`. */
-export function telling(...wanted: readonly string[]): RunCheck {
+export function hasViews(...wanted: readonly string[]): RunCheck {
   return ({ world }) => {
     for (const line of wanted) {
       const [node = ''] = line.split(':');
       const others = [...(detectorOf(world, node)?.members ?? [])].filter(([it]) => it !== node);
-      const told = others.map(([it, { status, incarnation }]) => `${it} ${status} ${incarnation}`);
-      const is = `${node}: ${told.join(', ')}`;
+      const listed = others.map(
+        ([it, { status, incarnation }]) => `${it} ${status} ${incarnation}`,
+      );
+      const is = `${node}: ${listed.join(', ')}`;
       if (is !== line) return `it is ${is}; wanted: ${line}`;
     }
     return undefined;
@@ -42,13 +44,13 @@ export function telling(...wanted: readonly string[]): RunCheck {
 }
 
 /** The same, and none of them has declared a node dead in the whole run. */
-export function sparing(...wanted: readonly string[]): RunCheck {
+export function neverDeclaredDead(...wanted: readonly string[]): RunCheck {
   const observers = new Set(wanted.map((line) => line.split(':')[0]));
   return (run) => {
     for (const { after, node } of run.steps)
       for (const [other, { status }] of detectorOf(after, node)?.members ?? [])
         if (status === 'dead' && observers.has(node)) return `${node} declares ${other} dead`;
-    return telling(...wanted)(run);
+    return hasViews(...wanted)(run);
   };
 }
 
@@ -76,7 +78,7 @@ export function costing(
   };
 }
 
-/** No ping is longer than the setting allows, however much there is to tell. */
+/** No ping is longer than the setting allows, however many updates are pending. */
 export const brief =
   (claimsMax: number): RunCheck =>
   ({ steps }) => {
@@ -85,12 +87,13 @@ export const brief =
     return long && `a ping carries ${long.claims.length} claims`;
   };
 
-/** None of these nodes doubts itself in the whole run. */
-export const confident =
+/** The local health multiplier of these nodes stays 0 in the whole run. */
+export const staysHealthy =
   (...observers: readonly string[]): RunCheck =>
   ({ steps }) => {
     const doubting = steps.find(
-      ({ after, node }) => observers.includes(node) && (detectorOf(after, node)?.doubt ?? 0) > 0,
+      ({ after, node }) =>
+        observers.includes(node) && (detectorOf(after, node)?.localHealth ?? 0) > 0,
     );
     return doubting && `${doubting.node} doubts itself`;
   };

@@ -49,7 +49,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Das, Gupta and Motivala, SWIM, DSN 2002, section 4.2: the suspicion timeout',
     harm: 'A live node is declared dead although it answers in time.',
     code: [patch(membership, 'windowOf', 'state.setting.windowBeats + roundsOf(state) - 1', '2')],
-    shownBy: 'a node crashes, and all others say so soon',
+    shownBy: 'a node crashes, and all others soon declare it dead',
     spec: brokenSpec('MCRefutationWindowBrokenShort.cfg', 'NoFalseDeadInv'),
   },
   {
@@ -62,8 +62,8 @@ export const mutants: readonly Mutant[] = [
         'miss',
         'return step ? beginProbe(step.state, probe.node) :',
         `const timer: SwimEffect = { kind: 'setTimer', timer: probe.node, ticks: 100 };
-         const telling = beginProbe(step?.state ?? failed, probe.node);
-         return step ? { ...telling, effects: [timer, ...telling.effects] } :`,
+         const probing = beginProbe(step?.state ?? failed, probe.node);
+         return step ? { ...probing, effects: [timer, ...probing.effects] } :`,
       ),
       patch(membership, 'confirm', 'if (member.beats < windowOf(state)) return undefined;', ''),
       patch(
@@ -71,7 +71,7 @@ export const mutants: readonly Mutant[] = [
         'beat',
         'beat(state: Detector): SwimStep {',
         `beat(state: Detector, timer = 'beat'): SwimStep {
-           if (timer !== 'beat') return sequence(state, [(next) => confirm(next, timer), callLost]);`,
+           if (timer !== 'beat') return sequence(state, [(next) => confirm(next, timer), reconnect]);`,
       ),
       patch(probe, 'beat', '[...late, miss, ', '[miss, '),
     ],
@@ -82,19 +82,19 @@ export const mutants: readonly Mutant[] = [
     name: 'an observer never doubts itself',
     source: 'Dadgar, Phillips and Currey, Lifeguard, 2017: local health',
     harm: 'A node with a bad network reports healthy nodes as dead.',
-    code: [patch(probe, 'miss', 'state.doubt + 1', '0')],
+    code: [patch(probe, 'miss', 'state.localHealth + 1', '0')],
     shownBy:
       'the observer receives nothing for a while, raises its local health multiplier, and declares no node dead',
   },
   {
-    name: 'one dead node makes all others doubt themselves, and they find it late',
+    name: 'one dead node raises the local health multiplier of all others, and they detect it late',
     source: "Dadgar, Phillips and Currey, Lifeguard, 2017: the helper's nack",
     harm: 'Clients are sent to a crashed node for longer.',
-    code: [patch(probe, 'miss', 'probe.helped ? state.doubt : ', '')],
-    shownBy: 'a node crashes, and all others say so soon',
+    code: [patch(probe, 'miss', 'probe.helped', 'false')],
+    shownBy: 'a node crashes, and all others soon declare it dead',
   },
   {
-    name: "an old 'alive' brings back the dead",
+    name: "a stale 'alive' revives a dead node",
     source: 'Cassandra: gossip about a removed node brought it back',
     harm: 'Clients are sent to a node that has crashed.',
     code: [
@@ -106,7 +106,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: "a stale 'alive' arrives late, and the dead node stays dead",
-    spec: brokenSpec('MCSwimBrokenZombie.cfg', 'StatusMonotoneProp'),
+    spec: brokenSpec('MCSwimBrokenStaleAlive.cfg', 'StatusMonotoneProp'),
   },
   {
     name: 'a refutation does not raise the incarnation',
@@ -115,7 +115,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A live node stays dead forever.',
     code: [patch(membership, 'refute', 'claim.incarnation + 1', 'claim.incarnation')],
     shownBy: 'a node learns that it was declared dead, and refutes it',
-    spec: brokenSpec('MCSwimBrokenRefuteAsBefore.cfg', 'ConvergesProp'),
+    spec: brokenSpec('MCSwimBrokenSameIncarnation.cfg', 'ConvergesProp'),
   },
   {
     name: 'an observer raises the incarnation of another node',
@@ -126,26 +126,26 @@ export const mutants: readonly Mutant[] = [
       patch(
         membership,
         'hear',
-        'return believe(state, claim);',
-        "return believe(state, state.members.get(claim.node)?.status === 'suspect' ? { ...claim, incarnation: claim.incarnation + 1 } : claim);",
+        'return applyClaim(state, claim);',
+        "return applyClaim(state, state.members.get(claim.node)?.status === 'suspect' ? { ...claim, incarnation: claim.incarnation + 1 } : claim);",
       ),
     ],
     shownBy: 'a node learns that it was declared dead, and refutes it',
-    spec: brokenSpec('MCSwimBrokenRaises.cfg', 'IncarnationOwnerInv'),
+    spec: brokenSpec('MCSwimBrokenForeignIncarnation.cfg', 'IncarnationOwnerInv'),
   },
   {
     name: 'a node that starts again does not know its last incarnation',
     source: 'an incarnation that is kept in memory alone',
-    harm: 'Old news of its death removes a restarted node.',
+    harm: 'A stale claim that it is dead removes a restarted node.',
     code: [patch(membership, 'join', 'last + 1', '1')],
     shownBy: 'a node restarts, and its new incarnation overrides its death',
-    spec: brokenSpec('MCSwimBrokenForgets.cfg', 'RefinesMembership'),
+    spec: brokenSpec('MCSwimBrokenVolatileIncarnation.cfg', 'RefinesMembership'),
   },
   {
     name: 'no node calls the dead, and a group that was cut in two stays so',
     source: 'hashicorp/serf: reconnect_interval',
     harm: 'After a partition has healed, each side still reports the other as dead.',
-    code: [patch(probe, 'callLost', "({ status }) => status === 'dead'", '() => false')],
+    code: [patch(probe, 'reconnect', "({ status }) => status === 'dead'", '() => false')],
     shownBy: 'a partition cuts the group in two, and it comes together again',
   },
   {

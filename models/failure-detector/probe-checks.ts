@@ -79,9 +79,11 @@ export const probeSteps = [
       const ack = received(step, 'Ack');
       const isOwn = before.probe && ack?.asker === before.self && ack.number === before.number;
       if (isOwn && ack.node === before.probe.node)
-        return after.probe === undefined && after.doubt === Math.max(0, before.doubt - 1);
+        return (
+          after.probe === undefined && after.localHealth === Math.max(0, before.localHealth - 1)
+        );
       const helped = isOwn ? true : before.probe?.helped;
-      return after.probe?.helped === helped && after.doubt === before.doubt;
+      return after.probe?.helped === helped && after.localHealth === before.localHealth;
     },
   ),
   stepProperty<Detector>(
@@ -89,14 +91,15 @@ export const probeSteps = [
     isPeriod,
     ({ before, after }) => {
       const rise = hasFailed(before) && !before.probe?.helped ? 1 : 0;
-      return after.doubt === Math.min(before.setting.doubtMax, before.doubt + rise);
+      return after.localHealth === Math.min(before.setting.doubtMax, before.localHealth + rise);
     },
   ),
   stepProperty<Detector>(
     'a suspicion ends after its timeout, scaled by group size and local health, and no sooner',
     isPeriod,
     ({ before, after }) => {
-      const timeout = (before.setting.windowBeats - 1 + doublings(before)) * (before.doubt + 1);
+      const timeout =
+        (before.setting.windowBeats - 1 + doublings(before)) * (before.localHealth + 1);
       return othersWith(before, 'suspect').every((node) => {
         const [periods, now] = [
           (before.members.get(node)?.beats ?? 0) + 1,
@@ -117,15 +120,20 @@ export const probeSteps = [
       const carried = new Set(message.claims.map(({ node }) => node));
       const updates = [...members].filter(([node]) => !subjects.includes(node));
       const counts = (isCarried: boolean) =>
-        updates.filter(([node]) => carried.has(node) === isCarried).map(([, { told }]) => told);
+        updates
+          .filter(([node]) => carried.has(node) === isCarried)
+          .map(([, { transmits }]) => transmits);
       const limit = setting.copies * doublings(step.after);
-      const [taken, left] = [counts(true), counts(false).filter((told) => told < limit)];
+      const [taken, left] = [counts(true), counts(false).filter((transmits) => transmits < limit)];
       const isAccused = members.get(message.dest)?.status !== 'alive' && members.has(message.dest);
       return (
         carried.has(self) &&
         (!isAccused || carried.has(message.dest)) &&
         taken.length === Math.min(setting.claimsMax, taken.length + left.length) &&
-        taken.every((told) => told >= 1 && told <= Math.min(limit, ...left.map((it) => it + 1)))
+        taken.every(
+          (transmits) =>
+            transmits >= 1 && transmits <= Math.min(limit, ...left.map((it) => it + 1)),
+        )
       );
     },
   ),

@@ -11,7 +11,7 @@ export const invariants = [
   nodeInvariant<Detector>(
     'the local health multiplier stays within its limits',
     isSwim,
-    ({ doubt, setting }) => doubt >= 0 && doubt <= setting.doubtMax,
+    ({ localHealth, setting }) => localHealth >= 0 && localHealth <= setting.doubtMax,
   ),
 ];
 

@@ -24,20 +24,20 @@ export function settled(world: World): string | undefined {
   // Helpers may be among the nodes that are down, so only a whole group must regain its health.
   const isAnyDown = nodes.some((node) => own(node) === undefined);
   for (const i of members) {
-    if (members.length > 1 && !isAnyDown && detectorOf(world, i)?.doubt !== 0)
+    if (members.length > 1 && !isAnyDown && detectorOf(world, i)?.localHealth !== 0)
       return `${i} still has doubts`;
     for (const j of nodes) {
-      const [told, is] = [detectorOf(world, i)?.members.get(j), own(j)];
+      const [listed, is] = [detectorOf(world, i)?.members.get(j), own(j)];
       if (is === undefined) {
-        if (told?.status !== 'alive' && told?.status !== 'suspect') continue;
-        return `${i} says that ${j} is ${told.status}, and it is down: StrongCompletenessProp`;
+        if (listed?.status !== 'alive' && listed?.status !== 'suspect') continue;
+        return `${i} says that ${j} is ${listed.status}, and it is down: StrongCompletenessProp`;
       }
       // A node that has left is silent, so a member that has restarted since may never hear of it.
-      if (is.status === 'left' && told === undefined) continue;
+      if (is.status === 'left' && listed === undefined) continue;
       // A node that has left twice has left by either announcement.
-      const isSameIncarnation = is.status === 'left' || told?.incarnation === is.incarnation;
-      if (told?.status === is.status && isSameIncarnation) continue;
-      return `${i} says that ${j} is ${told?.status ?? 'unknown'}, and it is ${is.status}: ConvergesProp`;
+      const isSameIncarnation = is.status === 'left' || listed?.incarnation === is.incarnation;
+      if (listed?.status === is.status && isSameIncarnation) continue;
+      return `${i} says that ${j} is ${listed?.status ?? 'unknown'}, and it is ${is.status}: ConvergesProp`;
     }
   }
   return undefined;

@@ -5,12 +5,12 @@ import type { Operation } from '../../impl/logical-clocks/message.ts';
 
 /** `alice acquire 1, bob release true, carol acquire open`: in the order of the calls, with the times of tickets. */
 export function summary({ world: { history } }: FinishedRun): string {
-  const told = history.map(({ process, operation, outcome }) => {
+  const outcomes = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.reason;
     const end = typeof answer === 'object' ? (answer as Ticket).time : answer;
     return `${process} ${(operation as Operation).type} ${end ?? 'open'}`;
   });
-  return told.join(', ');
+  return outcomes.join(', ');
 }
 
 /** And so many messages were sent. */

@@ -9,9 +9,9 @@ export const equivalents: Readonly<Record<string, string>> = {
     'either of two equal times gives the same result',
   'stamp.ts stampAfter: last.time, heard.time => heard.time, last.time':
     'the larger of the two is taken',
-  'process.ts isInside: ...(state.queue.get(lock) ?? []), ...state.heard => ...state.heard, ...(state.queue.get(lock) ?? [])':
+  'process.ts holdsLock: ...(state.queue.get(lock) ?? []), ...state.heard => ...state.heard, ...(state.queue.get(lock) ?? [])':
     'the order in which the other processes are checked does not affect the result',
-  'lock-program.ts lockProgram.happen: indexOf => lastIndexOf': 'names are different',
+  'lock-program.ts lockProgram.applyEvent: indexOf => lastIndexOf': 'names are different',
   'lock-program.ts timeout: letters.length === 0 => false':
     'the timer is cancelled when nothing waits, and this line only detects a missing cancellation',
   'lock-program.ts withRetry: was === is => false':

@@ -3,7 +3,7 @@
  * delivered messages. The timestamps of the events must agree with it.
  */
 import type { ConditionVerdict, FinishedRun, World } from 'lockstep/model';
-import type { Happened, Letter } from '../../impl/logical-clocks/message.ts';
+import type { LinkMessage, ProcessEvent } from '../../impl/logical-clocks/message.ts';
 import { knowsOf } from '../../impl/logical-clocks/vector-clock.ts';
 
 type Violation = Extract<ConditionVerdict, { verdict: 'violation' }>;
@@ -14,8 +14,8 @@ interface Node {
   readonly number: number;
   /** The place of its process in the vectors. */
   readonly place: number;
-  readonly event: Happened;
-  /** Those right before it: the last one of its process, and the one that sent the message that it takes. */
+  readonly event: ProcessEvent;
+  /** The immediate predecessors: the last event of its process, and the send event of the message that it receives. */
   readonly causes: readonly string[];
 }
 
@@ -23,7 +23,7 @@ function eventsOf(world: World): readonly Node[] {
   const senders = sendersIn(world);
   const places = [...world.nodes.keys()].sort();
   return [...world.nodes].flatMap(([process, { records }]) =>
-    (records as readonly Happened[]).map((event, index) => {
+    (records as readonly ProcessEvent[]).map((event, index) => {
       const last = index === 0 ? [] : [`${process} ${index}`];
       const sender = event.type === 'take' ? [senders.get(letterName(event.letter)) ?? ''] : [];
       return {
@@ -37,7 +37,7 @@ function eventsOf(world: World): readonly Node[] {
   );
 }
 
-const letterName = (letter: Pick<Letter, 'source' | 'dest' | 'number'>) =>
+const letterName = (letter: Pick<LinkMessage, 'source' | 'dest' | 'number'>) =>
   `${letter.source} ${letter.dest} ${letter.number}`;
 
 /** By message, the event in which it was sent. */
@@ -45,7 +45,7 @@ function sendersIn({ nodes }: World): ReadonlyMap<string, string> {
   const senders = new Map<string, string>();
   for (const [source, { records }] of nodes) {
     const sent = new Map<string, number>();
-    for (const [index, event] of (records as readonly Happened[]).entries())
+    for (const [index, event] of (records as readonly ProcessEvent[]).entries())
       for (const dest of destinations(event, source, [...nodes.keys()])) {
         const number = (sent.get(dest) ?? 0) + 1;
         sent.set(dest, number);
@@ -55,8 +55,8 @@ function sendersIn({ nodes }: World): ReadonlyMap<string, string> {
   return senders;
 }
 
-/** Requests and releases go to all, replies to who has asked. */
-function destinations(event: Happened, process: string, all: readonly string[]) {
+/** Requests and releases go to all, replies to the requester. */
+function destinations(event: ProcessEvent, process: string, all: readonly string[]) {
   if (event.type !== 'take') return all.filter((name) => name !== process);
   return event.letter.type === 'Request' ? [event.letter.source] : [];
 }
@@ -77,17 +77,19 @@ function pastsOf(events: readonly Node[]): ReadonlyMap<string, ReadonlySet<strin
   return known;
 }
 
-export function clocksThatLie({ world }: FinishedRun): Violation | undefined {
+export function clockViolation({ world }: FinishedRun): Violation | undefined {
   const events = eventsOf(world);
   const pasts = pastsOf(events);
   for (const one of events) {
-    const words = events.map((other) => lie(one, other, pasts)).find((text) => text !== undefined);
+    const words = events
+      .map((other) => violation(one, other, pasts))
+      .find((text) => text !== undefined);
     if (words !== undefined) return { verdict: 'violation', broken: 'happened-before', words };
   }
   return undefined;
 }
 
-function lie(one: Node, other: Node, pasts: ReturnType<typeof pastsOf>): string | undefined {
+function violation(one: Node, other: Node, pasts: ReturnType<typeof pastsOf>): string | undefined {
   const [first, second] = [one.event.stamp, other.event.stamp];
   const isKnown = pasts.get(other.name)?.has(one.name) === true;
   if (one === other && first.vector[one.place] !== one.number)

@@ -7,15 +7,15 @@ import { type Drawn, nodesWith, rowOf, toneOf } from '../lib/picture.ts';
 function queueRows(node: Drawn<LockNode>) {
   const { known, wanted } = node.state;
   const rows = [...known.queue].map(([lock, requests]) => {
-    const isInside = requests.has(node.name) && wanted !== lock;
+    const holdsLock = requests.has(node.name) && wanted !== lock;
     const cells = [...requests]
       .sort(([one, early], [other, late]) => early - late || (one < other ? -1 : 1))
       .map(([process, time]) => ({
         text: `${process} @${time}`,
         group: process,
-        tone: toneOf(isInside && process === node.name),
+        tone: toneOf(holdsLock && process === node.name),
       }));
-    return rowOf(node, isInside ? `holds ${lock}` : lock, cells);
+    return rowOf(node, holdsLock ? `holds ${lock}` : lock, cells);
   });
   return rows.length > 0 ? rows : [rowOf(node, '', [])];
 }

@@ -1,7 +1,7 @@
 /** Maps the link from Alice to Bob to OrderedLink.tla. */
 import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
-import type { Happened, Message } from '../../impl/logical-clocks/message.ts';
+import type { Message, ProcessEvent } from '../../impl/logical-clocks/message.ts';
 import { linkTo } from '../../impl/logical-clocks/process.ts';
 import { processIn } from './mapping.ts';
 
@@ -11,7 +11,7 @@ const spec = defineSignature({
   actions: {
     Send: [],
     Arrive: ['n'],
-    Take: [],
+    Deliver: [],
     Acknowledge: ['n'],
     CrashSender: ['n'],
     CrashReceiver: [],
@@ -52,10 +52,10 @@ function actionsOf({ node, event, before, after, effects }: MappingContext): rea
   const times = (length: number, action: Action) => Array.from({ length }, () => action);
   const message = event.type === 'deliver' ? (event.message as Message) : undefined;
   if (node === receiver && message?.source === sender && message.type !== 'Received')
-    return [['Arrive', message.number], ...times(now.taken - old.taken, ['Take'])];
+    return [['Arrive', message.number], ...times(now.taken - old.taken, ['Deliver'])];
   if (node !== sender) return [];
   const letters = effects.flatMap((effect) => {
-    const record = effect.kind === 'persist' ? (effect.record as Happened) : undefined;
+    const record = effect.kind === 'persist' ? (effect.record as ProcessEvent) : undefined;
     return record?.type === 'take' ? [record.letter] : [];
   });
   const acknowledgements = [...letters, ...(message?.type === 'Received' ? [message] : [])]

@@ -10,8 +10,8 @@ import {
   stutter,
   type World,
 } from 'lockstep/model';
-import { type LockNode, recall } from '../../impl/logical-clocks/lock-program.ts';
-import type { Happened, Letter } from '../../impl/logical-clocks/message.ts';
+import { type LockNode, replay } from '../../impl/logical-clocks/lock-program.ts';
+import type { LinkMessage, ProcessEvent } from '../../impl/logical-clocks/message.ts';
 import { linkTo, newProcess, type Process } from '../../impl/logical-clocks/process.ts';
 
 const spec = defineSignature({
@@ -42,7 +42,7 @@ export const mapping = spec.mapping({
         forAll((to, name) => {
           const { taken } = linkTo(to, from.self);
           const letters = linkTo(from, name).waiting.filter(({ number }) => number > taken);
-          return letters.map(told);
+          return letters.map(abstractMessage);
         }),
       ),
     };
@@ -61,17 +61,17 @@ export const mapping = spec.mapping({
 
 function written({ node, effects }: MappingContext): MappedOf<typeof spec> {
   return effects.flatMap((effect): readonly Action[] =>
-    effect.kind === 'persist' ? [actionOf(node, effect.record as Happened)] : [],
+    effect.kind === 'persist' ? [actionOf(node, effect.record as ProcessEvent)] : [],
   );
 }
 
-function actionOf(node: string, event: Happened): Action {
+function actionOf(node: string, event: ProcessEvent): Action {
   if (event.type === 'request') return ['Request', node, event.lock];
   if (event.type === 'release') return ['Release', node, event.lock];
   return [`Take${event.letter.type}`, node, event.letter.source];
 }
 
-function told(letter: Letter) {
+function abstractMessage(letter: LinkMessage) {
   const { type, stamp } = letter;
   return type === 'Reply'
     ? { type, time: stamp.time }
@@ -89,5 +89,5 @@ function requestsOf({ queue }: Process) {
 export function processIn({ protocol, nodes }: World, name: string): Process {
   const { state, records = [] } = nodes.get(name) ?? {};
   if (state !== undefined) return (state as LockNode).known;
-  return recall(newProcess(name, protocol.nodes), records as readonly Happened[]);
+  return replay(newProcess(name, protocol.nodes), records as readonly ProcessEvent[]);
 }

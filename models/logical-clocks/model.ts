@@ -31,14 +31,14 @@ export const model = defineModel({
     { file: 'MCOrderedLink.cfg', expect: ok(91, 937, 14) },
     { file: 'MCVectorClock.cfg', expect: ok(425, 2258, 7) },
     { file: 'MCHybridClock.cfg', expect: ok(947, 5871, 12) },
-    { file: 'MCHybridClockWrong.cfg', expect: ok(2349, 22_154, 12) },
+    { file: 'MCHybridClockFaulty.cfg', expect: ok(2349, 22_154, 12) },
     {
-      file: 'MCLamportMutexDebugFirstIsInside.cfg',
-      expect: { violation: 'DebugFirstIsInside', states: 2 },
+      file: 'MCLamportMutexDebugFirstMustWait.cfg',
+      expect: { violation: 'DebugFirstMustWait', states: 2 },
     },
     {
-      file: 'MCVectorClockDebugTimeTellsAll.cfg',
-      expect: { violation: 'DebugTimeTellsAll', states: 4 },
+      file: 'MCVectorClockDebugLamportConverse.cfg',
+      expect: { violation: 'DebugLamportConverse', states: 4 },
     },
     {
       file: 'MCHybridClockDebugNeverBehind.cfg',

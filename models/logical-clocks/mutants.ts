@@ -5,8 +5,8 @@ const folder = 'impl/logical-clocks';
 const program = `${folder}/lock-program.ts`;
 
 /** Patches the records that a restart reads. */
-function recalled(change: string) {
-  const known = 'recall(newProcess(self, processes), records)';
+function replayedEvents(change: string) {
+  const known = 'replay(newProcess(self, processes), records)';
   return patch(program, 'start', known, `((known) => (${change}))(${known})`);
 }
 
@@ -45,11 +45,11 @@ export const mutants: readonly Mutant[] = [
         'last + 1 + 0 * heard',
       ),
     ],
-    shownBy: 'Alice is inside, Bob waits, and is inside when she has left',
+    shownBy: 'Alice holds the lock, and Bob gets it when she releases it',
     spec: brokenSpec('MCLamportMutexBrokenOwnTime.cfg', 'ClockConditionProp'),
   },
   {
-    name: 'a reply overtakes a request, and two are inside',
+    name: 'a reply overtakes a request, and two processes hold the lock',
     source: 'Lamport 1978: messages are received in the order in which they are sent',
     harm: 'Two clients hold the lock at the same time.',
     code: [
@@ -62,17 +62,17 @@ export const mutants: readonly Mutant[] = [
     name: 'a process that is first in its own queue does not wait for the others',
     source: 'Lamport 1978: rule 5 (ii)',
     harm: 'Two clients hold the lock at the same time.',
-    code: [patch(`${folder}/process.ts`, 'isInside', ', ...state.heard]', ']')],
+    code: [patch(`${folder}/process.ts`, 'holdsLock', ', ...state.heard]', ']')],
     shownBy: "Bob's reply overtakes his request, and Carol does not enter on it",
-    spec: brokenSpec('MCLamportMutexBrokenAlone.cfg', 'MutualExclusionInv'),
+    spec: brokenSpec('MCLamportMutexBrokenNoReplies.cfg', 'MutualExclusionInv'),
   },
   {
     name: 'a process restarts without its queue',
     source: 'the paper has no crashes, so it needs no durable queue',
     harm: 'After a restart two clients hold the lock.',
-    code: [recalled('{ ...known, queue: new Map() }')],
+    code: [replayedEvents('{ ...known, queue: new Map() }')],
     shownBy: 'Bob restarts, and still knows that Alice holds the lock',
-    spec: brokenSpec('MCLamportMutexBrokenForgets.cfg', 'MutualExclusionInv'),
+    spec: brokenSpec('MCLamportMutexBrokenVolatile.cfg', 'MutualExclusionInv'),
   },
   {
     name: 'an event is sent before it is on disk',
@@ -81,7 +81,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(
         program,
-        'happen',
+        'applyEvent',
         "[{ kind: 'persist', record: event }, ...letters.map(send)]",
         "[...letters.map(send), { kind: 'persist', record: event }]",
       ),
@@ -93,8 +93,8 @@ export const mutants: readonly Mutant[] = [
     source: 'Lamport 1978: every process must take part',
     harm: 'All other clients wait forever.',
     code: [patch(program, 'start', '[...known.queue.keys()]', '[].map(String)')],
-    shownBy: 'Alice dies inside, and Bob gets the lock when she is back',
-    spec: brokenSpec('MCLamportMutexBrokenDead.cfg', 'RequestGrantedProp'),
+    shownBy: 'Alice crashes while she holds the lock, and Bob gets the lock when she is back',
+    spec: brokenSpec('MCLamportMutexBrokenCrashStop.cfg', 'RequestGrantedProp'),
   },
   {
     name: 'taking a message is not counted as an event, and concurrent events look ordered',
@@ -108,7 +108,7 @@ export const mutants: readonly Mutant[] = [
         'at === place && heard === last ? 1',
       ),
     ],
-    shownBy: 'Alice is inside, Bob waits, and is inside when she has left',
+    shownBy: 'Alice holds the lock, and Bob gets it when she releases it',
     spec: brokenSpec('MCVectorClockBrokenUncounted.cfg', 'VectorIffInv'),
   },
   {
@@ -116,10 +116,12 @@ export const mutants: readonly Mutant[] = [
     source: 'a replica with an old name and an old disk',
     harm: 'The new events of the restored process look older than events that they do not precede.',
     code: [
-      recalled('{ ...known, stamp: { ...known.stamp, vector: known.stamp.vector.map(() => 0) } }'),
+      replayedEvents(
+        '{ ...known, stamp: { ...known.stamp, vector: known.stamp.vector.map(() => 0) } }',
+      ),
     ],
     shownBy: 'Bob restarts, and still knows that Alice holds the lock',
-    spec: brokenSpec('MCVectorClockBrokenAgain.cfg', 'VectorIffInv'),
+    spec: brokenSpec('MCVectorClockBrokenReusedVector.cfg', 'VectorIffInv'),
   },
   {
     name: 'one bad clock puts all others forward',
@@ -134,15 +136,17 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: "Carol's clock is a year ahead, and no other process follows it",
-    spec: brokenSpec('MCHybridClockBrokenBelieves.cfg', 'BoundProp'),
+    spec: brokenSpec('MCHybridClockBrokenUnboundedSkew.cfg', 'BoundProp'),
   },
   {
     name: 'the hybrid clock does not survive a restart',
     source: 'a physical clock may be set back while its process is down',
     harm: 'A later event gets an earlier timestamp.',
-    code: [recalled('{ ...known, stamp: { ...known.stamp, hybrid: { time: 0, count: 0 } } }')],
+    code: [
+      replayedEvents('{ ...known, stamp: { ...known.stamp, hybrid: { time: 0, count: 0 } } }'),
+    ],
     shownBy: 'Bob restarts with a physical clock that was set back, and his hybrid clock continues',
-    spec: brokenSpec('MCHybridClockBrokenForgets.cfg', 'MonotoneProp'),
+    spec: brokenSpec('MCHybridClockBrokenVolatile.cfg', 'MonotoneProp'),
   },
   {
     name: 'a message that overtakes another is dropped',

@@ -22,12 +22,12 @@ function holdersAfter(before: Holders, step: Applied): Holders {
   return new Map(given === undefined || !isUp ? others : [...others, [given, node]]);
 }
 
-/** The processes that are inside at the end of a run. */
+/** The processes that hold a lock at the end of a run. */
 export function holdersIn({ steps }: FinishedRun): Holders {
   return steps.reduce(holdersAfter, new Map<string, string>());
 }
 
-export function twoInside({ steps }: FinishedRun): Violation | undefined {
+export function twoHolders({ steps }: FinishedRun): Violation | undefined {
   let holders: Holders = new Map();
   for (const step of steps) {
     const lock = lockGranted(step);

@@ -1,7 +1,7 @@
 /** Hybrid clocks, checked at each event against the earlier readings of its process's physical clock. */
 import type { Applied, ConditionVerdict, FinishedRun } from 'lockstep/model';
 import { type HybridTime, isEarlier } from '../../impl/logical-clocks/hybrid-clock.ts';
-import type { Happened, ProcessInput } from '../../impl/logical-clocks/message.ts';
+import type { ProcessEvent, ProcessInput } from '../../impl/logical-clocks/message.ts';
 
 type Violation = Extract<ConditionVerdict, { verdict: 'violation' }>;
 
@@ -15,7 +15,10 @@ interface Clocks {
 
 const none: Clocks = { latest: 0, hybrid: { time: 0, count: 0 } };
 
-export function hybridClockAstray({ steps }: FinishedRun, driftMax: number): Violation | undefined {
+export function hybridClockViolation(
+  { steps }: FinishedRun,
+  driftMax: number,
+): Violation | undefined {
   const clocks = new Map<string, Clocks>();
   const shown = new Set([0]);
   for (const step of steps) {
@@ -27,9 +30,11 @@ export function hybridClockAstray({ steps }: FinishedRun, driftMax: number): Vio
       now === undefined ? before : { ...before, now, latest: Math.max(before.latest, now) };
     for (const effect of effects) {
       if (effect.kind !== 'persist') continue;
-      const event = effect.record as Happened;
+      const event = effect.record as ProcessEvent;
       const isShown = shown.has(event.stamp.hybrid.time);
-      const broken = isShown ? wrongWith(event, known, driftMax) : 'a time that a clock has shown';
+      const broken = isShown
+        ? violationOf(event, known, driftMax)
+        : 'a time that a clock has shown';
       if (broken !== undefined) {
         const { time, count } = event.stamp.hybrid;
         const words = `the clock of ${node} shows ${known.now}, and its hybrid clock ${time}.${count}`;
@@ -42,7 +47,7 @@ export function hybridClockAstray({ steps }: FinishedRun, driftMax: number): Vio
   return undefined;
 }
 
-function wrongWith(event: Happened, { now, latest, hybrid }: Clocks, driftMax: number) {
+function violationOf(event: ProcessEvent, { now, latest, hybrid }: Clocks, driftMax: number) {
   const next = event.stamp.hybrid;
   if (!isEarlier(hybrid, next)) return 'a hybrid clock that never goes back';
   if (next.time > latest + driftMax) return 'a hybrid clock that stays near to real time';
@@ -52,8 +57,8 @@ function wrongWith(event: Happened, { now, latest, hybrid }: Clocks, driftMax: n
   if (next.time < now) return 'a hybrid clock that is never behind at an event';
   if (event.type !== 'take') return undefined;
   const heard = event.letter.stamp.hybrid;
-  const isBelieved = heard.time <= now + driftMax;
-  return isBelieved && !isEarlier(heard, next) ? 'the order of hybrid clocks' : undefined;
+  const isWithinSkew = heard.time <= now + driftMax;
+  return isWithinSkew && !isEarlier(heard, next) ? 'the order of hybrid clocks' : undefined;
 }
 
 function reading({ event }: Applied): number | undefined {

@@ -2,9 +2,9 @@
 import { nodeInvariant, notBefore, stepProperty, within } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import {
-  type Happened,
   type Message,
   type Operation,
+  type ProcessEvent,
   retryTicks,
 } from '../../impl/logical-clocks/message.ts';
 import { linkTo } from '../../impl/logical-clocks/process.ts';
@@ -58,7 +58,7 @@ export const stepProperties = [
       let last = before.known.stamp.hybrid;
       return effects.every((effect) => {
         if (effect.kind !== 'persist') return true;
-        const event = effect.record as Happened;
+        const event = effect.record as ProcessEvent;
         const heard = event.type === 'take' ? [event.letter.stamp.hybrid] : [];
         const causes = [last, ...heard.filter(({ time }) => time <= limit)];
         const time = Math.max(before.now, ...causes.map((cause) => cause.time));

@@ -3,7 +3,7 @@ import type { Event, RunScopeDefinition, World } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 import type { Operation } from '../../impl/logical-clocks/message.ts';
-import { isInside } from '../../impl/logical-clocks/process.ts';
+import { holdsLock } from '../../impl/logical-clocks/process.ts';
 import { acquire, clockShows, locks, release } from './workload.ts';
 
 export const run: RunScopeDefinition = {
@@ -13,13 +13,13 @@ export const run: RunScopeDefinition = {
   operator: ({ nodes }) =>
     [...nodes].flatMap(([name, { up }]) => (up ? [clockShows(name, Date.now())] : [])),
   status: ({ known }: LockNode) => {
-    const held = [...known.queue.keys()].filter((lock) => isInside(known, lock));
+    const held = [...known.queue.keys()].filter((lock) => holdsLock(known, lock));
     const where = held.length === 0 ? 'is outside' : `is inside ${held.join(' and ')}`;
     return `${where} at time ${known.stamp.time}`;
   },
 };
 
-/** A client that is inside leaves; any other one asks for a lock. */
+/** A client that holds a lock releases it; any other one requests a lock. */
 function next({ history }: World, name: string): readonly Event[] {
   const last = history.findLast(({ process }) => process === name);
   const { type, lock } = (last?.operation ?? { type: 'release' }) as Operation;

@@ -23,7 +23,7 @@ const talk = work('alice', 'bob', 'carol');
 const lamport = 'Lamport 1978';
 
 const order: readonly Scenario[] = [
-  scenario('Alice is inside, Bob waits, and is inside when she has left')
+  scenario('Alice holds the lock, and Bob gets it when she releases it')
     .from(`${lamport}: the five rules`)
     .play(acquire('alice'), talk, acquire('bob'), talk, release('alice'), talk, release('bob'))
     .settle()
@@ -66,7 +66,7 @@ const crashes: readonly Scenario[] = [
     .from('a process that forgets its queue misses the requests of others')
     .play(acquire('alice'), talk, crash('bob'), restart('bob'), acquire('bob'), talk)
     .expect(summary, 'alice acquire 1, bob acquire open'),
-  scenario('Alice dies inside, and Bob gets the lock when she is back')
+  scenario('Alice crashes while she holds the lock, and Bob gets the lock when she is back')
     .from(`${lamport}: every process must take part`)
     .play(acquire('alice'), talk, acquire('bob'), talk, crash('alice'), restart('alice'), talk)
     .expect(summary, 'alice acquire 1, bob acquire 3'),
@@ -97,7 +97,7 @@ const givingUp: readonly Scenario[] = [
 ];
 
 const refusals: readonly Scenario[] = [
-  scenario('Alice asks for what she has, and leaves what she has not')
+  scenario('Alice requests a lock that she holds, and releases one that she does not')
     .from('a lock that counts how often it was taken is another one')
     .play(acquire('alice'), talk, acquire('alice'), release('alice', 'constructor'))
     .play(release('alice'))
@@ -105,7 +105,7 @@ const refusals: readonly Scenario[] = [
       summary,
       'alice acquire 1, alice acquire is inside already, alice release is not inside, alice release true',
     ),
-  scenario('Carol is down, and Alice asks for no more than can wait for her')
+  scenario('Carol is down, and Alice refuses requests when her link to Carol is full')
     .from('the queue for a failed process would grow without bound')
     .play(
       crash('carol'),
@@ -118,7 +118,7 @@ const refusals: readonly Scenario[] = [
     .check((run) => {
       const { history } = run.world;
       const [last, next] = history.slice(-2).map(({ outcome }) => outcome?.type);
-      return last === 'fail' && next === 'ok' ? undefined : `she is told ${last}, and ${next}`;
+      return last === 'fail' && next === 'ok' ? undefined : `she gets ${last}, and ${next}`;
     }),
 ];
 
@@ -131,7 +131,7 @@ const clocks: readonly Scenario[] = [
     .check((run) => {
       const times = ['alice', 'bob'].map((name) => processIn(run.world, name).stamp.hybrid.time);
       if (times.some((time) => time !== 100)) return `hybrid clocks show ${times.join(', ')}`;
-      // The lock does not care.
+      // The lock is not affected.
       return textIs(summary, 'carol acquire 1, carol release true, alice acquire 7')(run);
     }),
   scenario(

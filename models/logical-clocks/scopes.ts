@@ -1,10 +1,10 @@
-/** The processes of random histories, and those of small worlds. */
+/** The processes of random histories, and those of exhaustive searches. */
 
 import type { Protocol } from 'lockstep/model';
 import type { LockEffect, LockProgram } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 
-/** Smaller than the time between two readings of a clock can be: also right clocks are then not believed. */
+/** Smaller than the time between two readings of a clock can be: even correct clocks are then ignored. */
 export const driftMax = 20;
 
 /** Named in any order. The drawn settings add a reorder buffer. */

@@ -3,7 +3,7 @@ import { defineSoak, nodeNames, type SoakClientView } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
 import { type Operation, retryTicks } from '../../impl/logical-clocks/message.ts';
-import { isInside } from '../../impl/logical-clocks/process.ts';
+import { holdsLock } from '../../impl/logical-clocks/process.ts';
 import { linkSteps } from './properties.ts';
 import { clockShows } from './workload.ts';
 
@@ -21,7 +21,7 @@ const locksOf = ({ locks }: Setting): readonly string[] => nodeNames('lock', loc
 function load({ client, state, setting, random }: SoakClientView<Setting>): Operation | undefined {
   const node = state<LockNode>(client);
   if (node === undefined) return undefined;
-  const held = locksOf(setting).find((lock) => isInside(node.known, lock));
+  const held = locksOf(setting).find((lock) => holdsLock(node.known, lock));
   if (held !== undefined) return { type: 'release', lock: held };
   return { type: 'acquire', lock: random.pick(locksOf(setting)) };
 }
@@ -75,7 +75,7 @@ export const soak = defineSoak({
       holds({ protocol, setting, state }) {
         const nodes = protocol.nodes.flatMap((node) => state<LockNode>(node) ?? []);
         return locksOf(setting).every(
-          (lock) => nodes.filter(({ known }) => isInside(known, lock)).length < 2,
+          (lock) => nodes.filter(({ known }) => holdsLock(known, lock)).length < 2,
         );
       },
     },

@@ -12,7 +12,7 @@ import {
 } from 'lockstep/model';
 import type { LockNode } from '../../impl/logical-clocks/lock-program.ts';
 import type { Operation, ProcessInput } from '../../impl/logical-clocks/message.ts';
-import { isInside, ticketFor } from '../../impl/logical-clocks/process.ts';
+import { holdsLock, ticketFor } from '../../impl/logical-clocks/process.ts';
 import { processIn } from './mapping.ts';
 import { holdersIn } from './mutual-exclusion.ts';
 
@@ -43,7 +43,7 @@ function offers(world: World, names: readonly string[]): readonly Event[] {
   return [
     ...up.flatMap((name) =>
       names.map((lock) =>
-        isInside(processIn(world, name), lock) ? release(name, lock) : acquire(name, lock),
+        holdsLock(processIn(world, name), lock) ? release(name, lock) : acquire(name, lock),
       ),
     ),
     ...giveUpAfter(world, 60),
@@ -64,14 +64,14 @@ export function until(timeMax: number, { mayGiveUp = true } = {}) {
     world.protocol.nodes.flatMap((name) => {
       const process = processIn(world, name);
       if (world.nodes.get(name)?.up !== true) return [];
-      if (isInside(process, jobs)) return [release(name)];
+      if (holdsLock(process, jobs)) return [release(name)];
       if (ticketFor(process, jobs) !== undefined) return mayGiveUp ? [giveUp(name)] : [];
       return process.stamp.time < timeMax ? [acquire(name)] : [];
     });
 }
 
 /**
- * When the faults have stopped: a client waits for a lock only while another one is inside; every message has arrived; and
+ * When the faults have stopped: a client waits for a lock only while another one holds it; every message has arrived; and
  * nothing is kept of a lock without requests.
  */
 export function settled(world: World, run: FinishedRun): string | undefined {
@@ -84,7 +84,7 @@ export function settled(world: World, run: FinishedRun): string | undefined {
     if ([...links.values()].some(({ waiting }) => waiting.length > 0))
       return `${name} sends for ever what has arrived`;
     if ([...queue.values()].some(({ size }) => size === 0))
-      return `${name} remembers a lock that nobody wants: BoundedMemory`;
+      return `${name} remembers a lock without requests: BoundedMemory`;
   }
   return idleTimer(run);
 }

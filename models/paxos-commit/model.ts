@@ -29,7 +29,7 @@ const refined: Transaction = {
   ballotMax: 1,
 };
 
-/** Two instances, and what becomes of them together. */
+/** Two instances, and their joint decision. */
 const refinedPair: Transaction = {
   participants: ['rm1', 'rm2'],
   acceptors: ['acc1'],

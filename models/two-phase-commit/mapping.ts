@@ -136,7 +136,7 @@ function sent(roles: Roles, { before }: MappingContext, message: Envelope): Spec
   }
 }
 
-/** A message after which there is nothing to be seen. */
+/** The action for a message that leads to no record and no message. */
 function given({ coordinator, client }: Roles, { type, source, dest }: Envelope): Mapped {
   if (dest === client) return ['LearnOutcome', type === 'Commit' ? 'committed' : 'aborted'];
   // Preparing writes a record, so a participant that is asked and writes none is a reader that leaves.

@@ -42,7 +42,7 @@ const refinedWorkload = {
   refusals: 'ever',
 } as const;
 
-/** Safety, liveness, and that its runs get somewhere. */
+/** Safety, liveness and reachability. */
 const configs = [
   { file: 'MCTCommit.cfg', expect: { verdict: 'ok', distinct: 69, generated: 224, depth: 8 } },
   {

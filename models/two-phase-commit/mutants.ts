@@ -26,7 +26,7 @@ export const mutants: readonly Mutant[] = [
          ...stopCollecting(state),`,
       ),
     ],
-    shownBy: 'the coordinator is down, and a peer tells of the commit',
+    shownBy: 'the coordinator is down, and a peer reports the commit',
     spec: brokenSpec('MCTwoPhaseCommitBrokenAnnounce.cfg', 'ClientOutcomeInv'),
   },
   {
@@ -64,7 +64,7 @@ export const mutants: readonly Mutant[] = [
   const decided: Coordinator =`,
       ),
     ],
-    shownBy: 'a commit without faults, and a question afterwards',
+    shownBy: 'a commit without faults, and a query afterwards',
     spec: brokenSpec('MCTwoPhaseCommitBrokenAlwaysAbort.cfg', 'NontrivialProp'),
   },
   {

@@ -37,7 +37,7 @@ const ask = (rm: string, node: string): Event => timer(rm, `inquiry ${node}`);
 const commit = [call('commit'), deliver('Request', 'client', 'tm')];
 /** rm4 only reads. */
 const left = [...prepare('rm4'), timer('rm4', 'vote'), deliver('ReadOnly', 'rm4', 'tm')];
-/** A question that is lost is asked again. */
+/** A lost request is retransmitted. */
 const lost: Event = {
   type: 'drop',
   message: { type: 'Inquiry', source: 'client', dest: 'tm' },
@@ -101,7 +101,7 @@ function ending(phases: string, { world }: FinishedRun): string | undefined {
 }
 
 export const scenarios: readonly Scenario[] = [
-  scenario('a commit without faults, and a question afterwards')
+  scenario('a commit without faults, and a query afterwards')
     .from(
       'Mohan et al. 1986, section 3: two forced records for each writer, none for a reader, and one to forget',
     )
@@ -184,7 +184,7 @@ export const scenarios: readonly Scenario[] = [
     .play(ask('rm1', 'rm3'), ask('rm1', 'rm4'), ask('rm1', 'tm'), ask('rm1', 'rm2'))
     .play(deliver('Inquiry', 'rm1', 'rm2'), deliver('Abort', 'rm2', 'rm1'))
     .check((run) => ending('aborted,aborted,working', run)),
-  scenario('the coordinator is down, and a peer tells of the commit')
+  scenario('the coordinator is down, and a peer reports the commit')
     .from('Bernstein, Hadzilacos and Goodman 1987, section 7.4')
     .play(commit, rms.flatMap(prepare), rms.flatMap(vote), left)
     .play({ type: 'input', node: 'client', input: { type: 'give up' } }, call('query'), lost)

@@ -6,7 +6,7 @@ const order =
 const twice = 'it spares looking at a transaction twice, which finds nothing new';
 const mutual = 'a conflict is mutual';
 
-/** Clients say so in every request to begin, and the store with locks does not look at it. */
+/** Every `Begin` has the flag `readOnly`, which this store ignores. */
 const onlyReads = 'only snapshot isolation treats transactions that only read in another way';
 
 export const equivalents: Readonly<Record<string, string>> = {

@@ -64,7 +64,7 @@ export const mutants: readonly Mutant[] = [
         'read',
         'const locks = lock(store.locks, lockFor(tx, access));',
         `const found = access.type === 'scan'
-    ? [...store.data.keys()].filter((key) => isIn(access, key))
+    ? [...store.data.keys()].filter((key) => access.from <= key && key < access.to)
     : [access.key];
   const locks = found.reduce<Store['locks'] | undefined>(
     (all, key) => all && lock(all, lockFor(tx, { type: 'read', key })),

@@ -61,7 +61,7 @@ export const ready: readonly Move[] = [...format, ...boot];
 export const commit = (client: string): Move => deliver('Commit', client, storeName);
 export const hear = (client: string): Move => deliver('Reply', storeName, client);
 export const flushed = (page: string): readonly Move[] => [timer(`flush ${page}`), synced('page')];
-/** Nothing happens where the store does not mean to flush it. */
+/** Flushes the page if its timer is set. */
 export const flushIfDue =
   (page: string): Move =>
   ({ nodes }) => {

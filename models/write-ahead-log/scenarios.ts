@@ -157,7 +157,7 @@ export const scenarios: readonly Scenario[] = [
         ['log.1', inFrame(1), 'opening 6+0 a1 a1 b1'],
       ]),
     ),
-  scenario('a store with a long past starts again')
+  scenario('a store with large LSNs restarts')
     .from(
       'numbers that were thought large enough: transaction ids of PostgreSQL, which wrap around',
     )

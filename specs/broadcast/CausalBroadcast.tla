@@ -24,7 +24,7 @@ VARIABLES
     have,        \* have[p][o] messages of o are at p: the first ones
     forgotten,   \* forgotten[p][o] of those are no longer kept
     delivered,   \* for each node, the messages that it has delivered, in order
-    gone         \* the nodes that have failed for good
+    gone         \* the nodes that have failed permanently
 
 vars == <<sent, have, forgotten, delivered, gone>>
 
@@ -67,7 +67,7 @@ Receive(p, o) ==
     /\ have' = [have EXCEPT ![p][o] = @ + 1]
     /\ UNCHANGED <<sent, forgotten, delivered, gone>>
 
-Having(o, n) == {q \in Node : have[q][o] >= n}
+Holders(o, n) == {q \in Node : have[q][o] >= n}
 
 \* p delivers the next message of o, once enough nodes have it and p has
 \* delivered all that its sender had.
@@ -75,7 +75,7 @@ Deliver(p, o) ==
     LET n == DeliveredClock(p)[o] + 1
     IN  /\ p \notin gone
         /\ n <= have[p][o]
-        /\ Cardinality(Having(o, n)) >= Quorum
+        /\ Cardinality(Holders(o, n)) >= Quorum
         /\ \A other \in Node : sent[o][n][other] <= DeliveredClock(p)[other]
         /\ delivered' = [delivered EXCEPT ![p] = Append(@, <<o, n>>)]
         /\ UNCHANGED <<sent, have, forgotten, gone>>
@@ -86,7 +86,7 @@ Forget(p, o) ==
     LET n == forgotten[p][o] + 1
     IN  /\ p \notin gone
         /\ n <= DeliveredClock(p)[o]
-        /\ Node \ gone \subseteq Having(o, n)
+        /\ Node \ gone \subseteq Holders(o, n)
         /\ forgotten' = [forgotten EXCEPT ![p][o] = n]
         /\ UNCHANGED <<sent, have, delivered, gone>>
 
@@ -102,7 +102,7 @@ Next ==
 
 Fairness ==
     \A p, o \in Node :
-        /\ WF_vars(Having(o, have[p][o] + 1) \ gone # {} /\ Receive(p, o))
+        /\ WF_vars(Holders(o, have[p][o] + 1) \ gone # {} /\ Receive(p, o))
         /\ WF_vars(Deliver(p, o))
 
 Spec == Init /\ [][Next]_vars
@@ -141,7 +141,7 @@ CausalOrderInv ==
 \* A message that was delivered anywhere is on the disk of a remaining node.
 SurvivesInv ==
     \A p \in Node : \A m \in Range(delivered[p]) :
-        Having(m[1], m[2]) \ gone # {}
+        Holders(m[1], m[2]) \ gone # {}
 
 \* If any node delivers a message, every node that is never gone delivers it.
 UniformAgreementProp ==
@@ -158,9 +158,9 @@ Reliable == INSTANCE ReliableBroadcast WITH
     delivered <- [p \in Node |-> Range(delivered[p])]
 
 \* A partition only delays what is received.
-Spread == INSTANCE Gossip WITH side <- {}
+Dissemination == INSTANCE Gossip WITH side <- {}
 
 RefinesReliableBroadcast == Reliable!Spec
-RefinesGossip == Spread!Spec
+RefinesGossip == Dissemination!Spec
 
 ============================================================================

@@ -23,7 +23,7 @@ CONSTANTS
 VARIABLES
     have,        \* the digest: have[p][o] messages of o are at p
     forgotten,   \* the first forgotten[p][o] of those are no longer kept
-    gone,        \* the nodes that have failed for good
+    gone,        \* the nodes that have failed permanently
     side         \* during a partition: the nodes on one side of it
 
 vars == <<have, forgotten, gone, side>>
@@ -119,8 +119,8 @@ GossipReachesAllProp ==
     \A p, q, o \in Node, n \in 1..MaxNumber :
         have[p][o] >= n ~> have[q][o] >= n \/ {p, q} \cap gone # {}
 
-\* And then no node keeps it.
-NothingKeptProp ==
+\* Eventually every node discards each message.
+GarbageCollectedProp ==
     \A p, o \in Node, n \in 1..MaxNumber :
         have[p][o] >= n ~> forgotten[p][o] >= n \/ p \in gone
 

@@ -5,20 +5,20 @@
 (***************************************************************************)
 EXTENDS CausalBroadcast, TLC
 
-CONSTANT Speaker
+CONSTANT Speaker    \* the senders: the nodes that may broadcast
 
 Symmetric == Permutations(Node \ Speaker) \cup Permutations(Speaker)
 
 \* Only the nodes in Speaker broadcast.
-BroadcastBySpeaker(p) ==
+BroadcastBySender(p) ==
     /\ p \in Speaker \ gone
     /\ Len(sent[p]) < MaxNumber
     /\ sent' = [sent EXCEPT ![p] = Append(@, DeliveredClock(p))]
     /\ have' = [have EXCEPT ![p][p] = @ + 1]
     /\ UNCHANGED <<forgotten, delivered, gone>>
 
-\* The worst that can happen to a message is that its sender is lost.
-RemoveSpeaker(p) ==
+\* Only senders fail, which is the worst case for a message.
+RemoveSender(p) ==
     /\ p \in Speaker \ gone
     /\ Cardinality(gone) < MaxGone
     /\ gone' = gone \cup {p}
@@ -35,34 +35,34 @@ DeliverWhere(p, o, n, isReady) ==
     /\ delivered' = [delivered EXCEPT ![p] = Append(@, <<o, n>>)]
     /\ UNCHANGED <<sent, have, forgotten, gone>>
 
-IsPast(p, o, n, others) ==
+IsPastDelivered(p, o, n, others) ==
     \A other \in others : sent[o][n][other] <= DeliveredClock(p)[other]
 
 \* Delivery ignores the vector clock.
 DeliverAtOnce(p, o) ==
     LET n == DeliveredClock(p)[o] + 1
-    IN  DeliverWhere(p, o, n, Cardinality(Having(o, n)) >= Quorum)
+    IN  DeliverWhere(p, o, n, Cardinality(Holders(o, n)) >= Quorum)
 
 \* The clock is compared in all entries but that of the sender itself.
 DeliverWithoutOwnEntry(p, o) ==
     \E n \in 1..have[p][o] :
         /\ <<o, n>> \notin Range(delivered[p])
-        /\ DeliverWhere(p, o, n, /\ Cardinality(Having(o, n)) >= Quorum
-                                 /\ IsPast(p, o, n, Node \ {o}))
+        /\ DeliverWhere(p, o, n, /\ Cardinality(Holders(o, n)) >= Quorum
+                                 /\ IsPastDelivered(p, o, n, Node \ {o}))
 
 \* The sender has its own message, and delivers it before it is sent.
 DeliverOwnFirst(p, o) ==
     LET n == DeliveredClock(p)[o] + 1
     IN  DeliverWhere(p, o, n,
-            /\ p = o \/ Cardinality(Having(o, n)) >= Quorum
-            /\ n <= have[p][o] /\ IsPast(p, o, n, Node))
+            /\ p = o \/ Cardinality(Holders(o, n)) >= Quorum
+            /\ n <= have[p][o] /\ IsPastDelivered(p, o, n, Node))
 
 \* A node remembers which messages it has delivered only as long as it keeps
 \* them.
-DeliverWhatIsKept(p, o) ==
+DeliverWithoutDeduplication(p, o) ==
     \E n \in forgotten[p][o] + 1 .. have[p][o] :
-        DeliverWhere(p, o, n, /\ Cardinality(Having(o, n)) >= Quorum
-                              /\ IsPast(p, o, n, Node))
+        DeliverWhere(p, o, n, /\ Cardinality(Holders(o, n)) >= Quorum
+                              /\ IsPastDelivered(p, o, n, Node))
 
 \* A message is forgotten as soon as it is delivered here.
 ForgetTooSoon(p, o) ==
@@ -74,7 +74,7 @@ ForgetTooSoon(p, o) ==
 
 ----------------------------------------------------------------------------
 \* Expected to fail: an answer can be there before its question.
-DebugAnswerWaits ==
+DebugDeliveryDelayed ==
     \A p, o \in Node :
         LET n == DeliveredClock(p)[o] + 1
         IN  n <= have[p][o] =>

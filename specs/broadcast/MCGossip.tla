@@ -7,7 +7,7 @@ EXTENDS Gossip, TLC
 
 Symmetric == Permutations(Node)
 
-\* A partition only delays: where nothing must happen it makes no difference.
+\* Disables partitions, which only delay messages and so do not affect safety.
 Never(nodes) == FALSE
 
 ----------------------------------------------------------------------------
@@ -25,14 +25,14 @@ OffersByCount(q, p, o) ==
     /\ have[p][o] \in forgotten[q][o] .. have[q][o] - 1
     /\ Sum(have[p], Node) < Sum(have[q], Node)
 
-\* A majority has it, and that must be enough.
-IsOften(o, n) ==
+\* A message counts as stable as soon as a majority has it.
+IsOnMajority(o, n) ==
     2 * Cardinality({q \in Node : have[q][o] >= n}) > Cardinality(Node)
 
 \* Lost messages are not retransmitted.
-OnceSpec == Spec /\ WF_vars(Heal)
+NoRetransmissionSpec == Spec /\ WF_vars(Heal)
 
-\* A copy that could arrive need not, if there is always another partition.
+\* Under weak fairness, recurring partitions can delay a copy forever.
 WeakFairness ==
     /\ WF_vars(Heal)
     /\ \A p, q, o \in Node : WF_vars(q \notin gone /\ Receive(p, q, o))

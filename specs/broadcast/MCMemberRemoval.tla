@@ -22,6 +22,6 @@ LearnOnSide(p, q, have, stable) ==
     /\ UNCHANGED <<removed, announced, delivered>>
 
 \* A message is stable when the remaining members have it, however few.
-IsWithRemaining(p, n) == Node \ removed[p] \subseteq Credited(p, n)
+IsStableWithoutQuorum(p, n) == Node \ removed[p] \subseteq Credited(p, n)
 
 ============================================================================

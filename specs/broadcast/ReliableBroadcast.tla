@@ -31,7 +31,7 @@ ASSUME Kind \in {"best effort", "reliable", "uniform"}
 VARIABLES
     held,        \* for each node, the messages that it has
     delivered,   \* for each node, the messages that it has delivered
-    gone         \* the nodes that have failed for good
+    gone         \* the nodes that have failed permanently
 
 vars == <<held, delivered, gone>>
 
@@ -63,13 +63,13 @@ Receive(p, q, m) ==
     /\ held' = [held EXCEPT ![p] = @ \cup {m}]
     /\ UNCHANGED <<delivered, gone>>
 
-Having(m) == {p \in Node : m \in held[p]}
+Holders(m) == {p \in Node : m \in held[p]}
 IsMajority(nodes) == 2 * Cardinality(nodes) > Cardinality(Node)
 
 Deliver(p, m) ==
     /\ p \notin gone
     /\ m \in held[p] \ delivered[p]
-    /\ Kind = "uniform" => IsMajority(Having(m))
+    /\ Kind = "uniform" => IsMajority(Holders(m))
     /\ delivered' = [delivered EXCEPT ![p] = @ \cup {m}]
     /\ UNCHANGED <<held, gone>>
 
@@ -104,7 +104,7 @@ NoCreationInv ==
 
 \* A message that was delivered anywhere is on the disk of a remaining node.
 SurvivesInv ==
-    \A p \in Node : \A m \in delivered[p] : Having(m) \ gone # {}
+    \A p \in Node : \A m \in delivered[p] : Holders(m) \ gone # {}
 
 Reaches(m, q) == m \in delivered[q] \/ q \in gone
 

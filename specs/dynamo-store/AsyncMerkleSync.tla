@@ -66,7 +66,7 @@ Declare(n, keys) ==
     /\ \A k \in keys : tree[n][k] = Tombstone
     /\ AddCommon(n, keys)
 
-\* Part of Tell: the message may be stale.
+\* Part of ShareCommon: the message may be stale.
 Adopt(n, m, keys) == keys \subseteq common[m] /\ AddCommon(n, keys)
 
 Purge(n, k) == Collect(n, k) /\ UNCHANGED roots

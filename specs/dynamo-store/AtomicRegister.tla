@@ -12,33 +12,33 @@
 CONSTANTS Operation, Write, None
 
 VARIABLES
-    known,  \* the writes that ended operations have seen or made
-    floor,  \* floor[o]: what was known when o began, or None
-    view    \* view[o]: what o has seen, or None
+    known,     \* the writes that ended operations have seen or made
+    required,  \* required[o]: what was known when o began, or None
+    view       \* view[o]: what o has seen, or None
 
-vars == <<known, floor, view>>
+vars == <<known, required, view>>
 
 Init ==
     /\ known = {}
-    /\ floor = [o \in Operation |-> None]
+    /\ required = [o \in Operation |-> None]
     /\ view = [o \in Operation |-> None]
 
 Begin(o) ==
-    /\ floor[o] = None
-    /\ floor' = [floor EXCEPT ![o] = known]
+    /\ required[o] = None
+    /\ required' = [required EXCEPT ![o] = known]
     /\ UNCHANGED <<known, view>>
 
 See(o, writes) ==
-    /\ floor[o] # None
+    /\ required[o] # None
     /\ view[o] = None
-    /\ floor[o] \subseteq writes
+    /\ required[o] \subseteq writes
     /\ view' = [view EXCEPT ![o] = writes]
-    /\ UNCHANGED <<known, floor>>
+    /\ UNCHANGED <<known, required>>
 
 End(o) ==
     /\ view[o] # None
     /\ known' = known \cup view[o] \cup ({o} \cap Write)
-    /\ UNCHANGED <<floor, view>>
+    /\ UNCHANGED <<required, view>>
 
 Next == \E o \in Operation :
     Begin(o) \/ End(o) \/ \E writes \in SUBSET Write : See(o, writes)

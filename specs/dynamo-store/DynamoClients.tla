@@ -9,12 +9,12 @@ VARIABLE before  \* before[o]: the operations that had ended when o began
 
 clientVars == <<vars, before>>
 
-NoteBefore == before' = [o \in Operation |->
+RecordBefore == before' = [o \in Operation |->
     IF o \in begun' \ begun THEN ended ELSE before[o]]
 
 ClientSpec ==
     /\ Init /\ before = [o \in Operation |-> {}]
-    /\ [][Next /\ NoteBefore]_clientVars
+    /\ [][Next /\ RecordBefore]_clientVars
 
 \* The writes that o has seen or made.
 Known(o) == view[o] \cup ({o} \cap Write)
@@ -35,7 +35,7 @@ AllKnown(operations) == UNION {Known(o) : o \in operations \cap Strong}
 AtomicRegister == INSTANCE AtomicRegister WITH
     Operation <- Strong,
     known     <- AllKnown(ended),
-    floor     <- [o \in Strong |->
+    required  <- [o \in Strong |->
         IF o \in begun THEN AllKnown(before[o]) ELSE None],
     view      <- [o \in Strong |-> view[o]]
 

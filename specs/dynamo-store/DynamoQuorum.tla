@@ -45,7 +45,7 @@ vars == <<begun, ended, answers, view, store, sent, hint>>
 
 Operation == Write \cup Read
 Knowledge == [seen : SUBSET Write, siblings : SUBSET (Write \ Delete)]
-Nothing == [seen |-> {}, siblings |-> {}]
+EmptyEntry == [seen |-> {}, siblings |-> {}]
 
 TypeOK ==
     /\ ended \subseteq begun /\ begun \subseteq Operation
@@ -61,20 +61,20 @@ Init ==
     /\ ended = {}
     /\ answers = {}
     /\ view = [o \in Operation |-> None]
-    /\ store = [n \in Replica |-> Nothing]
+    /\ store = [n \in Replica |-> EmptyEntry]
     /\ sent = {}
-    /\ hint = [n \in Replica |-> Nothing]
+    /\ hint = [n \in Replica |-> EmptyEntry]
 
 \* A write that one side has seen but does not keep was replaced there.
 Join(all) ==
     LET seen == UNION {known.seen : known \in all}
-        IsLeft(w) == \A known \in all :
+        Survives(w) == \A known \in all :
             w \in known.seen => w \in known.siblings
-    IN  [seen |-> seen, siblings |-> {w \in seen \ Delete : IsLeft(w)}]
+    IN  [seen |-> seen, siblings |-> {w \in seen \ Delete : Survives(w)}]
 
 \* The replicas that have seen all of these writes, without and with hints.
-Having(seen) == {n \in Replica : seen \subseteq store[n].seen}
-HavingOrHinted(seen) ==
+Holders(seen) == {n \in Replica : seen \subseteq store[n].seen}
+HoldersWithHints(seen) ==
     {n \in Replica : seen \subseteq store[n].seen \cup hint[n].seen}
 
 ----------------------------------------------------------------------------
@@ -108,12 +108,12 @@ Gather(o, heard) ==
     /\ LET known == Join({a.known : a \in heard})
            whole == {a \in heard : a.known = known}
            enough == IF o \in Strong THEN WriteQuorum ELSE 0
-           isKept == whole = heard /\ Cardinality(whole) >= enough
-           isGone == known.siblings = {} /\ known.seen # {}
-                     /\ Having(known.seen) = Replica
+           isReplicated == whole = heard /\ Cardinality(whole) >= enough
+           isStableDelete == known.siblings = {} /\ known.seen # {}
+                             /\ Holders(known.seen) = Replica
        IN  /\ view' = [view EXCEPT ![o] = known.seen]
-           /\ \/ sent' = sent /\ (o \in Write \/ isKept \/ isGone)
-              \/ sent' = sent \cup {known} /\ o \in Read /\ ~isKept
+           /\ \/ sent' = sent /\ (o \in Write \/ isReplicated \/ isStableDelete)
+              \/ sent' = sent \cup {known} /\ o \in Read /\ ~isReplicated
     /\ UNCHANGED <<begun, ended, answers, store, hint>>
 
 \* A strong read waits until WriteQuorum replicas have what it returns.  Then
@@ -121,15 +121,15 @@ Gather(o, heard) ==
 EndRead(r) ==
     /\ r \in Read \ ended
     /\ view[r] # None
-    /\ r \in Strong => Cardinality(Having(view[r])) >= WriteQuorum
+    /\ r \in Strong => Cardinality(Holders(view[r])) >= WriteQuorum
     /\ ended' = ended \cup {r}
     /\ UNCHANGED <<begun, answers, view, store, sent, hint>>
 
 \* A hint counts for a weak write, and never for a strong one.
 EndWrite(w) ==
     /\ w \in Write \ ended
-    /\ w \in Strong => Cardinality(Having({w})) >= WriteQuorum
-    /\ w \notin Strong => Cardinality(HavingOrHinted({w})) >= WriteQuorum
+    /\ w \in Strong => Cardinality(Holders({w})) >= WriteQuorum
+    /\ w \notin Strong => Cardinality(HoldersWithHints({w})) >= WriteQuorum
     /\ ended' = ended \cup {w}
     /\ UNCHANGED <<begun, answers, view, store, sent, hint>>
 
@@ -154,9 +154,10 @@ Create(n, w) ==
          siblings |-> (@.siblings \ view[w]) \cup ({w} \ Delete)]]
     /\ UNCHANGED <<begun, ended, answers, view, sent, hint>>
 
-\* n sends all that it knows to the others: a new write, or anti-entropy.
+\* Replication: n sends its entry to the others, for a new write or in
+\* anti-entropy.
 Tell(n) ==
-    /\ store[n] # Nothing
+    /\ store[n] # EmptyEntry
     /\ sent' = sent \cup {store[n]}
     /\ UNCHANGED <<begun, ended, answers, view, store, hint>>
 
@@ -180,15 +181,15 @@ KeepHint(n, known) ==
     /\ UNCHANGED <<begun, ended, answers, view, store, sent>>
 
 HandOff(n) ==
-    /\ hint[n] # Nothing
+    /\ hint[n] # EmptyEntry
     /\ sent' = sent \cup {hint[n]}
     /\ UNCHANGED <<begun, ended, answers, view, store, hint>>
 
 \* The replica has acknowledged all of it.
 DropHint(n) ==
-    /\ hint[n] # Nothing
+    /\ hint[n] # EmptyEntry
     /\ hint[n].seen \subseteq store[n].seen
-    /\ hint' = [hint EXCEPT ![n] = Nothing]
+    /\ hint' = [hint EXCEPT ![n] = EmptyEntry]
     /\ UNCHANGED <<begun, ended, answers, view, store, sent>>
 
 ----------------------------------------------------------------------------
@@ -224,6 +225,6 @@ NoResurrectionProp ==
 \* Once a write has ended, WriteQuorum nodes have it, and they keep it.
 DurableInv ==
     \A w \in ended \cap Write :
-        Cardinality(HavingOrHinted({w})) >= WriteQuorum
+        Cardinality(HoldersWithHints({w})) >= WriteQuorum
 
 ============================================================================

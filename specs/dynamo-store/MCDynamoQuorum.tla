@@ -20,7 +20,7 @@ AnswerOnce(n, o) ==
     /\ UNCHANGED <<begun, ended, view, store, sent, hint>>
 
 \* Fewer states: reads do not overlap.
-BeginInTurn(o) ==
+BeginSequentially(o) ==
     /\ o \in (Strong \cup Read) \ begun
     /\ o \in Read => begun \cap Read \subseteq ended
     /\ begun' = begun \cup {o}
@@ -37,7 +37,7 @@ EndReadAtOnce(r) ==
 \* A hint counts for strong writes too.
 EndWriteWithHint(w) ==
     /\ w \in Write \ ended
-    /\ Cardinality(HavingOrHinted({w})) >= WriteQuorum
+    /\ Cardinality(HoldersWithHints({w})) >= WriteQuorum
     /\ ended' = ended \cup {w}
     /\ UNCHANGED <<begun, answers, view, store, sent, hint>>
 
@@ -47,12 +47,12 @@ KeepAnyHint(n, known) ==
     /\ UNCHANGED <<begun, ended, answers, view, store, sent>>
 
 \* A replica answers from memory, and a crash loses that.
-CrashForgetting ==
-    /\ \E n \in Replica : store' = [store EXCEPT ![n] = Nothing]
+CrashLosingStore ==
+    /\ \E n \in Replica : store' = [store EXCEPT ![n] = EmptyEntry]
     /\ UNCHANGED <<begun, ended, answers, view, sent, hint>>
 
 \* A strong write does not read first, and replaces nothing.
-BeginBlindly(o) ==
+BeginBlindWrite(o) ==
     /\ o \in (Strong \cup Read) \ begun
     /\ begun' = begun \cup {o}
     /\ view' = IF o \in Write THEN [view EXCEPT ![o] = {}] ELSE view
@@ -67,7 +67,7 @@ CreateAnywhere(n, w) ==
     /\ UNCHANGED <<begun, ended, answers, view, sent, hint>>
 
 \* Of several siblings one is kept: the last by some clock.
-JoinLast(all) ==
+JoinLastWriterWins(all) ==
     LET seen == UNION {known.seen : known \in all}
         left == UNION {known.siblings : known \in all}
     IN  [seen |-> seen,
@@ -75,8 +75,8 @@ JoinLast(all) ==
 
 \* A hint is forgotten as soon as it is sent.
 DropHintAtOnce(n) ==
-    /\ hint[n] # Nothing
-    /\ hint' = [hint EXCEPT ![n] = Nothing]
+    /\ hint[n] # EmptyEntry
+    /\ hint' = [hint EXCEPT ![n] = EmptyEntry]
     /\ UNCHANGED <<begun, ended, answers, view, store, sent>>
 
 ============================================================================

@@ -12,8 +12,8 @@ CONSTANTS n1, n2, n3
 OverlappingQuorums ==
     \A a \in answers :
         /\ a.replica \in IF a.operation \in Write THEN {n1, n2} ELSE {n2, n3}
-        /\ a.operation \in Write => a.known = Nothing
-        /\ a.operation \in Read => \E n \in Replica : store[n] # Nothing
+        /\ a.operation \in Write => a.known = EmptyEntry
+        /\ a.operation \in Read => \E n \in Replica : store[n] # EmptyEntry
         /\ \A b \in answers :
             a.operation = b.operation /\ a.replica = b.replica => a = b
 

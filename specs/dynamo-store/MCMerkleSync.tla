@@ -7,10 +7,10 @@ EXTENDS MerkleSync, TLC
 
 Symmetric == Permutations(Replica)
 
-\* The tombstone goes, and nothing is remembered of it.
+\* The tombstone is collected before its deletion is stable.
 CollectAtOnce(n, k) ==
     /\ tree[n][k] = Tombstone
-    /\ Change(n, k, Nothing)
+    /\ Change(n, k, Absent)
     /\ UNCHANGED <<open, common>>
 
 \* A tree of only the present keys, which cannot show a deletion.

@@ -11,7 +11,7 @@ Symmetric == Permutations(Replica)
 OneWrite == [key : Key]
 Scans == [from : Key, to : {After(Max(Key))}, limit : {1}]
 
-\* The replicas change only between two queries, and no tombstone goes.
+\* The replicas change only between two queries, and no tombstone is collected.
 ReplicateAtRest == (\A c \in Client : query[c] = None) /\ \E n \in Replica :
     \E w \in Write : Store(n, w) \/ Replace(n, w.key, {w})
 

@@ -7,11 +7,11 @@
 (* that differ.                                                            *)
 (*                                                                         *)
 (* A deletion leaves a tombstone, or other replicas would bring the value  *)
-(* back.  The tombstone may go when all replicas have seen the deletion.   *)
-(* A replica knows that once all others have had the same root as it has   *)
-(* now.  Late copies of the value can still arrive, so it remembers which  *)
-(* deletions all have seen: here a set, in the code one version vector for *)
-(* all keys.                                                               *)
+(* back.  The tombstone may be collected when all replicas have seen the   *)
+(* deletion. A replica knows that once all others have had the same root   *)
+(* as it has now.  Late copies of the value can still arrive, so it        *)
+(* remembers which deletions all have seen: here a set, in the code one    *)
+(* version vector for all keys.                                            *)
 (*                                                                         *)
 (* A key is written once and deleted once.  Siblings, and who may write,   *)
 (* are in DynamoQuorum.tla.                                                *)
@@ -27,26 +27,26 @@ VARIABLES
     tree,     \* tree[n][k]: what n has of the key k
     open,     \* open[n][m]: the ranges that n has yet to compare with m
     equal,    \* equal[n]: the replicas that have had the same root as n has now
-    common,   \* common[n]: deletions that all have seen, as far as n knows
-    deleted   \* deleted[n]: all that n has seen deleted; it has no such list
+    common,   \* common[n]: the deletions that n knows to be stable
+    deleted   \* deleted[n]: history variable; the deletions that n has seen
 
 vars == <<tree, open, equal, common, deleted>>
 
-Nothing == 0
+Absent == 0
 Value == 1
 Tombstone == 2
 
 Range == SUBSET Key \ {{}}
 
 TypeOK ==
-    /\ tree \in [Replica -> [Key -> {Nothing, Value, Tombstone}]]
+    /\ tree \in [Replica -> [Key -> {Absent, Value, Tombstone}]]
     /\ open \in [Replica -> [Replica -> SUBSET Range]]
     /\ equal \in [Replica -> SUBSET Replica]
     /\ common \in [Replica -> SUBSET Used]
     /\ deleted \in [Replica -> SUBSET Used]
 
 Init ==
-    /\ tree = [n \in Replica |-> [k \in Key |-> Nothing]]
+    /\ tree = [n \in Replica |-> [k \in Key |-> Absent]]
     /\ open = [n \in Replica |-> [m \in Replica |-> {}]]
     /\ equal = [n \in Replica |-> {}]
     /\ common = [n \in Replica |-> {}]
@@ -73,7 +73,7 @@ Change(n, k, content) ==
 
 ----------------------------------------------------------------------------
 IsWritten(k) ==
-    \E m \in Replica : tree[m][k] # Nothing \/ k \in deleted[m]
+    \E m \in Replica : tree[m][k] # Absent \/ k \in deleted[m]
 
 \* The first Create of a key writes its value, the second deletes it.
 Create(n, k) ==
@@ -123,22 +123,22 @@ Learn(n) ==
         @ \cup {k \in Key : tree[n][k] = Tombstone}]
     /\ UNCHANGED <<tree, open, equal, deleted>>
 
-\* n tells m which deletions all have seen.
-Tell(n, m) ==
+\* n sends m the stable deletions: those that all replicas have seen.
+ShareCommon(n, m) ==
     /\ common' = [common EXCEPT ![m] = @ \cup common[n]]
     /\ UNCHANGED <<tree, open, equal, deleted>>
 
-\* The tombstone goes.
+\* Garbage collection of a stable tombstone.
 Collect(n, k) ==
     /\ tree[n][k] = Tombstone
     /\ k \in common[n]
-    /\ Change(n, k, Nothing)
+    /\ Change(n, k, Absent)
     /\ UNCHANGED <<open, common>>
 
 ----------------------------------------------------------------------------
 Sync ==
     \/ \E n, m \in Replica :
-        \/ Start(n, m) \/ Tell(n, m)
+        \/ Start(n, m) \/ ShareCommon(n, m)
         \/ \E range \in open[n][m] : Compare(n, m, range)
         \/ \E k \in Key : SendLeaf(n, m, k)
     \/ \E n \in Replica : Learn(n) \/ \E k \in Key : Collect(n, k)
@@ -158,13 +158,13 @@ MerkleSoundInv ==
     \A n \in Replica : \A m \in equal[n], k \in Key :
         tree[m][k] >= tree[n][k] \/ k \in common[m]
 
-\* A tombstone goes when no replica has the value any more.
+\* A tombstone is collected only when no replica has the value any more.
 CollectedInv ==
     \A n, m \in Replica : \A k \in common[n] : tree[m][k] # Value
 
 ----------------------------------------------------------------------------
 Fairness == \A n, m \in Replica :
-    /\ WF_vars(Start(n, m)) /\ WF_vars(Tell(n, m)) /\ WF_vars(Learn(n))
+    /\ WF_vars(Start(n, m)) /\ WF_vars(ShareCommon(n, m)) /\ WF_vars(Learn(n))
     /\ WF_vars(\E range \in open[n][m] : Compare(n, m, range))
     /\ \A k \in Used : WF_vars(SendLeaf(n, m, k)) /\ WF_vars(Collect(n, k))
 

@@ -45,7 +45,7 @@ TypeOK ==
     /\ query \in [Client -> Query \cup {None}]
     /\ \A c \in Client : \A page \in pages[c] : page.replica \in Replica
 
-Nothing == [seen |-> {}, replaced |-> {}]
+NoWrites == [seen |-> {}, replaced |-> {}]
 
 Init ==
     /\ values = [n \in Replica |-> {}]
@@ -53,7 +53,7 @@ Init ==
     /\ entries = [n \in Replica |-> {}]
     /\ query = [c \in Client |-> None]
     /\ pages = [c \in Client |-> {}]
-    /\ expected = [c \in Client |-> Nothing]
+    /\ expected = [c \in Client |-> NoWrites]
 
 \* The order of sort keys, and the least key after k.
 Less(j, k) == j < k
@@ -86,7 +86,7 @@ Replace(n, k, old) ==
     /\ entries' = [entries EXCEPT ![n] = @ \cup {k}]
     /\ UNCHANGED clientVars
 
-\* A tombstone goes.  The floor still tells which writes were replaced.
+\* A tombstone is collected. The floor still covers the replaced writes.
 Collect(n, k) ==
     /\ k \in entries[n] \ KeysOf(values[n])
     /\ entries' = [entries EXCEPT ![n] = @ \ {k}]
@@ -138,7 +138,7 @@ Listings(c) == {Listing(query[c], ps) : ps \in Quorums(c)}
 Close(c) ==
     /\ query' = [query EXCEPT ![c] = None]
     /\ pages' = [pages EXCEPT ![c] = {}]
-    /\ expected' = [expected EXCEPT ![c] = Nothing]
+    /\ expected' = [expected EXCEPT ![c] = NoWrites]
     /\ UNCHANGED replicaVars
 
 Merge(c, listing) == listing \in Listings(c) /\ Close(c)

@@ -72,13 +72,13 @@ IsOld(n, copy) ==
 \* stable.  A value stays unless the other side has seen it replaced.
 Store(n, copy, stable) ==
     LET theirs == copy \cup stable
-        IsLeft(w) == /\ w \in Seen(n) => w \in values[n]
-                     /\ w \in theirs => w \in Live(theirs)
+        Survives(w) == /\ w \in Seen(n) => w \in values[n]
+                       /\ w \in theirs => w \in Live(theirs)
     IN  /\ theirs \subseteq Made /\ IsClosed(theirs)
         /\ IF IsOld(n, copy) THEN UNCHANGED <<context, values>>
            ELSE /\ context' = [context EXCEPT ![n] = @ \cup copy]
                 /\ values' = [values EXCEPT ![n] =
-                    {w \in @ \cup Live(theirs) : IsLeft(w)}]
+                    {w \in @ \cup Live(theirs) : Survives(w)}]
         /\ UNCHANGED <<replaces, floor>>
 
 RaiseFloor(n, stable) ==
@@ -124,7 +124,7 @@ FloorInv == \A n \in Replica : floor[n] \subseteq Stable
 NoResurrectionProp ==
     [][\A n \in Replica : Seen(n) \subseteq Seen(n)']_vars
 
-\* Eventually all contexts are equal, so anti-entropy comes to rest.
+\* Eventually all contexts are equal, so anti-entropy becomes quiescent.
 ContextsConvergeProp == <>[](\A n, m \in Replica : context[n] = context[m])
 
 \* Eventually a deleted key takes no space.

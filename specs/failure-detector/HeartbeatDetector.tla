@@ -36,7 +36,7 @@ observer == <<known, silence, timeout, mistakes, suspected>>
 vars == <<system, observer>>
 
 \* All larger numbers of ticks count as this one.
-Enough == Gap + 1
+MaxTicks == Gap + 1
 Min(m, n) == IF m < n THEN m ELSE n
 All(n) == [p \in Process |-> n]
 
@@ -45,8 +45,8 @@ TypeOK ==
     /\ inc \in [Process -> 1..MaxInc]
     /\ isStable \in BOOLEAN
     /\ known \in [Process -> 0..MaxInc]
-    /\ silence \in [Process -> 0..Enough]
-    /\ timeout \in [Process -> 1..Enough]
+    /\ silence \in [Process -> 0..MaxTicks]
+    /\ timeout \in [Process -> 1..MaxTicks]
     /\ mistakes \in [Process -> 0..Gap]
     /\ suspected \subseteq Process
 
@@ -58,7 +58,7 @@ Init ==
 ----------------------------------------------------------------------------
 Elapse(ticks) ==
     /\ isStable => \A p \in up : silence[p] + ticks <= Gap
-    /\ silence' = [p \in Process |-> Min(silence[p] + ticks, Enough)]
+    /\ silence' = [p \in Process |-> Min(silence[p] + ticks, MaxTicks)]
     /\ UNCHANGED <<system, known, timeout, mistakes, suspected>>
 
 Suspect(p) ==
@@ -110,8 +110,8 @@ Stabilize ==
     /\ UNCHANGED <<up, inc, observer>>
 
 ----------------------------------------------------------------------------
-Time == \E ticks \in 1..Enough : Elapse(ticks)
-Heartbeat(p) == \E n \in 1..MaxInc, next \in 1..Enough : Hear(p, n, next)
+Time == \E ticks \in 1..MaxTicks : Elapse(ticks)
+Heartbeat(p) == \E n \in 1..MaxInc, next \in 1..MaxTicks : Hear(p, n, next)
 
 Next ==
     \/ Time \/ Stabilize
@@ -134,6 +134,6 @@ EventualStrongAccuracyProp ==
     \A p \in Process : <>[](p \in up => p \notin suspected)
 
 \* Expected to fail: before stabilization there are false positives.
-DebugNeverWrong == up \cap suspected = {}
+DebugFalsePositive == up \cap suspected = {}
 
 ============================================================================

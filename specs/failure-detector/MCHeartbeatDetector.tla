@@ -2,5 +2,5 @@
 EXTENDS HeartbeatDetector
 
 \* False positives are not counted, so a timeout may stay too short.
-LearnNothing(n) == n
+NeverIncrease(n) == n
 =============================================================================

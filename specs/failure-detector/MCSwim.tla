@@ -11,42 +11,42 @@ Never(j) == FALSE
 
 \* For liveness: from some moment on no probe of a live node fails.  So each
 \* node has an incarnation left to refute the last suspicion.
-SuspectInTheEnd(i, j) ==
+SuspectFinitelyOften(i, j) ==
     /\ IsMember(i)
     /\ i # j
     /\ view[i][j].status = "alive"
     /\ IsUp(j) => view[i][j].inc < MaxInc
-    /\ Say(i, j, "suspect", view[i][j].inc)
+    /\ Declare(i, j, "suspect", view[i][j].inc)
     /\ UNCHANGED inc
 
 ----------------------------------------------------------------------------
-\* An old `alive' brings back the dead.
-HearAlive(i, j, news) ==
+\* A stale `alive' overrides a newer `suspect' or `dead'.
+HearStaleAlive(i, j, update) ==
     /\ IsUp(i)
     /\ i # j
-    /\ IsSaid(j, news)
-    /\ \/ Newer(news, view[i][j])
-       \/ news.status = "alive" /\ news.inc = view[i][j].inc
-    /\ view' = [view EXCEPT ![i][j] = news]
+    /\ IsGossiped(j, update)
+    /\ \/ Newer(update, view[i][j])
+       \/ update.status = "alive" /\ update.inc = view[i][j].inc
+    /\ view' = [view EXCEPT ![i][j] = update]
     /\ UNCHANGED <<inc, told>>
 
 \* A node answers with the same incarnation, and that changes nothing.
-RefuteAsBefore(j) == UNCHANGED vars
+RefuteSameIncarnation(j) == UNCHANGED vars
 
 \* A node that starts again does not know its last incarnation.
-JoinAnew(j) ==
+JoinWithoutIncarnation(j) ==
     /\ ~IsUp(j)
     /\ inc' = [inc EXCEPT ![j] = 1]
     /\ view' = [view EXCEPT ![j][j] = [status |-> "alive", inc |-> 1]]
     /\ UNCHANGED told
 
 \* An observer raises the incarnation of a suspect that has answered.
-HearAndRaise(i, j, news) ==
+HearAndRaise(i, j, update) ==
     /\ IsUp(i)
     /\ i # j
-    /\ IsSaid(j, news)
-    /\ \/ Newer(news, view[i][j]) /\ view' = [view EXCEPT ![i][j] = news]
-       \/ /\ news.status = "alive"
+    /\ IsGossiped(j, update)
+    /\ \/ Newer(update, view[i][j]) /\ view' = [view EXCEPT ![i][j] = update]
+       \/ /\ update.status = "alive"
           /\ view[i][j].status = "suspect"
           /\ view[i][j].inc < MaxInc
           /\ view' = [view EXCEPT ![i][j] =

@@ -11,7 +11,7 @@ WatcherSuspects(i, j) ==
     /\ i = Watcher
     /\ i # j
     /\ view[i][j].status = "alive"
-    /\ Say(i, j, "suspect", view[i][j].inc)
+    /\ Declare(i, j, "suspect", view[i][j].inc)
     /\ UNCHANGED inc
 
 \* The watched node may crash once.
@@ -25,7 +25,7 @@ WatchedCrashes(j) ==
 WatchedLeaves(j) ==
     /\ j # Watcher
     /\ IsMember(j)
-    /\ Say(j, j, "left", inc[j])
+    /\ Declare(j, j, "left", inc[j])
     /\ UNCHANGED inc
 
 =============================================================================

@@ -10,25 +10,25 @@ CONSTANTS a, b, c
 
 Knows(i, j) == view[i][j] # Unknown
 
-\* Whether any message can bring this news of j to i.
-HasRoute(i, j, news) ==
-    CASE i = a -> news.inc > 1 => view[c][j].inc > 1
+\* Whether any message can bring this update about j to i.
+HasRoute(i, j, update) ==
+    CASE i = a -> update.inc > 1 => view[c][j].inc > 1
       [] i = b -> j = c /\ Knows(c, b)
       [] i = c -> Knows(a, c) /\ Knows(a, j) /\ (j = b => Knows(c, a))
 
-HearOverRoutes(i, j, news) ==
+HearOverRoutes(i, j, update) ==
     /\ i # j
-    /\ IsSaid(j, news)
-    /\ Newer(news, view[i][j])
-    /\ HasRoute(i, j, news)
-    /\ view' = [view EXCEPT ![i][j] = news]
+    /\ IsGossiped(j, update)
+    /\ Newer(update, view[i][j])
+    /\ HasRoute(i, j, update)
+    /\ view' = [view EXCEPT ![i][j] = update]
     /\ UNCHANGED <<inc, told>>
 
 \* Only the watcher counts protocol periods.
 WatcherConfirms(i, j) ==
     /\ i = Watcher
     /\ view[i][j].status = "suspect"
-    /\ Say(i, j, "dead", view[i][j].inc)
+    /\ Declare(i, j, "dead", view[i][j].inc)
     /\ UNCHANGED inc
 
 \* b can learn of a suspicion only from the helper.

@@ -21,10 +21,10 @@ vars == <<inc, view>>
 Unknown == [status |-> "unknown", inc |-> 0]
 Rank == [unknown |-> 0, alive |-> 1, suspect |-> 2, dead |-> 3, left |-> 4]
 
-\* A newer incarnation wins.  Within one incarnation the worse news wins.
-Newer(news, old) ==
-    \/ news.inc > old.inc
-    \/ news.inc = old.inc /\ Rank[news.status] > Rank[old.status]
+\* A newer incarnation wins.  Within one incarnation the higher rank wins.
+Newer(update, old) ==
+    \/ update.inc > old.inc
+    \/ update.inc = old.inc /\ Rank[update.status] > Rank[old.status]
 
 Own(j, n) == [status |-> "alive", inc |-> n]
 

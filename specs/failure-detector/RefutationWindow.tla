@@ -3,13 +3,13 @@
 (* Swim.tla with time: while messages arrive in time, no live node is      *)
 (* declared dead.  Nodes do not crash here.                                *)
 (*                                                                         *)
-(* A suspicion lasts for a number of beats, which the observer counts.  A  *)
-(* message that was sent before one beat arrives before the next one.  So  *)
-(* the accusation arrives within two beats, and the refutation one beat    *)
-(* later.                                                                  *)
+(* A suspicion lasts for a number of protocol periods (beats), which the   *)
+(* observer counts.  A message that was sent before one beat arrives       *)
+(* before the next one.  So the accusation arrives within two beats, and   *)
+(* the refutation one beat later.                                          *)
 (*                                                                         *)
 (* An observer may be paused, as in a long garbage collection. While it is *)
-(* paused it receives nothing and counts nothing. When it wakes up, the    *)
+(* paused it receives nothing and counts nothing. When it resumes, the     *)
 (* overdue beat fires before it reads its messages. That costs one beat    *)
 (* more. Dadgar, Phillips and Currey, "Lifeguard", 2017, on slow           *)
 (* observers.                                                              *)
@@ -18,84 +18,86 @@ EXTENDS Swim
 
 CONSTANTS
     Window,   \* how many beats a suspicion lasts
-    Sleeper,  \* nodes that may fall asleep
-    MaxNaps   \* a bound: how often nodes fall asleep
+    Pausable, \* the nodes that may be paused
+    MaxPauses \* a bound: how often nodes are paused
 
 VARIABLES
     beats,   \* beats[i][j]: how many beats i has suspected j
-    asleep,  \* the nodes that sleep
-    naps,    \* how often a node has fallen asleep
+    paused,  \* the nodes that are paused
+    pauses,  \* how many pauses there have been
     due      \* the claims of the last beat, which arrive before the next
 
-clocks == <<beats, asleep, naps, due>>
+clocks == <<beats, paused, pauses, due>>
 
 WindowTypeOK ==
     /\ TypeOK
     /\ beats \in [Node -> [Node -> 0..Window]]
-    /\ asleep \subseteq Sleeper
-    /\ naps \in 0..MaxNaps
+    /\ paused \subseteq Pausable
+    /\ pauses \in 0..MaxPauses
     /\ due.inc \in [Node -> 1..MaxInc] /\ due.told \subseteq told
 
 WindowInit ==
     /\ Init
     /\ beats = [i \in Node |-> [j \in Node |-> 0]]
-    /\ asleep = {}
-    /\ naps = 0
+    /\ paused = {}
+    /\ pauses = 0
     /\ due = [inc |-> inc, told |-> told]
 
 \* One more beat for every suspicion that i has.
-Older(i) == [j \in Node |->
+NextBeats(i) == [j \in Node |->
     IF view[i][j].status = "suspect" /\ beats[i][j] < Window
         THEN beats[i][j] + 1 ELSE beats[i][j]]
 
 \* All due claims have arrived at i, and i has refuted those about itself.
-HasHeard(i) ==
+HasReceivedDue(i) ==
     /\ \A j \in Node : view[i][j].inc >= due.inc[j]
     /\ \A claim \in due.told : claim.node = i => claim.inc < inc[i]
 
-\* A node that sleeps counts no beats.
-Counting == Node \ asleep
+\* A paused node counts no beats.
+Counting == Node \ paused
 
 Beat ==
-    /\ \A i \in Node \ asleep : HasHeard(i)
-    /\ beats' = [i \in Node |-> IF i \in Counting THEN Older(i) ELSE beats[i]]
+    /\ \A i \in Node \ paused : HasReceivedDue(i)
+    /\ beats' = [i \in Node |->
+                   IF i \in Counting THEN NextBeats(i) ELSE beats[i]]
     /\ due' = [inc |-> inc, told |-> told]
-    /\ UNCHANGED <<vars, asleep, naps>>
+    /\ UNCHANGED <<vars, paused, pauses>>
 
-FallAsleep(i) ==
-    /\ naps < MaxNaps
-    /\ i \in Sleeper \ asleep
-    /\ asleep' = asleep \cup {i}
-    /\ naps' = naps + 1
+Pause(i) ==
+    /\ pauses < MaxPauses
+    /\ i \in Pausable \ paused
+    /\ paused' = paused \cup {i}
+    /\ pauses' = pauses + 1
     /\ UNCHANGED <<vars, beats, due>>
 
-WakeUp(i) ==
-    /\ i \in asleep
-    /\ asleep' = asleep \ {i}
-    /\ beats' = [beats EXCEPT ![i] = Older(i)]
-    /\ UNCHANGED <<vars, naps, due>>
+Resume(i) ==
+    /\ i \in paused
+    /\ paused' = paused \ {i}
+    /\ beats' = [beats EXCEPT ![i] = NextBeats(i)]
+    /\ UNCHANGED <<vars, pauses, due>>
 
 ConfirmInTime(i, j) == beats[i][j] >= Window /\ Confirm(i, j)
 
-\* A step of the protocol.  If i changes its mind on j, it counts from 0 again.
+\* A step of the protocol.  If i changes its entry for j, it counts from 0
+\* again.
 Act(i) ==
-    /\ i \notin asleep
+    /\ i \notin paused
     /\ \/ \E j \in Node :
             \/ Suspect(i, j) \/ ConfirmInTime(i, j)
-            \/ \E news \in Entry : Hear(i, j, news)
+            \/ \E update \in Entry : Hear(i, j, update)
        \/ Refute(i)
     /\ beats' = [beats EXCEPT ![i] = [j \in Node |->
             IF view'[i][j] = view[i][j] THEN beats[i][j] ELSE 0]]
-    /\ UNCHANGED <<asleep, naps, due>>
+    /\ UNCHANGED <<paused, pauses, due>>
 
 WindowNext ==
     \/ Beat
-    \/ \E i \in Node : Act(i) \/ FallAsleep(i) \/ WakeUp(i)
+    \/ \E i \in Node : Act(i) \/ Pause(i) \/ Resume(i)
 
 WindowSpec == WindowInit /\ [][WindowNext]_<<vars, clocks>>
 
-\* A node that never sleeps is never declared dead.
+\* A node that is never paused is never declared dead.
 NoFalseDeadInv ==
-    \A i \in Node, j \in Node \ Sleeper : view[i][j].status # "dead"
+    \A i \in Node, j \in Node \ Pausable : view[i][j].status # "dead"
 
 ============================================================================

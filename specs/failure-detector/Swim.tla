@@ -1,10 +1,10 @@
 -------------------------------- MODULE Swim --------------------------------
 (***************************************************************************)
 (* SWIM, a membership protocol for large groups.  Each node probes one     *)
-(* other at a time, and news travels with the probes.  Das, Gupta and      *)
-(* Motivala, "SWIM: Scalable Weakly-consistent Infection-style Process     *)
-(* Group Membership Protocol", DSN 2002, with the suspicions and           *)
-(* incarnations of its section 4.2.                                        *)
+(* other at a time, and membership updates are piggybacked on the probes.  *)
+(* Das, Gupta and Motivala, "SWIM: Scalable Weakly-consistent              *)
+(* Infection-style Process Group Membership Protocol", DSN 2002, with the  *)
+(* suspicions and incarnations of its section 4.2.                         *)
 (*                                                                         *)
 (* A node that does not answer is first suspected, and is notified. If it  *)
 (* is alive, it refutes that with a higher incarnation. If no refutation   *)
@@ -28,14 +28,14 @@ VARIABLES
     inc,   \* inc[j]: the incarnation of j, which its disk keeps
     view,  \* view[i][j]: i's entry for j; while i is down, all of view[i]
            \* is Unknown
-    told   \* all claims so far that a node is suspect or dead, or has left
+    told   \* the gossiped updates (claims): suspect, dead, or left
 
 vars == <<inc, view, told>>
 
 Membership == INSTANCE Membership
 
 Unknown == Membership!Unknown
-Newer(news, old) == Membership!Newer(news, old)
+Newer(update, old) == Membership!Newer(update, old)
 Entry == [status : {"alive", "suspect", "dead", "left"}, inc : 1..MaxInc]
 Claim == [node : Node, status : {"suspect", "dead", "left"}, inc : 1..MaxInc]
 
@@ -52,7 +52,7 @@ IsUp(i) == view[i][i].status # "unknown"
 IsMember(i) == view[i][i].status = "alive"
 
 \* i changes its entry for j, and gossips the change.
-Say(i, j, status, n) ==
+Declare(i, j, status, n) ==
     /\ view' = [view EXCEPT ![i][j] = [status |-> status, inc |-> n]]
     /\ told' = told \cup {[node |-> j, status |-> status, inc |-> n]}
 
@@ -66,29 +66,29 @@ Suspect(i, j) ==
     /\ IsMember(i)
     /\ i # j
     /\ view[i][j].status = "alive"
-    /\ Say(i, j, "suspect", view[i][j].inc)
+    /\ Declare(i, j, "suspect", view[i][j].inc)
     /\ UNCHANGED inc
 
 \* j has been suspect for long enough.
 Confirm(i, j) ==
     /\ IsMember(i)
     /\ view[i][j].status = "suspect"
-    /\ Say(i, j, "dead", view[i][j].inc)
+    /\ Declare(i, j, "dead", view[i][j].inc)
     /\ UNCHANGED inc
 
 \* Every message of a node says that its sender is alive, so "alive" needs no
 \* claim in told.
-IsSaid(j, news) ==
-    \/ news.status = "alive" /\ news.inc <= inc[j]
-    \/ [node |-> j, status |-> news.status, inc |-> news.inc] \in told
+IsGossiped(j, update) ==
+    \/ update.status = "alive" /\ update.inc <= inc[j]
+    \/ [node |-> j, status |-> update.status, inc |-> update.inc] \in told
 
 \* i receives a newer claim about j, from any node.
-Hear(i, j, news) ==
+Hear(i, j, update) ==
     /\ IsUp(i)
     /\ i # j
-    /\ IsSaid(j, news)
-    /\ Newer(news, view[i][j])
-    /\ view' = [view EXCEPT ![i][j] = news]
+    /\ IsGossiped(j, update)
+    /\ Newer(update, view[i][j])
+    /\ view' = [view EXCEPT ![i][j] = update]
     /\ UNCHANGED <<inc, told>>
 
 ----------------------------------------------------------------------------
@@ -117,7 +117,7 @@ Join(j) ==
 
 Leave(j) ==
     /\ IsMember(j)
-    /\ Say(j, j, "left", inc[j])
+    /\ Declare(j, j, "left", inc[j])
     /\ UNCHANGED inc
 
 \* A node that crashes forgets the others.
@@ -129,7 +129,8 @@ Crash(j) ==
 ----------------------------------------------------------------------------
 Next ==
     \/ \E i, j \in Node :
-        Suspect(i, j) \/ Confirm(i, j) \/ \E news \in Entry : Hear(i, j, news)
+        \/ Suspect(i, j) \/ Confirm(i, j)
+        \/ \E update \in Entry : Hear(i, j, update)
     \/ \E j \in Node : Refute(j) \/ Join(j) \/ Leave(j) \/ Crash(j)
 
 Spec == Init /\ [][Next]_vars
@@ -140,7 +141,7 @@ IncarnationOwnerInv ==
     /\ \A i, j \in Node : view[i][j].inc <= inc[j]
     /\ \A claim \in told : claim.inc <= inc[claim.node]
 
-\* A node replaces news only by newer news, unless it crashes.
+\* A node replaces an entry only by a newer one, unless it crashes.
 StatusMonotoneProp ==
     [][\A i, j \in Node :
         \/ view'[i][j] = view[i][j]
@@ -169,7 +170,7 @@ Fairness ==
 
 FairSpec == Spec /\ Fairness
 
-\* If a node has crashed for good, eventually no member lists it as alive.
+\* If a node has crashed permanently, eventually no member lists it as alive.
 StrongCompletenessProp ==
     \A i, j \in Node :
         <>[](IsMember(i) /\ ~IsUp(j)
@@ -181,7 +182,7 @@ ConvergesProp ==
         <>[](IsWatching(i, j) /\ IsUp(j) => view[i][j] = view[j][j])
 
 \* Expected to fail: a node refutes its own death, and is alive again.
-DebugNobodyComesBack ==
+DebugDeadRejoins ==
     \A i, j \in Node :
         ~(view[i][j] = [status |-> "alive", inc |-> 2]
             /\ [node |-> j, status |-> "dead", inc |-> 1] \in told

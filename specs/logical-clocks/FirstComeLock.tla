@@ -1,8 +1,8 @@
 --------------------------- MODULE FirstComeLock ---------------------------
 (***************************************************************************)
 (* A lock that is given in the order of timestamps.  One process at a time *)
-(* is inside, and the next one is the one with the earliest request.  A    *)
-(* request that is made while a process is inside has a later timestamp    *)
+(* holds it, and the next one is the one with the earliest request.  A     *)
+(* request that is made while a process holds it has a later timestamp     *)
 (* than the one of that process.  So the timestamps of the holders, one    *)
 (* after the other, only grow: they are fencing tokens.                    *)
 (***************************************************************************)
@@ -11,34 +11,34 @@ CONSTANTS
     IsBefore(_, _)    \* a total order of the tickets
 
 VARIABLES
-    asked,   \* the tickets of the waiting processes and the holder
-    inside   \* the ticket of the holder, if there is one
+    requested,  \* the tickets of the waiting processes and the holder
+    holder      \* the ticket of the holder, if there is one
 
-vars == <<asked, inside>>
+vars == <<requested, holder>>
 
-Init == asked = {} /\ inside = {}
+Init == requested = {} /\ holder = {}
 
-Ask(ticket) ==
-    /\ \A other \in inside : IsBefore(other, ticket)
-    /\ asked' = asked \cup {ticket}
-    /\ UNCHANGED inside
+Request(ticket) ==
+    /\ \A other \in holder : IsBefore(other, ticket)
+    /\ requested' = requested \cup {ticket}
+    /\ UNCHANGED holder
 
 Enter(ticket) ==
-    /\ ticket \in asked
-    /\ inside = {}
-    /\ \A other \in asked \ {ticket} : IsBefore(ticket, other)
-    /\ inside' = {ticket}
-    /\ UNCHANGED asked
+    /\ ticket \in requested
+    /\ holder = {}
+    /\ \A other \in requested \ {ticket} : IsBefore(ticket, other)
+    /\ holder' = {ticket}
+    /\ UNCHANGED requested
 
 \* A request may be withdrawn before it is granted.
 Leave(ticket) ==
-    /\ ticket \in asked
-    /\ asked' = asked \ {ticket}
-    /\ inside' = inside \ {ticket}
+    /\ ticket \in requested
+    /\ requested' = requested \ {ticket}
+    /\ holder' = holder \ {ticket}
 
 Next ==
-    \/ \E ticket \in Ticket : Ask(ticket)
-    \/ \E ticket \in asked : Enter(ticket) \/ Leave(ticket)
+    \/ \E ticket \in Ticket : Request(ticket)
+    \/ \E ticket \in requested : Enter(ticket) \/ Leave(ticket)
 
 Spec == Init /\ [][Next]_vars
 

@@ -13,7 +13,7 @@ EXTENDS Naturals
 
 CONSTANTS
     Process,
-    Wrong,      \* the processes with faulty physical clocks
+    Faulty,     \* the processes with faulty physical clocks
     Drift,      \* the largest skew between correct clocks
     MaxTime,    \* bounds: the last time that a physical clock shows,
     MaxCount    \* and the largest count
@@ -25,7 +25,7 @@ VARIABLES
 
 vars == <<now, hybrid, sent>>
 
-Right == Process \ Wrong
+Correct == Process \ Faulty
 Timestamp == [time : 0..MaxTime, count : Nat]
 
 TypeOK ==
@@ -49,19 +49,19 @@ After(last, t) ==
     THEN [time |-> t, count |-> 0]
     ELSE [last EXCEPT !.count = @ + 1]
 
-IsBelieved(p, heard) == heard.time <= now[p] + Drift
+IsWithinSkew(p, heard) == heard.time <= now[p] + Drift
 
 ----------------------------------------------------------------------------
 \* Correct clocks stay within the skew of each other.
 Tick(p) ==
     /\ now[p] < MaxTime
-    /\ p \in Right => \A q \in Right : now[p] < now[q] + Drift
+    /\ p \in Correct => \A q \in Correct : now[p] < now[q] + Drift
     /\ now' = [now EXCEPT ![p] = @ + 1]
     /\ UNCHANGED <<hybrid, sent>>
 
 \* A physical clock is set.
 Jump(p) ==
-    /\ p \in Wrong
+    /\ p \in Faulty
     /\ \E t \in 0..MaxTime : now' = [now EXCEPT ![p] = t]
     /\ UNCHANGED <<hybrid, sent>>
 
@@ -72,8 +72,8 @@ Send(p) ==
         /\ sent' = sent \cup {next}
         /\ UNCHANGED now
 
-Take(p, heard) ==
-    LET isLater == IsBefore(hybrid[p], heard) /\ IsBelieved(p, heard)
+Receive(p, heard) ==
+    LET isLater == IsBefore(hybrid[p], heard) /\ IsWithinSkew(p, heard)
         next == After(IF isLater THEN heard ELSE hybrid[p], now[p])
     IN  /\ heard \in sent
         /\ next.count <= MaxCount
@@ -86,7 +86,7 @@ Restart(p) == UNCHANGED vars
 Next ==
     \E p \in Process :
         \/ Tick(p) \/ Jump(p) \/ Send(p) \/ Restart(p)
-        \/ \E heard \in sent : Take(p, heard)
+        \/ \E heard \in sent : Receive(p, heard)
 
 Spec == Init /\ [][Next]_vars
 
@@ -100,11 +100,12 @@ MonotoneProp == [][\A p \in Process : HasEvent(p) =>
 \* An event is later than the message that it receives, unless the time of that
 \* message is ignored.
 CausalProp == [][\A p \in Process : \A heard \in sent :
-    Take(p, heard) /\ IsBelieved(p, heard) => IsBefore(heard, hybrid'[p])]_vars
+    Receive(p, heard) /\ IsWithinSkew(p, heard)
+        => IsBefore(heard, hybrid'[p])]_vars
 
 \* At each event of a process whose clock is correct, its hybrid clock shows
 \* its physical time, or a later one that a correct clock may already show.
-BoundProp == [][\A p \in Right : HasEvent(p) =>
+BoundProp == [][\A p \in Correct : HasEvent(p) =>
     hybrid'[p].time \in now[p]..(now[p] + Drift)]_vars
 
 \* Expected to fail: between events the physical clock runs ahead.

@@ -5,7 +5,7 @@
 (* the first and no process can send an earlier one any more.  Lamport,    *)
 (* "Time, Clocks, and the Ordering of Events in a Distributed System",     *)
 (* CACM 1978. Four of his rules are actions here, and the fifth is         *)
-(* `Inside'.                                                               *)
+(* `HoldsLock'.                                                            *)
 (*                                                                         *)
 (* Links are reliable and FIFO: nothing is lost, duplicated or reordered.  *)
 (* The code has to make them so.  Here that is assumed, as in the paper.   *)
@@ -55,12 +55,12 @@ Init ==
 (***************************************************************************)
 (* Timestamps.                                                             *)
 (***************************************************************************)
-Place(p) == CHOOSE i \in DOMAIN Names : Names[i] = p
+Rank(p) == CHOOSE i \in DOMAIN Names : Names[i] = p
 
 \* The total order of the paper: by time, and of equal times by name.
 IsBefore(a, b) ==
     \/ a.time < b.time
-    \/ a.time = b.time /\ Place(a.process) < Place(b.process)
+    \/ a.time = b.time /\ Rank(a.process) < Rank(b.process)
 
 \* The time of an event in which p receives a message.
 TimeAfter(p, message) ==
@@ -75,7 +75,7 @@ OwnRequests(p, lock) ==
 
 \* The fifth rule: p holds the lock when its request is before all others that
 \* it knows of, and before the last message of every other process.
-Inside(p, lock) ==
+HoldsLock(p, lock) ==
     \E own \in OwnRequests(p, lock) :
         /\ \A other \in queue[p] \ {own} :
             other.lock = lock => IsBefore(own, other)
@@ -109,14 +109,15 @@ Request(p, lock) ==
 Release(p, lock) ==
     LET time == clock[p] + 1
     IN  /\ OwnRequests(p, lock) # {}
-        /\ Inside(p, lock) \/ MayGiveUp
+        /\ HoldsLock(p, lock) \/ MayGiveUp
         /\ clock' = [clock EXCEPT ![p] = time]
         /\ queue' = [queue EXCEPT ![p] = @ \ OwnRequests(p, lock)]
         /\ net' = [net EXCEPT ![p] = SentToAll(p,
                         [type |-> "Release", time |-> time, lock |-> lock])]
         /\ UNCHANGED heard
 
-\* The reply says that p will send no earlier request any more.
+\* p receives a request (the Take actions are receive events).  Its reply
+\* guarantees that p will send no earlier request.
 TakeRequest(p, q) ==
     /\ IsNext("Request", q, p)
     /\ LET message == Head(net[q][p])
@@ -159,12 +160,12 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-\* Messages arrive, and no process stays inside forever.
+\* Messages arrive, and no process holds a lock forever.
 Fairness ==
     \A p \in Process :
         /\ \A q \in Process \ {p} :
             WF_vars(TakeRequest(p, q) \/ TakeReply(p, q) \/ TakeRelease(p, q))
-        /\ \A lock \in Lock : WF_vars(Inside(p, lock) /\ Release(p, lock))
+        /\ \A lock \in Lock : WF_vars(HoldsLock(p, lock) /\ Release(p, lock))
 
 FairSpec == Spec /\ Fairness
 
@@ -172,12 +173,12 @@ FairSpec == Spec /\ Fairness
 \* At most one process is in the critical section.
 MutualExclusionInv ==
     \A lock \in Lock : \A p, q \in Process :
-        Inside(p, lock) /\ Inside(q, lock) => p = q
+        HoldsLock(p, lock) /\ HoldsLock(q, lock) => p = q
 
 \* A request is granted before all later ones.
 AllRequests(lock) == UNION {OwnRequests(p, lock) : p \in Process}
 Granted(lock) ==
-    UNION {OwnRequests(p, lock) : p \in {q \in Process : Inside(q, lock)}}
+    UNION {OwnRequests(p, lock) : p \in {q \in Process : HoldsLock(q, lock)}}
 RequestOrderInv ==
     \A lock \in Lock : \A request \in Granted(lock) :
         \A other \in AllRequests(lock) \ {request} : IsBefore(request, other)
@@ -191,16 +192,16 @@ ClockConditionProp ==
 SomeLock == CHOOSE lock \in Lock : TRUE
 
 FirstComeLock == INSTANCE FirstComeLock WITH
-    Ticket   <- [time : 1..MaxTime, process : Process, lock : {SomeLock}],
-    IsBefore <- IsBefore,
-    asked    <- AllRequests(SomeLock),
-    inside   <- Granted(SomeLock)
+    Ticket    <- [time : 1..MaxTime, process : Process, lock : {SomeLock}],
+    IsBefore  <- IsBefore,
+    requested <- AllRequests(SomeLock),
+    holder    <- Granted(SomeLock)
 
 RefinesFirstComeLock == FirstComeLock!Spec
 
 \* If no process gives up, every request is granted.
 RequestGrantedProp ==
     \A p \in Process : \A lock \in Lock :
-        OwnRequests(p, lock) # {} ~> Inside(p, lock)
+        OwnRequests(p, lock) # {} ~> HoldsLock(p, lock)
 
 ============================================================================

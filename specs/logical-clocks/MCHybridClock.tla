@@ -7,10 +7,10 @@ EXTENDS HybridClock
 
 \* A process accepts any time in a message. So one faulty clock moves all
 \* others forward.
-BelieveAll(p, heard) == TRUE
+AcceptAnyTime(p, heard) == TRUE
 
 \* The hybrid clock is not on disk, and the physical one was set back.
-RestartForgetting(p) ==
+RestartLosingClock(p) ==
     /\ hybrid' = [hybrid EXCEPT ![p] = [time |-> 0, count |-> 0]]
     /\ UNCHANGED <<now, sent>>
 

@@ -17,12 +17,12 @@ Never == FALSE
 IsBeforeOrTied(a, b) == a.time <= b.time
 
 \* The first in its own queue does not wait for the others.
-InsideAlone(p, lock) ==
+HoldsLockWithoutReplies(p, lock) ==
     \E own \in OwnRequests(p, lock) : \A other \in queue[p] \ {own} :
         other.lock = lock => IsBefore(own, other)
 
 \* A process does not advance its clock when it receives a message.
-TimeOfOwn(p, message) == clock[p] + 1
+TimeIgnoringMessage(p, message) == clock[p] + 1
 
 \* The link is not FIFO: a reply overtakes the request that was sent before.
 TakeReplyEarly(p, q) ==
@@ -37,25 +37,26 @@ TakeReplyEarly(p, q) ==
             /\ UNCHANGED queue
 
 \* Nothing is on disk.
-CrashForgetting(p) ==
+CrashLosingState(p) ==
     /\ clock' = [clock EXCEPT ![p] = 0]
     /\ queue' = [queue EXCEPT ![p] = {}]
     /\ heard' = [heard EXCEPT ![p] = [q \in Process |-> 0]]
     /\ UNCHANGED net
 
 \* Bob is down forever.
-DeadSpec ==
+CrashStopSpec ==
     /\ Spec
     /\ \A q \in Process \ {alice} :
         WF_vars(TakeRequest(alice, q) \/ TakeReply(alice, q)
                     \/ TakeRelease(alice, q))
-    /\ \A lock \in Lock : WF_vars(Inside(alice, lock) /\ Release(alice, lock))
+    /\ \A lock \in Lock :
+        WF_vars(HoldsLock(alice, lock) /\ Release(alice, lock))
 
 \* Expected to fail: a process that is first in its own queue may still have to
 \* wait, since an earlier request can be in flight.
-DebugFirstIsInside ==
+DebugFirstMustWait ==
     \A p \in Process : \A lock \in Lock : \A own \in OwnRequests(p, lock) :
         (\A other \in queue[p] \ {own} : IsBefore(own, other))
-            => Inside(p, lock)
+            => HoldsLock(p, lock)
 
 ============================================================================

@@ -9,18 +9,18 @@ Symmetric == Permutations(Process)
 
 \* Receiving a message is not counted as an event. So two events that know of
 \* the same others have the same vector.
-TakeUncounted(p, q, n) ==
+ReceiveUncounted(p, q, n) ==
     /\ Len(vector[p]) < MaxEvents
     /\ n <= Len(vector[q])
     /\ vector' = [vector EXCEPT ![p] = Append(@,
-            [r \in Process |-> Larger(VectorOf(p)[r], vector[q][n][r])])]
+            [r \in Process |-> Max(VectorOf(p)[r], vector[q][n][r])])]
     /\ time' = [time EXCEPT ![p] =
-            Append(@, Larger(TimeOf(p), time[q][n]) + 1)]
+            Append(@, Max(TimeOf(p), time[q][n]) + 1)]
     /\ past' = [past EXCEPT ![p] = Append(@,
             PastOf(p) \cup past[q][n] \cup {<<p, Len(vector[p]) + 1>>})]
 
 \* p restarts with an old vector, and reuses its numbers.
-ActAgain(p) ==
+ReuseVector(p) ==
     /\ Len(vector[p]) < MaxEvents
     /\ vector' = [vector EXCEPT ![p] =
             Append(@, [q \in Process |-> IF q = p THEN 1 ELSE 0])]

@@ -39,7 +39,7 @@ Arrive(n) ==
     /\ buffer' = buffer \cup ({n} \cap (taken + 1)..(taken + 1 + ReorderMax))
     /\ UNCHANGED <<sent, acked, taken>>
 
-Take ==
+Deliver ==
     /\ taken + 1 \in buffer
     /\ taken' = taken + 1
     /\ buffer' = buffer \ {taken + 1}
@@ -59,12 +59,12 @@ CrashSender(n) == n <= acked /\ acked' = n /\ UNCHANGED <<sent, buffer, taken>>
 CrashReceiver == buffer' = {} /\ UNCHANGED <<sent, acked, taken>>
 
 Next ==
-    \/ Send \/ Take \/ \E n \in 0..sent : Arrive(n) \/ Acknowledge(n)
+    \/ Send \/ Deliver \/ \E n \in 0..sent : Arrive(n) \/ Acknowledge(n)
     \/ CrashReceiver \/ \E n \in 0..sent : CrashSender(n)
 
 \* The sender retransmits what is not acknowledged.  Strong fairness, since a
 \* crash may empty the buffer.
-Fairness == WF_vars(acked <= taken /\ Arrive(taken + 1)) /\ SF_vars(Take)
+Fairness == WF_vars(acked <= taken /\ Arrive(taken + 1)) /\ SF_vars(Deliver)
 
 Spec == Init /\ [][Next]_vars /\ Fairness
 
@@ -72,6 +72,6 @@ Spec == Init /\ [][Next]_vars /\ Fairness
 NothingLostInv == acked <= taken
 
 \* Every message is delivered eventually.
-AllTakenProp == <>[](taken = sent)
+AllDeliveredProp == <>[](taken = sent)
 
 =============================================================================

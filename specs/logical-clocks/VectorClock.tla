@@ -26,7 +26,7 @@ vars == <<vector, time, past>>
 Event == Process \X (1..MaxEvents)
 Happened == {e \in Event : e[2] <= Len(vector[e[1]])}
 
-Larger(m, n) == IF m > n THEN m ELSE n
+Max(m, n) == IF m > n THEN m ELSE n
 
 TypeOK ==
     /\ vector \in [Process -> Seq([Process -> 0..MaxEvents])]
@@ -46,7 +46,7 @@ TimeOf(p) == Last(p, time, 0)
 PastOf(p) == Last(p, past, {})
 
 \* An internal event of p.
-Act(p) ==
+LocalEvent(p) ==
     LET own == Len(vector[p]) + 1
     IN  /\ own <= MaxEvents
         /\ vector' = [vector EXCEPT ![p] =
@@ -55,16 +55,16 @@ Act(p) ==
         /\ past' = [past EXCEPT ![p] = Append(@, PastOf(p) \cup {<<p, own>>})]
 
 \* p receives a message that q sent with its n-th event.
-Take(p, q, n) ==
+Receive(p, q, n) ==
     LET own == Len(vector[p]) + 1
         heard == vector[q][n]
-        merged == [r \in Process |-> Larger(VectorOf(p)[r], heard[r])]
+        merged == [r \in Process |-> Max(VectorOf(p)[r], heard[r])]
     IN  /\ own <= MaxEvents
         /\ n <= Len(vector[q])
         /\ vector' = [vector EXCEPT ![p] =
                         Append(@, [merged EXCEPT ![p] = @ + 1])]
         /\ time' = [time EXCEPT ![p] =
-                        Append(@, Larger(TimeOf(p), time[q][n]) + 1)]
+                        Append(@, Max(TimeOf(p), time[q][n]) + 1)]
         /\ past' = [past EXCEPT ![p] =
                         Append(@, PastOf(p) \cup past[q][n] \cup {<<p, own>>})]
 
@@ -73,8 +73,8 @@ Restart(p) == UNCHANGED vars
 
 Next ==
     \E p \in Process :
-        \/ Act(p)
-        \/ \E q \in Process \ {p} : \E n \in 1..MaxEvents : Take(p, q, n)
+        \/ LocalEvent(p)
+        \/ \E q \in Process \ {p} : \E n \in 1..MaxEvents : Receive(p, q, n)
         \/ Restart(p)
 
 Spec == Init /\ [][Next]_vars
@@ -95,7 +95,7 @@ ClockConditionInv ==
         HappenedBefore(e, f) => time[e[1]][e[2]] < time[f[1]][f[2]]
 
 \* ... and the converse is expected to fail.
-DebugTimeTellsAll ==
+DebugLamportConverse ==
     \A e, f \in Happened :
         time[e[1]][e[2]] < time[f[1]][f[2]] => HappenedBefore(e, f)
 

@@ -94,7 +94,7 @@ function testLesson(site: Site, page: () => Page): void {
   });
 
   test('runs a command, and shows a liveness counterexample with its loop', async () => {
-    const command = 'figure.command[data-configs*=BrokenPatience]';
+    const command = 'figure.command[data-configs*=BrokenUnilateralAbort]';
     // A figure that starts moves the text below it, and the click would miss.
     await startFigures(page());
     await page().click(`${command} button`);

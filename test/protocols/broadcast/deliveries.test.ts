@@ -43,7 +43,7 @@ test('nothing is delivered that was not broadcast', () => {
   const invented = (record: DiskRecord): DiskRecord =>
     record.type === 'held' ? { ...record, post: { ...record.post, value: 'three' } } : record;
   expect(judged((records) => records.map(invented))).toBe(
-    "no creation: carol was given 'three', which alice has not said",
+    "no creation: carol delivered 'three', which alice has not broadcast",
   );
 });
 

@@ -1,4 +1,4 @@
-/** A node in long use: any names and texts, bounded memory, restarts, and nodes that fail for good. */
+/** A node in long use: any names and texts, bounded memory, restarts, and nodes that fail permanently. */
 import { expect, test } from 'vitest';
 import { always } from '../../../models/broadcast/deliveries.ts';
 import { remove, say } from '../../../models/broadcast/workload.ts';
@@ -97,7 +97,7 @@ test('a node that was removed too soon is never credited with messages that it l
   expect(stage.member('carol').known[2]).toEqual([0, 0, 1]);
 });
 
-test('a node that is removed says no more, and tells its waiting client', () => {
+test('a removed node sends nothing more, and answers its waiting client', () => {
   const stage = new Stage();
   stage.say('alice', 'one').bury('alice').say('alice', 'two');
   expect(stage.outcomes()).toEqual(['alice info', 'alice fail']);

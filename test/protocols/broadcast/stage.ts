@@ -4,9 +4,9 @@ import { broadcastGroup } from '../../../impl/broadcast/broadcast.ts';
 import type { Member } from '../../../impl/broadcast/member.ts';
 import type { Message, Setting } from '../../../impl/broadcast/message.ts';
 import {
-  accountOf,
   brokenOf,
   deliveredTo,
+  eventsByNodeOf,
   type PropertyName,
 } from '../../../models/broadcast/deliveries.ts';
 import { mapping } from '../../../models/broadcast/mapping.ts';
@@ -30,7 +30,7 @@ export class Stage extends PlainStage {
       const message = (this.world.network.inFlight as readonly Message[]).find(
         (one) => one.type === 'Copy' && `${one.post.value} to ${one.dest}` === text,
       );
-      if (message === undefined) throw new Error(`no ${text} is under way`);
+      if (message === undefined) throw new Error(`no ${text} is in flight`);
       this.take({ type: 'deliver', message });
     }
     return this;
@@ -52,7 +52,7 @@ export class Stage extends PlainStage {
     return this;
   }
 
-  /** The node fails for good, and is removed everywhere. */
+  /** The node fails permanently, and is removed everywhere. */
   bury(node: string): this {
     this.take(remove(node, node));
     for (const teller of this.world.protocol.nodes)
@@ -62,7 +62,7 @@ export class Stage extends PlainStage {
 
   /** The messages that were delivered to the application of a node. */
   given(node: string): readonly string[] {
-    return deliveredTo(accountOf(this.world), node).map(({ value }) => value);
+    return deliveredTo(eventsByNodeOf(this.world), node).map(({ value }) => value);
   }
 
   broken(...names: readonly PropertyName[]): string | undefined {

@@ -41,8 +41,8 @@ test('any text may be the name of a node', () => {
     call('', { type: 'members' }),
   ]);
   const [{ outcome } = {}] = stage.world.history;
-  const told = outcome?.type === 'ok' ? (outcome.output as readonly Claim[]) : [];
-  expect(told.map(({ node, status }) => `${node} ${status}`)).toEqual([
+  const listed = outcome?.type === 'ok' ? (outcome.output as readonly Claim[]) : [];
+  expect(listed.map(({ node, status }) => `${node} ${status}`)).toEqual([
     ' alive',
     '  alive',
     '__proto__ alive',
@@ -81,7 +81,7 @@ describe('a group of twenty', () => {
       ),
     );
 
-  test('finds together by one seed, and then has no more news to pass on', () => {
+  test('finds together by one seed, and then has no more updates to gossip', () => {
     const { steps, world } = play(protocol, calm(24, ...nodes));
     const sizes = nodes.map((node) => detectorOf(world, node)?.members.size);
     expect(new Set(sizes)).toEqual(new Set([20]));

@@ -69,7 +69,7 @@ test('an observer may not go back to older information', () => {
       return timeout?.({ ...state, members: new Map(own) }, timer);
     },
   }));
-  expect(judge(forgetful)).toBe('newer news');
+  expect(judge(forgetful)).toBe('monotonic views');
 });
 
 test('a live node can be declared dead: a generated history shows it', () => {

@@ -38,7 +38,7 @@ function load(module: string, bounds: Readonly<Record<string, string>>) {
 const vectors = await load('MCVectorClock', { MaxEvents: '9' });
 const hybrids = await load('MCHybridClock', {
   Process: '{p1, p2, p3}',
-  Wrong: '{p3}',
+  Faulty: '{p3}',
   Drift: '2',
   MaxTime: '9',
   MaxCount: '99',
@@ -81,7 +81,7 @@ test.prop([fc.array(act, { minLength: 1, maxLength: 20 })], { seed: 1, numRuns: 
         events.filter((one) => one.process === event.process).indexOf(event) + 1;
       const place = `[${process}][${own.length + 1}]`;
       lines.push({
-        action: heard === undefined ? 'Act' : 'Take',
+        action: heard === undefined ? 'LocalEvent' : 'Receive',
         args: heard === undefined ? [process] : [process, heard.process, number(heard)],
         state: {
           [`time${place}`]: next.time,
@@ -97,7 +97,7 @@ test.prop([fc.array(act, { minLength: 1, maxLength: 20 })], { seed: 1, numRuns: 
 
 const move = fc.record({
   process: fc.constantFrom(...names),
-  type: fc.constantFrom('Tick', 'Jump', 'Send', 'Take'),
+  type: fc.constantFrom('Tick', 'Jump', 'Send', 'Receive'),
   n: fc.nat(),
 });
 
@@ -120,8 +120,8 @@ test.prop([fc.array(move, { minLength: 1, maxLength: 30 })], { seed: 1, numRuns:
         lines.push({ action: type, args: [process], state: shown });
         continue;
       }
-      if (type === 'Take' && sent.length === 0) continue;
-      const heard = type === 'Take' ? pick(sent, n) : last;
+      if (type === 'Receive' && sent.length === 0) continue;
+      const heard = type === 'Receive' ? pick(sent, n) : last;
       const next = hybridAfter(
         last,
         time,
@@ -129,7 +129,7 @@ test.prop([fc.array(move, { minLength: 1, maxLength: 30 })], { seed: 1, numRuns:
       );
       hybrid.set(process, next);
       if (type === 'Send') sent.push(next);
-      const args = type === 'Take' ? [process, heard] : [process];
+      const args = type === 'Receive' ? [process, heard] : [process];
       lines.push({ action: type, args, state: { [`hybrid[${process}]`]: next } });
     }
     fc.pre(lines.length > 0);

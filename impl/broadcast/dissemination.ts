@@ -18,17 +18,17 @@ import {
   knownOf,
   type Member,
   type MemberStep,
-  presentIn,
+  remainingIn,
   stableOf,
   write,
 } from './member.ts';
-import type { BroadcastEffect, Digest, Post } from './message.ts';
+import type { AppMessage, BroadcastEffect, Digest } from './message.ts';
 import { nextPeers, randomPeers } from './peers.ts';
 import { firstCopy, withoutCopy } from './reorder-buffer.ts';
 
 /** Stores the next message of its origin.
  *  @spec CausalBroadcast!Receive */
-export function receive(state: Member, post: Post): MemberStep | undefined {
+export function receive(state: Member, post: AppMessage): MemberStep | undefined {
   if (post.number !== countOf(state, post.origin) + 1) return undefined;
   return write(withoutCopy(state, post), { type: 'held', post });
 }
@@ -69,22 +69,24 @@ export function forget(state: Member, origin: NodeId): MemberStep | undefined {
 }
 
 /** Whether this node forwards the messages of that origin. */
-function passesOn({ setting, self }: Member, origin: NodeId): boolean {
+function forwardsFor({ setting, self }: Member, origin: NodeId): boolean {
   return setting.kind !== 'best effort' || origin === self;
 }
 
 /** Whether the peer may lack the message, and this node may send it. */
-function isOwed(state: Member, peer: NodeId, { origin, number }: Post): boolean {
-  return number > countAt(knownOf(state, peer), indexOf(state, origin)) && passesOn(state, origin);
+function isOwed(state: Member, peer: NodeId, { origin, number }: AppMessage): boolean {
+  return (
+    number > countAt(knownOf(state, peer), indexOf(state, origin)) && forwardsFor(state, origin)
+  );
 }
 
-function copy(state: Member, dest: NodeId, post: Post): BroadcastEffect {
+function copy(state: Member, dest: NodeId, post: AppMessage): BroadcastEffect {
   return send({ type: 'Copy', source: state.self, dest, post, ...digestOf(state) });
 }
 
 /** Pushes a new message to random peers that may lack it. */
-export function relay(before: Member, post: Post): MemberStep {
-  const candidates = presentIn(before).filter((peer) => isOwed(before, peer, post));
+export function relay(before: Member, post: AppMessage): MemberStep {
+  const candidates = remainingIn(before).filter((peer) => isOwed(before, peer, post));
   const { state, peers } = randomPeers(before, candidates, before.setting.fanout);
   return { state, effects: peers.map((peer) => copy(state, peer, post)) };
 }
@@ -124,7 +126,7 @@ function digestOf(state: Member): Digest {
 /** A round of anti-entropy, with peers that may lack a message of this node. */
 export function compare(before: Member): MemberStep {
   const have = haveOf(before);
-  const lacking = presentIn(before).filter((node) => !covers(knownOf(before, node), have));
+  const lacking = remainingIn(before).filter((node) => !covers(knownOf(before, node), have));
   const { state, peers } = nextPeers(before, lacking);
   const requests = peers.map((peer) => digest(state, peer, 'Compare'));
   return { state, effects: [...requests, startTimer(state)] };

@@ -73,7 +73,7 @@ export const craqMutants: readonly Mutant[] = [
         service,
         'receiveAck',
         'withCommitted(server, message.number)',
-        'withCommitted(server, server.hist.length)',
+        'withCommitted(server, server.hist.size)',
       ),
     ],
     shownBy: 'an answer is lost while two others write',

@@ -11,8 +11,8 @@ export interface Ballot {
   readonly client: NodeId;
   /** The number of the request. */
   readonly number: number;
-  /** The request has lost to other clients before, so new requests give way to it. This has no effect on the order. */
-  readonly hasPriority?: true;
+  /** How often the request has timed out. Requests with fewer timeouts give way to it. This has no effect on the order. */
+  readonly priority?: number;
 }
 
 /** Below all others: nothing was promised, or accepted. */

@@ -6,7 +6,7 @@
  * request that has proposed nothing can fail for certain.
  *
  * Backoff alone would starve the loser of a duel, whose round is stale after each wait. So a ballot that is refused after a
- * wait is followed at once by one with priority, and new requests give way to that.
+ * wait is followed at once by one with priority, and requests that have timed out less often give way to that.
  */
 
 import { backoffTicks } from '../lib/client/backoff.ts';
@@ -45,6 +45,8 @@ export interface Attempt {
   readonly cause: 'call' | 'timeout' | 'refusal';
   /** Whether an acceptor has refused this ballot. */
   readonly isRefused: boolean;
+  /** Whether it was refused for a ballot whose priority exceeds `timeouts`. */
+  readonly givesWay: boolean;
   /** The first ballot in which something was proposed. */
   readonly first: Ballot | undefined;
   readonly phase: Preparing | Accepting;
@@ -82,10 +84,16 @@ export function begin(state: Client, beginning: Beginning): ClientStep {
   const { key } = operation;
   const hasPriority = cause === 'refusal' && timeouts > 0;
   const round = state.round + (hasPriority ? 2 ** Math.min(timeouts + 1, 4) : 1);
-  const ballot: Ballot = { round, client: source, number, ...(hasPriority && { hasPriority }) };
+  const ballot: Ballot = {
+    round,
+    client: source,
+    number,
+    ...(hasPriority && { priority: timeouts }),
+  };
   const phase: Preparing = { type: 'preparing', promises: new Map() };
+  const attempt: Attempt = { ...beginning, ballot, isRefused: false, givesWay: false, phase };
   return {
-    state: { ...state, round, attempt: { ...beginning, ballot, isRefused: false, phase } },
+    state: { ...state, round, attempt },
     effects: [
       setTimer('retry', retryTicks(timeouts)),
       ...setting.acceptors.map((dest) => send({ type: 'Prepare', source, dest, key, ballot })),
@@ -134,11 +142,16 @@ export function propose(
     acceptances: new Map(),
     absent: new Map(),
   };
+  // The first timeout covers only one slow round trip, so phase 2 restarts it.
+  const restarts = attempt.timeouts === 0 && !attempt.givesWay;
   return {
     state: { ...state, attempt: { ...attempt, first, phase } },
-    effects: setting.acceptors.map((dest) =>
-      send({ type: 'Accept', source, dest, key, ballot, register }),
-    ),
+    effects: [
+      ...(restarts ? [setTimer('retry', retryTicks(0))] : []),
+      ...setting.acceptors.map((dest) =>
+        send({ type: 'Accept', source, dest, key, ballot, register }),
+      ),
+    ],
   };
 }
 
@@ -183,11 +196,16 @@ function catchUp(
 ): ClientStep | undefined {
   const { cause, phase } = attempt;
   const round = Math.max(state.round, promised.round);
-  const next: Client = { ...state, round, attempt: { ...attempt, isRefused: true } };
-  const mayOutbid = cause === 'timeout' || (cause === 'call' && !promised.hasPriority);
-  if (mayOutbid && phase.type === 'preparing') return tryAgain(next, 'refusal');
+  const givesWay = attempt.givesWay || attempt.timeouts < (promised.priority ?? 0);
+  const next: Client = { ...state, round, attempt: { ...attempt, isRefused: true, givesWay } };
+  if (givesWay)
+    return { state: next, effects: attempt.givesWay ? [] : [setTimer('retry', giveWayTicks)] };
+  if (cause !== 'refusal' && phase.type === 'preparing') return tryAgain(next, 'refusal');
   return { state: next, effects: [] };
 }
+
+/** The next ballot outbids the one with priority, so that one gets the time for two slow round trips. */
+const giveWayTicks = 20;
 
 function tryAgain(state: Client, cause: 'timeout' | 'refusal'): ClientStep | undefined {
   const { attempt, setting } = state;

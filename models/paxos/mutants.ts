@@ -188,7 +188,14 @@ export const mutants: readonly Mutant[] = [
     name: 'a client waits after a refusal, and retries with a round that is stale by then',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.4',
     harm: 'The proposer that loses a duel starves, and its client gets no answer.',
-    code: [patch(client, 'catchUp', `cause === 'timeout' ||`, '')],
+    code: [patch(client, 'catchUp', `cause !== 'refusal'`, `cause === 'call'`)],
+    shownBy: 'soak',
+  },
+  {
+    name: 'a request gives way to a ballot with priority only until its own timeout',
+    source: 'Lamport, Paxos Made Simple, 2001, section 2.4',
+    harm: 'If every quorum needs a slow acceptor, proposers duel and a client starves.',
+    code: [patch(client, 'catchUp', `[setTimer('retry', giveWayTicks)]`, '[]')],
     shownBy: 'soak',
   },
   {

@@ -11,7 +11,7 @@ import {
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { type Acceptor, isRequest } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, isBelow, isSame } from '../../impl/paxos/ballot.ts';
-import type { Client } from '../../impl/paxos/client.ts';
+import type { Attempt, Client } from '../../impl/paxos/client.ts';
 import type { Message, MessageOf, Proposal } from '../../impl/paxos/message.ts';
 import type { Register } from '../../impl/paxos/register.ts';
 import { isTimer } from '../lib/step-io.ts';
@@ -50,6 +50,14 @@ function repliers(step: NodeStep<Client>, type: 'Promise' | 'Accepted'): number 
   if ((phase.type === 'preparing') !== (type === 'Promise')) return 0;
   const earlier = phase.type === 'preparing' ? phase.promises : phase.acceptances;
   return new Set([...earlier.keys(), message.source]).size;
+}
+
+/** The higher ballot for which an acceptor refuses the client's ballot in this step. */
+function refusedFor(step: NodeStep<Client>): Ballot | undefined {
+  const { attempt } = step.before;
+  const message = received(step);
+  const isOwn = attempt && message?.type === 'Refused' && isSame(message.ballot, attempt.ballot);
+  return isOwn ? message.promised : undefined;
 }
 
 /** The reported states with the highest ballot. */
@@ -179,7 +187,10 @@ const ofClients = [
       const seen = Math.max(before.round, message?.type === 'Refused' ? message.promised.round : 0);
       return (
         sent(step, 'Prepare').every(
-          ({ ballot }) => seen < ballot.round && ballot.round === after.round,
+          ({ ballot }) =>
+            seen < ballot.round &&
+            ballot.round === after.round &&
+            (ballot.priority ?? 0) === (message ? before.attempt?.timeouts : 0),
         ) &&
         after.attempt?.count === (before.attempt?.count ?? 0) + 1 &&
         after.attempt.timeouts === (before.attempt?.timeouts ?? 0) + Number(isTimer(step, 'retry'))
@@ -195,13 +206,14 @@ const ofClients = [
       after.attempt?.cause === 'refusal',
   ),
   stepProperty<Client>(
-    'a new request gives way to a ballot with priority',
+    'a request gives way exactly to the ballots with priority of requests with more timeouts',
+    (step) => refusedFor(step) !== undefined,
     (step) => {
-      const message = received(step);
-      const isNew = step.before.attempt?.count === 1;
-      return isNew && message?.type === 'Refused' && message.promised.hasPriority === true;
+      const { givesWay, timeouts } = step.before.attempt as Attempt;
+      const mustGiveWay = givesWay || timeouts < (refusedFor(step)?.priority ?? 0);
+      if (!mustGiveWay) return !step.after.attempt?.givesWay;
+      return step.after.attempt?.givesWay === true && !sends('Prepare')(step);
     },
-    (step) => !sends('Prepare')(step),
   ),
   stepProperty<Client>(
     'a client first sends each message to all acceptors',
@@ -321,23 +333,28 @@ const ofAcceptors = [
 
 export const stepProperties = [...ofClients, ...ofAcceptors];
 
-const ballotKey = ({ attempt }: Client): string | undefined =>
-  attempt && `${attempt.ballot.number} ${attempt.ballot.round}`;
+/** A timeout begins with each ballot, when the ballot gives way, and with phase 2 of a request that has not timed out. */
+function timeoutKey(state: Client | undefined): string | undefined {
+  if (state?.attempt === undefined) return undefined;
+  const { ballot, givesWay, timeouts, phase } = state.attempt;
+  const part = givesWay ? 'gives way' : timeouts === 0 ? phase.type : 'both phases';
+  return `${ballot.number} ${ballot.round} ${part}`;
+}
 
-/** 10 ticks, doubled with each timeout up to 80. */
+/** 10 ticks, doubled with each timeout up to 80. A ballot gives way for 20. */
 const timeoutTicks = ({ attempt }: Client): number =>
-  Math.min(10 * 2 ** (attempt?.timeouts ?? 0), 80);
+  attempt?.givesWay ? 20 : Math.min(10 * 2 ** (attempt?.timeouts ?? 0), 80);
 
 export const timed = [
   within<Client>('a ballot ends or is replaced within its timeout', {
     appliesTo: isClient,
-    pending: ballotKey,
+    pending: timeoutKey,
     ticks: timeoutTicks,
   }),
   notBefore<Client>('a ballot does not time out early', {
     appliesTo: isClient,
-    opens: (step) => sends('Prepare')(step) && step.after && ballotKey(step.after),
-    forbids: (step) => isTimer(step, 'retry') && step.before && ballotKey(step.before),
+    opens: ({ before, after }) => timeoutKey(before) !== timeoutKey(after) && timeoutKey(after),
+    forbids: (step) => isTimer(step, 'retry') && timeoutKey(step.before),
     ticks: timeoutTicks,
   }),
   within<Client>('unfinished removals are retransmitted within removalTicks', {

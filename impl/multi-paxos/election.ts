@@ -112,7 +112,12 @@ export function lead(server: Server): ServerStep | undefined {
     const slot = applied + index + 1;
     return { slot, ballot: role.ballot, command: latest.get(slot)?.command ?? null };
   });
-  const leader: Leader = { type: 'leader', acceptances: new Map(), overdue: 0, heard: new Set() };
+  const leader: Leader = {
+    type: 'leader',
+    acceptances: new Map(),
+    overdue: 0,
+    recentlyActive: new Set(),
+  };
   const proposed = proposeAll({ ...learned.state, role: leader }, role.ballot, recovered);
   const effects = [
     ...learned.effects,
@@ -148,9 +153,9 @@ export function electionTimeout(server: Server): ServerStep {
   const { role, setting } = server;
   if (role.type === 'candidate') return campaign(server);
   if (role.type === 'follower') return role.leader === null ? campaign(server) : loseLeader(server);
-  if (!isMajority(role.heard.size + 1, setting.servers.length)) return loseLeader(server);
+  if (!isMajority(role.recentlyActive.size + 1, setting.servers.length)) return loseLeader(server);
   return {
-    state: { ...server, role: { ...role, heard: new Set() } },
+    state: { ...server, role: { ...role, recentlyActive: new Set() } },
     effects: [setTimer('election', setting.electionTicks)],
   };
 }

@@ -11,9 +11,9 @@ type FromLeader = MessageOf<'Accept' | 'Heartbeat'>;
 /** Recognizes the sender as the leader, and casts these votes. A vote in another ballot may be for a command that has lost. */
 function follow(server: Server, message: FromLeader, votes: readonly Vote[]): ServerStep {
   const { source: leader, ballot, applied } = message;
-  const isNews = ballot > server.promised || votes.length > 0;
+  const mustPersist = ballot > server.promised || votes.length > 0;
   return sequence<Server, ServerEffect>(server, [
-    (state) => (isNews ? write(state, { type: 'promise', ballot, votes }) : undefined),
+    (state) => (mustPersist ? write(state, { type: 'promise', ballot, votes }) : undefined),
     (state) => learnVotes(state, (vote) => vote.slot <= applied && vote.ballot === ballot),
     (state) => withRole(state, { type: 'follower', leader }),
     (state) => ({ state, effects: [setTimer('election', state.setting.electionTicks)] }),

@@ -95,11 +95,11 @@ export function heartbeats(server: Server): readonly ServerEffect[] {
 export function heartbeatTimeout(server: Server): ServerStep | undefined {
   const { role, setting, applied, votes } = server;
   if (role.type !== 'leader') return undefined;
-  const silent = ({ slot }: Vote) =>
+  const unacknowledged = ({ slot }: Vote) =>
     peersOf(server).filter((peer) => !role.acceptances.get(slot)?.has(peer));
   const repeated = [...votes.values()]
     .filter(({ slot }) => slot <= role.overdue)
-    .flatMap((vote) => accepts(server, vote, silent(vote)));
+    .flatMap((vote) => accepts(server, vote, unacknowledged(vote)));
   return {
     state: { ...server, role: { ...role, overdue: applied + votes.size } },
     effects: [...repeated, ...heartbeats(server), setTimer('heartbeat', setting.heartbeatTicks)],
@@ -112,7 +112,7 @@ export function receiveAlive(server: Server, message: MessageOf<'Alive'>): Serve
   const { source: dest, ballot, applied, isBehind } = message;
   if (role.type !== 'leader' || ballot !== server.promised) return undefined;
   return {
-    state: { ...server, role: { ...role, heard: withElement(role.heard, dest) } },
+    state: { ...server, role: { ...role, recentlyActive: withElement(role.recentlyActive, dest) } },
     effects: isBehind
       ? [send({ type: 'CatchUp', source, dest, prefix: prefixFor(server, applied) })]
       : [],

@@ -42,7 +42,7 @@ export interface Leader {
   /** The slots up to this one were proposed before the last heartbeat, so the next one retransmits them. */
   readonly overdue: number;
   /** The followers that have answered a heartbeat since the last quorum check. */
-  readonly heard: ReadonlySet<NodeId>;
+  readonly recentlyActive: ReadonlySet<NodeId>;
 }
 
 export type ServerStep = Step<Server, ServerEffect>;

@@ -46,8 +46,8 @@ export function promise(
 ): AcceptorStep | undefined {
   const { promised, accepted: last } = cellOf(state, key);
   if (!isBelow(promised, ballot)) return undefined;
-  const said = send({ type: 'Promise', source: state.self, dest, key, ballot, last });
-  return write(state, { type: 'promise', key, ballot }, said);
+  const reply = send({ type: 'Promise', source: state.self, dest, key, ballot, last });
+  return write(state, { type: 'promise', key, ballot }, reply);
 }
 
 /** @spec CasPaxos!Accept */
@@ -60,8 +60,8 @@ export function accept(
   if (isBelow(ballot, promised)) return undefined;
   // A late copy of the proposal that was removed.
   if (isSame(ballot, state.removed)) return undefined;
-  const said = send({ type: 'Accepted', source: state.self, dest, key, ballot });
-  return write(state, { type: 'acceptance', key, ballot, register }, said);
+  const reply = send({ type: 'Accepted', source: state.self, dest, key, ballot });
+  return write(state, { type: 'acceptance', key, ballot, register }, reply);
 }
 
 /** No acceptor holds an older state than this empty one. The cell stays if a higher ballot was promised since.
@@ -122,8 +122,8 @@ function report(
   return [send({ type: 'Absent', source, dest, key, ballot })];
 }
 
-function write(state: Acceptor, record: AcceptorRecord, ...said: PaxosEffect[]): AcceptorStep {
-  return { state: withRecord(state, record), effects: [persist(record), ...said] };
+function write(state: Acceptor, record: AcceptorRecord, ...replies: PaxosEffect[]): AcceptorStep {
+  return { state: withRecord(state, record), effects: [persist(record), ...replies] };
 }
 
 /** Applies a record, in normal operation and in recovery. */

@@ -19,7 +19,7 @@ import type { NodeId, Outcome, Program, Step } from '../protocol.ts';
 import { type Ballot, isBelow, isSame } from './ballot.ts';
 import type { Message, MessageOf, PaxosEffect, Proposal, Setting } from './message.ts';
 import { execute, type Register } from './register.ts';
-import { announce, countClear, type Removal, retryRemovals } from './removal.ts';
+import { announce, type Removal, receiveRemovalReply, retryRemovals } from './removal.ts';
 
 export interface Client {
   readonly setting: Setting;
@@ -71,16 +71,16 @@ interface Accepting {
 
 export type ClientStep = Step<Client, PaxosEffect>;
 
-type Beginning = Pick<Attempt, 'operation' | 'count' | 'timeouts' | 'cause' | 'first'>;
+type AttemptStart = Pick<Attempt, 'operation' | 'count' | 'timeouts' | 'cause' | 'first'>;
 
 /**
  * Phase 1a, in a round above all that the client knows. A ballot with priority skips the rounds that a rival may have used while
  * the refusal was in flight.
  * @spec CasPaxos!Begin
  */
-export function begin(state: Client, beginning: Beginning): ClientStep {
+export function begin(state: Client, start: AttemptStart): ClientStep {
   const { self: source, setting, number } = state;
-  const { operation, timeouts, cause } = beginning;
+  const { operation, timeouts, cause } = start;
   const { key } = operation;
   const hasPriority = cause === 'refusal' && timeouts > 0;
   const round = state.round + (hasPriority ? 2 ** Math.min(timeouts + 1, 4) : 1);
@@ -91,7 +91,7 @@ export function begin(state: Client, beginning: Beginning): ClientStep {
     ...(hasPriority && { priority: timeouts }),
   };
   const phase: Preparing = { type: 'preparing', promises: new Map() };
-  const attempt: Attempt = { ...beginning, ballot, isRefused: false, givesWay: false, phase };
+  const attempt: Attempt = { ...start, ballot, isRefused: false, givesWay: false, phase };
   return {
     state: { ...state, round, attempt },
     effects: [
@@ -131,13 +131,13 @@ export function propose(
   const { operation, ballot, first = ballot } = attempt;
   const { key } = operation;
   const { register: found } = latest(promises);
-  const done = execute(found, { operation, ballot, first }, setting.remembered);
-  if (done === undefined)
+  const execution = execute(found, { operation, ballot, first }, setting.remembered);
+  if (execution === undefined)
     return finish(state, { type: 'info', reason: 'the register has forgotten the first attempt' });
-  const { register } = done;
+  const { register } = execution;
   const phase: Accepting = {
     type: 'accepting',
-    answer: done.answer,
+    answer: execution.answer,
     empty: register.value === null ? register : undefined,
     acceptances: new Map(),
     absent: new Map(),
@@ -189,7 +189,7 @@ function countAbsent(
  * Another client has a higher ballot. A client that was idle or has waited knows no current round, so it begins again at once. It
  * never does so twice in a row: two clients that never wait could outbid each other forever.
  */
-function catchUp(
+function receiveRefused(
   state: Client,
   attempt: Attempt,
   { promised }: MessageOf<'Refused'>,
@@ -200,14 +200,14 @@ function catchUp(
   const next: Client = { ...state, round, attempt: { ...attempt, isRefused: true, givesWay } };
   if (givesWay)
     return { state: next, effects: attempt.givesWay ? [] : [setTimer('retry', giveWayTicks)] };
-  if (cause !== 'refusal' && phase.type === 'preparing') return tryAgain(next, 'refusal');
+  if (cause !== 'refusal' && phase.type === 'preparing') return retry(next, 'refusal');
   return { state: next, effects: [] };
 }
 
 /** The next ballot outbids the one with priority, so that one gets the time for two slow round trips. */
 const giveWayTicks = 20;
 
-function tryAgain(state: Client, cause: 'timeout' | 'refusal'): ClientStep | undefined {
+function retry(state: Client, cause: 'timeout' | 'refusal'): ClientStep | undefined {
   const { attempt, setting } = state;
   if (attempt === undefined) return undefined;
   const { operation, count, first, isRefused } = attempt;
@@ -239,7 +239,7 @@ function retryTicks(timeouts: number): number {
 function receive(state: Client, message: Message): ClientStep | undefined {
   const { attempt } = state;
   if (attempt === undefined || !isSame(message.ballot, attempt.ballot))
-    return countClear(state, message);
+    return receiveRemovalReply(state, message);
   switch (message.type) {
     case 'Promise':
       return countPromise(state, attempt, message);
@@ -248,7 +248,7 @@ function receive(state: Client, message: Message): ClientStep | undefined {
     case 'Absent':
       return countAbsent(state, attempt, message);
     case 'Refused':
-      return catchUp(state, attempt, message);
+      return receiveRefused(state, attempt, message);
     default:
       return undefined;
   }
@@ -281,6 +281,6 @@ export function clientProgram(setting: Setting): ClientProgram {
     call,
     receive,
     timeout: (state, timer) =>
-      timer === 'removal' ? retryRemovals(state) : tryAgain(state, 'timeout'),
+      timer === 'removal' ? retryRemovals(state) : retry(state, 'timeout'),
   };
 }

@@ -15,17 +15,17 @@ export interface Request {
 }
 
 /** A request that was executed. */
-export interface Done {
+export interface ExecutedRequest {
   /** The ballot in which the request was proposed. */
   readonly ballot: Ballot;
-  /** False: a compare-and-set that found another value. */
+  /** Whether the request succeeded. False for a compare-and-set that found another value. */
   readonly tookPlace: boolean;
 }
 
 export interface Register {
   readonly value: Value;
   /** The last requests that were executed, reads included; oldest first, and so in the order of their ballots. */
-  readonly recent: readonly Done[];
+  readonly recent: readonly ExecutedRequest[];
   /** Every request that was executed above this ballot is in `recent`. */
   readonly forgotten: Ballot;
 }
@@ -34,7 +34,7 @@ export function emptyRegister(forgotten: Ballot): Register {
   return { value: null, recent: [], forgotten };
 }
 
-export interface Executed {
+export interface Execution {
   readonly register: Register;
   readonly answer: Answer;
 }
@@ -47,23 +47,23 @@ export function execute(
   register: Register,
   { operation, ballot, first }: Request,
   remembered: number,
-): Executed | undefined {
+): Execution | undefined {
   const { client, number } = ballot;
   const before = register.recent.find(
-    ({ ballot: its }) => its.client === client && its.number === number,
+    ({ ballot: other }) => other.client === client && other.number === number,
   );
   if (before !== undefined) return { register, answer: answer(register, operation, before) };
   if (!isBelow(register.forgotten, first)) return undefined;
   const tookPlace = operation.type !== 'cas' || register.value === operation.from;
-  const done: Done = { ballot, tookPlace };
-  const all = [...register.recent, done];
+  const executed: ExecutedRequest = { ballot, tookPlace };
+  const all = [...register.recent, executed];
   const oldest = all.length > remembered ? all[0] : undefined;
   const next: Register = {
     value: tookPlace ? written(register, operation) : register.value,
     recent: all.slice(-remembered),
     forgotten: oldest?.ballot ?? register.forgotten,
   };
-  return { register: next, answer: answer(next, operation, done) };
+  return { register: next, answer: answer(next, operation, executed) };
 }
 
 function written({ value }: Register, operation: Operation): Value {
@@ -78,7 +78,7 @@ function written({ value }: Register, operation: Operation): Value {
 }
 
 /** A read that is tried again may answer what it finds now: its client still waits. */
-function answer({ value }: Register, { type }: Operation, { tookPlace }: Done): Answer {
+function answer({ value }: Register, { type }: Operation, { tookPlace }: ExecutedRequest): Answer {
   if (type === 'get') return value;
   return type === 'cas' ? tookPlace : null;
 }

@@ -77,7 +77,7 @@ export function retryRemovals<State extends Remover>(state: State): Step<State, 
 }
 
 /** Counts a reply that arrives after the client has answered. */
-export function countClear<State extends Remover>(
+export function receiveRemovalReply<State extends Remover>(
   state: State,
   message: Message,
 ): Step<State, PaxosEffect> | undefined {

@@ -16,11 +16,11 @@ import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { clients, settings } from './settings.ts';
 import { soak, timeouts } from './soak.ts';
-import { anything, oneWrite, run } from './workload.ts';
+import { allOperations, oneWrite, run } from './workload.ts';
 
 const servers = nodeNames('s', 3);
 const pair = nodeNames('s', 2);
-const never = Number.POSITIVE_INFINITY;
+const disabled = Number.POSITIVE_INFINITY;
 const noHeartbeats =
   'followers learn from heartbeats, which would multiply the worlds of this scope; the first scope has them';
 
@@ -64,7 +64,7 @@ export const model = defineModel({
     config: 'MCMultiPaxosReplay.cfg',
     protocol: multiPaxos({ servers, clients, retained: 2 }),
     options: { network: 'copies' },
-    workload: anything(['x', 'constructor']),
+    workload: allOperations(['x', 'constructor']),
     faults: [...usualFaults, 'clock drift', 'pause'],
     clock: { share: 0.25, drift: 0.05, pause: 40 },
     settings,
@@ -73,14 +73,18 @@ export const model = defineModel({
     histories: 24,
     eventsMax: 300,
   },
-  refine: refineScope('MCMultiPaxosRefine.cfg', { servers: pair, ballotMax: 1, retryTicks: never }),
+  refine: refineScope('MCMultiPaxosRefine.cfg', {
+    servers: pair,
+    ballotMax: 1,
+    retryTicks: disabled,
+  }),
   refineAlso: [
     {
       ...refineScope('MCMultiPaxosRefineQuorum.cfg', {
         servers,
         ballotMax: 1,
-        heartbeatTicks: never,
-        retryTicks: never,
+        heartbeatTicks: disabled,
+        retryTicks: disabled,
       }),
       waived: { Learn: { edges: 10, why: noHeartbeats } },
     },
@@ -88,7 +92,7 @@ export const model = defineModel({
       ...refineScope('MCMultiPaxosRefineFailover.cfg', {
         servers: pair,
         ballotMax: 2,
-        heartbeatTicks: never,
+        heartbeatTicks: disabled,
       }),
       waived: {
         Learn: { edges: 6, why: noHeartbeats },

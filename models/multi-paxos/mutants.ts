@@ -81,7 +81,14 @@ export const mutants: readonly Mutant[] = [
     name: 'a leader that receives nothing keeps sending heartbeats',
     source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.2',
     harm: 'The other servers elect no new leader, so no client is served.',
-    code: [patch(election, 'electionTimeout', 'heard: new Set()', 'heard: role.heard')],
+    code: [
+      patch(
+        election,
+        'electionTimeout',
+        'recentlyActive: new Set()',
+        'recentlyActive: role.recentlyActive',
+      ),
+    ],
     shownBy: 'soak',
   },
   {

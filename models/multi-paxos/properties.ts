@@ -160,9 +160,9 @@ export const localStepProperties: readonly StepProperty[] = [
     (step) => {
       const { before, after } = step;
       const rival = received(step, 'Refused')?.promised ?? fromLeader(step)?.ballot ?? 0;
-      const heard = before.role.type === 'leader' ? before.role.heard.size : 0;
-      const isAlone = isTimer(step, 'election') && heard + 1 < majorityOf(before);
-      return isLeader(after) !== (rival > before.promised || isAlone);
+      const active = before.role.type === 'leader' ? before.role.recentlyActive.size : 0;
+      const lacksQuorum = isTimer(step, 'election') && active + 1 < majorityOf(before);
+      return isLeader(after) !== (rival > before.promised || lacksQuorum);
     },
   ),
   stepProperty<Server>(
@@ -195,10 +195,10 @@ export const localStepProperties: readonly StepProperty[] = [
     'a snapshot is sent only to a peer that the retained commands cannot help',
     (step) => sent(step, 'Promise', 'CatchUp').length > 0,
     (step) => {
-      const theirs = (received(step, 'Prepare') ?? received(step, 'Alive'))?.applied ?? 0;
-      const isFar = theirs + step.before.log.size < step.before.applied;
+      const peerApplied = (received(step, 'Prepare') ?? received(step, 'Alive'))?.applied ?? 0;
+      const needsSnapshot = peerApplied + step.before.log.size < step.before.applied;
       return sent(step, 'Promise', 'CatchUp').every(
-        ({ prefix }) => (prefix.type === 'snapshot') === isFar,
+        ({ prefix }) => (prefix.type === 'snapshot') === needsSnapshot,
       );
     },
   ),
@@ -249,9 +249,9 @@ export type Timeouts = Required<
 
 const isFollowing = (state: Server | undefined): boolean =>
   state?.role.type === 'follower' && state.role.leader !== null;
-const hearsLeader = (step: TimedStep<Server>): boolean =>
+const receivesFromLeader = (step: TimedStep<Server>): boolean =>
   sent(step, 'Accepted', 'Alive').length > 0;
-const beats = (step: TimedStep<Server>): boolean => sent(step, 'Heartbeat').length > 0;
+const sendsHeartbeat = (step: TimedStep<Server>): boolean => sent(step, 'Heartbeat').length > 0;
 const campaigns = (step: TimedStep<Server>): boolean => sent(step, 'Prepare').length > 0;
 
 const stagger = ({ self, setting }: Server): number =>
@@ -280,12 +280,12 @@ export function timed({
     within<Server>('a leader sends a heartbeat in every interval', {
       ...rule,
       pending: isLeader,
-      closes: beats,
+      closes: sendsHeartbeat,
       ticks: heartbeatTicks,
     }),
     notBefore<Server>('a leader sends only one heartbeat in an interval', {
       ...rule,
-      opens: beats,
+      opens: sendsHeartbeat,
       forbids: (step) => isTimer(step, 'heartbeat'),
       ticks: heartbeatTicks,
     }),
@@ -304,7 +304,7 @@ export function timed({
     within<Server>('a follower gives up a silent leader within electionTicks', {
       ...rule,
       pending: isFollowing,
-      closes: hearsLeader,
+      closes: receivesFromLeader,
       ticks: electionTicks,
     }),
     notBefore<Server>(
@@ -312,7 +312,7 @@ export function timed({
       {
         ...rule,
         opens: (step) =>
-          hearsLeader(step) ||
+          receivesFromLeader(step) ||
           (isLeader(step.after) && (!isLeader(step.before) || isTimer(step, 'election'))),
         forbids: (step) =>
           isTimer(step, 'election') && step.before !== undefined && hasLeader(step.before),

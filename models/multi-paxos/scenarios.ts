@@ -21,7 +21,7 @@ const live = 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007';
 
 const put = (client: NodeId, value: Value) => call(client, { type: 'put', key: 'x', value });
 const get = (client: NodeId) => call(client, { type: 'get', key: 'x' });
-const everybody = work('s1', 's2', 's3', 'alice', 'bob', 'carol');
+const deliverAll = work('s1', 's2', 's3', 'alice', 'bob', 'carol');
 
 /** The election timers of these servers fire, if they have a leader. */
 const leaderSilent =
@@ -39,7 +39,7 @@ const elect = (candidate: NodeId, voter: NodeId): Moves => [
   ...arrive(`Prepare ${candidate} ${voter}`, `Promise ${voter} ${candidate}`),
 ];
 
-const first: Moves = [...elect('s1', 's2'), everybody];
+const first: Moves = [...elect('s1', 's2'), deliverAll];
 
 /** The clients' results, and a server's log. */
 const summary =
@@ -60,7 +60,7 @@ const count = (type: string) => (run: FinishedRun) =>
 export const scenarios: readonly Scenario[] = [
   scenario('a stable leader runs phase 1 once, and then needs one round trip for each command')
     .from(simple)
-    .play(first, put('alice', 'a'), everybody, get('bob'), everybody)
+    .play(first, put('alice', 'a'), deliverAll, get('bob'), deliverAll)
     .expect(summary('s1'), 'alice null, bob a', 'alice put, bob get')
     .expect(count('Prepare'), '2 Prepare')
     .expect(count('Accept'), '4 Accept'),
@@ -78,8 +78,8 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary('s1'), 'alice open, bob null', 'bob put'),
   scenario('a server that has lost contact campaigns, and does not disturb the leader')
     .from(`${live}, section 5.2: master churn`)
-    .play(first, leaderSilent('s3'), timer('s3', 'election'), everybody)
-    .play(put('alice', 'a'), everybody)
+    .play(first, leaderSilent('s3'), timer('s3', 'election'), deliverAll)
+    .play(put('alice', 'a'), deliverAll)
     .expect(summary('s1'), 'alice null', 'alice put')
     .expect(count('Refused'), '0 Refused'),
   scenario('a candidate that lags behind the retained log gets a snapshot with the promise')

@@ -2,7 +2,7 @@
 import { defineSettings, minoritiesOf, nodeNames, similarNames } from 'lockstep/model';
 import { multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
 import { timed } from './properties.ts';
-import { anything } from './workload.ts';
+import { allOperations } from './workload.ts';
 
 export const clients: readonly string[] = ['alice', 'bob', 'carol'];
 
@@ -21,7 +21,7 @@ export const settings = defineSettings({
     const servers = nodeNames('s', count);
     return {
       protocol: multiPaxos({ servers, clients, ...options }),
-      workload: anything(keys),
+      workload: allOperations(keys),
       timed: timed(options),
       survives: minoritiesOf(servers),
       constants: { Servers: count },

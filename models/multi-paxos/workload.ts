@@ -26,7 +26,7 @@ function choices(key: string, value: string, previous: string | null): readonly 
 }
 
 /** Clients wait until some server has led, because a history without a leader checks little. */
-export function anything(keys: readonly string[]): (world: World) => readonly Event[] {
+export function allOperations(keys: readonly string[]): (world: World) => readonly Event[] {
   return (world) => {
     const hasLed = world.network.everSent.some(({ type }) => type === 'Heartbeat');
     const { length } = world.history;

@@ -20,7 +20,7 @@ export const equivalents: Readonly<Record<string, string>> = {
   "acceptor.ts acceptorProgram.compacted: { type: 'formatted', removed }, ...registers.flatMap(([key, { promised, accepted }]): read...92ee2b3a => ...registers.flatMap(([key, { promised, accepted }]): readonly AcceptorRecord[] => [ { typ...b580b57e":
     'the first record does not affect registers that have records of their own',
   'client.ts receive: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
-  'removal.ts countClear: message.ballot, ballot => ballot, message.ballot': same,
+  'removal.ts receiveRemovalReply: message.ballot, ballot => ballot, message.ballot': same,
   'removal.ts removalsMax: 256 => 257': tracked,
   'removal.ts removalsMax: 256 => 255': tracked,
   'acceptor.ts accept: ballot, state.removed => state.removed, ballot': same,

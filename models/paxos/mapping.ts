@@ -41,9 +41,14 @@ type Mapped = MappedOf<typeof spec>;
 
 export const mapping = spec.mapping({
   abstraction: (world) => {
-    const { begun, proposed, said } = viewOf(world);
+    const { begun, proposed, reported } = viewOf(world);
     const ofAcceptors = <T>(pick: (own: Reported) => T) =>
-      new Map(acceptorsOf(world).map((acceptor) => [acceptor, pick(said.get(acceptor) ?? silent)]));
+      new Map(
+        acceptorsOf(world).map((acceptor) => [
+          acceptor,
+          pick(reported.get(acceptor) ?? nothingReported),
+        ]),
+      );
     return {
       begun,
       promised: ofAcceptors(({ promised }) => promised),
@@ -54,9 +59,9 @@ export const mapping = spec.mapping({
   },
 
   actions: {
-    deliver: named,
-    timer: named,
-    call: named,
+    deliver: actionsOfStep,
+    timer: actionsOfStep,
+    call: actionsOfStep,
     input: stutter,
     crash: crashed,
     loseDisk: crashed,
@@ -84,7 +89,7 @@ function crashed(context: MappingContext): Mapped {
 }
 
 /** A step that ends no request is named by its first message about the register. */
-function named(context: MappingContext): Mapped {
+function actionsOfStep(context: MappingContext): Mapped {
   const { before, after, node, effects } = context;
   const outcome = outcomeIn(context);
   const attempt = (before.nodes.get(node)?.state as Client | undefined)?.attempt;
@@ -93,12 +98,12 @@ function named(context: MappingContext): Mapped {
   if (outcome !== undefined) return givenUp(context);
   for (const effect of effects) {
     const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
-    if (message?.key === key) return nameOf(before, after, message);
+    if (message?.key === key) return actionsOfMessage(before, after, message);
   }
   return stutter;
 }
 
-function nameOf(before: World, after: World, message: Message): readonly SpecAction[] {
+function actionsOfMessage(before: World, after: World, message: Message): readonly SpecAction[] {
   const { source } = message;
   const { ballotNumber } = viewOf(after);
   const ballot = ballotNumber(message.ballot);
@@ -113,7 +118,7 @@ function nameOf(before: World, after: World, message: Message): readonly SpecAct
       const last = message.last.ballot.round > 0 ? ballotNumber(message.last.ballot) : undefined;
       // The acceptor may have accepted that, and crashed before it replied.
       const isUnreported =
-        last !== undefined && !viewOf(before).said.get(source)?.accepted.has(last);
+        last !== undefined && !viewOf(before).reported.get(source)?.accepted.has(last);
       return [
         ...(isUnreported ? [['Accept', source, last] as const] : []),
         ['Promise', source, ballot],
@@ -138,7 +143,7 @@ interface Reported {
   readonly promised: number;
   readonly accepted: ReadonlySet<number>;
 }
-const silent: Reported = { promised: 0, accepted: new Set() };
+const nothingReported: Reported = { promised: 0, accepted: new Set() };
 
 /** The state of the specification's register, derived from the messages. */
 interface View {
@@ -146,7 +151,7 @@ interface View {
   /** A ballot of each request that has begun. */
   readonly requests: ReadonlyMap<number, Ballot>;
   readonly proposed: ReadonlyMap<number, readonly number[]>;
-  readonly said: ReadonlyMap<NodeId, Reported>;
+  readonly reported: ReadonlyMap<NodeId, Reported>;
   readonly ballotNumber: (ballot: Ballot) => number;
 }
 
@@ -176,7 +181,7 @@ function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View 
   const begun = new Set<number>();
   const requests = new Map<number, Ballot>();
   const proposed = new Map<number, readonly number[]>();
-  const said = new Map<NodeId, Reported>();
+  const reported = new Map<NodeId, Reported>();
   const removed: number[] = [];
   /** All requests behind a state: those that it remembers, and those before the register was last removed. */
   const stateOf = ({ recent }: Register): readonly number[] => {
@@ -194,12 +199,12 @@ function viewOn(messages: readonly Message[], clients: readonly NodeId[]): View 
     if (type === 'Accept') proposed.set(number, stateOf(message.register));
     if (type === 'Remove') removed.push(number);
     if (type !== 'Promise' && type !== 'Accepted') continue;
-    const { promised, accepted } = said.get(source) ?? silent;
-    const told = type === 'Accepted' ? ballot : message.last.ballot;
-    said.set(source, {
+    const { promised, accepted } = reported.get(source) ?? nothingReported;
+    const vote = type === 'Accepted' ? ballot : message.last.ballot;
+    reported.set(source, {
       promised: Math.max(promised, number),
-      accepted: told.round > 0 ? new Set([...accepted, ballotNumber(told)]) : accepted,
+      accepted: vote.round > 0 ? new Set([...accepted, ballotNumber(vote)]) : accepted,
     });
   }
-  return { begun, requests, proposed, said, ballotNumber };
+  return { begun, requests, proposed, reported, ballotNumber };
 }

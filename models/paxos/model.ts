@@ -15,7 +15,7 @@ import { singleDecreeRefinement } from './single-decree.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
 import { soak } from './soak.ts';
 import { strictlyLinearizable } from './strict-linearizability.ts';
-import { anything, each, settled } from './workload.ts';
+import { allOperations, oneWriteEach, settled } from './workload.ts';
 
 const acceptors = ['a1', 'a2', 'a3'];
 const remembered = 8;
@@ -68,7 +68,7 @@ export const model = defineModel({
       ...noCollectors,
     }),
     options: { network: 'copies' },
-    workload: anything(remembered),
+    workload: allOperations(remembered),
     faults: [...usualFaults, 'disk loss'],
     settings,
     survives: minoritiesOf(acceptors),
@@ -82,7 +82,7 @@ export const model = defineModel({
     config: 'MCCasPaxosRefine.cfg',
     protocol: paxos({ ...pair, clients: ['alice', 'bob'], attemptsMax: 1, acceptQuorum: 1 }),
     options: { network: 'set' },
-    workload: each,
+    workload: oneWriteEach,
     symmetric: [pair.acceptors],
     faults: [],
     crashesMax: 0,
@@ -94,7 +94,7 @@ export const model = defineModel({
       config: 'MCCasPaxosRefineCrash.cfg',
       protocol: paxos({ ...pair, clients: ['alice'], attemptsMax: 2 }),
       options: { network: 'set' },
-      workload: each,
+      workload: oneWriteEach,
       faults: ['crash in the middle of a step'],
       crashesMax: 1,
       crashable: ['a1'],

@@ -28,7 +28,7 @@ function newest(type: Message['type'], links: readonly (readonly [NodeId, NodeId
 }
 
 /** Delivers the client's request to these acceptors. */
-export const ask = (
+export const deliverRequests = (
   client: NodeId,
   type: 'Prepare' | 'Accept' | 'Remove',
   ...acceptors: readonly NodeId[]
@@ -51,13 +51,13 @@ export const deliverReplies = (
 
 /** Phase 1 with these acceptors. */
 export const prepare = (client: NodeId, ...acceptors: readonly NodeId[]): Moves => [
-  ask(client, 'Prepare', ...acceptors),
+  deliverRequests(client, 'Prepare', ...acceptors),
   deliverReplies(client, 'Promise', ...acceptors),
 ];
 
 /** Phase 2 with these acceptors. */
 export const accept = (client: NodeId, ...acceptors: readonly NodeId[]): Moves => [
-  ask(client, 'Accept', ...acceptors),
+  deliverRequests(client, 'Accept', ...acceptors),
   deliverReplies(client, 'Accepted', ...acceptors),
 ];
 
@@ -68,11 +68,15 @@ export const complete = (request: Event, ...acceptors: readonly NodeId[]): Moves
 };
 
 /** A client that was idle has a stale round. The refusal of the first acceptor updates it. */
-export const catchUp = (request: Event, first: NodeId, ...others: readonly NodeId[]): Moves => {
+export const completeAfterRefusal = (
+  request: Event,
+  first: NodeId,
+  ...others: readonly NodeId[]
+): Moves => {
   const client = (request as { readonly node: NodeId }).node;
   return [
     request,
-    ask(client, 'Prepare', first),
+    deliverRequests(client, 'Prepare', first),
     deliverReplies(client, 'Refused', first),
     ...prepare(client, first, ...others),
     ...accept(client, first, ...others),
@@ -98,12 +102,12 @@ export const restart = (node: NodeId): Event => ({ type: 'restart', node });
 
 /** The outcome of each call, in the order of the calls: `alice put null, bob cas false, carol get open`. */
 export function summary({ world: { history } }: FinishedRun): string {
-  const told = history.map(({ process, operation, outcome }) => {
+  const outcomes = history.map(({ process, operation, outcome }) => {
     const answer = outcome?.type === 'ok' ? outcome.output : outcome?.type;
     const end = outcome?.type === 'info' ? 'unknown' : outcome === undefined ? 'open' : answer;
     return `${process} ${(operation as Operation).type} ${end}`;
   });
-  return told.join(', ');
+  return outcomes.join(', ');
 }
 
 /** How many registers take memory. */

@@ -64,7 +64,9 @@ export const mutants: readonly Mutant[] = [
     name: 'an acceptor replies before its state is durable',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response',
     harm: 'A crash loses an acknowledged write.',
-    code: [patch(acceptor, 'write', `[persist(record), ...said]`, `[...said, persist(record)]`)],
+    code: [
+      patch(acceptor, 'write', `[persist(record), ...replies]`, `[...replies, persist(record)]`),
+    ],
     shownBy: 'an acceptor crashes before it sends its promise to Bob, and keeps that promise',
   },
   {
@@ -110,7 +112,7 @@ export const mutants: readonly Mutant[] = [
         'const phase: Accepting',
         `if (operation.type === 'get' && [...promises.values()].every(
           (one) => isSame(one.ballot, latest(promises).ballot)))
-          return finish(state, { type: 'ok', output: done.answer });
+          return finish(state, { type: 'ok', output: execution.answer });
         const phase: Accepting`,
       ),
     ],
@@ -122,7 +124,12 @@ export const mutants: readonly Mutant[] = [
     source: 'a retry after a lost reply finds its own value',
     harm: 'A compare-and-set that took effect is reported as failed.',
     code: [
-      patch(register, 'execute', 'its.number === number', 'its.number === number && number < 0'),
+      patch(
+        register,
+        'execute',
+        'other.number === number',
+        'other.number === number && number < 0',
+      ),
     ],
     shownBy: 'Alice retries, and learns that her compare-and-set has succeeded after all',
     spec: brokenSpec('MCCasPaxosBrokenAgain.cfg', 'OnceInv'),
@@ -139,7 +146,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a request that was proposed and not confirmed is called a failure',
     source: 'Jepsen: a timeout that is reported as an error',
     harm: 'A write that was reported as failed takes effect later.',
-    code: [patch(client, 'tryAgain', `: 'info'`, `: 'fail'`)],
+    code: [patch(client, 'retry', `: 'info'`, `: 'fail'`)],
     shownBy:
       'no quorum is there: a request that was never proposed has failed, and another one may yet succeed',
   },
@@ -188,14 +195,14 @@ export const mutants: readonly Mutant[] = [
     name: 'a client waits after a refusal, and retries with a round that is stale by then',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.4',
     harm: 'The proposer that loses a duel starves, and its client gets no answer.',
-    code: [patch(client, 'catchUp', `cause !== 'refusal'`, `cause === 'call'`)],
+    code: [patch(client, 'receiveRefused', `cause !== 'refusal'`, `cause === 'call'`)],
     shownBy: 'soak',
   },
   {
     name: 'a request gives way to a ballot with priority only until its own timeout',
     source: 'Lamport, Paxos Made Simple, 2001, section 2.4',
     harm: 'If every quorum needs a slow acceptor, proposers duel and a client starves.',
-    code: [patch(client, 'catchUp', `[setTimer('retry', giveWayTicks)]`, '[]')],
+    code: [patch(client, 'receiveRefused', `[setTimer('retry', giveWayTicks)]`, '[]')],
     shownBy: 'soak',
   },
   {

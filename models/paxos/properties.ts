@@ -74,8 +74,8 @@ function latestReported(step: NodeStep<Client>): readonly Register[] {
 function follows(found: Register, proposed: Register, { attempt, setting }: Client): boolean {
   if (attempt?.first === undefined) return false;
   const { operation, ballot, first } = attempt;
-  const isOwn = (its: Ballot) => its.client === ballot.client && its.number === ballot.number;
-  if (found.recent.some((done) => isOwn(done.ballot))) return sameData(found, proposed);
+  const isOwn = (other: Ballot) => other.client === ballot.client && other.number === ballot.number;
+  if (found.recent.some((executed) => isOwn(executed.ballot))) return sameData(found, proposed);
   const tookPlace = operation.type !== 'cas' || operation.from === found.value;
   const all = [...found.recent, { ballot, tookPlace }];
   const written =

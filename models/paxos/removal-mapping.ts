@@ -17,14 +17,14 @@ import { otherKey as key } from './workload.ts';
 
 const spec = defineSignature({
   module: 'Removal',
-  variables: ['promised', 'accepted', 'floor', 'lost', 'reported', 'announced'],
+  variables: ['promised', 'accepted', 'watermark', 'lost', 'reported', 'announced'],
   actions: {
     Promise: ['a', 'b'],
     Accept: ['a', 'b'],
     Report: ['a', 'b'],
     Announce: ['b'],
     Remove: ['a', 'b'],
-    RaiseFloor: ['a', 'b'],
+    RaiseWatermark: ['a', 'b'],
     LoseDisk: ['a'],
   },
 });
@@ -43,7 +43,7 @@ export const removalMapping = spec.mapping({
     return {
       promised: ballots(({ cells }) => valueAt(cells, key)?.promised),
       accepted: ballots(({ cells }) => valueAt(cells, key)?.accepted.ballot),
-      floor: ballots(({ removed }) => removed),
+      watermark: ballots(({ removed }) => removed),
       lost: new Set(acceptors.filter((a) => !stateOf(world, a).formatted && hasSent(world, a))),
       reported: new Set(
         sent('Accepted', 'Absent').map(({ source, ballot }) => [source, numberOf(world, ballot)]),
@@ -71,7 +71,8 @@ function delivered({ before, node, effects }: MappingContext): readonly SpecActi
 function written(world: World, node: NodeId, record: NodeRecord): readonly SpecAction[] {
   if (typeof record === 'string' || record.type === 'formatted') return [];
   const ballot = numberOf(world, record.ballot);
-  if (record.key !== key) return record.type === 'removal' ? [['RaiseFloor', node, ballot]] : [];
+  if (record.key !== key)
+    return record.type === 'removal' ? [['RaiseWatermark', node, ballot]] : [];
   if (record.type === 'removal') return [['Remove', node, ballot]];
   return [[record.type === 'promise' ? 'Promise' : 'Accept', node, ballot]];
 }

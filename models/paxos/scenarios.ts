@@ -4,14 +4,14 @@ import type { Acceptor } from '../../impl/paxos/acceptor.ts';
 import type { Client } from '../../impl/paxos/client.ts';
 import {
   accept,
-  ask,
   begin,
   cas,
-  catchUp,
   complete,
+  completeAfterRefusal,
   copyAll,
   crash,
   deliverReplies,
+  deliverRequests,
   get,
   loseAll,
   loseDisk,
@@ -31,13 +31,13 @@ const rystsov = 'Rystsov, CASPaxos, 2018';
 const adopted = (key?: string): Moves => [
   cas('alice', null, 'a', key),
   ...prepare('alice', 'a1', 'a2'),
-  ask('alice', 'Accept', 'a1'),
+  deliverRequests('alice', 'Accept', 'a1'),
   loseAll,
   ...complete(get('bob', key), 'a1', 'a3'),
 ];
 
-/** So many requests of Bob. */
-const many = (count: number, key: string): Moves =>
+/** This many reads of Bob. */
+const reads = (count: number, key: string): Moves =>
   Array.from({ length: count }, () => complete(get('bob', key), 'a1', 'a3')).flat();
 
 const all = ['a1', 'a2', 'a3'];
@@ -48,9 +48,9 @@ const erase = (client: string): Moves => [...complete(put(client, null), ...all)
 const reboot = ['a1', 'a2'].flatMap((acceptor) => [crash(acceptor), restart(acceptor)]);
 
 /** A ballot that is far too low. */
-const hopeless = (client: string): Moves => [
+const refusedRetry = (client: string): Moves => [
   retry(client),
-  ask(client, 'Prepare', 'a3'),
+  deliverRequests(client, 'Prepare', 'a3'),
   deliverReplies(client, 'Refused', 'a3'),
 ];
 
@@ -74,7 +74,7 @@ export const scenarios: readonly Scenario[] = [
     .from(`${simple}: the value of the highest-numbered proposal that is reported`)
     .play(begin, cas('bob', null, 'b'), complete(cas('alice', null, 'a'), 'a1', 'a2'))
     .play(loseAll, retry('bob'), prepare('bob', 'a2', 'a3'), accept('bob', 'a2', 'a3'))
-    .play(catchUp(get('carol'), 'a3', 'a1'))
+    .play(completeAfterRefusal(get('carol'), 'a3', 'a1'))
     .expect(summary, 'bob cas false, alice cas true, carol get a'),
   scenario(
     'an acceptor loses its disk and restarts with amnesia: it stays silent, and nothing is lost',
@@ -83,18 +83,27 @@ export const scenarios: readonly Scenario[] = [
     .play(begin, complete(cas('alice', null, 'a'), 'a1', 'a2'))
     .play(loseAll, loseDisk('a2'), restart('a2'), cas('bob', null, 'b'))
     // The other two know nothing of Alice's value.
-    .play(ask('bob', 'Prepare', 'a2', 'a3'), deliverReplies('bob', 'Promise', 'a3'))
+    .play(deliverRequests('bob', 'Prepare', 'a2', 'a3'), deliverReplies('bob', 'Promise', 'a3'))
     .settle()
     .expect(summary, 'alice cas true, bob cas false'),
   scenario('Alice and Bob duel, until one of them proceeds alone')
     .from('Lamport, Paxos Made Simple, 2001, section 2.4: two proposers without progress')
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'))
     .play(put('bob', 'b'), prepare('bob', 'a1', 'a2'))
-    .play(ask('alice', 'Accept', 'a1', 'a2'), deliverReplies('alice', 'Refused', 'a1', 'a2'))
+    .play(
+      deliverRequests('alice', 'Accept', 'a1', 'a2'),
+      deliverReplies('alice', 'Refused', 'a1', 'a2'),
+    )
     .play(retry('alice'), prepare('alice', 'a1', 'a2'))
-    .play(ask('bob', 'Accept', 'a1', 'a2'), deliverReplies('bob', 'Refused', 'a1', 'a2'))
+    .play(
+      deliverRequests('bob', 'Accept', 'a1', 'a2'),
+      deliverReplies('bob', 'Refused', 'a1', 'a2'),
+    )
     .play(retry('bob'), prepare('bob', 'a1', 'a2'))
-    .play(ask('alice', 'Accept', 'a1', 'a2'), deliverReplies('alice', 'Refused', 'a1', 'a2'))
+    .play(
+      deliverRequests('alice', 'Accept', 'a1', 'a2'),
+      deliverReplies('alice', 'Refused', 'a1', 'a2'),
+    )
     .settle()
     .expect(summary, 'alice put null, bob put null'),
   scenario('Alice retries, and learns that her compare-and-set has succeeded after all')
@@ -104,20 +113,20 @@ export const scenarios: readonly Scenario[] = [
     .expect(summary, 'alice cas true, bob get a'),
   scenario('Bob has written since, and Alice still learns that her compare-and-set has succeeded')
     .from(`${rystsov}, section 2: a change that was not confirmed may still be carried out`)
-    .play(begin, adopted(other), many(5, other), complete(put('bob', 'b', other), 'a1', 'a3'))
-    .play(hopeless('alice'), retry('alice'))
+    .play(begin, adopted(other), reads(5, other), complete(put('bob', 'b', other), 'a1', 'a3'))
+    .play(refusedRetry('alice'), retry('alice'))
     .play(prepare('alice', 'a2', 'a3'), accept('alice', 'a2', 'a3'))
-    .play(catchUp(get('carol', other), 'a2', 'a1'))
+    .play(completeAfterRefusal(get('carol', other), 'a2', 'a1'))
     .expect(
       summary,
       `alice cas true, bob get a, ${'bob get a, '.repeat(5)}bob put null, carol get b`,
     ),
   scenario('the register has forgotten the request of Alice, and her outcome is unknown')
     .from('memory is bounded: a register remembers its last requests only')
-    .play(begin, adopted(other), many(6, other), complete(put('bob', null, other), 'a1', 'a3'))
-    .play(hopeless('alice'), retry('alice'), prepare('alice', 'a2', 'a3'))
+    .play(begin, adopted(other), reads(6, other), complete(put('bob', null, other), 'a1', 'a3'))
+    .play(refusedRetry('alice'), retry('alice'), prepare('alice', 'a2', 'a3'))
     .settle()
-    .play(catchUp(get('carol', other), 'a3', 'a2'))
+    .play(completeAfterRefusal(get('carol', other), 'a3', 'a2'))
     .expect(
       summary,
       `alice cas unknown, bob get a, ${'bob get a, '.repeat(6)}bob put null, carol get null`,
@@ -127,15 +136,18 @@ export const scenarios: readonly Scenario[] = [
   )
     .from(`${simple}: an acceptor keeps its promise`)
     .play(begin, cas('alice', null, 'a'), prepare('alice', 'a1', 'a2'))
-    .play(complete(cas('bob', null, 'b'), 'a2', 'a3'), ask('alice', 'Accept', 'a1', 'a2'))
+    .play(
+      complete(cas('bob', null, 'b'), 'a2', 'a3'),
+      deliverRequests('alice', 'Accept', 'a1', 'a2'),
+    )
     .settle()
     .expect(summary, 'alice cas false, bob cas true'),
   scenario('Alice is refused a second time, and waits before she tries again')
     .from('Lamport, Paxos Made Simple, 2001, section 2.4: two proposers without progress')
     .play(begin, complete(put('bob', 'b'), 'a1', 'a2'), put('alice', 'a'))
-    .play(put('bob', 'c'), ask('bob', 'Prepare', 'a2'))
-    .play(ask('alice', 'Prepare', 'a1'), deliverReplies('alice', 'Refused', 'a1'))
-    .play(ask('alice', 'Prepare', 'a2'), deliverReplies('alice', 'Refused', 'a2'))
+    .play(put('bob', 'c'), deliverRequests('bob', 'Prepare', 'a2'))
+    .play(deliverRequests('alice', 'Prepare', 'a1'), deliverReplies('alice', 'Refused', 'a1'))
+    .play(deliverRequests('alice', 'Prepare', 'a2'), deliverReplies('alice', 'Refused', 'a2'))
     .check(({ world }) => {
       const alice = world.nodes.get('alice')?.state as Client | undefined;
       const count = alice?.attempt?.count;
@@ -145,8 +157,8 @@ export const scenarios: readonly Scenario[] = [
     .from(`${simple}: a majority is enough`)
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'), get('bob'))
     .play(
-      ask('bob', 'Prepare', 'a3'),
-      ask('alice', 'Accept', 'a3'),
+      deliverRequests('bob', 'Prepare', 'a3'),
+      deliverRequests('alice', 'Accept', 'a3'),
       deliverReplies('alice', 'Refused', 'a3'),
     )
     .play(accept('alice', 'a1', 'a2'))
@@ -183,11 +195,16 @@ export const scenarios: readonly Scenario[] = [
   scenario("two acceptors have accepted Alice's value in two ballots, which is not enough either")
     .from(`${simple}: a value is chosen in one ballot`)
     // In her first ballot, a1 accepts it. That reply is delayed.
-    .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'), ask('alice', 'Accept', 'a1'))
-    .play(cas('bob', null, 'b'), prepare('bob', 'a2', 'a3'), ask('bob', 'Accept', 'a3'))
+    .play(
+      begin,
+      put('alice', 'a'),
+      prepare('alice', 'a1', 'a2'),
+      deliverRequests('alice', 'Accept', 'a1'),
+    )
+    .play(cas('bob', null, 'b'), prepare('bob', 'a2', 'a3'), deliverRequests('bob', 'Accept', 'a3'))
     // In her second one, a2.
     .play(retry('alice'), prepare('alice', 'a2', 'a3'), accept('alice', 'a2'))
-    .play(deliverReplies('alice', 'Accepted', 'a1'), catchUp(get('carol'), 'a3', 'a1'))
+    .play(deliverReplies('alice', 'Accepted', 'a1'), completeAfterRefusal(get('carol'), 'a3', 'a1'))
     .expect(summary, 'alice put open, bob cas open, carol get b'),
   scenario('Alice crashes, and her next request is not mistaken for the last one')
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
@@ -201,10 +218,18 @@ export const scenarios: readonly Scenario[] = [
     .from('Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response')
     .play(begin, cas('alice', null, 'a'), prepare('alice', 'a1', 'a2'), cas('bob', null, 'b'))
     .play((world) =>
-      ask('bob', 'Prepare', 'a2')(world).map((event) => ({ ...event, crashAfter: 1 }) as const),
+      deliverRequests(
+        'bob',
+        'Prepare',
+        'a2',
+      )(world).map((event) => ({ ...event, crashAfter: 1 }) as const),
     )
-    .play(ask('bob', 'Prepare', 'a3'), deliverReplies('bob', 'Promise', 'a3'), restart('a2'))
-    .play(ask('alice', 'Accept', 'a1', 'a2'))
+    .play(
+      deliverRequests('bob', 'Prepare', 'a3'),
+      deliverReplies('bob', 'Promise', 'a3'),
+      restart('a2'),
+    )
+    .play(deliverRequests('alice', 'Accept', 'a1', 'a2'))
     .settle()
     .expect(summary, 'alice cas true, bob cas false'),
   scenario(
@@ -214,7 +239,11 @@ export const scenarios: readonly Scenario[] = [
     .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'))
     .play(put('bob', null), prepare('bob', ...all), copyAll, accept('bob', ...all))
     // Bob's proposal is duplicated, and Alice's arrives late.
-    .play(removeAll, ask('bob', 'Accept', ...all), ask('alice', 'Accept', 'a1', 'a2'))
+    .play(
+      removeAll,
+      deliverRequests('bob', 'Accept', ...all),
+      deliverRequests('alice', 'Accept', 'a1', 'a2'),
+    )
     .play(deliverReplies('alice', 'Refused', 'a1', 'a2'), crash('alice'))
     .check((run) => {
       const states = all.map((node) => run.world.nodes.get(node)?.state as Acceptor);
@@ -227,7 +256,7 @@ export const scenarios: readonly Scenario[] = [
   )
     .from(`${rystsov}, section 3.1: all acceptors must have the deletion`)
     .play(begin, complete(put('alice', 'a'), 'a1', 'a2'))
-    .play(put('bob', null), ask('bob', 'Prepare', 'a1'), prepare('bob', 'a2', 'a3'))
+    .play(put('bob', null), deliverRequests('bob', 'Prepare', 'a1'), prepare('bob', 'a2', 'a3'))
     .play(accept('bob', 'a2', 'a3'), deliverReplies('bob', 'Promise', 'a1'))
     // What it accepts for another register does not count either.
     .play(complete(put('bob', 'b', other), 'a1', 'a2'), removeAll)
@@ -240,7 +269,7 @@ export const scenarios: readonly Scenario[] = [
     .play(begin, complete(put('alice', null), ...all))
     .play(cas('bob', null, 'b'), prepare('bob', 'a1', 'a2'))
     .play(cas('carol', null, 'c'), prepare('carol', 'a2', 'a3'))
-    .play(ask('alice', 'Remove', 'a2'), ask('bob', 'Accept', 'a1', 'a2'))
+    .play(deliverRequests('alice', 'Remove', 'a2'), deliverRequests('bob', 'Accept', 'a1', 'a2'))
     .settle()
     .expect(summary, 'alice put null, bob cas false, carol cas true'),
   scenario('Alice tries again after her value was read and deleted, and does not write it again')
@@ -255,13 +284,24 @@ export const scenarios: readonly Scenario[] = [
     .play(begin, complete(put('carol', null, other), ...all))
     .play(complete(get('alice', 'z'), 'a1', 'a2'), complete(get('bob', 'z'), 'a1', 'a2'))
     .play(put('alice', 'a'), prepare('alice', 'a1', 'a2'))
-    .play(complete(put('bob', null), ...all), ask('bob', 'Remove', ...all), removeAll, reboot)
-    .play(ask('alice', 'Accept', 'a1', 'a2'), deliverReplies('alice', 'Refused', 'a1', 'a2'))
+    .play(
+      complete(put('bob', null), ...all),
+      deliverRequests('bob', 'Remove', ...all),
+      removeAll,
+      reboot,
+    )
+    .play(
+      deliverRequests('alice', 'Accept', 'a1', 'a2'),
+      deliverReplies('alice', 'Refused', 'a1', 'a2'),
+    )
     .expect(summary, 'carol put null, alice get null, bob get null, alice put open, bob put null'),
   scenario('Alice crashes, and late answers to her last request do not count for the next one')
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
-    .play(begin, put('alice', 'a'), ask('alice', 'Prepare', 'a1', 'a2'), copyAll)
-    .play(deliverReplies('alice', 'Promise', 'a1', 'a2'), ask('alice', 'Accept', 'a1', 'a2'))
+    .play(begin, put('alice', 'a'), deliverRequests('alice', 'Prepare', 'a1', 'a2'), copyAll)
+    .play(
+      deliverReplies('alice', 'Promise', 'a1', 'a2'),
+      deliverRequests('alice', 'Accept', 'a1', 'a2'),
+    )
     .play(crash('alice'), restart('alice'), put('alice', 'new'))
     .play(
       deliverReplies('alice', 'Promise', 'a1', 'a2'),
@@ -279,7 +319,7 @@ export const scenarios: readonly Scenario[] = [
     .from('Lamport, Paxos Made Simple, 2001, section 2.5: stable storage before the response')
     .play(begin, cas('alice', null, 'a'), prepare('alice', 'a1', 'a2'))
     .play(cas('bob', null, 'b'), prepare('bob', 'a2', 'a3'), crash('a2'), restart('a2'))
-    .play(ask('alice', 'Accept', 'a1', 'a2'), accept('bob', 'a2', 'a3'))
+    .play(deliverRequests('alice', 'Accept', 'a1', 'a2'), accept('bob', 'a2', 'a3'))
     .play(deliverReplies('alice', 'Refused', 'a2'))
     .settle()
     .expect(summary, 'alice cas false, bob cas true'),
@@ -287,7 +327,12 @@ export const scenarios: readonly Scenario[] = [
     'no quorum is there: a request that was never proposed has failed, and another one may yet succeed',
   )
     .from(`${rystsov}, section 2: a change that was not confirmed may still be carried out`)
-    .play(begin, put('alice', 'a'), prepare('alice', 'a1', 'a2'), ask('alice', 'Accept', 'a1'))
+    .play(
+      begin,
+      put('alice', 'a'),
+      prepare('alice', 'a1', 'a2'),
+      deliverRequests('alice', 'Accept', 'a1'),
+    )
     .play(crash('a2'), crash('a3'), put('bob', 'b'))
     .play(Array.from({ length: 6 }, () => [loseAll, retry('alice'), retry('bob')]).flat())
     .play(restart('a2'), complete(get('carol'), 'a1', 'a2'))

@@ -11,7 +11,7 @@ import { majority } from '../../impl/lib/quorum.ts';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { key } from './mapping.ts';
 import { singleDecreeScope } from './single-decree.ts';
-import { anything } from './workload.ts';
+import { allOperations } from './workload.ts';
 
 /** The number of acceptors, and the quorums of phase 1 and phase 2. */
 const quorums = [
@@ -68,12 +68,12 @@ export const settings = defineSettings({
       collectTicks === null
         ? {
             protocol: paxos({ ...options, ...noCollectors }),
-            workload: anything(limits.remembered, moreKeys),
+            workload: allOperations(limits.remembered, moreKeys),
           }
         : {
             protocol: paxos({ ...options, collectTicks }),
             // With few calls and a clock, registers are left unused for long enough.
-            workload: anything(0, moreKeys, 2),
+            workload: allOperations(0, moreKeys, 2),
             clock: { share: 0.8 },
             // After a disk loss there may never be a quorum again, and the collectors would not come to rest.
             faults: usualFaults,

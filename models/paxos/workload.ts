@@ -43,12 +43,12 @@ function hasLostDisk(world: World, node: NodeId): boolean {
 export const otherKey = 'constructor';
 
 /** As many requests for the register of the specification as it remembers: its whole state can then be seen. */
-export function anything(remembered: number, moreKeys: readonly string[] = [], callsMax = 12) {
+export function allOperations(remembered: number, moreKeys: readonly string[] = [], callsMax = 12) {
   return (world: World): readonly Event[] => {
     const first = formatNew(world);
     if (first.length > 0) return first;
-    const asked = world.history.filter(({ operation }) => (operation as Operation).key === key);
-    const keys = [...(asked.length < remembered ? [key] : []), otherKey, ...moreKeys];
+    const calls = world.history.filter(({ operation }) => (operation as Operation).key === key);
+    const keys = [...(calls.length < remembered ? [key] : []), otherKey, ...moreKeys];
     return world.protocol.clients.flatMap((client) => {
       if (openOperation(world, client) !== undefined || callsOf(world, client) >= callsMax)
         return [];
@@ -99,7 +99,7 @@ export function settled(world: World, run: FinishedRun): string | undefined {
 }
 
 /** In the refinement scopes each client calls once. One of two deletes. */
-export function each(world: World): readonly Event[] {
+export function oneWriteEach(world: World): readonly Event[] {
   const first = formatNew(world);
   if (first.length > 0) return first;
   return world.protocol.clients

@@ -11,31 +11,32 @@
 EXTENDS Naturals, Sequences
 
 VARIABLES
-    asked,   \* the requests that clients have begun
-    done     \* those that were executed, in this order
+    invoked,     \* the requests that clients have begun
+    linearized   \* those that were executed, in this order
 
-vars == <<asked, done>>
+vars == <<invoked, linearized>>
 
 Init ==
-    /\ asked = {}
-    /\ done = <<>>
+    /\ invoked = {}
+    /\ linearized = <<>>
 
-Ask(request) ==
-    /\ request \notin asked
-    /\ asked' = asked \cup {request}
-    /\ UNCHANGED done
+Invoke(request) ==
+    /\ request \notin invoked
+    /\ invoked' = invoked \cup {request}
+    /\ UNCHANGED linearized
 
 \* One request, or several in one step: each of them once, and behind all that
 \* were executed before. So a request that begins after the answer to another
 \* one comes later than that one.
-CarryOut ==
-    /\ done' \in Seq(asked)
-    /\ Len(done') > Len(done)
-    /\ SubSeq(done', 1, Len(done)) = done
-    /\ \A i, j \in 1..Len(done') : done'[i] = done'[j] => i = j
-    /\ UNCHANGED asked
+Linearize ==
+    /\ linearized' \in Seq(invoked)
+    /\ Len(linearized') > Len(linearized)
+    /\ SubSeq(linearized', 1, Len(linearized)) = linearized
+    /\ \A i, j \in 1..Len(linearized') :
+        linearized'[i] = linearized'[j] => i = j
+    /\ UNCHANGED invoked
 
-Next == CarryOut \/ \E request \in asked' : Ask(request)
+Next == Linearize \/ \E request \in invoked' : Invoke(request)
 
 Spec == Init /\ [][Next]_vars
 

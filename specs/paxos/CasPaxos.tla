@@ -64,14 +64,15 @@ Range(seq) == {seq[i] : i \in DOMAIN seq}
 
 ----------------------------------------------------------------------------
 \* The request of b is open, and has begun no higher ballot.
-IsLast(b) ==
+IsCurrent(b) ==
     /\ Owner(b) \notin ended
     /\ \A c \in begun : Owner(c) = Owner(b) => c <= b
 
-\* Phase 1a.  A request whose ballot fails begins a higher one.
+\* Phase 1a, Lamport's prepare.  A request whose ballot fails begins a higher
+\* one.
 Begin(b) ==
     /\ b \notin begun
-    /\ IsLast(b)
+    /\ IsCurrent(b)
     /\ begun' = begun \cup {b}
     /\ UNCHANGED <<promised, proposed, accepted, ended>>
 
@@ -87,17 +88,17 @@ Latest(Q, b) ==
     LET earlier == {c \in UNION {accepted[a] : a \in Q} : c < b}
     IN  IF earlier = {} THEN <<>> ELSE proposed[Max(earlier)]
 
-\* An earlier ballot of the request may have done it already.
-With(state, request) ==
+\* An earlier ballot of the request may have applied it already.
+ApplyOnce(state, request) ==
     IF request \in Range(state) THEN state ELSE Append(state, request)
 
 \* Phase 2a.
 Propose(b) ==
     /\ b \in begun \ DOMAIN proposed
-    /\ IsLast(b)
+    /\ IsCurrent(b)
     /\ \E Q \in PrepareQuorum :
         /\ \A a \in Q : promised[a] >= b
-        /\ LET state == With(Latest(Q, b), Owner(b))
+        /\ LET state == ApplyOnce(Latest(Q, b), Owner(b))
            IN  proposed' = [c \in DOMAIN proposed \cup {b} |->
                                 IF c = b THEN state ELSE proposed[c]]
     /\ UNCHANGED <<begun, promised, accepted, ended>>
@@ -115,7 +116,7 @@ IsChosen(b) == \E Q \in AcceptQuorum : \A a \in Q : b \in accepted[a]
 \* The client learns that its last ballot is chosen, and returns the result.
 Answer(b) ==
     /\ b \in begun
-    /\ IsLast(b)
+    /\ IsCurrent(b)
     /\ IsChosen(b)
     /\ ended' = ended \cup {Owner(b)}
     /\ UNCHANGED <<begun, promised, proposed, accepted>>
@@ -135,7 +136,7 @@ Next ==
 Spec == Init /\ [][Next]_vars
 
 \* The ballots that clients wait for.
-Open == {b \in begun : IsLast(b)}
+Open == {b \in begun : IsCurrent(b)}
 
 \* Only open ballots are owed progress.  No client has to retry or give up.
 Fairness ==
@@ -150,10 +151,10 @@ Chosen == {b \in DOMAIN proposed : IsChosen(b)}
 
 \* The requests that were executed. A request is answered when its ballot is
 \* chosen.
-Done == IF Chosen = {} THEN <<>> ELSE proposed[Max(Chosen)]
+Linearized == IF Chosen = {} THEN <<>> ELSE proposed[Max(Chosen)]
 
 AtomicRegister == INSTANCE AtomicRegister
-    WITH asked <- {Owner(b) : b \in begun}, done <- Done
+    WITH invoked <- {Owner(b) : b \in begun}, linearized <- Linearized
 
 RefinesAtomicRegister == AtomicRegister!Spec
 

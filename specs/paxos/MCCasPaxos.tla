@@ -8,15 +8,15 @@ EXTENDS CasPaxos, TLC
 Symmetric == Permutations(Acceptor)
 
 \* For bounds: a request begins its rounds one after the other.
-BeginInTurn(b) ==
+BeginNextRound(b) ==
     /\ b \notin begun
-    /\ IsLast(b)
+    /\ IsCurrent(b)
     /\ b < 2 * Requests \/ b - Requests \in begun
     /\ begun' = begun \cup {b}
     /\ UNCHANGED <<promised, proposed, accepted, ended>>
 
 \* For bounds: a client gives up only after its last possible ballot.
-GiveUpAtLast(r) ==
+GiveUpAfterLastBallot(r) ==
     /\ r \notin ended
     /\ \E b \in begun : Owner(b) = r /\ b + Requests > MaxBallot
     /\ ended' = ended \cup {r}
@@ -43,14 +43,14 @@ AcceptBelow(a, b) ==
 IsChosenByOne(b) == \E a \in Acceptor : b \in accepted[a]
 
 \* A request that is tried again is executed again.
-WithAgain(state, request) == Append(state, request)
+ApplyTwice(state, request) == Append(state, request)
 
 \* A client that has crashed uses the ballot again.
 ProposeAgain(b) ==
     /\ b \in begun
     /\ \E Q \in PrepareQuorum :
         /\ \A a \in Q : promised[a] >= b
-        /\ LET state == With(Latest(Q, b), Owner(b))
+        /\ LET state == ApplyOnce(Latest(Q, b), Owner(b))
            IN  proposed' = [c \in DOMAIN proposed \cup {b} |->
                                 IF c = b THEN state ELSE proposed[c]]
     /\ UNCHANGED <<begun, promised, accepted, ended>>

@@ -8,17 +8,17 @@ EXTENDS Paxos, TLC
 Symmetric == Permutations(Acceptor) \cup Permutations(Value)
 
 \* The proposer proposes its own value, whatever the acceptors report.
-FreeAlways(answers) == Value
+AnyValue(promises) == Value
 
 \* An acceptor restarts with an empty disk, and takes part as if it were new.
-RestartEmpty(a) ==
+RestartWithAmnesia(a) ==
     /\ accepted[a] # None
     /\ promised' = [promised EXCEPT ![a] = 0]
     /\ accepted' = [accepted EXCEPT ![a] = None]
     /\ UNCHANGED messages
 
 \* The proposer of the last ballot outbids the other one, and then it crashes.
-FairnessToOthers ==
+FairnessToLowerBallots ==
     /\ \A b \in Ballot \ {MaxBallot} :
         WF_vars(Prepare(b)) /\ WF_vars(Propose(b))
     /\ \A a \in Alive, b \in Ballot :

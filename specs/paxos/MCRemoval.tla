@@ -12,10 +12,11 @@ AnnounceByMajority(b) ==
     /\ 2 * Cardinality({a \in Acceptor : <<a, b>> \in reported})
         > Cardinality(Acceptor)
     /\ announced' = announced \cup {b}
-    /\ UNCHANGED <<promised, accepted, floor, lost, reported>>
+    /\ UNCHANGED <<promised, accepted, watermark, lost, reported>>
 
 \* Expected to fail: an acceptor need not accept a ballot that is announced.
 DebugNeverAbsent ==
-    \A b \in announced, a \in Acceptor \ lost : b <= accepted[a] \/ floor[a] = b
+    \A b \in announced, a \in Acceptor \ lost :
+        b <= accepted[a] \/ watermark[a] = b
 
 ============================================================================

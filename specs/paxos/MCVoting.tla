@@ -7,7 +7,7 @@ EXTENDS Voting, TLC
 Symmetric == Permutations(Acceptor) \cup Permutations(Value)
 
 \* A learner that counts votes for a value, whichever ballots they are from.
-CountInAnyBallot(value, b) ==
+VotersInAnyBallot(value, b) ==
     {a \in Acceptor : \E vote \in votes[a] : vote.value = value}
 
 ============================================================================

@@ -69,21 +69,21 @@ Promise(a, b) ==
              last |-> accepted[a]])
     /\ UNCHANGED accepted
 
-\* The values that the proposer may propose after these answers: the value of
+\* The values that the proposer may propose after these promises: the value of
 \* the highest ballot that they report, or any value if they report none.
-Free(answers) ==
-    LET last == CHOOSE m \in answers :
-                    \A other \in answers : other.last.ballot <= m.last.ballot
+SafeValues(promises) ==
+    LET last == CHOOSE m \in promises :
+                    \A other \in promises : other.last.ballot <= m.last.ballot
     IN  IF last.last = None THEN Value ELSE {last.last.value}
 
 \* Phase 2a, once for each ballot.
 Propose(b) ==
     /\ \A m \in messages : m.type = "Accept" => m.proposal.ballot # b
     /\ \E Q \in Quorum :
-        LET answers == {m \in messages :
-                          m.type = "Promise" /\ m.ballot = b /\ m.source \in Q}
-        IN  /\ {m.source : m \in answers} = Q
-            /\ \E value \in Free(answers) :
+        LET promises == {m \in messages :
+                           m.type = "Promise" /\ m.ballot = b /\ m.source \in Q}
+        IN  /\ {m.source : m \in promises} = Q
+            /\ \E value \in SafeValues(promises) :
                 Send([type |-> "Accept",
                       proposal |-> [ballot |-> b, value |-> value]])
     /\ UNCHANGED <<promised, accepted>>

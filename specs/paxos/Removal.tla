@@ -4,8 +4,8 @@
 (* Rystsov, "CASPaxos", 2018, section 3.1, solves it in another way.       *)
 (*                                                                         *)
 (* An acceptor keeps a cell for each register that is in use, and one      *)
-(* floor for all others.  It may drop the cell of an empty register once   *)
-(* no acceptor can report an older state.                                  *)
+(* watermark for all others.  It may drop the cell of an empty register    *)
+(* once no acceptor can report an older state.                             *)
 (*                                                                         *)
 (* Not modelled: proposers and values.  Any ballot may be proposed at any  *)
 (* time.  The empty state needs no mark here, since the argument is the    *)
@@ -22,17 +22,17 @@ Ballot == 1..MaxBallot
 VARIABLES
     promised,    \* promised[a]: the promise in a's cell; 0 without a cell
     accepted,    \* accepted[a]: the ballot of the state in a's cell, or 0
-    floor,       \* floor[a]: the highest ballot of a cell that a has dropped
+    watermark,   \* watermark[a]: the highest ballot of any cell that a dropped
     lost,        \* the acceptors that have lost their disks
     reported,    \* <<a, b>>: a has reported that it holds nothing older than b
     announced    \* the ballots whose cells may be dropped
 
-vars == <<promised, accepted, floor, lost, reported, announced>>
+vars == <<promised, accepted, watermark, lost, reported, announced>>
 
 TypeOK ==
     /\ promised \in [Acceptor -> 0..MaxBallot]
     /\ accepted \in [Acceptor -> 0..MaxBallot]
-    /\ floor \in [Acceptor -> 0..MaxBallot]
+    /\ watermark \in [Acceptor -> 0..MaxBallot]
     /\ lost \subseteq Acceptor
     /\ \A report \in reported : report[1] \in Acceptor /\ report[2] \in Ballot
     /\ announced \subseteq Ballot
@@ -40,58 +40,58 @@ TypeOK ==
 Init ==
     /\ promised = [a \in Acceptor |-> 0]
     /\ accepted = [a \in Acceptor |-> 0]
-    /\ floor = [a \in Acceptor |-> 0]
+    /\ watermark = [a \in Acceptor |-> 0]
     /\ lost = {}
     /\ reported = {}
     /\ announced = {}
 
 HasCell(a) == promised[a] # 0
 
-\* Without a cell, the floor stands for the promise.
-Bar(a) == IF HasCell(a) THEN promised[a] ELSE floor[a]
+\* Without a cell, the watermark stands for the promise.
+EffectivePromise(a) == IF HasCell(a) THEN promised[a] ELSE watermark[a]
 
 ----------------------------------------------------------------------------
 Promise(a, b) ==
     /\ a \notin lost
-    /\ Bar(a) < b
+    /\ EffectivePromise(a) < b
     /\ promised' = [promised EXCEPT ![a] = b]
-    /\ UNCHANGED <<accepted, floor, lost, reported, announced>>
+    /\ UNCHANGED <<accepted, watermark, lost, reported, announced>>
 
 \* A late copy of the proposal that was dropped makes no new cell.
 Accept(a, b) ==
     /\ a \notin lost
-    /\ Bar(a) <= b /\ accepted[a] < b /\ floor[a] # b
+    /\ EffectivePromise(a) <= b /\ accepted[a] < b /\ watermark[a] # b
     /\ promised' = [promised EXCEPT ![a] = b]
     /\ accepted' = [accepted EXCEPT ![a] = b]
-    /\ UNCHANGED <<floor, lost, reported, announced>>
+    /\ UNCHANGED <<watermark, lost, reported, announced>>
 
 \* The messages Accepted and Absent.
 Report(a, b) ==
     /\ <<a, b>> \notin reported
-    /\ accepted[a] = b \/ (~HasCell(a) /\ b < floor[a])
+    /\ accepted[a] = b \/ (~HasCell(a) /\ b < watermark[a])
     /\ reported' = reported \cup {<<a, b>>}
-    /\ UNCHANGED <<promised, accepted, floor, lost, announced>>
+    /\ UNCHANGED <<promised, accepted, watermark, lost, announced>>
 
 \* The message Remove.  A quorum is not enough.
 Announce(b) ==
     /\ b \notin announced
     /\ \A a \in Acceptor : <<a, b>> \in reported
     /\ announced' = announced \cup {b}
-    /\ UNCHANGED <<promised, accepted, floor, lost, reported>>
+    /\ UNCHANGED <<promised, accepted, watermark, lost, reported>>
 
 Remove(a, b) ==
     /\ b \in announced
     /\ promised[a] = b /\ accepted[a] = b
     /\ promised' = [promised EXCEPT ![a] = 0]
     /\ accepted' = [accepted EXCEPT ![a] = 0]
-    /\ floor' = [floor EXCEPT ![a] = IF @ < b THEN b ELSE @]
+    /\ watermark' = [watermark EXCEPT ![a] = IF @ < b THEN b ELSE @]
     /\ UNCHANGED <<lost, reported, announced>>
 
 \* The acceptor drops the cell of another register.
-RaiseFloor(a, b) ==
+RaiseWatermark(a, b) ==
     /\ a \notin lost
-    /\ floor[a] < b
-    /\ floor' = [floor EXCEPT ![a] = b]
+    /\ watermark[a] < b
+    /\ watermark' = [watermark EXCEPT ![a] = b]
     /\ UNCHANGED <<promised, accepted, lost, reported, announced>>
 
 \* The acceptor takes no step afterwards.
@@ -100,13 +100,13 @@ LoseDisk(a) ==
     /\ lost' = lost \cup {a}
     /\ promised' = [promised EXCEPT ![a] = 0]
     /\ accepted' = [accepted EXCEPT ![a] = 0]
-    /\ floor' = [floor EXCEPT ![a] = 0]
+    /\ watermark' = [watermark EXCEPT ![a] = 0]
     /\ UNCHANGED <<reported, announced>>
 
 Next ==
     \/ \E a \in Acceptor, b \in Ballot :
         \/ Promise(a, b) \/ Accept(a, b) \/ Report(a, b)
-        \/ Remove(a, b) \/ RaiseFloor(a, b)
+        \/ Remove(a, b) \/ RaiseWatermark(a, b)
     \/ \E b \in Ballot : Announce(b)
     \/ \E a \in Acceptor : LoseDisk(a)
 
@@ -118,6 +118,8 @@ NoResurrectionInv ==
     \A b \in announced, a \in Acceptor : accepted[a] = 0 \/ b <= accepted[a]
 
 \* An acceptor with a disk never revokes a promise.
-PromiseKeptProp == [][\A a \in Acceptor \ lost' : Bar(a) <= Bar(a)']_vars
+PromiseKeptProp ==
+    [][\A a \in Acceptor \ lost' :
+        EffectivePromise(a) <= EffectivePromise(a)']_vars
 
 ============================================================================

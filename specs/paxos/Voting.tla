@@ -42,10 +42,10 @@ Init ==
     /\ votes = [a \in Acceptor |-> {}]
 
 ----------------------------------------------------------------------------
-\* All of Q have joined ballot b or a later one, so none of them will vote
+\* All of Q have promised ballot b or a later one, so none of them will vote
 \* below b any more.  Of what they have voted for below b, the last value is
 \* the only one that can have been chosen.
-ShowsSafe(Q, b, value) ==
+ShowsSafeAt(Q, b, value) ==
     LET earlier ==
             {vote \in UNION {votes[a] : a \in Q} : vote.ballot < b}
     IN  /\ \A a \in Q : promised[a] >= b
@@ -59,28 +59,28 @@ Promise(a, b) ==
     /\ promised' = [promised EXCEPT ![a] = b]
     /\ UNCHANGED votes
 
-Cast(a, b, value) ==
+VoteFor(a, b, value) ==
     /\ promised[a] <= b
     /\ \A other \in Acceptor : \A vote \in votes[other] :
         vote.ballot = b => other # a /\ vote.value = value
-    /\ \E Q \in Quorum : ShowsSafe(Q, b, value)
+    /\ \E Q \in Quorum : ShowsSafeAt(Q, b, value)
     /\ promised' = [promised EXCEPT ![a] = b]
     /\ votes' =
         [votes EXCEPT ![a] = @ \cup {[ballot |-> b, value |-> value]}]
 
 Next ==
     \E a \in Acceptor, b \in Ballot :
-        Promise(a, b) \/ \E value \in Value : Cast(a, b, value)
+        Promise(a, b) \/ \E value \in Value : VoteFor(a, b, value)
 
 Spec == Init /\ [][Next]_vars
 
 ----------------------------------------------------------------------------
-\* The ballots in which a quorum must agree: one.
-Count(value, b) ==
+\* The acceptors that have voted for the value in ballot b.
+Voters(value, b) ==
     {a \in Acceptor : [ballot |-> b, value |-> value] \in votes[a]}
 
 IsChosen(value) ==
-    \E b \in Ballot, Q \in Quorum : Q \subseteq Count(value, b)
+    \E b \in Ballot, Q \in Quorum : Q \subseteq Voters(value, b)
 
 chosen == {value \in Value : IsChosen(value)}
 
@@ -97,7 +97,7 @@ OneValuePerBallotInv ==
 \* A quorum has voted for it in ballot b, or still may.
 CanBeChosen(value, b) ==
     \E Q \in Quorum : \A a \in Q :
-        \/ a \in Count(value, b)
+        \/ a \in Voters(value, b)
         \/ promised[a] <= b /\ \A vote \in votes[a] : vote.ballot # b
 
 \* The key invariant: if an acceptor has voted for a value, no other value was

@@ -35,6 +35,14 @@ export const collectorInvariants = [
     collects,
     ({ collector }) => collector.removals.length <= 2,
   ),
+  nodeInvariant<Node>(
+    'a collector that is free to read leaves no register unused for two periods',
+    collects,
+    ({ collector: { attempt, removals }, ages }) =>
+      attempt !== undefined ||
+      removals.length === 2 ||
+      [...ages].every(([key, age]) => age < 2 || removals.some((removal) => removal.key === key)),
+  ),
 ];
 
 export const collectorSteps = [

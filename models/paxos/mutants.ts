@@ -196,7 +196,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Lamport, Paxos Made Simple, 2001, section 2.4',
     harm: 'The proposer that loses a duel starves, and its client gets no answer.',
     code: [patch(client, 'receiveRefused', `cause !== 'refusal'`, `cause === 'call'`)],
-    shownBy: 'soak',
+    shownBy: 'Bob has written since, and Alice still learns that her compare-and-set has succeeded',
   },
   {
     name: 'a request gives way to a ballot with priority only until its own timeout',
@@ -220,21 +220,21 @@ export const mutants: readonly Mutant[] = [
       patch(acceptor, 'refuse', ', ...report(state, message)', ''),
       patch(acceptor, 'confirm', "[send({ type: 'Absent', ...about })]", '[]'),
     ],
-    shownBy: 'soak',
+    shownBy: 4,
   },
   {
     name: 'a removal is not retried after a lost message',
     source: 'Rystsov, CASPaxos, 2018, section 3.1',
     harm: 'After a lost message, an empty register takes memory until an acceptor collects it.',
     code: [patch(removal, 'track', "isFirst ? optionalTimer('removal', removalTicks) : []", '[]')],
-    shownBy: 'soak',
+    shownBy: 66,
   },
   {
     name: 'only clients remove empty registers',
     source: 'Rystsov, CASPaxos, 2018, section 3.1: garbage collection is a background process',
     harm: 'Each client that crashes or gives up leaks a register, until the acceptors run out of memory.',
     code: [patch('impl/paxos/collector.ts', 'collect', 'periods < abandonedAge', 'true')],
-    shownBy: 'soak',
+    shownBy: 83,
   },
   {
     name: 'single decree: a proposer proposes its own value although a vote was reported',

@@ -206,6 +206,15 @@ const ofClients = [
       after.attempt?.cause === 'refusal',
   ),
   stepProperty<Client>(
+    'a ballot that is refused in phase 1 is replaced at once, unless it gives way or follows a refusal',
+    (step) => refusedFor(step) !== undefined && step.before.attempt?.phase.type === 'preparing',
+    (step) =>
+      step.before.attempt?.cause === 'refusal' ||
+      step.after.attempt?.givesWay === true ||
+      sends('Prepare')(step) ||
+      outcomeOf(step) !== undefined,
+  ),
+  stepProperty<Client>(
     'a request gives way exactly to the ballots with priority of requests with more timeouts',
     (step) => refusedFor(step) !== undefined,
     (step) => {

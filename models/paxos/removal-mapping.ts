@@ -33,9 +33,9 @@ type NodeRecord = AcceptorRecord | BlockTaken;
 
 export const removalMapping = spec.mapping({
   abstraction(world) {
-    const acceptors = acceptorsOf(world);
+    const states = acceptorsOf(world).map((a) => stateOf(world, a));
     const ballots = (pick: (state: Acceptor) => Ballot | undefined) =>
-      new Map(acceptors.map((a) => [a, numberOf(world, pick(stateOf(world, a)) ?? noBallot)]));
+      new Map(states.map((state) => [state.self, numberOf(world, pick(state) ?? noBallot)]));
     const sent = (...types: readonly Message['type'][]) =>
       (world.network.everSent as readonly Message[]).filter(
         (message) => message.key === key && types.includes(message.type),
@@ -44,7 +44,9 @@ export const removalMapping = spec.mapping({
       promised: ballots(({ cells }) => valueAt(cells, key)?.promised),
       accepted: ballots(({ cells }) => valueAt(cells, key)?.accepted.ballot),
       watermark: ballots(({ removed }) => removed),
-      lost: new Set(acceptors.filter((a) => !stateOf(world, a).formatted && hasSent(world, a))),
+      lost: new Set(
+        states.flatMap(({ self, formatted }) => (!formatted && hasSent(world, self) ? [self] : [])),
+      ),
       reported: new Set(
         sent('Accepted', 'Absent').map(({ source, ballot }) => [source, numberOf(world, ballot)]),
       ),
@@ -80,8 +82,9 @@ function written(world: World, node: NodeId, record: NodeRecord): readonly SpecA
 /** An acceptor that is down has the state that it will start with. */
 function stateOf(world: World, name: NodeId): Acceptor {
   const { state, records = [] } = (isSingleDecree(world) ? undefined : world.nodes.get(name)) ?? {};
+  if (state !== undefined) return state as Acceptor;
   const durable = (records as readonly NodeRecord[]).filter((record) => typeof record !== 'string');
-  return (state as Acceptor | undefined) ?? acceptorProgram.start(name, durable, new Map()).state;
+  return acceptorProgram.start(name, durable, new Map()).state;
 }
 
 function hasSent({ network }: World, node: NodeId): boolean {

@@ -166,5 +166,5 @@ function refineScope(
 
 export const singleDecreeRefinement: readonly RefineScopeDefinition[] = [
   refineScope('MCPaxosRefine.cfg', { acceptors: 3, proposers: 1 }),
-  refineScope('MCPaxosRefineDuel.cfg', { acceptors: 2, proposers: 2 }),
+  refineScope('MCPaxosRefineDuelLarge.cfg', { acceptors: 2, proposers: 2 }),
 ];

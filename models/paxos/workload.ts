@@ -77,8 +77,11 @@ function choices({ history }: World, register: string): readonly Operation[] {
 
 /** The keys for which an acceptor holds a cell without a value. */
 export function emptyCells({ cells }: Acceptor): readonly string[] {
-  const all = [...cells.values()].flatMap((piece) => [...piece]);
-  return all.flatMap(([name, { accepted }]) => (accepted.register.value === null ? [name] : []));
+  const names: string[] = [];
+  for (const piece of cells.values())
+    for (const [name, { accepted }] of piece)
+      if (accepted.register.value === null) names.push(name);
+  return names;
 }
 
 /** With collectors, and all acceptors up, no empty register remains. */

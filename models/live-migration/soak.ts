@@ -46,6 +46,10 @@ function unlessSwitching(nodesOf: (phase: Phase) => readonly string[]) {
   };
 }
 
+function follower({ state }: SoakView): readonly string[] {
+  return [rulesOf((state('migrator') as Migrator).phase).follows ?? 'y'];
+}
+
 export const soak = defineSoak({
   // The follower takes a batch in 4 ticks, in which the instances write 3 changes on average.
   draw: (fc) => fc.record({ operator: fc.constantFrom(0, 1, 2), batch: fc.constantFrom(4, 8) }),
@@ -71,16 +75,19 @@ export const soak = defineSoak({
     },
   ],
   recoversFrom: [
+    { name: 'follower isolated', kind: 'node isolated', among: follower },
+    // The switch cannot end, so the migrator must abort it.
     {
-      name: 'follower isolated',
+      name: 'follower isolated as a switch begins',
       kind: 'node isolated',
-      among: ({ state }) => [rulesOf((state('migrator') as Migrator).phase).follows ?? 'y'],
+      among: follower,
+      begin: (target) => [goTo(target === 'y' ? 'cutover' : 'rollback')],
     },
     'node down',
     'network outage',
     'packet loss',
   ],
-  runs: 13,
+  runs: 15,
   stepProperties: [...storeProperties, ...migratorProperties],
   timed: ({ batch }) => [
     ...timedInSoak,

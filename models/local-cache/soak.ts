@@ -25,6 +25,12 @@ function load({ random, sequence }: SoakClientView): Operation {
   ]);
 }
 
+/** Half of the time all clients call at once, so that a process has more loads in flight than a small cache has entries. */
+function pause({ now }: SoakClientView): number | readonly [number, number] {
+  const isBurst = Math.floor(now / 40) % 2 === 1;
+  return isBurst ? thinkTicks - (now % thinkTicks) : [0, thinkTicks];
+}
+
 /** The way to the process and back, and two round trips to the database: for the batch in flight, and for the next one. */
 const callTicks = 6;
 
@@ -40,7 +46,7 @@ const messageBytes = 150;
 
 export const soak = defineSoak<CacheSettings>({
   draw: (fc) =>
-    fc.tuple(drawTuning(fc), fc.constantFrom(1, 3, 5)).map(([tuning, capacity]) => ({
+    fc.tuple(drawTuning(fc), fc.constantFrom(1, 1, 3, 5)).map(([tuning, capacity]) => ({
       ...replayed.settings,
       ...tuning,
       clients,
@@ -50,7 +56,7 @@ export const soak = defineSoak<CacheSettings>({
     })),
   cluster: (settings) => registered({ settings, keys }),
   load,
-  thinkTicks: [0, thinkTicks],
+  thinkTicks: pause,
   finalReads: () => keys.map((key) => ({ type: 'get', key })),
   survives: [
     {

@@ -94,7 +94,10 @@ const duringOutage =
 export const soak = defineSoak({
   draw: (fc) =>
     fc.record<Drawn>({
-      kind: fc.constantFrom('shared', 'shared', 'shared', 'bucket', 'window'),
+      kind: fc.oneof(
+        { weight: 5, arbitrary: fc.constant('shared') },
+        { weight: 2, arbitrary: fc.constantFrom('bucket', 'window') },
+      ),
       burst: fc.constantFrom(2, 10),
       share: fc.constantFrom(2, 5),
       alone: fc.constantFrom(0, 1),
@@ -111,8 +114,8 @@ export const soak = defineSoak({
     outcome.type === 'ok' && outcome.output === 'passed' && key === hot,
   survives: ['node down', 'network outage'],
   recoversFrom: ['packet loss', 'hung node'],
-  // A local limiter sends no messages. With four runs for each fault, a network fault nearly always meets shared ones.
-  runs: 17,
+  // A local limiter sends no messages. With six runs for each fault, a network fault nearly always meets shared ones.
+  runs: 25,
   invariants: ({ keysMax }) => [
     nodeInvariant(
       'a limiter tracks at most keysMax keys',

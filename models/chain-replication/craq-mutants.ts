@@ -17,7 +17,7 @@ export const craqMutants: readonly Mutant[] = [
         craq,
         'readClean',
         'reply(server, request, server.store)',
-        'reply(server, request, storeAt(server, operation.key, server.hist.length))',
+        'reply(server, request, storeAt(server, operation.key, server.hist.size))',
       ),
     ],
     shownBy: 'a dirty version is read, since the tail has it',

@@ -89,7 +89,8 @@ Prepare(rm) ==
     /\ CastVote(rm, "prepared")
     /\ UNCHANGED <<answer, promised, accepted>>
 
-\* The message may be lost: then a leader's ballot ends the instance.
+\* A unilateral abort.  If its vote is lost, a leader's ballot ends the
+\* instance.
 Refuse(rm) ==
     /\ phase[rm] = "working"
     /\ phase' = [phase EXCEPT ![rm] = "aborted"]

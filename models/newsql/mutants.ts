@@ -187,6 +187,6 @@ export const mutants: readonly Mutant[] = [
     source: 'a missing size limit',
     harm: 'A scan whose reply is too large to send is never answered.',
     code: [patch(file('versions'), 'rowsAt', 'bytes > bytesMax', 'false')],
-    shownBy: 18,
+    shownBy: 25,
   },
 ];

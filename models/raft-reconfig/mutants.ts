@@ -77,7 +77,7 @@ export const mutants: readonly Mutant[] = [
     source: 'Ongaro 2014, figure 4.2',
     harm: 'Old and new voters elect a leader each, and one loses its writes.',
     code: [patch(configuration, 'isQuorumOf', '!isJoint(configuration) ||', 'true ||')],
-    shownBy: 4,
+    shownBy: 6,
     spec: brokenSpec('MCRaftReconfigBrokenNewMajority.cfg', 'ElectionSafetyInv'),
   },
   {

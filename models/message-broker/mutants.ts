@@ -138,7 +138,7 @@ export const mutants: readonly Mutant[] = [
         topics,
         'onFetch',
         'commit(next, id, position)',
-        `commit(next, id, { ...position, offset: position.offset + (batch(state, id, position)[0]?.message.bodies.length ?? 0) })`,
+        `commit(next, id, { ...position, offset: position.offset + ((batch(state, id, position)[0] as any)?.message.bodies.length ?? 0) })`,
       ),
     ],
     shownBy: zombie,

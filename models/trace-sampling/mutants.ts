@@ -40,7 +40,7 @@ export const mutants: readonly Mutant[] = [
         file('spans'),
         'startSpan',
         '? named :',
-        '? (tracer.members ? named : config.collectors[0]) :',
+        "? ('members' in tracer ? named : config.collectors[0]) :",
       ),
     ],
     spec: brokenSpec('MCTraceContextBrokenCurrentRing.cfg', 'OneCollectorInv'),

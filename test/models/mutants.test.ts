@@ -1,11 +1,15 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { typeErrors } from '../../harness/conformance/mutants/automatic/type-check.ts';
+import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
 import { applyPatches, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
 import { readText, root } from '../../scripts/repository.ts';
 import { runMutants } from '../../scripts/verify/parts.ts';
 import { reproduceMutants } from '../../scripts/verify/reproduce.ts';
 import { isWhole } from '../effort.ts';
 import { expectNothingToReproduce, models } from './models.ts';
+
+const read = (file: string) => readText(join(root, file));
 
 test.runIf(isWhole).each(models)('$name: every planted bug is noticed', async (model) => {
   const result = await runMutants(model, { sample: true });
@@ -17,9 +21,22 @@ test.runIf(isWhole).each(models)('$name: every planted bug is noticed', async (m
 test.each(models)('$name: there are bugs to plant, and they fit the code', async ({ mutants }) => {
   expect(mutants.length).toBeGreaterThanOrEqual(5);
   const compiler = await loadCompiler();
-  const read = (file: string) => readText(join(root, file));
   for (const { code } of mutants)
     if (code !== undefined) expect(applyPatches(code, read, compiler).size).toBeGreaterThan(0);
+});
+
+// A patch that outlives a renaming is still killed, but not for the bug that it names. Other type errors are often intended.
+test.runIf(isWhole).each(models)('$name: patches use only names that exist', async (model) => {
+  const compiler = await loadCompiler();
+  const mutants = model.mutants.flatMap(({ name, code = [] }) =>
+    [...applyPatches(code, read, compiler)].map(([file, text]) => ({ key: name, file, text })),
+  );
+  const files = withImports(
+    mutants.map(({ file }) => file),
+    read,
+  );
+  const only = /^Cannot find name|^No value exists in scope|^Property .* does not exist/;
+  expect([...(await typeErrors({ files, mutants, only }))]).toEqual([]);
 });
 
 test.each(models)('$name: the scenarios that hints name are there', ({ mutants, scenarios }) => {

@@ -15,6 +15,8 @@ export interface TypeCheckInput {
     readonly file: string;
     readonly text: string;
   }[];
+  /** Only errors with such a message count. Default: all. */
+  readonly only?: RegExp;
 }
 
 /** A cache of the project, so that the library types are loaded once. It has no source files between calls. */
@@ -69,7 +71,7 @@ export async function typeErrors(input: TypeCheckInput): Promise<ReadonlyMap<str
     const own = errorsIn(copies[index]?.compilerNode).find((message) => {
       const at = known.indexOf(message);
       if (at >= 0) known.splice(at, 1);
-      return at < 0;
+      return at < 0 && (input.only?.test(message) ?? true);
     });
     if (own !== undefined) errors.set(key, own);
   }

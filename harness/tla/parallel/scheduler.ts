@@ -32,11 +32,10 @@ export interface Span {
 
 /**
  * A thread needs about half a second to become useful, and slows the main thread meanwhile. The workers start after the
- * first time if the known items will take that long again; after the second if the queue still grows, because such a search
- * is seldom half done; and otherwise after the third. Earlier starts made searches of one or two seconds up to a quarter slower.
+ * first time if the known items will take that long again, and otherwise after the second. Earlier starts made searches of
+ * one or two seconds up to a quarter slower.
  */
 const earlyStartMilliseconds = 350;
-const growingStartMilliseconds = 700;
 const lateStartMilliseconds = 2000;
 const overdueMilliseconds = 10_000;
 /** The time that a batch should take. Neighbouring states share memoized results, so long batches are faster. */
@@ -100,14 +99,10 @@ export class Scheduler {
   private runAlone(): void {
     const { job } = this;
     const start = this.clock();
-    let longestQueue = 0;
     while (!job.isDone()) {
       const elapsed = this.clock() - start;
-      const queued = job.known - job.position;
-      const backlog = queued * this.itemMilliseconds;
+      const backlog = (job.known - job.position) * this.itemMilliseconds;
       if (elapsed > lateStartMilliseconds) return;
-      if (elapsed > growingStartMilliseconds && queued > longestQueue) return;
-      longestQueue = Math.max(longestQueue, queued);
       if (Math.min(elapsed, job.position > 0 ? backlog : 0) > earlyStartMilliseconds) return;
       this.runDirectly(job.position + this.size);
     }

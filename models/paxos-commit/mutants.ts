@@ -146,7 +146,7 @@ export const mutants: readonly Mutant[] = [
       persist('prepared'),`,
       ),
     ],
-    shownBy: 2,
+    shownBy: 10,
     spec: brokenSpec('MCPaxosCommitBrokenUnlogged.cfg', 'VoteValidityInv'),
   },
   {

@@ -85,7 +85,7 @@ export const mutants: readonly Mutant[] = [
         `...startAnnouncing(decided), setTimer('forget', ticks.abortRetention),`,
       ),
     ],
-    shownBy: 'a participant that is asked twice votes twice',
+    shownBy: 11,
     spec: brokenSpec('MCTwoPhaseCommitBrokenForget.cfg', 'ForgetSafeInv'),
   },
   {

@@ -30,6 +30,8 @@ export interface Round {
 
 /** The workload is exhausted if it offers no operation for this long. */
 const idleMillis = 200;
+/** The same before the first success, because a workload may be waiting for the system to become ready. */
+const startupIdleMillis = 1_500;
 
 /**
  * `until` returns when the faults end and when the load ends. It is called once all nodes are
@@ -48,9 +50,12 @@ export async function driveRound(
   const [faultsUntil, end] = until();
   const monitor = startMonitor(cluster);
   const load = loadOn(cluster);
+  const isExhausted = (): boolean => {
+    const hasSucceeded = cluster.history.some(({ outcome }) => outcome?.type === 'ok');
+    return load.idleMillis() >= (hasSucceeded ? idleMillis : startupIdleMillis);
+  };
   const lasts = async (deadline: number): Promise<void> => {
-    while (!cluster.isOver && performance.now() < deadline && load.idleMillis() < idleMillis)
-      await pause(20);
+    while (!cluster.isOver && performance.now() < deadline && !isExhausted()) await pause(20);
   };
   let faultsEnd: number;
   try {

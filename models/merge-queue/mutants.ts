@@ -49,7 +49,7 @@ export const mutants: readonly Mutant[] = [
         file('repository'),
         'push',
         "[{ type: 'commit', commit }]",
-        `commit.changes.reduce<any[]>((all, change) => [...all, { type: 'commit', commit: commitOn(all.at(-1)?.commit ?? headOf(repository), [change]) }], [])`,
+        `commit.changes.reduce<{ type: 'commit'; commit: Commit }[]>((all, change) => [...all, { type: 'commit', commit: commitOn(all.at(-1)?.commit ?? headOf(repository), [change]) }], [])`,
       ),
     ],
     shownBy: names.batch,

@@ -138,7 +138,8 @@ export const mutants: readonly Mutant[] = [
         topics,
         'onFetch',
         'commit(next, id, position)',
-        `commit(next, id, { ...position, offset: position.offset + ((batch(state, id, position)[0] as any)?.message.bodies.length ?? 0) })`,
+        `commit(next, id, { ...position, offset: position.offset + batch(state, id, position).flatMap((one) =>
+           one.kind === 'send' && one.message.type === 'Batch' ? one.message.bodies : []).length })`,
       ),
     ],
     shownBy: zombie,

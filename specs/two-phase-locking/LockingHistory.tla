@@ -14,7 +14,7 @@ VARIABLES
 history == <<reads, done>>
 historyVars == <<vars, history>>
 
-\* Commits of a key, by their positions in a log; 0 is none.
+\* The log positions of the commits that wrote key k. 0 is the initial value.
 Positions(entries, k) == {0} \cup {i \in DOMAIN entries : k \in entries[i].keys}
 Last(S) == CHOOSE i \in S : \A j \in S : j <= i
 WriterIn(entries, k) ==

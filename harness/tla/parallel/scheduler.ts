@@ -7,6 +7,7 @@ import { vocabulary } from '../values/intern.ts';
 import { type Batch, type Evaluator, type Refusal, refusals, resultMax } from './batch.ts';
 import { Lane, laneMemory, Status } from './lane.ts';
 import type { WorkerPool } from './pool.ts';
+import { createStartRule } from './start-rule.ts';
 
 /** A search over numbered items, which are states or behaviours. */
 export interface Job {
@@ -30,13 +31,6 @@ export interface Span {
   readonly level: number;
 }
 
-/**
- * A thread needs about half a second to become useful, and slows the main thread meanwhile. The workers start after the
- * first time if the known items will take that long again, and otherwise after the second. Earlier starts made searches of
- * one or two seconds up to a quarter slower.
- */
-const earlyStartMilliseconds = 350;
-const lateStartMilliseconds = 2000;
 const overdueMilliseconds = 10_000;
 /** The time that a batch should take. Neighbouring states share memoized results, so long batches are faster. */
 const batchMilliseconds = 40;
@@ -99,13 +93,9 @@ export class Scheduler {
   private runAlone(): void {
     const { job } = this;
     const start = this.clock();
-    while (!job.isDone()) {
-      const elapsed = this.clock() - start;
-      const backlog = (job.known - job.position) * this.itemMilliseconds;
-      if (elapsed > lateStartMilliseconds) return;
-      if (Math.min(elapsed, job.position > 0 ? backlog : 0) > earlyStartMilliseconds) return;
+    const isWorthStarting = createStartRule(job);
+    while (!job.isDone() && !isWorthStarting(this.clock() - start, this.itemMilliseconds))
       this.runDirectly(job.position + this.size);
-    }
   }
 
   private get size(): number {

@@ -189,6 +189,8 @@ export interface Model {
   readonly replay: Scope & {
     readonly histories: number;
     readonly eventsMax: number;
+    /** The number of events after which a history stops settling, and `settled` is checked. Default: 1,000. */
+    readonly settleEventsMax?: number;
     /** Further histories, each with a drawn setting. See `defineSettings`. */
     readonly settings?: Settings;
     /** The sets of nodes that may stay down for good. Further histories settle with one of them down. */

@@ -46,6 +46,7 @@ const modelShape = {
     ...scope,
     histories: 'number',
     eventsMax: 'number',
+    'settleEventsMax?': 'number',
     'settings?': { draw: 'function', scope: 'function', 'histories?': 'number' },
     'survives?': 'list',
   },

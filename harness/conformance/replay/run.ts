@@ -107,7 +107,7 @@ export interface OpenRun {
   finish(settles: boolean): Run;
 }
 
-/** How many events the settling of a run may take. */
+/** How many events the settling of a run may take, unless the model says otherwise. */
 const settlingMax = 1_000;
 /** How many steps the linearizability checker may take for one history. */
 const checkerStepsMax = 2_000_000;
@@ -161,7 +161,8 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
   };
   const settleAndCheck = (options: SettleOptions): void => {
     const error = orThrown(() => {
-      rest = settle(world, { eventsMax: settlingMax, ...options });
+      const eventsMax = model.replay.settleEventsMax ?? settlingMax;
+      rest = settle(world, { eventsMax, ...options });
       for (const step of rest.steps) if (found === undefined) accept(step);
       return undefined;
     });

@@ -315,6 +315,18 @@ describe('a workload or a condition that throws', () => {
   });
 });
 
+describe('settling', () => {
+  it('ends after the number of events that the model allows', () => {
+    const events: Event[] = [{ type: 'call', node: 'c1', operation: 'add' }];
+    const summaryWith = (settleEventsMax: number) => {
+      const model = tallyModel({ model: { replay: { ...tallyModel().replay, settleEventsMax } } });
+      return replayEvents(model, tallySpec('replay'), events)?.summary;
+    };
+    expect(summaryWith(1)).toContain('unfinished');
+    expect(summaryWith(20)).toBeUndefined();
+  });
+});
+
 describe('a bug that code and specification share', () => {
   it('is found only by the client history', () => {
     // To clients an addition should add two; code and spec agree on one.

@@ -86,7 +86,7 @@ function verdictOf(
 }
 
 function cover(model: Model, spec: Spec, options: DriveOptions): Covered {
-  const session = bindWhole(spec, model.mapping, model.refine);
+  const session = bindWhole(spec, model.refine.mapping ?? model.mapping, model.refine);
   const worldsMax = options.worldsMax ?? model.refine.worldsMax;
   const graph = specGraph(spec, session.states, worldsMax);
   const waivers = model.refine.unrealised ?? {};

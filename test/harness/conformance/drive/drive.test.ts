@@ -36,6 +36,14 @@ describe('an implementation that can do all that its spec allows', () => {
     expect(walks.operations).toBeGreaterThan(15);
   });
 
+  it('covers the edges with the mapping of the refine scope, if that has its own', () => {
+    const model = tallyModel();
+    const mapping = { ...tallyMapping, actions: {} };
+    const own = { ...model, mapping, refine: { ...model.refine, mapping: tallyMapping } };
+    const specs = { replaySpec: tallySpec('replay'), refineSpec: tallySpec('refine') };
+    expect(drive(own, specs, { walks: 1 }).cover).toMatchObject({ edges: 64, taken: 64 });
+  });
+
   it('gives the same result twice', () => {
     expect({ ...run(), seconds: 0 }).toEqual({ ...run(), seconds: 0 });
     expect(run({}, {}, { seed: 7 }).walks).not.toEqual(run().walks);

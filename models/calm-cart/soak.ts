@@ -6,7 +6,6 @@ import { isReplica } from './properties.ts';
 import { clients, defaults } from './settings.ts';
 
 const { retryTicks, gossipTicks } = defaults;
-const ticks = 120;
 
 /** A pause of 2 ticks and a round trip. */
 const operationTicks = 4;
@@ -44,7 +43,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down', 'network outage'],
   runs: 6,
-  ticks,
+  ticks: 120,
   condition: true,
   bounds: {
     starvationTicks: operationTicks,
@@ -56,9 +55,9 @@ export const soak = defineSoak({
     // The timer also repeats the facts that are in flight when it fires.
     messagesPerOperation: ({ replicas }) =>
       messagesPerUpdate(replicas) * (1 + operationTicks / gossipTicks),
-    // While a peer is unreachable, each fact is retransmitted in every period.
-    messagesPerOperationWithFault: ({ replicas }) =>
-      messagesPerUpdate(replicas) + ((replicas - 1) * ticks) / gossipTicks,
+    // While a peer is unreachable, each fact is retransmitted in every period. The fault lasts one phase.
+    messagesPerOperationWithFault: ({ replicas }, phaseTicks) =>
+      messagesPerUpdate(replicas) + ((replicas - 1) * phaseTicks) / gossipTicks,
     bytesPerOperation: oneFact,
     bytesPerOperationWithFault: oneFact,
     // The retries of the clients, and on each link the few facts that were in flight.

@@ -61,8 +61,11 @@ export interface Plan {
 }
 
 /** Resolves a field that may be a function of the run's setting or view. */
-export function resolved<T>(value: T, argument: unknown): Exclude<T, (...all: never[]) => unknown> {
-  return typeof value === 'function' ? value(argument) : (value as never);
+export function resolved<T>(
+  value: T,
+  ...args: unknown[]
+): Exclude<T, (...all: never[]) => unknown> {
+  return typeof value === 'function' ? value(...args) : (value as never);
 }
 
 export function isWaiver(value: unknown): value is Waiver {
@@ -113,6 +116,7 @@ export function planOf(model: SoakedModel, which: Pick<Plan, 'seed' | 'run' | 's
   const ticks = resolved(soak.ticks, setting) ?? 200;
   if (!(ticks >= 1 && Number.isFinite(ticks)))
     throw new SoakError(`soak.ticks is ${ticks}; it must be at least 1`);
+  const phaseTicks = Math.ceil(ticks * scale);
   return {
     model,
     ...which,
@@ -120,8 +124,8 @@ export function planOf(model: SoakedModel, which: Pick<Plan, 'seed' | 'run' | 's
     protocol,
     servers: resolved(soak.servers, setting) ?? (others.length > 0 ? others : protocol.nodes),
     crashable: resolved(soak.faults?.crashable, setting) ?? crashableAsInReplay(model, protocol),
-    ticks: Math.ceil(ticks * scale),
-    bounds: boundsOf(soak, setting),
+    ticks: phaseTicks,
+    bounds: boundsOf(soak, setting, phaseTicks),
     transient: run === 0 ? [] : transientFaultsOf(model),
     lasting: run === 0 ? undefined : lasting[(run - 1) % lasting.length],
     strikesBusiest: Math.floor((run - 1) / lasting.length) % 2 === 0,
@@ -149,10 +153,10 @@ function crashableAsInReplay({ replay }: SoakedModel, protocol: Protocol): reado
 /** The last calm phase comes after about three times the operations of the first, so linear growth passes a larger factor. */
 const growthFactorMax = 2.5;
 
-function boundsOf({ bounds }: SoakScope, setting: unknown): Plan['bounds'] {
+function boundsOf({ bounds }: SoakScope, setting: unknown, phaseTicks: number): Plan['bounds'] {
   const stated = new Map<BoundName, number | Growth | Waiver>();
   for (const name of boundNames) {
-    const bound = resolved(bounds[name], setting);
+    const bound = resolved(bounds[name], setting, phaseTicks);
     if (bound === undefined) continue;
     stated.set(name, bound);
     if (isWaiver(bound) && bound.waived) continue;

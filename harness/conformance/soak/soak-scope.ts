@@ -140,7 +140,11 @@ export interface Growth {
   readonly except?: Readonly<Record<string, string>>;
 }
 
-type Bound<Setting, T = number> = PerSetting<Setting, T | Waiver>;
+/** A function also gets the length of a phase, which `--scale` multiplies, for a cost that depends on how long a fault lasts. */
+type Bound<Setting, T = number> =
+  | T
+  | Waiver
+  | ((setting: Setting, phaseTicks: number) => T | Waiver);
 
 /** Upper limits. A bound that is left out is measured, and reported as not stated. */
 export interface SoakBounds<Setting = Any> {

@@ -22,6 +22,12 @@ test('correct code meets every bound', () => {
   expect(result.checked).toEqual(['finalReads', 'compaction', 'linearizability']);
 });
 
+test('a bound may depend on the scaled length of a phase', () => {
+  const recoveryTicks = (_: unknown, phaseTicks: number) => phaseTicks;
+  const model = registerModel(undefined, { ticks: 80, bounds: { recoveryTicks } });
+  expect(soakModel(model, { scale: 2, runs: 1 }).bounds[0]).toMatchObject({ limit: 160 });
+});
+
 test("a step property reads the node's clocks from the world", () => {
   let last = { monotonic: 0, wall: 0 };
   const cluster = () => {

@@ -164,12 +164,11 @@ export function answerQuery(
 }
 
 /**
- * A client has retransmitted a processed update, because the reply was lost. Repeating the reply is a stuttering step of the spec,
- * where messages are never consumed.
+ * A client has retransmitted a processed update, because the reply was lost. Any server that knows the update to be committed repeats
+ * the tail's reply, since most retries go to the head. This is a stuttering step of the spec, where messages are never consumed.
  */
 export function repeatReply(server: Server, { request }: RequestMessage): ServerStep | undefined {
   const session = server.store.sessions.get(request.client);
-  if (server.role !== 'Tail') return undefined;
   if (session?.number !== request.number) return undefined;
   const { position, answer: given } = session;
   const reply = { type: 'UpdateReply', source: server.self, dest: request.client } as const;

@@ -81,8 +81,6 @@ const unobservable = {
     'a client that sends to all servers does so whatever configuration it has learned',
   'client.ts learn: epoch <= client.epoch => epoch < client.epoch':
     'an epoch has one configuration, so adopting it again changes nothing',
-  "service.ts repeatReply: server.role !== 'Tail' => false":
-    "a server's store holds what the tail has processed, so the answer is the tail's; it comes more often",
 } as const;
 
 /** The change affects only an order or a duration that no guarantee depends on. */

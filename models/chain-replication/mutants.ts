@@ -254,4 +254,13 @@ export const mutants: readonly Mutant[] = [
       patch(master, 'timeout', 'master.config.epoch > 1 ? configureClients(master) : []', '[]'),
     ],
   },
+  {
+    name: 'only the tail repeats a lost reply',
+    source: 'van Renesse and Schneider 2004, section 3: clients send updates to the head',
+    harm: 'One lost reply makes a client use up all its attempts, although its update is committed.',
+    code: [
+      patch(service, 'repeatReply', 'session?.number', "server.role !== 'Tail' || session?.number"),
+    ],
+    shownBy: 'an answer is lost, and the head repeats it',
+  },
 ];

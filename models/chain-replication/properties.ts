@@ -74,10 +74,11 @@ const ofServers = [
     },
   ),
   stepProperty<Server>(
-    'the tail answers every version query, and every retry of the last update of a client',
-    (step) => step.before.role === 'Tail' && step.event.type === 'deliver',
+    'the tail answers every version query, and any server a retry of the last committed update of a client',
+    (step) => isServer(step.before) && step.event.type === 'deliver',
     (step) => {
-      if (received(step, 'VersionQuery')) return sent(step, 'VersionReply').length === 1;
+      if (step.before.role === 'Tail' && received(step, 'VersionQuery'))
+        return sent(step, 'VersionReply').length === 1;
       const request = received(step, 'Request')?.request;
       const isRetry =
         request && step.before.store.sessions.get(request.client)?.number === request.number;

@@ -176,6 +176,14 @@ export const scenarios: readonly Scenario[] = [
     .play(processed, drop(reply), timer('c1', 'retry'), deliver(ask('c', first)), deliver(reply))
     .settle()
     .check(costing('Request 2, Update 2, UpdateReply 2, Ack 2'), answering('true')),
+  scenario('an answer is lost, and the head repeats it')
+    .from('impl/chain-replication/client.ts: the retries of an update may never reach the tail')
+    .play(processed, drop(reply), timer('c', 'acknowledge'), arrive('Ack c b'))
+    .play(timer('b', 'acknowledge'), arrive('Ack b a'))
+    .play(timer('c1', 'retry'), drop(ask('c', first)), timer('c1', 'retry'))
+    .play(deliver(ask('a', first)))
+    .settle()
+    .check(costing('Request 3, Update 2, UpdateReply 2, Ack 2'), answering('true')),
   scenario('a client crashes, and starts afresh')
     .from('Liskov and Cowling 2012: a client that recovers continues with larger numbers')
     .play(call('c1', swap))

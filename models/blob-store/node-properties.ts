@@ -151,8 +151,13 @@ export const nodeProperties: readonly StepProperty[] = [
       const id = step.event.type === 'sync' ? Number(step.event.tag) : 0;
       const [old, replica] = [step.before.replicas.get(id), step.after.replicas.get(id)];
       const index = intactBlocks(replica);
+      // A block may answer a request from before a restart. The node then knows no other replica until the next survey.
+      const hasForgotten =
+        step.world.nodes.get(step.node)?.crashes !== 0 && old?.peers.length === 0;
       const isDue =
-        index > intactBlocks(old) && index < (replica?.sealedAt ?? replica?.blocks.length ?? 0);
+        !hasForgotten &&
+        index > intactBlocks(old) &&
+        index < (replica?.sealedAt ?? replica?.blocks.length ?? 0);
       return (
         sent(step, 'Read').some((read) => read.extent === id && read.index === index) === isDue
       );

@@ -7,7 +7,16 @@ import {
 import { cubic } from '../../impl/congestion-control/cubic.ts';
 import { newReno } from '../../impl/congestion-control/new-reno.ts';
 import { checksOf } from './properties.ts';
-import { anything } from './workload.ts';
+import { anything, packetsMax } from './workload.ts';
+
+/**
+ * A queue of one packet, and a server that discards out-of-order packets within an RTO, can make every packet cost the longest RTO.
+ * That takes the timeout, the beats of the clock, and a window of packets with four events each.
+ */
+function settleEventsMax({ clients, timeout, tickMillis, clockTicks, windowMax }: Setting): number {
+  const beats = Math.ceil(timeout.most / tickMillis / clockTicks);
+  return clients.size * packetsMax * (1 + beats + 4 * windowMax);
+}
 
 export const settings = defineSettings({
   histories: 72,
@@ -44,6 +53,7 @@ export const settings = defineSettings({
     return {
       protocol: congestionControl(setting),
       workload: anything(setting.packetBytes),
+      settleEventsMax: settleEventsMax(setting),
       crashable: [...clients.keys()],
       survives: [cubics.slice(0, 1), ['alice']],
       ...checksOf(setting),

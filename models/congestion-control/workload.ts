@@ -10,12 +10,14 @@ const letters = 'abcdefghijklmnopqrstuvwxyz'.repeat(2);
 export const transfer = (client: string, bytes: string): Event =>
   call(client, { type: 'transfer', bytes } satisfies Transfer);
 
-/** Distinct texts of up to 20 packets, whose last packet is full or not. */
+export const packetsMax = 20;
+
+/** Distinct texts of up to `packetsMax` packets, whose last packet is full or not. */
 export const anything =
   (packetBytes: number) =>
   (world: World): readonly Event[] => {
     const text = `${world.history.length}€${letters.repeat(packetBytes)}`;
-    const lengths = [0, 1, 4 * packetBytes + 1, 12 * packetBytes, 20 * packetBytes];
+    const lengths = [0, 1, 4 * packetBytes + 1, 12 * packetBytes, packetsMax * packetBytes];
     return [
       ...freeClients(world, 5).flatMap((client) =>
         lengths.map((length) => transfer(client, text.slice(0, length))),

@@ -100,10 +100,15 @@ Next ==
     \/ \E p \in Node : Broadcast(p) \/ Remove(p)
     \/ \E p, o \in Node : Receive(p, o) \/ Deliver(p, o) \/ Forget(p, o)
 
+IsAtRemainingQuorum(p, o) ==
+    Cardinality(Holders(o, DeliveredClock(p)[o] + 1) \ gone) >= Quorum
+
+\* A node that is gone sends no copy and no acknowledgement, so progress can
+\* rely only on the remaining nodes.
 Fairness ==
     \A p, o \in Node :
         /\ WF_vars(Holders(o, have[p][o] + 1) \ gone # {} /\ Receive(p, o))
-        /\ WF_vars(Deliver(p, o))
+        /\ WF_vars(IsAtRemainingQuorum(p, o) /\ Deliver(p, o))
 
 Spec == Init /\ [][Next]_vars
 FairSpec == Spec /\ Fairness

@@ -131,7 +131,8 @@ export const soak = defineSoak({
       delayTicks: slowTicks,
       failoverTicks: lookupTicks + questionsMax * slowTicks,
     },
-    { kind: 'node isolated', among: replicated },
+    // A zone survives without its primary only until the secondary's copy expires, so this fault does not grow with the phases.
+    { kind: 'node isolated', among: replicated, ticks: 200 },
     { kind: 'node down', among: ['root2', 'ns2', 'shop2'] },
   ],
   recoversFrom: [

@@ -34,8 +34,8 @@ export interface Cover {
 
 export interface CoverOptions {
   readonly worldsMax: number;
-  /** Edges of waived actions are not searched for, but count if they are taken. */
-  readonly excused: (action: string) => boolean;
+  /** How many edges of an action may stay uncovered. Its edges are searched for only while more are open. */
+  readonly waived: (action: string) => number;
   readonly onProgress?: ((taken: number, total: number) => void) | undefined;
 }
 
@@ -64,9 +64,9 @@ class Coverer {
   /** `#waiting` has worlds of states with uncovered edges. `#spare` has worlds that may lead to more of them. */
   readonly #waiting: Visit[] = [];
   readonly #spare: Visit[] = [];
+  /** The number of uncovered edges out of the reached states, by action. */
+  readonly #missing = new Map<string, number>();
   #taken = 0;
-  /** The number of uncovered, unwaived edges out of the reached states. */
-  #wanted = 0;
   #worlds = 0;
   #steps = 0;
   #wrong: readonly Event[] | undefined;
@@ -92,12 +92,12 @@ class Coverer {
       const visit = this.#waiting[waiting];
       if (visit !== undefined) {
         waiting += 1;
-        if (this.#wantedIn(visit.state) === 0) {
+        if (!this.#hasWantedEdge(visit.state)) {
           this.#spare.push(visit);
           continue;
         }
       }
-      const next = visit ?? (this.#wanted > 0 ? this.#spare[spare++] : undefined);
+      const next = visit ?? (this.#wantsMore() ? this.#spare[spare++] : undefined);
       if (next === undefined) break;
       if (this.#worlds >= this.#options.worldsMax) {
         complete = false;
@@ -140,8 +140,8 @@ class Coverer {
     const known = this.#visits.get(visit.state);
     if (known === undefined) {
       this.#visits.set(visit.state, [visit]);
-      this.#wanted += this.#wantedIn(visit.state);
-    } else if (this.#wantedIn(visit.state) > 0) known.push(visit);
+      for (const { action } of this.#openIn(visit.state)) this.#count(action, 1);
+    } else if (this.#hasWantedEdge(visit.state)) known.push(visit);
     this.#waiting.push(visit);
   }
 
@@ -151,15 +151,27 @@ class Coverer {
     if (open === undefined || edge === undefined) return;
     open.delete(key);
     this.#taken += 1;
-    if (this.#visits.has(source) && !this.#options.excused(edge.action)) this.#wanted -= 1;
+    if (this.#visits.has(source)) this.#count(edge.action, -1);
   }
 
-  #wantedIn(state: State): number {
-    let count = 0;
-    for (const { action } of this.#open.get(state)?.values() ?? []) {
-      if (!this.#options.excused(action)) count += 1;
-    }
-    return count;
+  #count(action: string, change: number): void {
+    this.#missing.set(action, (this.#missing.get(action) ?? 0) + change);
+  }
+
+  #openIn(state: State): readonly Edge[] {
+    return [...(this.#open.get(state)?.values() ?? [])];
+  }
+
+  #isWanted(action: string): boolean {
+    return (this.#missing.get(action) ?? 0) > this.#options.waived(action);
+  }
+
+  #hasWantedEdge(state: State): boolean {
+    return this.#openIn(state).some(({ action }) => this.#isWanted(action));
+  }
+
+  #wantsMore(): boolean {
+    return [...this.#missing.keys()].some((action) => this.#isWanted(action));
   }
 
   #fail(visit: Visit, event: Event): void {

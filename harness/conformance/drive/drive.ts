@@ -92,7 +92,7 @@ function cover(model: Model, spec: Spec, options: DriveOptions): Covered {
   const waivers = model.refine.unrealised ?? {};
   const found = coverEdges(session, graph, {
     worldsMax,
-    excused: (action) => waivers[action] !== undefined,
+    waived: (action) => waivers[action]?.edges ?? 0,
     onProgress: (done, total) =>
       options.onProgress?.({ done, total, unit: 'edges', detail: 'edge cover' }),
   });

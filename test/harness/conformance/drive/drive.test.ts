@@ -128,6 +128,13 @@ Next ==
     expect([verdict, cover?.untaken]).toEqual(['ok', []]);
     expect(cover?.excused).toBeGreaterThan(0);
   });
+
+  it('does not end the search if its waiver covers fewer edges than are open', () => {
+    const waiver = { edges: 1, why: 'every edge out of the initial state has a waived action' };
+    const scope = { ...tallyModel().refine, unrealised: { Call: waiver, Crash: waiver } };
+    const { verdict, cover } = run({ model: { refine: scope } });
+    expect([verdict, cover?.unreached]).toEqual(['ok', 0]);
+  });
 });
 
 describe('a bug of the code', () => {

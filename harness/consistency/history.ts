@@ -130,6 +130,11 @@ export interface SequentialObject<State = unknown, Input = unknown, Output = unk
   apply(state: State, input: Input, observed?: Observed): readonly Answer<State, Output>[];
   /** A canonical string for the state: equal states have equal keys. */
   key(state: State): string;
+  /**
+   * A coarser `key` for the search of one history. Two states may share it if, in any order of the history's operations,
+   * the same observed outputs fit both. Orders of indeterminate operations that no client can tell apart then count once.
+   */
+  keyFor?(history: History<Input, Output>): (state: State) => string;
   /** Operations of different partitions never interact (locality, Herlihy and Wing 1990); default: one partition. */
   partition?(input: Input): string;
   /**

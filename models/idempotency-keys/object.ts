@@ -27,7 +27,16 @@ export const chargedOnce = (
     if (before === undefined) return [chargedTo(state, operation, creditMax)];
     return [{ state, output: before.body === body ? before.receipt : 'refused' }];
   },
-  key: ({ done }) => JSON.stringify([...done].sort(([one], [other]) => (one < other ? -1 : 1))),
+  key: (state) => keyOf(state, () => true),
+  // A receipt depends on the order of all earlier charges, but matters only if a client has seen it.
+  keyFor(history) {
+    const seen = new Set(
+      history.flatMap(({ input, output }) =>
+        input.type === 'charge' ? [`${nameOf(input.key)} ${showOutput(output)}`] : [],
+      ),
+    );
+    return (state) => keyOf(state, (name, receipt) => seen.has(`${name} ${showOutput(receipt)}`));
+  },
   isRead: ({ type }) => type === 'balance',
   describe(operation, output, outcome) {
     const result = outcome === 'ok' ? showOutput(output) : outcome;
@@ -36,6 +45,19 @@ export const chargedOnce = (
     return `charge ${key.account} ${body} with ${key.name}, valid until ${key.until} -> ${result}`;
   },
 });
+
+function keyOf(
+  { balances, done }: Accounts,
+  matters: (name: string, receipt: Receipt) => boolean,
+): string {
+  const charges = [...done].map(([name, { body, receipt }]) =>
+    JSON.stringify([name, body, matters(name, receipt) && receipt]),
+  );
+  return JSON.stringify([
+    charges.sort(),
+    [...balances].map((entry) => JSON.stringify(entry)).sort(),
+  ]);
+}
 
 function chargedTo(state: Accounts, { key, body }: Charge, creditMax: number) {
   const before = state.balances.get(key.account) ?? 0;

@@ -17,6 +17,7 @@ export class Steps {
   readonly #line: Timeline;
   readonly #object: AnyObject;
   readonly #budget: Budget;
+  readonly #keyOf: (state: unknown) => string;
   readonly #states: unknown[] = [];
   readonly #ids = new Map<string, number>();
   /** 1 for operations that the object declares read-only. */
@@ -34,6 +35,7 @@ export class Steps {
     this.#line = line;
     this.#object = object;
     this.#budget = budget;
+    this.#keyOf = object.keyFor?.(history) ?? ((state) => object.key(state));
     this.isRead = new Uint8Array(line.source.length);
     for (let operation = 0; operation < line.source.length; operation++) {
       const { input, output, outcome } = history[line.source[operation]!]!;
@@ -47,7 +49,7 @@ export class Steps {
 
   /** The state's number; the initial state's is 0. */
   #intern(state: unknown): number {
-    const key = this.#object.key(state);
+    const key = this.#keyOf(state);
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
     this.#ids.set(key, this.#states.length);
@@ -139,6 +141,7 @@ export function startingFrom(object: AnyObject, initial: unknown): AnyObject {
     apply: (state, input, observed) => object.apply(state, input, observed),
     key: (state) => object.key(state),
     describe: (input, output, outcome) => object.describe(input, output, outcome),
+    ...(object.keyFor && { keyFor: (history) => object.keyFor!(history) }),
     ...(object.partition && { partition: (input) => object.partition!(input) }),
     ...(object.isRead && { isRead: (input, output) => object.isRead!(input, output) }),
     ...(object.growth && { growth: object.growth }),

@@ -1,4 +1,5 @@
 /** The sequential object rejects what idempotency keys are there to prevent, and nothing else. */
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Condition } from '../../../harness/conformance/condition.ts';
 import { toHistory } from '../../../harness/conformance/replay/operations.ts';
@@ -25,14 +26,17 @@ function outputOf(result: string | number): unknown {
 }
 
 /** One after another, each by a process of its own; b1 costs 2, and b2 costs 3. */
-function verdictOf(...seen: readonly Seen[]): string {
-  const history = seen.map(({ key: name, body = 'b1', result }, index): Operation => {
+function historyOf(seen: readonly Seen[]): readonly Operation[] {
+  return seen.map(({ key: name, body = 'b1', result }, index): Operation => {
     const call = name === undefined ? balance('alice') : charge('alice', body, { name });
     const begun = { process: `p${index}`, input: call.operation, invoke: 2 * index };
     if (result === undefined) return { ...begun, outcome: 'info', return: Infinity };
     return { ...begun, outcome: 'ok', return: 2 * index + 1, output: outputOf(result) };
   });
-  return checkLinearizable(history, chargedOnce(6)).verdict;
+}
+
+function verdictOf(...seen: readonly Seen[]): string {
+  return checkLinearizable(historyOf(seen), chargedOnce(6), { stepsMax: 2_000_000 }).verdict;
 }
 
 const paid = { key: 'k', result: 'paid 1, 2' };
@@ -71,6 +75,33 @@ test('a charge is declined if there is no credit, and only then', () => {
   expect(verdictOf(...twice, { key: 'm', result: 'declined 3, 6' })).toBe('ok');
   expect(verdictOf(...twice, { key: 'm', result: 'paid 3, 8' })).toBe('violation');
   expect(verdictOf({ key: 'k', result: 'declined 1, 0' })).toBe('violation');
+});
+
+test('ten requests without an answer are decided without trying all their orders', () => {
+  const unanswered = [...'abcdefghij'].map((key) => ({ key }));
+  expect(verdictOf(...unanswered, { result: 5 })).toBe('violation');
+  expect(verdictOf(...unanswered, { key: 'a', result: 'declined 10, 6' })).toBe('ok');
+});
+
+test('ignoring the receipts that no client has seen changes no verdict', () => {
+  const { keyFor: _, ...exact } = chargedOnce(6);
+  const call = { key: fc.constantFrom(...'klm'), body: fc.constantFrom('b1', 'b2', 'refund') };
+  const result = fc.constantFrom(
+    'paid 1, 2',
+    'paid 2, 5',
+    'paid 2, 0',
+    'paid 3, 3',
+    'declined 3, 5',
+  );
+  const answered = fc.oneof(fc.record({ ...call, result }), fc.record({ result: fc.nat(6) }));
+  const calls = fc.tuple(
+    fc.array(fc.record(call), { minLength: 3, maxLength: 6 }),
+    fc.array(answered, { maxLength: 2 }),
+  );
+  for (const [first, then] of fc.sample(calls, { seed: 1, numRuns: 300 })) {
+    const seen = [...first, ...then];
+    expect(verdictOf(...seen)).toBe(checkLinearizable(historyOf(seen), exact).verdict);
+  }
 });
 
 /** Assumes that a call without a response was not charged. */

@@ -15,7 +15,7 @@ import type { Session } from '../../impl/leader-lease/session.ts';
 import { reusing } from '../lib/reusing.ts';
 import {
   actionsOf,
-  ended,
+  endedByCrash,
   jobs,
   leaseRecords,
   leaseState,
@@ -87,9 +87,9 @@ export const clocksMapping = spec.mapping({
     call: clockedActions,
     input: clockedActions,
     sync: clockedActions,
-    crash({ node, before }) {
-      if (storesOf(before).includes(node)) return ['StoreFails'];
-      return ended(before, node) === stutter ? stutter : ['ProtocolStep'];
+    crash(step) {
+      if (storesOf(step.before).includes(step.node)) return ['StoreFails'];
+      return endedByCrash(step) === stutter ? stutter : ['ProtocolStep'];
     },
   },
 });

@@ -134,7 +134,7 @@ export interface SequentialObject<State = unknown, Input = unknown, Output = unk
    * A coarser `key` for the search of one history. Two states may share it if, in any order of the history's operations,
    * the same observed outputs fit both. Orders of indeterminate operations that no client can tell apart then count once.
    */
-  keyFor?(history: History<Input, Output>): (state: State) => string;
+  keyFor?(history: History<Input, Output>): SequentialObject<State, Input, Output>['key'];
   /** Operations of different partitions never interact (locality, Herlihy and Wing 1990); default: one partition. */
   partition?(input: Input): string;
   /**

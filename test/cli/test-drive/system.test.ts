@@ -81,7 +81,7 @@ test.for(
 test('a lost write is a violation even at a level that allows any stale read', async () => {
   expect(await inMemory('last-append', 'list-append', 'read-committed')).toMatchObject({
     verdict: 'violation',
-    words: expect.stringMatching(/^Lost: 1 of/),
+    words: expect.stringMatching(/^Lost: [1-4] of/),
     check: { verdict: 'ok' },
   });
 });

@@ -7,8 +7,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'view.ts isChanging: ...old, ...next => ...next, ...old': noOrder,
   'ring.ts ownersOnRing: step < ring.length && owners.length < copies => owners.length < copies':
     'a view has at least as many members as copies, so the walk ends within one round',
-  "store.ts recordsOf: { type: 'view', view }, { type: 'stored', entries: all } => { type: 'stored', entries: all }, { type: 'view', view }":
-    'a server has only keys that it owns in its view, so the view deletes nothing',
   "store.ts tell: request.type === 'Read' ? { ...has, value } : has => { ...has, value }":
     'a client in its write phase does not use the value in a reply',
   'consistent-hashing.ts consistentHashing: service, ...servers => ...servers, service': noOrder,
@@ -17,7 +15,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'message.ts isNewer: (one[differing] as number) > (other[differing] as number) => (one[differing] as number) >= (other[differing] as number)':
     'the two parts differ, or both are undefined',
   'ring-service.ts join: ...next, node => node, ...next': noOrder,
-  'message.ts absent: 0 => 1 #2': 'no write has the count 0, so the rest is never compared',
   'ring.ts ringOf: nodes .toSorted() => nodes':
     'the order matters only if two virtual nodes collide and the servers were configured with different lists',
 };

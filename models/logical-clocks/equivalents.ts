@@ -14,8 +14,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'lock-program.ts lockProgram.applyEvent: indexOf => lastIndexOf': 'names are different',
   'lock-program.ts timeout: letters.length === 0 => false':
     'the timer is cancelled when nothing waits, and this line only detects a missing cancellation',
-  'lock-program.ts withRetry: was === is => false':
-    'the timer is set anew with every step: that is later, and in the simulator any time will do',
   "lock-program.ts ending: ...step.effects, { kind: 'complete', outcome } => { kind: 'complete', outcome }, ...step.effects":
     'a client that was granted the lock too soon crashes with its process, which then releases its locks',
 };

@@ -1,17 +1,11 @@
 /** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 
 export const equivalents: Readonly<Record<string, string>> = {
-  'client.ts learnOutcome: push => unshift':
-    'the outcome is stable, so a client that crashes before it has logged it gets the same one again',
   'client.ts ask: open === undefined => false':
     'its timer is cancelled wherever the operation ends; begin calls it with an operation',
-  'leader.ts nextBallot: leaders.indexOf(self) + 1 => leaders.indexOf(self) - 1':
-    'it goes up in steps of as many as there are leaders, so with two of them it comes to the same ballots',
   'leader.ts nextBallot: indexOf => lastIndexOf': 'no leader is there twice',
   "leader.ts beginBallot: persist({ rm, ballot }), ...transaction.acceptors.map((dest) => send({ type: 'Phase1a', so...1fd4bcaa => ...transaction.acceptors.map((dest) => send({ type: 'Phase1a', source: self, dest, rm, bal...d9880490":
     'a leader that crashes before it has logged the ballot has proposed nothing in it, and may begin it again',
-  'leader.ts decide: ...participants, client => client, ...participants':
-    'the order of the recipients does not matter',
   'leader.ts setVoteTimer: indexOf => lastIndexOf': 'no leader is there twice',
   "participant.ts refuse: state.phase !== 'working' => false":
     'only a working participant gets the input that its work has failed',

@@ -4,8 +4,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'table.ts emptyTable: 1 => 2':
     'versions are compared and never counted: any number will do for the first one',
   'table.ts emptyTable: 1 => 0': 'a server without a schema behaves as in the first version',
-  'server.ts serverProgram: 0 => 1': 'a server without a schema behaves as in the first version',
-  'table.ts emptyTable: 0 => 1': 'when a change begins, this is set to 0',
   'change.ts publish: indexOf => lastIndexOf': 'every stage is there once',
   'schema-evolution.ts schemaEvolution: store, runner => runner, store':
     'nodes are known by their names, and not by their places',

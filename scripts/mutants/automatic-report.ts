@@ -1,7 +1,7 @@
 /** The text report of automatic mutants: the survivors, and a summary line. */
 import { scoreOf } from '../../harness/conformance/mutants/automatic/score.ts';
 import type { AutomaticMutant, AutomaticResult } from '../../harness/conformance/result.ts';
-import { colors, count, duration, plain } from '../command/output.ts';
+import { colors, command, count, duration, plain } from '../command/output.ts';
 
 /** Whether the mutant survived and is not listed as equivalent. */
 export function isSurvivor({ status }: AutomaticMutant): boolean {
@@ -26,6 +26,34 @@ export function automaticLines(result: AutomaticResult): readonly string[] {
   const all = generated.code + generated.spec;
   return [
     `${count(mutants.length)} of ${count(all)} automatic mutants: ${numbers.join(', ')}${share}  seed ${seed}  ${duration(seconds)}`,
-    ...misjudged.map((text) => colors.magenta(plain(text))),
+    ...[...misjudged, ...lowScore(result)].map((text) => colors.magenta(plain(text))),
   ];
+}
+
+/** Only mutants of the code count for the verdict. */
+function codeMutants({ mutants }: AutomaticResult): readonly AutomaticMutant[] {
+  return mutants.filter(({ side }) => side === 'code');
+}
+
+function lowScore(result: AutomaticResult): readonly string[] {
+  if (result.verdict === 'ok' || result.misjudged.length > 0) return [];
+  const { noticed, of } = scoreOf(codeMutants(result));
+  return [
+    of === 0
+      ? 'no mutant of the code was tested'
+      : `too few mutants of the code were detected: ${count(noticed)} of ${count(of)}`,
+  ];
+}
+
+/** The command that tests the mutant with this key again, or all mutants. */
+export function reproduceAutomatic(name: string, key: string | undefined, seed?: number): string {
+  const seeded = seed === undefined ? [] : ['--seed', String(seed)];
+  const only = key === undefined ? [] : ['--only', key];
+  return command('npx', 'lockstep', 'mutants', name, '--automatic', ...seeded, ...only);
+}
+
+/** The command for a run that failed: its first survivor in the code, unless `equivalents` has errors. */
+export function reproduceAutomaticFailure(name: string, result: AutomaticResult): string {
+  const survivor = result.misjudged.length > 0 ? undefined : codeMutants(result).find(isSurvivor);
+  return reproduceAutomatic(name, survivor?.key, result.seed);
 }

@@ -4,10 +4,10 @@
  */
 import type { AutomaticMutant } from '../../harness/conformance/result.ts';
 import { exitCodeOf } from '../command/exit-codes.ts';
-import { bracket, command, print, printJson } from '../command/output.ts';
+import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
 import { runAlone } from '../verify/part-command.ts';
-import { automaticLines, isSurvivor, mutantLine } from './automatic-report.ts';
+import { automaticLines, isSurvivor, mutantLine, reproduceAutomatic } from './automatic-report.ts';
 
 export interface AutomaticCommandOptions {
   readonly seed?: number;
@@ -45,10 +45,4 @@ export async function automaticMutants(
   if (survivor !== undefined && only === undefined)
     print(reproduceAutomatic(name, survivor.key, seed));
   return exitCode;
-}
-
-/** The command that tests one mutant again. */
-export function reproduceAutomatic(name: string, key: string, seed?: number): string {
-  const seeded = seed === undefined ? [] : ['--seed', String(seed)];
-  return command('npx', 'lockstep', 'mutants', name, '--automatic', ...seeded, '--only', key);
 }

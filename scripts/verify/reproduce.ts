@@ -13,6 +13,7 @@ import type {
 } from '../../harness/conformance/result.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
 import { command } from '../command/output.ts';
+import { reproduceAutomaticFailure } from '../mutants/automatic-report.ts';
 import { saveFailure, textOfRun } from '../replay/failure-file.ts';
 import { shortPath } from '../repository.ts';
 
@@ -91,6 +92,9 @@ export function reproduceMutants(
   seed?: number,
 ): string | undefined {
   if (result.verdict === 'ok') return undefined;
+  const { automatic, killed, total } = result;
+  if (killed === total && automatic !== undefined && automatic.verdict !== 'ok')
+    return reproduceAutomaticFailure(name, automatic);
   return lockstep('mutants', name, ...(seed === undefined ? [] : ['--seed', String(seed)]));
 }
 

@@ -39,6 +39,8 @@ export class Explore {
   readonly #stepper: Stepper;
   readonly #first: ScenarioData | undefined;
   #shown: Shown | undefined;
+  /** The URL fragment of the run on screen. If the URL has another one, a link is about to be followed. */
+  #hash = '';
 
   constructor(player: Player) {
     const { stories } = player.data;
@@ -58,6 +60,7 @@ export class Explore {
   async follow(wanted: Address): Promise<void> {
     const shown = this.#shown;
     if (shown !== undefined && !shown.isLost && runOf(wanted) === runOf(shown.address)) {
+      this.#hash = location.hash;
       this.#draw(shown, wanted.step);
       if (shown.bug !== undefined) one('#stage').scrollIntoView();
       return;
@@ -71,6 +74,7 @@ export class Explore {
     const config =
       wanted.check ?? (chosen?.play === undefined ? chosen?.bug?.spec?.config : undefined);
     this.#shown = undefined;
+    this.#hash = hash;
     fill(one('#banner'), chosen && bannerOf(chosen));
     clearChecks(one('#search-result'));
     one<HTMLSelectElement>('#runs').value = chosen?.address.story ?? '';
@@ -130,8 +134,10 @@ export class Explore {
     one('#menu').hidden = true;
     one('#note').textContent = '';
     this.#explainActions();
+    if (location.hash !== this.#hash) return;
     document.body.dataset.shows = hash;
-    if (!one('#view-explore').hidden) history.replaceState(null, '', hash);
+    history.replaceState(null, '', hash);
+    this.#hash = location.hash;
   }
 
   /** This is slow, so it is computed only while the reader has it open. */

@@ -27,6 +27,7 @@ function editLink(file: string, find: string, text: string): string {
 
 const specification = 'specs/two-phase-commit/TwoPhaseCommit.tla';
 const coordinator = 'impl/two-phase-commit/coordinator.ts';
+const commitCall = { type: 'call', node: 'client', operation: { type: 'commit' } };
 const voteGuard = 'if (votes.size < state.transaction.participants.length) return undefined;';
 
 export function testFeatures(site: Site): void {
@@ -143,10 +144,7 @@ function testStage(page: () => Page): void {
   });
 
   test('goes on by itself beyond the end of a run, until the client has its answer', async () => {
-    await follow(
-      page(),
-      `#path=${packed([{ type: 'call', node: 'client', operation: { type: 'commit' } }])}`,
-    );
+    await follow(page(), `#path=${packed([commitCall])}`);
     await page().select('#stage .bar select', '10');
     await page().click('#stage [data-do=play]');
     await page().waitForFunction(
@@ -154,6 +152,18 @@ function testStage(page: () => Page): void {
     );
     expect(await textsOf(page(), '#stage .broken')).toEqual([]);
     expect(await textOf(page(), '#stage .clients')).toMatch(/committed/);
+  });
+
+  test('follows a link although the run on screen takes another step first', async () => {
+    await follow(page(), `#path=${packed([commitCall])}`);
+    await page().$eval('#stage [data-do=forth]', (next) => {
+      delete document.body.dataset.shows;
+      location.hash = '#view=explore';
+      next.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+    });
+    await page().waitForSelector('body[data-shows]');
+    expect(page().url()).toContain('#story=');
+    expect(await page().$('#banner .own')).toBeNull();
   });
 
   test('says which actions are enabled', async () => {
@@ -193,8 +203,7 @@ function testLinks(page: () => Page): void {
   );
 
   test('show the end of a run that settles after its events', async () => {
-    const call = [{ type: 'call', node: 'client', operation: { type: 'commit' } }];
-    await follow(page(), `#path=${packed(call)}&end=settled`);
+    await follow(page(), `#path=${packed([commitCall])}&end=settled`);
     const [step, steps] = (await textOf(page(), '#stage .count')).split('/');
     expect(Number(step)).toBeGreaterThan(1);
     expect(step).toBe(steps);

@@ -115,11 +115,17 @@ const leavingServers = (options: NodeOptions) => [
       leads(after) &&
       (!leads(before) || after.server.configuration !== before.server.configuration),
     ({ node, before, after: { server } }) => {
-      const [previous, latest] = configurations(server).all.slice(-2);
-      const removed =
-        previous && latest
-          ? membersOf(previous).filter((name) => !membersOf(latest).includes(name))
-          : [];
+      // A sole voter commits at once, so it may append several configurations in one step.
+      const appended = server.log
+        .slice(Math.max(0, lastIndex(before.server) - server.snapshot.index))
+        .filter((entry) => entry.configuration).length;
+      const changes = Math.max(1, appended + (leads(before) ? 0 : 1));
+      const removed = configurations(server)
+        .all.slice(-1 - changes)
+        .map(membersOf)
+        .flatMap((members, index, all) =>
+          members.filter((name) => all[index + 1]?.includes(name) === false),
+        );
       const known = leads(before) ? before.server.leaving : [];
       return (
         removed.every((name) => name === node || server.leaving.includes(name)) &&

@@ -85,6 +85,13 @@ export const scenarios: readonly Scenario[] = [
       all,
     )
     .expect(summary, 'ok, ok', 's1 leads s1 in term 1'),
+  scenario('the last voter commits a removal alone, and begins the next change in the same step')
+    .from('Ongaro 2014, section 4.1: a configuration takes effect when it is appended')
+    .play(ready, members, all, remove('s2'), all, crash('s1'), restart('s1'), synced('s1'))
+    // Both requests wait until the leader has committed an entry of its new term.
+    .play(timer('s3', 'election'), loseAll, win('s1', 's3'))
+    .play(remove('s3'), logged('c1', 's1'), add('s4', 'c2'), logged('c2', 's1'), all)
+    .expect(summary, 's1,s2,s3+, ok, ok, ok', 's1 leads s1+s4 in term 2'),
   scenario('a leader removes itself, and transfers leadership without an election timeout')
     .from('Ongaro 2014, section 4.2.2')
     .play(ready, remove('s1'), all, put('c1', 'a'), all)

@@ -2,6 +2,7 @@
  * A cart as a lattice: a growing set of facts, each at the position that the cart's owner gave it (Alvaro et al., CIDR 2011;
  * Conway et al., SoCC 2012). A removal is one more fact. The seal is the last one, and the positions before it are its manifest.
  */
+import { sortedMap } from '../lib/collections/sorted-map.ts';
 
 export type Update =
   | { readonly type: 'add'; readonly item: string; readonly quantity: number }
@@ -30,7 +31,7 @@ export function contentsOf(cart: Cart): Contents {
       quantities.set(fact.item, (quantities.get(fact.item) ?? 0) + fact.quantity);
     if (fact.type === 'remove') quantities.delete(fact.item);
   }
-  return [...quantities].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...sortedMap(quantities)];
 }
 
 /** Everything that was ever added. Monotonic: more facts only make the answer larger. */

@@ -10,6 +10,7 @@ import {
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
 import type { Message } from '../../impl/calm-cart/message.ts';
 import { linearizableWithout } from './condition.ts';
+import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -115,7 +116,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {
-    'calm-cart.ts calmCart: 256 => 255': 'the default size of a batch: any size is correct',
-  },
+  equivalents,
 });

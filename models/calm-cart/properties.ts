@@ -78,6 +78,13 @@ export const stepProperties: readonly StepProperty[] = [
         );
       }),
   ),
+  stepProperty<Replica>(
+    'an acknowledgement is logged exactly if it removes a fact from a queue',
+    (step) => received(step, 'GossipAck') !== undefined,
+    ({ before, after, effects }) =>
+      effects.some(({ kind }) => kind === 'persist') !==
+      sameData(before.unacknowledged, after.unacknowledged),
+  ),
   stepProperty<Client>(
     'a client returns only the response to its open request',
     (step) => outcomeIn(step)?.type === 'ok',
@@ -105,7 +112,9 @@ export function refusals(updatesMax: number): StepProperty {
       const operation = (step.event as { operation?: unknown }).operation as Operation;
       const facts = [...(step.before.carts.get(`${step.node} ${operation.cart}`)?.values() ?? [])];
       const isClosed = facts.length >= updatesMax || facts.some(({ type }) => type === 'seal');
-      return (outcomeIn(step)?.type === 'fail') === ('item' in operation && isClosed);
+      const outcome = outcomeIn(step);
+      if (outcome?.type === 'fail' && !outcome.reason) return 'the refusal has no reason';
+      return (outcome?.type === 'fail') === ('item' in operation && isClosed);
     },
   );
 }

@@ -98,6 +98,11 @@ export const scenarios: readonly Scenario[] = [
     )
     .play(ask('checkout'), retry, atSecond)
     .expect(results, 'add: info; checkout: 1 book, 1 lamp'),
+  scenario('a delayed checkout that was abandoned does not replace the one that waits')
+    .from('The network may reorder the requests of one client')
+    .play(add('book'), giveUp('alice'), ask('checkout'), giveUp('alice'), ask('checkout'))
+    .play(overtake('Request'), overtake('Request'), atFirst)
+    .expect(results, 'add: info; checkout: info; checkout: 1 book'),
   scenario(names.repeated)
     .from('Conway et al., SoCC 2012: a cart has one checkout')
     .play(add('book'), atFirst, ask('checkout'), atFirst, reboot('alice'))

@@ -55,8 +55,9 @@ export function complaintsOf({
   ].join('\n\n');
 }
 
-function ofAutomatic({ verdict, mutants, misjudged }: AutomaticResult): readonly string[] {
+function ofAutomatic({ verdict, mutants, misjudged, failure }: AutomaticResult): readonly string[] {
   if (verdict === 'ok') return [];
+  if (failure !== undefined) return [`the unmutated code fails: ${failure.summary}`];
   const problems = mutants.flatMap(({ key, status, reason = '' }) => {
     if (status === 'survived') return [`survived: ${key}: ${reason}`];
     return status === 'stillborn' ? [`does not compile: ${key}: ${reason}`] : [];

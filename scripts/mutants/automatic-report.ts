@@ -26,7 +26,7 @@ export function automaticLines(result: AutomaticResult): readonly string[] {
   const all = generated.code + generated.spec;
   return [
     `${count(mutants.length)} of ${count(all)} automatic mutants: ${numbers.join(', ')}${share}  seed ${seed}  ${duration(seconds)}`,
-    ...[...misjudged, ...lowScore(result)].map((text) => colors.magenta(plain(text))),
+    ...[...misjudged, ...causeOf(result)].map((text) => colors.magenta(plain(text))),
   ];
 }
 
@@ -35,7 +35,8 @@ function codeMutants({ mutants }: AutomaticResult): readonly AutomaticMutant[] {
   return mutants.filter(({ side }) => side === 'code');
 }
 
-function lowScore(result: AutomaticResult): readonly string[] {
+function causeOf(result: AutomaticResult): readonly string[] {
+  if (result.failure !== undefined) return [`the unmutated code fails: ${result.failure.summary}`];
   if (result.verdict === 'ok' || result.misjudged.length > 0) return [];
   const { noticed, of } = scoreOf(codeMutants(result));
   return [

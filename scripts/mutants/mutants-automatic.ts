@@ -7,6 +7,7 @@ import { exitCodeOf } from '../command/exit-codes.ts';
 import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
 import { runAlone } from '../verify/part-command.ts';
+import { reproduceFailure } from '../verify/reproduce.ts';
 import { automaticLines, isSurvivor, mutantLine, reproduceAutomatic } from './automatic-report.ts';
 
 export interface AutomaticCommandOptions {
@@ -42,7 +43,8 @@ export async function automaticMutants(
   for (const text of automaticLines(result)) print(text);
   print(bracket(result.verdict));
   const [survivor] = result.mutants.filter(isSurvivor);
-  if (survivor !== undefined && only === undefined)
+  if (result.failure !== undefined) print(reproduceFailure(name, result.failure));
+  else if (survivor !== undefined && only === undefined)
     print(reproduceAutomatic(name, survivor.key, seed));
   return exitCode;
 }

@@ -93,6 +93,7 @@ export function reproduceMutants(
 ): string | undefined {
   if (result.verdict === 'ok') return undefined;
   const { automatic, killed, total } = result;
+  if (automatic?.failure !== undefined) return reproduceFailure(name, automatic.failure);
   if (killed === total && automatic !== undefined && automatic.verdict !== 'ok')
     return reproduceAutomaticFailure(name, automatic);
   return lockstep('mutants', name, ...(seed === undefined ? [] : ['--seed', String(seed)]));

@@ -212,7 +212,11 @@ export function mutantsPart(
 }
 
 /** The score for each operator, and the list of surviving and equivalent mutants. */
-function automaticPart({ mutants, generated, misjudged, seed }: AutomaticResult): Markup {
+function automaticPart({ mutants, generated, misjudged, seed, failure }: AutomaticResult): Markup {
+  const problems = [
+    ...(failure ? [`the unmutated code fails: ${failure.summary}`] : []),
+    ...misjudged,
+  ];
   const { noticed, of } = scoreOf(mutants);
   const operators = [...new Set(mutants.map(({ operator }) => operator))].sort();
   const rows = operators.map((name) => {
@@ -221,7 +225,7 @@ function automaticPart({ mutants, generated, misjudged, seed }: AutomaticResult)
   });
   const listed = mutants.filter(({ status }) => status === 'survived' || status === 'equivalent');
   return markup`<h3>automatic mutants <small>${noticed} of ${of} killed; ${count(mutants.length)} of ${count(generated.code + generated.spec)} tried, seed ${seed}</small></h3>
-${bars(rows)}${misjudged.map((text) => markup`<p class="short">${text}</p>`)}${
+${bars(rows)}${problems.map((text) => markup`<p class="short">${text}</p>`)}${
   listed.length === 0
     ? ''
     : markup`<div class="scroll"><table><thead><tr><th>location<th>change<th>status<th>reason</tr></thead><tbody>${listed.map(

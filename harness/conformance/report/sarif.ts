@@ -60,7 +60,7 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
   const { mutants: automatic = [], misjudged = [] } = mutants.automatic ?? {};
   return [
     ...check.filter((each) => !isAsExpected(each)).map((each) => ofCheck(name, each)),
-    ...[replay, refine, drive]
+    ...[replay, refine, drive, mutants.automatic]
       .flatMap((part) => part?.failure ?? [])
       .map((failure) => ofFailure(name, failure, placeOf)),
     ...replay.shortfalls.map((text) => warning('replay', text, placeOf(name, 'evidence:'))),

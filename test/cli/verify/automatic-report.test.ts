@@ -27,6 +27,19 @@ test('a low score is reported for the code alone', () => {
   expect(automaticLines(misjudged).join('\n')).not.toContain(cause);
 });
 
+test('a failure of the unmutated code is reported in place of the score', () => {
+  const failure = {
+    kind: 'invariant',
+    name: 'Inv',
+    summary: 'Inv is violated',
+    story: '',
+    events: [],
+  } as const;
+  const text = automaticLines({ ...automatic, verdict: 'violation', failure }).join('\n');
+  expect(text).toContain('the unmutated code fails: Inv is violated');
+  expect(text).not.toContain('too few');
+});
+
 test.each([
   ['a survivor in the code', 3, automatic, '--automatic --seed 7 --only retry'],
   ['a wrong entry of equivalents', 3, misjudged, '--automatic --seed 7'],

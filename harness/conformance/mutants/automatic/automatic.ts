@@ -5,8 +5,15 @@
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
+import { verdictOfFailure } from '../../explain/failure.ts';
 import type { Model } from '../../model.ts';
-import type { AutomaticMutant, AutomaticResult, OnProgress, Verdict } from '../../result.ts';
+import type {
+  AutomaticMutant,
+  AutomaticResult,
+  Failure,
+  OnProgress,
+  Verdict,
+} from '../../result.ts';
 import { checkBySoak } from '../../soak/soak-mutant.ts';
 import { withImports } from '../imported-file.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from '../module-graph.ts';
@@ -90,7 +97,8 @@ export async function mutateAutomatically(
   const compiler = await loadCompiler();
   const all = [...codeOf(options, compiler), ...specOf(options)];
   const sample = inSampleOrder(chosen(all, options), seed).slice(0, options.budget);
-  const context = createContext(model, options, compiler);
+  const failures: Failure[] = [];
+  const context = createContext(model, options, compiler, (failure) => failures.push(failure));
   const mutants: AutomaticMutant[] = [];
   const { seconds: secondsMax = Number.POSITIVE_INFINITY, living = sample.length } = options;
   const checkedCount = () => mutants.filter(({ status }) => status !== 'stillborn').length;
@@ -115,13 +123,17 @@ export async function mutateAutomatically(
     }
   }
   const misjudged = misjudgedOf(model, all, mutants);
+  const [failure] = failures.sort((a, b) => a.events.length - b.events.length);
   return {
-    verdict: verdictOf(mutants, misjudged, options.effort ?? 'full'),
+    verdict: failure
+      ? verdictOfFailure(failure)
+      : verdictOf(mutants, misjudged, options.effort ?? 'full'),
     seconds: elapsed(),
     seed,
     generated: { code: countOf(all, 'code'), spec: countOf(all, 'spec') },
     mutants,
     misjudged,
+    ...(failure && { failure }),
   };
 }
 
@@ -185,7 +197,12 @@ interface Context {
   stepsMax: number;
 }
 
-function createContext(model: Model, options: AutomaticOptions, compiler: Compiler): Context {
+function createContext(
+  model: Model,
+  options: AutomaticOptions,
+  compiler: Compiler,
+  onFailure: (failure: Failure) => void,
+): Context {
   const { seed, refineSpec, replaySpec, effort = 'full' } = options;
   const graph = createModuleGraph(
     options.host,
@@ -208,7 +225,13 @@ function createContext(model: Model, options: AutomaticOptions, compiler: Compil
       const { worlds, newWorlds, known, histories } = bounds[how];
       const recorded = { worlds: Math.min(worlds, model.refine.worldsMax), histories: known, seed };
       const calls = recordCalls(baseline(), recorded);
-      return createCodeMutantChecker(baseline(), calls, { seed, histories, newWorlds, control });
+      return createCodeMutantChecker(baseline(), calls, {
+        seed,
+        histories,
+        newWorlds,
+        control,
+        onFailure,
+      });
     };
     return (control) => {
       checker ??= make(control);

@@ -12,7 +12,7 @@ import { failingScenario } from '../../replay/play-scenario.ts';
 import { defaultSeed, replay, replayEvents } from '../../replay/replay.ts';
 import { checksOf, type Run } from '../../replay/run.ts';
 import { strict } from '../../replay/stage.ts';
-import { inVariation, varies } from '../../replay/variation.ts';
+import { inVariation, variationOf, varies } from '../../replay/variation.ts';
 import type { Failure, ReplayResult } from '../../result.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
@@ -43,6 +43,8 @@ export interface CodeMutantOptions {
    * kills nothing. Default: the model's own programs.
    */
   readonly control?: Protocols | undefined;
+  /** Called if the events of a mutant's run also fail with the model's own programs. That is a finding about the protocol. */
+  readonly onFailure?: (failure: Failure) => void;
 }
 
 export interface CodeMutantChecker {
@@ -61,11 +63,15 @@ export function createCodeMutantChecker(
   const inReplay = { ...noReport, cache: caches.replay };
   const kill = (failure: Failure, scope: 'refine' | 'replay', how = ''): MutantOutcome => {
     baseline.install(options.control);
+    const replayed = (): Failure | undefined =>
+      replayEvents(inVariation(model, failure), specs.replay, failure.events, inReplay);
     const unmutated =
-      scope === 'refine'
-        ? refineEvents(model, specs.refine, failure.events, inRefine)
-        : replayEvents(inVariation(model, failure), specs.replay, failure.events, inReplay);
+      scope === 'refine' ? refineEvents(model, specs.refine, failure.events, inRefine) : replayed();
     if (unmutated !== undefined) {
+      // The refine scope has an exhaustive check of its own, but this history may be new.
+      baseline.install();
+      const own = scope === 'replay' ? replayed() : undefined;
+      if (own !== undefined) options.onFailure?.({ ...own, ...variationOf(failure) });
       return { status: 'faulty', why: `the unmutated code fails too: ${unmutated.summary}` };
     }
     const { events } = failure;

@@ -12,6 +12,7 @@ import {
   metered,
 } from '../../../../../harness/conformance/mutants/automatic/step-limit.ts';
 import type { ModuleHost } from '../../../../../harness/conformance/mutants/module-graph.ts';
+import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
 import { cases, isWhole } from '../../../../effort.ts';
 import { model } from '../../tally-mutants.ts';
 import { model as soaked } from '../../tally-soaked.ts';
@@ -56,6 +57,21 @@ describe('automatic mutants', () => {
       ['tally.ts handle: log, answer => answer, log', 'killed', 'refine: step Finish'],
     ]);
     expect(swapped).toMatchObject({ verdict: 'ok', misjudged: [] });
+  });
+
+  it('report a history that the unmutated code fails too as a violation', async () => {
+    const never = stepProperty(
+      'no message is delivered',
+      () => true,
+      ({ event }) => event.type !== 'deliver',
+    );
+    const wrong = { ...model, stepProperties: [never] };
+    const result = await mutateAutomatically(wrong, {
+      ...options,
+      only: 'finish:',
+      effort: 'sample',
+    });
+    expect(result).toMatchObject({ verdict: 'violation', failure: { name: never.name } });
   });
 
   it('meet the soak before they count as survivors', async () => {

@@ -1,5 +1,5 @@
 /** An automatic mutant is a reloaded copy of the code. That alone must not count as a kill. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { defineSettings } from '../../../../../harness/conformance/define-model.ts';
 import {
   baselineOf,
@@ -33,9 +33,10 @@ const model = { ...base, stepProperties: [isKnown], replay: { ...base.replay, se
 const baseline = baselineOf(model, { replay: tallySpec('replay'), refine: tallySpec('refine') });
 const calls = recordCalls(baseline, { worlds: 20, histories: 2 });
 
+const onFailure = vi.fn();
+const options = { histories: 12, newWorlds: 20, onFailure };
 const statusOf = (mutant: Protocols, control?: Protocols) =>
-  createCodeMutantChecker(baseline, calls, { histories: 12, newWorlds: 20, control }).check(mutant)
-    .status;
+  createCodeMutantChecker(baseline, calls, { ...options, control }).check(mutant).status;
 const copyWith = (inSetting: () => Protocol): Protocols => ({
   refine: { ...base.refine.protocol },
   replay: { ...protocol },
@@ -52,4 +53,6 @@ test('a failure that the reloaded, unmutated code has too is not a kill', () => 
     return { ...own, program: (node) => ({ ...own.program(node), receive: () => undefined }) };
   });
   expect([statusOf(deaf), statusOf(deaf, deaf)]).toEqual(['killed', 'faulty']);
+  // The model's own programs pass, so nothing is reported about the protocol.
+  expect(onFailure).not.toHaveBeenCalled();
 });

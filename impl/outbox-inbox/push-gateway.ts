@@ -60,7 +60,10 @@ function store(setting: Setting, state: Broker, event: OrderEvent): GatewayStep 
   return thenDeliver(setting, step, messages.size);
 }
 
-/** A batch is confirmed when all its events are durable. */
+/**
+ * A batch is confirmed when all its events are durable. The queue's quota can refuse one if the broker has been changed to
+ * `pull` and a relay still uses the gateway. The relay then publishes the batch again.
+ */
 export function storeBatch(
   setting: Setting,
   state: Broker,
@@ -72,6 +75,7 @@ export function storeBatch(
     events,
     (next, event) => store(setting, next, event),
   );
+  if (events.some(({ number }) => messageFor(step.state, number) === undefined)) return step;
   const confirmation = send({ type: 'Published', source: setting.broker, dest, last });
   return { state: step.state, effects: [...step.effects, confirmation] };
 }

@@ -151,4 +151,25 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 'soak',
   },
+  {
+    name: 'the gateway confirms a batch that the quota refused',
+    source: 'a fault of an earlier version, during a change from push to pull',
+    harm: 'The cursor passes an event that the broker lacks, and its change is lost.',
+    code: [
+      patch(
+        'impl/outbox-inbox/push-gateway.ts',
+        'storeBatch',
+        'messageFor(step.state, number) === undefined',
+        'false',
+      ),
+    ],
+    shownBy: 34,
+  },
+  {
+    name: 'the options are not validated',
+    source: 'a missing check of the configuration',
+    harm: 'With a batch of 0 the cluster starts, and no change ever reaches the warehouse.',
+    code: [patch('impl/outbox-inbox/outbox-inbox.ts', 'outboxInbox', 'checkPositive(', 'void (')],
+    shownBy: 'invalid options are refused',
+  },
 ];

@@ -18,7 +18,7 @@ export function queuedAt(broker: Broker | undefined) {
 const readsOf = (step: NodeStep) => sent(step, 'Poll', 'Tail');
 
 /** Undefined in the fixed scopes, whose nodes then supply their own. */
-type Limits = Pick<Cluster, 'batch' | 'backlogMax'> | undefined;
+type Limits = Pick<Cluster, 'batch' | 'backlogMax' | 'delivery'> | undefined;
 
 const invariantsOf = (limits: Limits) => [
   nodeInvariant<Shop>(
@@ -39,6 +39,12 @@ const invariantsOf = (limits: Limits) => [
       );
     },
   ),
+  // No history fills a queue of the default size.
+  nodeInvariant<Broker>(
+    'with pull, the quota of the queue is backlogMax',
+    (_, node) => node === 'broker',
+    ({ setting }) => limits?.delivery !== 'pull' || setting.quota === limits.backlogMax,
+  ),
 ];
 
 const ofShop = (limits: Limits) => [
@@ -52,13 +58,26 @@ const ofShop = (limits: Limits) => [
       const readable = [...outbox.values()]
         .filter(({ number }) => blocking.every((other) => other > number))
         .slice(0, limits?.batch ?? setting.batch);
-      const waits = setting.capture === 'polling' || tailing.has(request?.source ?? '');
+      const mustWait = setting.capture === 'tailing' && readable.length === 0;
       return (
         done >= (request?.published ?? 0) &&
         sameData(sent(step, 'Next')[0]?.events ?? [], readable) &&
-        (readable.length > 0 || waits)
+        tailing.has(request?.source ?? '') === mustWait
       );
     },
+  ),
+  stepProperty<Shop>(
+    'a read by a relay writes a record only if it moves the cursor',
+    (step) => (received(step, 'Poll') ?? received(step, 'Tail')) !== undefined,
+    ({ before, after, effects }) =>
+      after.done > before.done || effects.every(({ kind }) => kind !== 'persist'),
+  ),
+  // A client may have abandoned an earlier request, which was then never committed.
+  stepProperty<Shop>(
+    'the shop confirms only the last committed request of a client',
+    (step) => sent(step, 'Changed').length > 0,
+    (step) =>
+      sent(step, 'Changed').every(({ dest, request }) => step.after.requests.get(dest) === request),
   ),
   stepProperty<Shop>(
     'a commit is reported at once to its client and, once, to each waiting relay',
@@ -100,7 +119,7 @@ const ofRelays = [
 
 const ofDelivery = (limits: Limits) => [
   stepProperty<Broker>(
-    'the gateway delivers an event when it enters the prefetch window, and none beyond it',
+    'the gateway delivers an event once when it enters the prefetch window, and none beyond it',
     (step) => {
       const message = received(step, 'Publish') ?? received(step, 'Acknowledge');
       return message !== undefined && !('held' in message);
@@ -114,10 +133,11 @@ const ofDelivery = (limits: Limits) => [
           .map((message) => eventOf(message).number),
       );
       const pushed = sent(step, 'Deliver').map((one) => ('event' in one ? one.event.number : 0));
-      return (
-        pushed.every((number) => after.includes(number)) &&
-        after.every((number) => before.includes(number) || pushed.includes(number))
-      );
+      const entered = after.filter((number) => !before.includes(number));
+      // A late acknowledgement may delete a copy beyond the window. The gateway may then repeat the window's last event.
+      const isLate =
+        queuedAt(step.after).length < queuedAt(step.before).length && sameData(before, after);
+      return sameData(pushed, entered) || (isLate && sameData(pushed, after.slice(-1)));
     },
   ),
   stepProperty<Warehouse>(

@@ -6,6 +6,7 @@ import {
   similarNames,
   type World,
 } from 'lockstep/model';
+import { probes } from './probes.ts';
 import { propertiesOf } from './properties.ts';
 import {
   type Cluster,
@@ -40,7 +41,8 @@ export const settings = defineSettings({
   scope: (cluster) => ({
     protocol: protocolFor(cluster),
     timed: timedOf(cluster),
-    ...propertiesOf(cluster),
+    invariants: propertiesOf(cluster).invariants,
+    stepProperties: [...propertiesOf(cluster).stepProperties, ...probes],
     // One relay is enough.
     survives: cluster.relays > 1 ? [nodeNames('relay', cluster.relays - 1)] : [],
     constants: { Tailing: cluster.capture === 'tailing' },

@@ -5,4 +5,10 @@ export const equivalents: Readonly<Record<string, string>> = {
     'after a crash in between the message is on the disks of a majority, and is delivered then',
   "delivery.ts deliver: state.setting.order === 'causal' && !covers(state.delivered, past) => !covers(state.delivered, past)":
     'causal order is a FIFO order',
+  'member.ts emptyMember: 0 => 1 #2':
+    'the counter of the random generator may start anywhere: that only selects other random peers, as another seed does',
+  'peers.ts nextPeers: ...visited, ...peers => ...peers, ...visited':
+    '`visited` is a set: it is volatile, and only tested for membership',
+  'peers.ts nextPeers: ...waiting, ...peers => ...peers, ...waiting':
+    'the same peers get the same digest in the same step, and the order of sends to different peers is free',
 };

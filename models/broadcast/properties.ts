@@ -26,6 +26,8 @@ import type {
   Message,
   MessageOf,
 } from '../../impl/broadcast/message.ts';
+import { isMajority } from '../../impl/lib/quorum.ts';
+import { operationBytesMax, sizeOf } from '../../impl/lib/validation/shape.ts';
 
 type Step = NodeStep<Member>;
 
@@ -64,11 +66,12 @@ function sent<Type extends Message['type']>(effects: readonly Effect[], type: Ty
   );
 }
 
-function storedIn({ effects }: Step): readonly AppMessage[] {
-  const records = effects.flatMap((one) =>
-    one.kind === 'persist' ? (one.record as DiskRecord) : [],
-  );
-  return records.flatMap((record) => (record.type === 'held' ? record.post : []));
+function writtenIn({ effects }: Step): readonly DiskRecord[] {
+  return effects.flatMap((one) => (one.kind === 'persist' ? (one.record as DiskRecord) : []));
+}
+
+function storedIn(step: Step): readonly AppMessage[] {
+  return writtenIn(step).flatMap((record) => (record.type === 'held' ? record.post : []));
 }
 
 const messageOf = ({ event }: Step): Message | undefined =>
@@ -84,6 +87,21 @@ function reachFanout(messages: readonly Message[], candidates: readonly NodeId[]
   const wanted = Math.min(state.setting.fanout, candidates.length);
   return peers.length === wanted && chosen.length === wanted;
 }
+
+/** Whether the node may announce this many messages of the origin with this index as stable. */
+function isStable(state: Member, index: number, count: number): boolean {
+  const { nodes, kind } = state.setting;
+  const having = nodes.filter((node) => (knownOf(state, node)[index] ?? 0) >= count);
+  if (kind === 'uniform' && !isMajority(having.length, nodes.length)) return false;
+  return remainingIn(state).every((node) => having.includes(node));
+}
+
+function isSameSet(some: readonly NodeId[], others: readonly NodeId[]): boolean {
+  return some.toSorted().join() === others.toSorted().join();
+}
+
+const bytesOf = (deliveries: readonly Delivery[]): number =>
+  deliveries.reduce((sum, delivery) => sum + sizeOf(delivery), 0);
 
 export const invariants = [
   nodeInvariant<Member>(
@@ -165,7 +183,29 @@ export const stepProperties = [
     ({ before, effects }) => reachFanout(sent(effects, 'Compare'), laggingIn(before), before),
   ),
   stepProperty<Member>(
-    'the random generator advances whenever a relay leaves out a peer',
+    'anti-entropy contacts a peer again only in its next pass over all peers',
+    ({ event, effects }) => event.type === 'timer' && effects.length > 0,
+    ({ before, after, effects }) => {
+      const peers = sent(effects, 'Compare').map(({ dest }) => dest);
+      const repeated = peers.filter((peer) => before.visited.includes(peer));
+      const visited = [...before.visited, ...peers];
+      const isPassOver = laggingIn(before).every((peer) => visited.includes(peer));
+      if (isPassOver) return isSameSet(after.visited, repeated);
+      return repeated.length === 0 && isSameSet(after.visited, visited);
+    },
+  ),
+  stepProperty<Member>(
+    'a digest announces every stable message, with the uniform kind once a majority has it',
+    (step) => messageOf(step) !== undefined && !isRemoved(step.before),
+    ({ after, effects }) =>
+      [...sent(effects, 'Ack'), ...sent(effects, 'Compared')].every(({ stable }) =>
+        stable.every(
+          (count, index) => isStable(after, index, count) && !isStable(after, index, count + 1),
+        ),
+      ),
+  ),
+  stepProperty<Member>(
+    'the random generator counts one draw for each relay that leaves out a peer',
     (step) => storedIn(step).length > 0,
     (step) => {
       const { before, after } = step;
@@ -175,7 +215,7 @@ export const stepProperties = [
           remainingIn(after).filter((peer) => lacks(after, peer, post)).length >
             after.setting.fanout,
       );
-      return after.draws >= before.draws + choices.length;
+      return after.draws === before.draws + choices.length;
     },
   ),
   stepProperty<Member>(
@@ -197,7 +237,7 @@ export const stepProperties = [
       keptOf(before, before.self).length >= before.setting.window,
   ),
   stepProperty<Member>(
-    'a poll returns every delivery that is in the inbox and not acknowledged',
+    'a poll returns every delivery that is in the inbox and not acknowledged, or as many as fit into a reply',
     (step) => operationOf(step)?.type === 'poll',
     (step) => {
       const { before, after } = step;
@@ -205,8 +245,25 @@ export const stepProperties = [
       const outcome = outcomeOf(step);
       if (position > deliveredCount(before)) return outcome?.type === 'fail';
       const gone = Math.max(position, deliveredCount(before) - before.inbox.length);
-      const count = outcome?.type === 'ok' ? (outcome.output as readonly Delivery[]).length : -1;
-      return count === deliveredCount(after) - gone;
+      if (outcome?.type !== 'ok') return false;
+      const reply = outcome.output as readonly Delivery[];
+      if (reply.some((delivery, index) => delivery.position !== gone + index + 1)) return false;
+      if (bytesOf(reply) > operationBytesMax) return `the reply has ${bytesOf(reply)} bytes`;
+      return (
+        reply.length === deliveredCount(after) - gone ||
+        bytesOf(after.inbox.slice(0, reply.length + 1)) > operationBytesMax
+      );
+    },
+  ),
+  stepProperty<Member>(
+    "a subscriber's poll that acknowledges nothing new writes no acknowledgement",
+    (step) => operationOf(step)?.type === 'poll' && step.before.isSubscribed,
+    (step) => {
+      const { after: acknowledged } = operationOf(step) as Poll;
+      return (
+        step.before.inbox.some(({ position }) => position <= acknowledged) ||
+        writtenIn(step).every(({ type }) => type !== 'acknowledged')
+      );
     },
   ),
 ];

@@ -3,6 +3,7 @@ import {
   type Event,
   type FinishedRun,
   type Move,
+  type Moves,
   type RunCheck,
   type Scenario,
   scenario,
@@ -11,7 +12,7 @@ import {
 } from 'lockstep/model';
 import type { Message } from '../../impl/broadcast/message.ts';
 import { deliveredTo, eventsByNodeOf, settled } from './deliveries.ts';
-import { repliesOf } from './mapping.ts';
+import { postsOf, repliesOf } from './mapping.ts';
 import { poll, remove, say } from './workload.ts';
 
 /** `question to carol`: the oldest copy of it that goes there. `Ack to carol`: the oldest message of this type. */
@@ -198,6 +199,29 @@ export const scenarios: readonly Scenario[] = [
     .play(poll('bob', 0), crash('bob'), restart('bob'), poll('bob', 1))
     .play(crash('bob'), restart('bob'), poll('bob', 0), poll('bob', 2))
     .expect(polled, 'none; 1 one, 2 two; 2 two; 2 two; none'),
+  scenario('Bob is removed while his full inbox holds back a copy, and a poll does not store it')
+    .from('a removed node takes no further part, but its application may empty the inbox')
+    .play(poll('bob', 0))
+    .play([...'abcd'].flatMap((value): Moves => [say('alice', value), 'settle']))
+    .play([...'efgh'].flatMap((value): Moves => [say('carol', value), 'settle']))
+    .play(say('alice', 'i'), arrive('i to bob'), remove('bob', 'bob'), poll('bob', 7))
+    .expect(polled, 'none; 8 h')
+    .expect(({ world }) => `${postsOf(world, 'bob').length} stored`, '8 stored'),
+  scenario(
+    'Carol is removed while she is alive, and still stores a message that Alice calls stable',
+  )
+    .from('a digest calls a message stable without regard to the nodes that its sender has removed')
+    .play(say('carol', 'question'), lose('question to alice'), arrive('question to bob'))
+    .play(say('bob', 'answer'), arrive('answer to alice'), loseAll)
+    // Alice cannot deliver the answer yet, so she keeps it although it is stable for her.
+    .play(remove('alice', 'carol'), gossip('carol'), arrive('Compare to alice'))
+    .play(arrive('Compared to carol', 'answer to carol'))
+    .settle()
+    .check(
+      settledWith(
+        'alice: question, answer; bob: question, answer; carol: question, answer; 18 messages, 1 timers',
+      ),
+    ),
   scenario('two concurrent messages are delivered in two orders')
     .from('total order needs consensus: raft')
     .play(say('alice', 'one'), say('bob', 'two'), arrive('one to bob', 'two to alice'))

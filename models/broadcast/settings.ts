@@ -1,4 +1,4 @@
-/** The drawn settings of random histories: every option, larger groups, and the removal of up to half of their nodes. */
+/** The drawn settings of random histories: every option, larger groups, and the removal of nodes. */
 import { defineSettings, minoritiesOf } from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
 import { majority } from '../../impl/lib/quorum.ts';
@@ -23,17 +23,19 @@ export const settings = defineSettings({
     }),
   scope({ size, removes, ...options }) {
     const nodes = names.slice(0, size);
-    const removalsMax = Math.floor(size / 2);
-    // Only the uniform kind guarantees anything about a node that is lost permanently.
+    // Only the uniform kind guarantees anything about a sender that is lost permanently. The others need no majority.
     const isUniform = options.kind === 'uniform';
+    const removalsMax = isUniform ? Math.floor(size / 2) : size - 2;
+    const mayFail = removes ? nodes.slice(isUniform ? 1 : 2) : [];
+    const senders = isUniform ? nodes : nodes.filter((node) => !mayFail.includes(node));
     return {
       protocol: broadcastGroup({ nodes, ...options }),
       workload: anything({
         // The specification has causal order, which is the same as FIFO order for a single sender.
-        senders: options.order === 'fifo' ? nodes.slice(0, 1) : nodes,
+        senders: options.order === 'fifo' ? nodes.slice(0, 1) : senders,
         messagesMax: 4,
         pollsMax: 2,
-        mayFail: removes && isUniform ? nodes.slice(1) : [],
+        mayFail,
         removalsMax,
       }),
       survives: isUniform ? minoritiesOf(nodes) : [],

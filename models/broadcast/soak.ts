@@ -7,9 +7,10 @@ import {
   type SoakView,
 } from 'lockstep/model';
 import { broadcastGroup } from '../../impl/broadcast/broadcast.ts';
-import { isRemoved, keptOf, type Member } from '../../impl/broadcast/member.ts';
+import { isRemoved, keptOf, type Member, type MemberStep } from '../../impl/broadcast/member.ts';
 import type { Operation } from '../../impl/broadcast/member-program.ts';
 import type { Delivery } from '../../impl/broadcast/message.ts';
+import { operationBytesMax, sizeOf } from '../../impl/lib/validation/shape.ts';
 import { roundsPerPeer } from './properties.ts';
 import { remove } from './workload.ts';
 
@@ -18,7 +19,7 @@ interface Setting {
   readonly window: number;
   /** Whether the group has one more node, which is removed. */
   readonly removes?: boolean;
-  /** Whether every second call is a poll. */
+  /** Whether every second call is a poll. Then the messages are large during the transient faults. */
   readonly polls?: boolean;
   /** If given, the group gossips, and its broadcast is reliable and FIFO. */
   readonly fanout?: number;
@@ -36,6 +37,12 @@ const largeWindow = 1_000;
 /** A comparison begins within one period. It, the copies and their acknowledgements take two round trips. */
 const repairTicks = gossipTicks + 2 * roundTripTicks;
 
+/** Four deliveries of this value fill a reply exactly. */
+const largeValue = 'x'.repeat(
+  operationBytesMax / 4 -
+    sizeOf({ position: 1, origin: 'n1', number: 1, value: '' } satisfies Delivery),
+);
+
 /** A node may lack a window of each origin, and gets at least one window in each repair. */
 const catchUpTicks = ({ size }: Setting): number => size * repairTicks;
 
@@ -51,13 +58,30 @@ function membersIn({ setting, state }: SoakView<Setting>): readonly Member[] {
 
 /** The application processes the reply to its last poll, and acknowledges it with the next one. */
 function load(view: SoakClientView<Setting, Processed>): Operation {
-  const { setting, memory, client, last, calls, sequence } = view;
+  const { setting, memory, client, last, calls, sequence, phase } = view;
   const before = memory.get(client) ?? [];
   const output = last?.outcome?.type === 'ok' ? last.outcome.output : undefined;
   const processed = Array.isArray(output) ? [...before, ...output] : before;
   memory.set(client, processed);
   if (setting.polls && calls % 2 === 0) return { type: 'poll', after: processed.length };
-  return { type: 'broadcast', value: `v${sequence}` };
+  const isLarge = setting.polls && phase === 'transient faults';
+  return { type: 'broadcast', value: isLarge ? largeValue : `v${sequence}` };
+}
+
+/** The peers to which a gossiping node would send its next `count` broadcasts, if it heard nothing in between. */
+function nextRelays(
+  { protocol }: SoakView<Setting>,
+  member: Member,
+  count: number,
+): readonly NodeId[] {
+  const program = protocol.program(member.self);
+  const peers: NodeId[] = [];
+  for (let state = member, calls = 0; calls < count; calls++) {
+    const step = program.call?.(state, { type: 'broadcast', value: 'next' }) as MemberStep;
+    state = step.state;
+    peers.push(...step.effects.flatMap((one) => (one.kind === 'send' ? one.message.dest : [])));
+  }
+  return peers;
 }
 
 /** Every node relays a message to every other, or to `fanout` of them and one more in a repair. Each copy is acknowledged. */
@@ -142,6 +166,19 @@ export const soak = defineSoak({
         const counts = new Set(members.map(({ delivered }) => delivered.join()));
         return counts.size === 1 && members.every(({ kept }) => kept.flat().length === 0);
       },
+    },
+    {
+      // Of 100 fair choices of two peers among four, a peer gets 50 with a standard deviation of 5.
+      name: 'gossip gives each peer at least half of its fair share of the relays',
+      at: 'rest',
+      holds: (view) =>
+        view.setting.fanout === undefined ||
+        membersIn(view).every((member) => {
+          const relays = nextRelays(view, member, 100);
+          const peers = sendersOf(view.setting).filter((node) => node !== member.self);
+          const share = relays.length / peers.length;
+          return peers.every((peer) => relays.filter((dest) => dest === peer).length >= share / 2);
+        }),
     },
     {
       name: 'each application has processed every position once, and each origin in order',

@@ -10,7 +10,8 @@
 (* inbox keeps only the newest messages.                                   *)
 (*                                                                         *)
 (* Not modelled: which message is delivered next (CausalBroadcast.tla),    *)
-(* and the backpressure of a full inbox, which only delays deliveries.     *)
+(* the backpressure of a full inbox, which only delays deliveries, and the *)
+(* byte limit of a reply, which leaves the rest for a later poll.          *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 

@@ -193,7 +193,7 @@ export const mutants: readonly Mutant[] = [
     source: 'a bounded queue without backpressure',
     harm: 'A slow application misses messages.',
     code: [patch(member, 'withDelivery', 'state.isSubscribed ? inbox : ', '')],
-    shownBy: 45,
+    shownBy: 2,
     spec: brokenSpec('MCInboxBrokenOverflow.cfg', 'AtLeastOnceProp'),
   },
   {

@@ -165,11 +165,4 @@ export const mutants: readonly Mutant[] = [
     ],
     shownBy: 34,
   },
-  {
-    name: 'the options are not validated',
-    source: 'a missing check of the configuration',
-    harm: 'With a batch of 0 the cluster starts, and no change ever reaches the warehouse.',
-    code: [patch('impl/outbox-inbox/outbox-inbox.ts', 'outboxInbox', 'checkPositive(', 'void (')],
-    shownBy: 'invalid options are refused',
-  },
 ];

@@ -1,3 +1,4 @@
+/** Automatic mutants that change no behaviour, by the names that `mutants --automatic` prints, each with the reason. */
 const noneBeforeCursor =
   'the outbox has no event at or before the cursor (an invariant), so an earlier start finds the same events';
 const belowNextRequest =
@@ -5,7 +6,6 @@ const belowNextRequest =
 const timerIsVolatile =
   'only a crash between the two effects could show their order, and a crash loses the timer';
 
-/** Automatic mutants that change no behaviour, by the names that `mutants --automatic` prints, each with the reason. */
 export const equivalents: Readonly<Record<string, string>> = {
   'shop.ts abort: !state.open.has(order) => false':
     'without a transaction, nothing is rolled back and no timer is cancelled',

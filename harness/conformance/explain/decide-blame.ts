@@ -235,7 +235,7 @@ function blameEvaluationError(
   own: LazySpecCheck,
 ): Blame {
   const before = run.steps.at(-1)?.before ?? session.initial;
-  if (ifDefined(() => session.spec.successors(session.stateOf(before))) === undefined) {
+  if (ifDefined(() => session.spec.successors(session.stateOf(before), statesMax)) === undefined) {
     const reason =
       'the specification cannot evaluate its own steps from the last state on which it agreed with the code';
     return { party: 'specification', reason };

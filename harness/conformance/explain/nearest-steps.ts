@@ -18,7 +18,7 @@ const successorsMax = 5_000;
 /** The spec's steps from `before`, sorted by the number of variables, then of paths, that differ from `after`. */
 export function nearestSteps(spec: Spec, before: State, after: State): readonly Neighbour[] {
   const neighbours = new Map<string, Neighbour & { readonly places: number }>();
-  for (const { action, args, state } of spec.successors(before).slice(0, successorsMax)) {
+  for (const { action, args, state } of spec.successors(before, successorsMax)) {
     const text = showAction({ name: action, args });
     const differing = differingVariables(spec, state, after);
     const known = neighbours.get(text);

@@ -29,7 +29,7 @@ export function searchViolation(
     const next: State[] = [];
     for (const state of frontier) {
       if (seen.size >= limit) break;
-      for (const successor of ifDefined(() => spec.successors(state)) ?? []) {
+      for (const successor of ifDefined(() => spec.successors(state, limit)) ?? []) {
         const stepwise = ifDefined(() => spec.violatedStep(state, successor.state));
         if (stepwise !== undefined) return { broken: stepwise, depth };
         const text = key(successor.state);

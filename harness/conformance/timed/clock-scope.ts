@@ -47,6 +47,14 @@ export function clockProblem({ clock, faults, options }: ScopeWithClock): string
   return undefined;
 }
 
+/**
+ * The events that start every history of the scope. If all its histories run on a clock, the protocol may be correct only
+ * there, so a list without these events proves nothing.
+ */
+export function requiredStart(clock: ClockScope | undefined): readonly Event[] {
+  return clock?.share === 1 ? [{ type: 'startClock', delay: clock.delay ?? defaultDelay }] : [];
+}
+
 /** The slowest and the fastest rate that this bound allows, to the simulator's three decimals. */
 export function extremeRates(drift: number): readonly [number, number] {
   const thousandths = Math.floor(drift * 1000 + 1e-9);

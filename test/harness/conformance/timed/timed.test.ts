@@ -97,6 +97,19 @@ describe('a retransmitter', () => {
     expect(replayEvents(model(retransmitter(), [resent]), anySpec, events)).toBeUndefined();
   });
 
+  test('keeps the clock in a shrunk list only if all histories run on one', () => {
+    const never = {
+      name: 'never sends',
+      violation: (state: unknown) => ((state as Sender).next > 1 ? 'it has sent' : undefined),
+    };
+    const shrunk = (share: number) => {
+      const failing = { ...model(retransmitter(), [], { clock: { share } }), invariants: [never] };
+      return check(failing).failure?.events.map(({ type }) => type);
+    };
+    expect(shrunk(1)).toEqual(['startClock', 'input']);
+    expect(shrunk(0.99)).toEqual(['input']);
+  });
+
   test.each([
     [11, resent],
     [9, paced],

@@ -168,7 +168,7 @@ function blameStep(
       ...(consequence === undefined ? {} : { consequence }),
     };
   }
-  const same = nearestSteps(spec, before, after).find(({ differing }) => differing.length === 0);
+  const same = nearestSteps(spec, before, after)?.find(({ differing }) => differing.length === 0);
   if (same !== undefined) {
     return {
       party: 'mapping',

@@ -240,7 +240,10 @@ function threeWay(
 }
 
 function nearestLines(spec: Spec, { before, after }: Forbidden): readonly string[] {
-  const [nearest] = nearestSteps(spec, before, after);
+  const steps = nearestSteps(spec, before, after);
+  if (steps === undefined)
+    return ['The steps that the specification allows in this state cannot be listed.'];
+  const [nearest] = steps;
   if (nearest === undefined) return ['The specification allows no step in this state.'];
   if (nearest.differing.length === 0) return [`It would have been allowed as ${nearest.text}.`];
   const lines = differences(spec, [nearest.state, after]).map(

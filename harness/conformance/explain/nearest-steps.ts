@@ -2,6 +2,7 @@
 import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import { differences, differingVariables } from '../mapping/difference.ts';
+import { ifDefined } from './search-violation.ts';
 
 export interface Neighbour {
   /** `Abort(rm1)`. */
@@ -15,10 +16,19 @@ export interface Neighbour {
 /** The number of successors examined. With more, the closest one is unlikely to be useful. */
 const successorsMax = 5_000;
 
-/** The spec's steps from `before`, sorted by the number of variables, then of paths, that differ from `after`. */
-export function nearestSteps(spec: Spec, before: State, after: State): readonly Neighbour[] {
+/**
+ * The spec's steps from `before`, sorted by the number of variables, then of paths, that differ from `after`. Undefined
+ * if they cannot be listed, as when Next ranges over an infinite set.
+ */
+export function nearestSteps(
+  spec: Spec,
+  before: State,
+  after: State,
+): readonly Neighbour[] | undefined {
+  const successors = ifDefined(() => spec.successors(before, successorsMax));
+  if (successors === undefined) return undefined;
   const neighbours = new Map<string, Neighbour & { readonly places: number }>();
-  for (const { action, args, state } of spec.successors(before, successorsMax)) {
+  for (const { action, args, state } of successors) {
     const text = showAction({ name: action, args });
     const differing = differingVariables(spec, state, after);
     const known = neighbours.get(text);

@@ -21,7 +21,7 @@ import { createSessionCache, type Session, type SessionCache } from '../mapping/
 import type { Model } from '../model.ts';
 import type { Scene } from '../report/scene.ts';
 import type { Failure, ReplayResult, Verdict } from '../result.ts';
-import { requiredStart } from '../timed/clock-scope.ts';
+import { lacksClock } from '../timed/clock-scope.ts';
 import { Coverage } from './coverage.ts';
 import { DepthMeter, depthShortfalls } from './depth.ts';
 import { createMeter, shortfallsOf } from './evidence.ts';
@@ -247,10 +247,8 @@ export function shrinkAndReport(
   const failing = uncut(session, checks, shown) ?? shown;
   const target = (failing.found as Finding).class;
   let settles = failing.found?.kind === 'settled';
-  // Without its clock, a history could fail in the same way for correct code too.
-  const needsClock = requiredStart(session.scope.clock).length > 0 && failing.world.clock;
   const again = (events: readonly Event[]): readonly Event[] | undefined => {
-    if (needsClock && events[0]?.type !== 'startClock') return undefined;
+    if (failing.world.clock && lacksClock(session.scope.clock, events)) return undefined;
     const run = runOnce(session, checks, events, settles);
     return run.found?.class === target ? eventListOf(run) : undefined;
   };

@@ -14,7 +14,7 @@ import type { Scope } from '../model.ts';
 import { type WeightedEvent, workloadOf } from '../replay/event-weights.ts';
 import { mix } from '../replay/features.ts';
 import type { Pace, Plan } from '../replay/plan.ts';
-import { defaultDelay, extremeRates } from './clock-scope.ts';
+import { extremeRates, startClock } from './clock-scope.ts';
 import { type CopyTimes, copyTimes } from './copy-times.ts';
 
 /** For a plan without a pace that continues a run on a clock. */
@@ -45,8 +45,8 @@ export class ClockSchedule {
 
   /** The first events of a history. Drift needs time to show, so clocks drift from the start. */
   opening(world: World): readonly Event[] {
-    const { delay = defaultDelay, drift } = this.#scope.clock ?? {};
-    const events: Event[] = [{ type: 'startClock', delay }];
+    const drift = this.#scope.clock?.drift;
+    const events = [startClock(this.#scope.clock)];
     if (drift === undefined || !this.#scope.faults.includes('clock drift')) return events;
     this.#random = this.#plan.choices[0] ?? 0;
     for (const node of world.nodes.keys()) {

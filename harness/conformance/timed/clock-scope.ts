@@ -48,11 +48,15 @@ export function clockProblem({ clock, faults, options }: ScopeWithClock): string
 }
 
 /**
- * The events that start every history of the scope. If all its histories run on a clock, the protocol may be correct only
- * there, so a list without these events proves nothing.
+ * Whether the list runs without a clock, although all histories of the scope have one. The protocol may be correct only on
+ * a clock, so a failure of such a list proves nothing.
  */
-export function requiredStart(clock: ClockScope | undefined): readonly Event[] {
-  return clock?.share === 1 ? [{ type: 'startClock', delay: clock.delay ?? defaultDelay }] : [];
+export function lacksClock(clock: ClockScope | undefined, events: readonly Event[]): boolean {
+  return clock?.share === 1 && events[0]?.type !== 'startClock';
+}
+
+export function startClock(clock: ClockScope | undefined): Event {
+  return { type: 'startClock', delay: clock?.delay ?? defaultDelay };
 }
 
 /** The slowest and the fastest rate that this bound allows, to the simulator's three decimals. */

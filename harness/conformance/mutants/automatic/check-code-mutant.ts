@@ -14,6 +14,7 @@ import { checksOf, type Run } from '../../replay/run.ts';
 import { strict } from '../../replay/stage.ts';
 import { inVariation, variationOf, varies } from '../../replay/variation.ts';
 import type { Failure, ReplayResult } from '../../result.ts';
+import { lacksClock, startClock } from '../../timed/clock-scope.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
 import { explore } from './explore.ts';
@@ -120,7 +121,9 @@ export function createCodeMutantChecker(
     const refined =
       infection.kind === 'answers' ? byDifference(mutated, infection.refine) : byWorlds(mutated);
     if (refined !== undefined) return refined;
-    for (const events of infection.replay) {
+    const { clock } = model.replay;
+    for (const list of infection.replay) {
+      const events = lacksClock(clock, list) ? [startClock(clock), ...list] : list;
       const failure = replayEvents(mutated, specs.replay, events, inReplay);
       if (failure !== undefined) return kill(failure, 'replay');
     }

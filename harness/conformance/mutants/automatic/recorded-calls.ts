@@ -11,7 +11,6 @@ import type { Scope } from '../../model.ts';
 import { scenarioRuns } from '../../replay/play-scenario.ts';
 import { histories } from '../../replay/replay.ts';
 import { checksOf } from '../../replay/run.ts';
-import { requiredStart } from '../../timed/clock-scope.ts';
 import type { Baseline, Protocols } from './baseline.ts';
 import { type BaselineGraph, recordGraph } from './baseline-graph.ts';
 import { compareResult, createHandlerCalls, type HandlerCall } from './handler-calls.ts';
@@ -81,7 +80,7 @@ export function infectionOf(
   { model }: Baseline,
   protocols: Protocols,
 ): Infection {
-  const nothing = { refine: new Set<number>(), replay: [requiredStart(model.replay.clock)] };
+  const nothing = { refine: new Set<number>(), replay: [[]] };
   const scopes = ['refine', 'replay'] as const;
   if (!scopes.every((scope) => hasNodesOf(model[scope], protocols[scope])))
     return { kind: 'nodes', ...nothing };

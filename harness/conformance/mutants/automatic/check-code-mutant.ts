@@ -7,17 +7,17 @@ import type { Event } from '../../../simulation/event.ts';
 import { bind } from '../../mapping/session.ts';
 import type { Model } from '../../model.ts';
 import { refine, refineEvents } from '../../refine/refine.ts';
-import { neverAccepted, untakenActions } from '../../replay/evidence.ts';
 import { failingScenario } from '../../replay/play-scenario.ts';
-import { defaultSeed, replay, replayEvents } from '../../replay/replay.ts';
+import { replayEvents } from '../../replay/replay.ts';
 import { checksOf, type Run } from '../../replay/run.ts';
 import { strict } from '../../replay/stage.ts';
 import { inVariation, variationOf, varies } from '../../replay/variation.ts';
-import type { Failure, ReplayResult } from '../../result.ts';
+import type { Failure } from '../../result.ts';
 import { lacksClock, startClock } from '../../timed/clock-scope.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
 import { explore } from './explore.ts';
+import { createNewHistories, type NewHistoriesOptions } from './new-histories.ts';
 import { type Infection, infectionOf, type RecordedCalls } from './recorded-calls.ts';
 
 /** The protocols of a mutant. */
@@ -33,17 +33,9 @@ export type MutantOutcome =
     }
   | { readonly status: 'survived' | 'alike' | 'durations' | 'faulty'; readonly why: string };
 
-export interface CodeMutantOptions {
-  readonly seed?: number | undefined;
-  /** The number of new histories. */
-  readonly histories: number;
+export interface CodeMutantOptions extends NewHistoriesOptions {
   /** The limit on explored worlds that the baseline does not reach. It is a count, so that results are reproducible. */
   readonly newWorlds: number;
-  /**
-   * The unmutated code, loaded as a mutant is. It confirms each kill, so that a check which fails for any reloaded code
-   * kills nothing. Default: the model's own programs.
-   */
-  readonly control?: Protocols | undefined;
   /** Called if the events of a mutant's run also fail with the model's own programs. That is a finding about the protocol. */
   readonly onFailure?: (failure: Failure) => void;
 }
@@ -144,48 +136,21 @@ export function createCodeMutantChecker(
   };
   let baselineScenario: Run | 'none' | undefined;
 
-  const { histories, seed = defaultSeed } = options;
-  const replayOptions = { ...inReplay, histories, seed, shrinkTriesMax: 0 };
-  let unmutated: ReplayResult | undefined;
-  // With so few histories, the unmutated code also misses some rare actions.
-  const missedIn = ({ offers, actions }: ReplayResult) => [
-    ...neverAccepted(offers).map((text) => text.replace(/\d+/, 'many')),
-    ...untakenActions(model, actions),
-  ];
-  const byHistories = (mutated: Model, install: () => unknown): MutantOutcome | undefined => {
-    const result = replay(mutated, specs.replay, replayOptions);
-    if (result.failure !== undefined) return kill(result.failure, 'replay');
-    const missed = missedIn(result);
-    if (missed.length === 0) return undefined;
-    baseline.install(options.control);
-    unmutated ??= replay(model, specs.replay, replayOptions);
-    const alike = missedIn(unmutated);
-    if (missed.every((text) => alike.includes(text))) return undefined;
-    // A harmless mutant may only have changed these few histories, so the model's own number decides.
-    install();
-    const all = replay(mutated, specs.replay, {
-      ...replayOptions,
-      histories: model.replay.histories,
-    });
-    if (all.failure !== undefined) return kill(all.failure, 'replay');
-    const own = missedIn(all).find((text) => !alike.includes(text));
-    return own === undefined ? undefined : { status: 'killed', killedBy: `vacuous: ${own}` };
+  const histories = createNewHistories(baseline, options);
+  const byHistories = (mutated: Model, protocols: Protocols): MutantOutcome | undefined => {
+    const found = histories.check(mutated, protocols);
+    if (typeof found === 'string') return { status: 'killed', killedBy: `vacuous: ${found}` };
+    return found && kill(found, 'replay');
   };
 
   const check = (protocols: MutantProtocols): MutantOutcome => {
     const infection = infectionOf(calls, baseline, protocols);
-    // Only calls of the fixed scope are recorded, so a mutant that agrees on them may still differ in a variation.
-    // Only timed properties observe the duration of a timer.
-    const inVariations = (): MutantOutcome | undefined => {
-      const isTimed = infection.kind === 'durations' && (model.timed ?? []).length > 0;
-      if (!varies(model) && !isTimed) return undefined;
-      baseline.install(protocols);
-      return byHistories(model, () => baseline.install(protocols));
-    };
     if (infection.kind === 'durations') {
       const why =
         'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
-      return inVariations() ?? { status: 'durations', why };
+      // Only timed properties observe the duration of a timer, but the mutant may differ more in a variation.
+      const mayShow = varies(model) || (model.timed ?? []).length > 0;
+      return (mayShow ? byHistories(model, protocols) : undefined) ?? { status: 'durations', why };
     }
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
     const install = () => baseline.install(protocols);
@@ -197,18 +162,15 @@ export function createCodeMutantChecker(
     // A scenario may check more than its recorded calls, such as recovery from a corrupt disk.
     const scripted = byScenarios(mutated);
     if (scripted?.status === 'killed') return scripted;
-    if (infection.kind === 'none')
-      return (
-        inVariations() ??
-        scripted ?? {
-          status: 'alike',
-          why: 'it behaves like the unmutated code on every recorded input',
-        }
-      );
-    install();
+    if (infection.kind === 'none') {
+      const why = 'it behaves like the unmutated code on every recorded input';
+      // It may still differ in a variation, at another time, or in its compaction.
+      const later = histories.areAlikeFor(protocols) ? undefined : byHistories(model, protocols);
+      return later ?? scripted ?? { status: 'alike', why };
+    }
     // If the unmutated code failed as well, another run may still tell the two apart.
     const why = 'it behaves differently, but no check fails';
-    return byHistories(mutated, install) ?? found ?? scripted ?? { status: 'survived', why };
+    return byHistories(mutated, protocols) ?? found ?? scripted ?? { status: 'survived', why };
   };
   return {
     check(protocols) {
@@ -218,9 +180,8 @@ export function createCodeMutantChecker(
       } catch (error) {
         // Some mutants fail at startup, or produce a state that makes the mapping or the workload throw.
         if (!(error instanceof Error)) throw error;
-        baseline.install(options.control);
         // This throws if the unmutated code cannot run in a drawn setting either.
-        if (varies(model)) unmutated ??= replay(model, specs.replay, replayOptions);
+        if (varies(model)) histories.unmutated();
         return { status: 'killed', killedBy: `exception ${error.name}` };
       } finally {
         baseline.install();

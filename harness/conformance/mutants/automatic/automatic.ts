@@ -29,7 +29,8 @@ import {
 import { checkSpecMutant, type SpecSide } from './check-spec-mutant.ts';
 import { codeEdits } from './code-operators.ts';
 import { applyEdit, type NamedEdit, named } from './edit.ts';
-import { loadMutant, loadProtocols, type Status } from './load-mutant.ts';
+import { type Loaded, loadMutant, loadProtocols, type Status } from './load-mutant.ts';
+import { createOwnScenarios, type OwnScenarios } from './own-scenarios.ts';
 import { recordCalls } from './recorded-calls.ts';
 import { inSampleOrder } from './sample.ts';
 import { scoreOf } from './score.ts';
@@ -191,8 +192,9 @@ interface Context {
   readonly checkers: readonly ((control: MutantProtocols) => CodeMutantChecker)[];
   readonly baseline: () => Baseline;
   /** The unmutated code, loaded as a mutant is. */
-  readonly control: () => Promise<MutantProtocols>;
+  readonly control: () => Promise<Loaded>;
   readonly controlMeter: StepMeter;
+  readonly inOwnScenarios: OwnScenarios;
   /** The limit on loop iterations in one step. It rises if the unmutated code needs that many too. */
   stepsMax: number;
 }
@@ -213,9 +215,9 @@ function createContext(
     made ??= baselineOf(model, { refine: refineSpec, replay: replaySpec });
     return made;
   };
-  let loaded: Promise<MutantProtocols> | undefined;
+  let loaded: Promise<Loaded> | undefined;
   const controlMeter = createStepMeter(Number.POSITIVE_INFINITY);
-  const control = (): Promise<MutantProtocols> => {
+  const control = (): Promise<Loaded> => {
     loaded ??= loadProtocols({ graph, options }, new Map(), controlMeter);
     return loaded;
   };
@@ -245,6 +247,7 @@ function createContext(
     baseline,
     control,
     controlMeter,
+    inOwnScenarios: createOwnScenarios(replaySpec, controlMeter),
     stepsMax: usualStepsMax,
     // The quick check kills most mutants, so it runs before the full one.
     checkers: effort === 'full' ? [checkerOf('sample'), checkerOf('full')] : [checkerOf('sample')],
@@ -265,7 +268,9 @@ async function statusOf(
   const protocols = await loadMutant(edit, context, meter);
   if ('status' in protocols) return protocols;
   let result: Status = { status: 'survived' };
-  for (const checker of context.checkers) {
+  // The quick check trusts the list of equivalent mutants, which saves a soak for each.
+  const isTrusted = listed !== undefined && context.options.effort === 'sample';
+  for (const [index, checker] of context.checkers.entries()) {
     context.controlMeter.takePeak();
     const outcome = checker(control).check(protocols);
     if (meter.exceeded()) {
@@ -278,11 +283,12 @@ async function statusOf(
     }
     result = statusFrom(outcome, listed);
     if (outcome.status === 'killed') return result;
+    if (index > 0 || isTrusted) continue;
+    const own = context.inOwnScenarios({ ...protocols, meter }, control);
+    if (own !== undefined) return meter.exceeded() ? { status: 'timed out' } : own;
   }
-  // The quick check trusts the list of equivalent mutants, which saves a soak for each.
-  if (listed !== undefined && context.options.effort === 'sample') return result;
-  meter.allowLongSteps();
-  const soaked = statusInSoak(protocols, control, context);
+  if (isTrusted) return result;
+  const soaked = meter.withLongSteps(() => statusInSoak(protocols, control, context));
   return meter.exceeded() ? { status: 'timed out' } : (soaked ?? result);
 }
 

@@ -10,6 +10,11 @@ import { metered, type StepMeter } from './step-limit.ts';
 
 export type Status = Pick<AutomaticMutant, 'status' | 'killedBy' | 'events' | 'reason'>;
 
+/** The protocols of a copy of the model, and the copy itself. */
+export interface Loaded extends Protocols {
+  readonly model: Model;
+}
+
 interface Loader {
   readonly options: { readonly host: ModuleHost; readonly modelFile: string };
   readonly graph: ModuleGraph;
@@ -20,7 +25,7 @@ export async function loadMutant(
   edit: NamedEdit,
   loader: Loader,
   meter: StepMeter,
-): Promise<Protocols | Status> {
+): Promise<Loaded | Status> {
   const text = applyEdit(loader.options.host.read(edit.file) ?? '', edit);
   try {
     return await loadProtocols(loader, new Map([[edit.file, text]]), meter);
@@ -36,9 +41,10 @@ export async function loadProtocols(
   { graph, options }: Loader,
   patched: ReadonlyMap<string, string>,
   meter: StepMeter,
-): Promise<Protocols> {
+): Promise<Loaded> {
   const exports = await graph.load(options.modelFile, patched, { step: meter.step });
-  const { refine, replay, soak } = exports.model as Model;
+  const model = exports.model as Model;
+  const { refine, replay, soak } = model;
   const protocol = (of: Protocol): Protocol => metered(of, meter);
   const inSoak = soak && ((setting: unknown) => protocol(soak.cluster(setting)));
   const inSetting = (setting: unknown): Protocol | undefined => {
@@ -47,6 +53,7 @@ export async function loadProtocols(
     return own && protocol(own);
   };
   return {
+    model,
     refine: protocol(refine.protocol),
     replay: protocol(replay.protocol),
     inSetting,

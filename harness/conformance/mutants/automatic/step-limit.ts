@@ -17,8 +17,8 @@ export interface StepMeter {
   /** Called on every iteration of every loop. */
   readonly step: () => void;
   readonly reset: () => void;
-  /** Raises the limit for a soak, where a node may start from thousands of records. */
-  readonly allowLongSteps: () => void;
+  /** Runs with a higher limit, as for a soak, where a node may start from thousands of records. */
+  readonly withLongSteps: <T>(run: () => T) => T;
   /** Whether the limit was ever reached. */
   readonly exceeded: () => boolean;
   /** The most iterations of one handler call since this was last asked. */
@@ -27,7 +27,7 @@ export interface StepMeter {
 
 /** The first limit for one handler call. Most code needs a few dozen iterations, but a checksum needs one for each byte. */
 export const usualStepsMax = 10_000;
-const longStepsMax = 20_000_000;
+export const longStepsMax = 20_000_000;
 
 export function createStepMeter(limit = usualStepsMax): StepMeter {
   let steps = 0;
@@ -48,8 +48,14 @@ export function createStepMeter(limit = usualStepsMax): StepMeter {
     reset() {
       steps = 0;
     },
-    allowLongSteps() {
-      stepsMax = longStepsMax;
+    withLongSteps(run) {
+      stepsMax = Math.max(limit, longStepsMax);
+      try {
+        return run();
+      } finally {
+        steps = 0;
+        stepsMax = limit;
+      }
     },
     exceeded: () => exceeded,
     takePeak() {

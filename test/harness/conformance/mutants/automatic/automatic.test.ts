@@ -86,6 +86,33 @@ describe('automatic mutants', () => {
     ]);
   });
 
+  it('are seen by a scenario that calls the code itself, unless it fails anyway', async () => {
+    const find = "from '../../../impl/protocol.ts';";
+    const code = planted(find, `${find}\nexport const isValid = (size: number) => size > 77;`);
+    const modelFile = 'test/harness/conformance/validated.ts';
+    const statusesWith = async (isWrong: string) => {
+      const text = `
+        import { scenario } from '../../../harness/model-api.ts';
+        import { isValid } from './tally.ts';
+        import { model as base } from './tally-mutants.ts';
+        const sizes = scenario('sizes').from('a test').check(() => (${isWrong} ? 'wrong' : undefined));
+        export const model = { ...base, scenarios: [sizes] };`;
+      const host = {
+        ...code,
+        read: (path: string) => (path === modelFile ? text : code.read(path)),
+      };
+      const { mutants } = await run({
+        host,
+        modelFile,
+        only: 'isValid: 77 => 76',
+        effort: 'sample',
+      });
+      return mutants.map(({ status, killedBy }) => killedBy ?? status);
+    };
+    expect(await statusesWith('isValid(77)')).toEqual(['scenario sizes']);
+    expect(await statusesWith('isValid(78)')).toEqual(['survived']);
+  });
+
   it('may read the clock if their protocol does', () => {
     expect(metered(lease(20), createStepMeter()).readsClock).toBe(true);
   });

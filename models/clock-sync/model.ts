@@ -110,5 +110,8 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {},
+  equivalents: {
+    'marzullo.ts coveredBy: { at: earliest, change: 1 }, { at: latest, change: -1 } => { at: latest, change: -1 }, { at: earliest, change: 1 }':
+      'the ends are sorted afterwards',
+  },
 });

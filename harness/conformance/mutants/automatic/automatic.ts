@@ -247,7 +247,7 @@ function createContext(
     baseline,
     control,
     controlMeter,
-    inOwnScenarios: createOwnScenarios(replaySpec, controlMeter),
+    inOwnScenarios: createOwnScenarios(replaySpec),
     stepsMax: usualStepsMax,
     // The quick check kills most mutants, so it runs before the full one.
     checkers: effort === 'full' ? [checkerOf('sample'), checkerOf('full')] : [checkerOf('sample')],
@@ -285,7 +285,7 @@ async function statusOf(
     if (outcome.status === 'killed') return result;
     if (index > 0 || isTrusted) continue;
     const own = context.inOwnScenarios({ ...protocols, meter }, control);
-    if (own !== undefined) return meter.exceeded() ? { status: 'timed out' } : own;
+    if (own !== undefined) return own;
   }
   if (isTrusted) return result;
   const soaked = meter.withLongSteps(() => statusInSoak(protocols, control, context));

@@ -8,7 +8,7 @@ import type { Model } from '../../model.ts';
 import { failingScenario } from '../../replay/play-scenario.ts';
 import { stageOf } from '../../replay/stage.ts';
 import type { Status } from './load-mutant.ts';
-import { longStepsMax, type StepMeter } from './step-limit.ts';
+import type { StepMeter } from './step-limit.ts';
 
 interface Copy {
   readonly model: Model;
@@ -20,10 +20,9 @@ export type OwnScenarios = (
   control: Copy,
 ) => Status | undefined;
 
-export function createOwnScenarios(spec: Spec, controlMeter: StepMeter): OwnScenarios {
+export function createOwnScenarios(spec: Spec): OwnScenarios {
   const cache = createSessionCache();
-  const killerIn = (model: Model, meter: StepMeter): string | undefined => {
-    meter.reset();
+  const killerIn = (model: Model): string | undefined => {
     try {
       const { session, checks } = stageOf(model, spec, cache);
       const found = failingScenario(session, checks, model.scenarios)?.found;
@@ -33,17 +32,11 @@ export function createOwnScenarios(spec: Spec, controlMeter: StepMeter): OwnScen
       return `exception ${error.name}`;
     }
   };
-  const passes = ({ model }: Copy): boolean => {
-    controlMeter.takePeak();
-    // The loop iterations of all scenarios add up here, and must not look like a mutant that does not terminate.
-    return (
-      killerIn(model, controlMeter) === undefined && 2 * controlMeter.takePeak() <= longStepsMax
-    );
-  };
   let isUsable: boolean | undefined;
   return ({ model, meter }, control) => {
-    isUsable ??= passes(control);
-    const killedBy = isUsable ? meter.withLongSteps(() => killerIn(model, meter)) : undefined;
+    isUsable ??= killerIn(control.model) === undefined;
+    // The loop iterations of all scenarios add up here, so a mutant that is only slower may reach the limit.
+    const killedBy = isUsable ? meter.attempt(() => killerIn(model)) : undefined;
     return killedBy === undefined ? undefined : { status: 'killed', killedBy };
   };
 }

@@ -19,6 +19,8 @@ export interface StepMeter {
   readonly reset: () => void;
   /** Runs with a higher limit, as for a soak, where a node may start from thousands of records. */
   readonly withLongSteps: <T>(run: () => T) => T;
+  /** Like `withLongSteps`, for work whose length says nothing about the mutant. Undefined if it reaches the limit. */
+  readonly attempt: <T>(run: () => T) => T | undefined;
   /** Whether the limit was ever reached. */
   readonly exceeded: () => boolean;
   /** The most iterations of one handler call since this was last asked. */
@@ -27,13 +29,23 @@ export interface StepMeter {
 
 /** The first limit for one handler call. Most code needs a few dozen iterations, but a checksum needs one for each byte. */
 export const usualStepsMax = 10_000;
-export const longStepsMax = 20_000_000;
+const longStepsMax = 20_000_000;
 
 export function createStepMeter(limit = usualStepsMax): StepMeter {
   let steps = 0;
   let peak = 0;
   let stepsMax = limit;
   let exceeded = false;
+  const withLongSteps: StepMeter['withLongSteps'] = (run) => {
+    steps = 0;
+    stepsMax = Math.max(limit, longStepsMax);
+    try {
+      return run();
+    } finally {
+      steps = 0;
+      stepsMax = limit;
+    }
+  };
   return {
     step() {
       steps += 1;
@@ -48,14 +60,13 @@ export function createStepMeter(limit = usualStepsMax): StepMeter {
     reset() {
       steps = 0;
     },
-    withLongSteps(run) {
-      stepsMax = Math.max(limit, longStepsMax);
-      try {
-        return run();
-      } finally {
-        steps = 0;
-        stepsMax = limit;
-      }
+    withLongSteps,
+    attempt(run) {
+      const before = exceeded;
+      const result = withLongSteps(run);
+      const isCut = exceeded;
+      exceeded = before;
+      return isCut ? undefined : result;
     },
     exceeded: () => exceeded,
     takePeak() {

@@ -113,6 +113,21 @@ describe('automatic mutants', () => {
     expect(await statusesWith('isValid(78)')).toEqual(['survived']);
   });
 
+  it('do not time out in an attempt that reaches the limit', () => {
+    const meter = createStepMeter();
+    const loop = (count: number) => () => {
+      try {
+        for (let done = 0; done < count; done++) meter.step();
+        return 'passed';
+      } catch {
+        return 'failed';
+      }
+    };
+    expect([meter.attempt(loop(1e8)), meter.attempt(loop(1e6))]).toEqual([undefined, 'passed']);
+    expect(meter.exceeded()).toBe(false);
+    expect([loop(1e6)(), meter.exceeded()]).toEqual(['failed', true]);
+  });
+
   it('may read the clock if their protocol does', () => {
     expect(metered(lease(20), createStepMeter()).readsClock).toBe(true);
   });

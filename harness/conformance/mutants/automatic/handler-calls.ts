@@ -73,7 +73,7 @@ export function compareResult(
 }
 
 /** A mutant may return something that is not plain data, which counts as different. */
-export function isSame(baseline: unknown, other: unknown): boolean {
+function isSame(baseline: unknown, other: unknown): boolean {
   try {
     return sameData(baseline, other);
   } catch {

@@ -5,7 +5,6 @@
 import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
 import { keyOf } from '../../../simulation/key.ts';
 import type { Protocols } from './baseline.ts';
-import { isSame } from './handler-calls.ts';
 
 export interface Transcript {
   /** The protocols to run the check with. */
@@ -113,7 +112,7 @@ function agrees({ select, protocol, nodes, calls }: Section, protocols: Protocol
       return false;
     return calls.every(({ node, name, args, result }) => {
       const target = (node === undefined ? other : other.program(node)) as unknown as Members;
-      return isSame(result, (target[name] as AnyFunction)(...args));
+      return sameInOrder(result, (target[name] as AnyFunction)(...args));
     });
   } catch {
     // The unmutated code did not throw.
@@ -125,5 +124,20 @@ function agrees({ select, protocol, nodes, calls }: Section, protocols: Protocol
 function looksAlike(a: object, b: object): boolean {
   const outline = (of: object) =>
     Object.entries(of).map(([name, item]) => [name, typeof item === 'function' || item]);
-  return isSame(outline(a), outline(b));
+  return sameInOrder(outline(a), outline(b));
+}
+
+/** Unlike in `sameData`, the order of keys counts: a later step may iterate over them, and is replayed with the recorded state. */
+function sameInOrder(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  const [left, right] = [partsOf(a), partsOf(b)];
+  if (left === undefined || right === undefined || a?.constructor !== b?.constructor) return false;
+  return left.length === right.length && left.every((part, at) => sameInOrder(part, right[at]));
+}
+
+/** Undefined for anything but a collection or a plain object. */
+function partsOf(value: unknown): readonly unknown[] | undefined {
+  if (Array.isArray(value)) return value;
+  if (value instanceof Map || value instanceof Set) return [...value];
+  return value?.constructor === Object ? Object.entries(value as object) : undefined;
 }

@@ -59,6 +59,20 @@ test('nothing is alike if the unmutated code fails', () => {
   );
 });
 
+test.each([
+  ['a Map', (keys: string[]) => new Map(keys.map((key) => [key, 0]))],
+  ['a Set', (keys: string[]) => new Set(keys)],
+  ['an object', (keys: string[]) => Object.fromEntries(keys.map((key) => [key, 0]))],
+])('the order of %s counts, because a later step may iterate over it', (_, collect) => {
+  const inOrder = (keys: string[]): Protocols => ({
+    ...copy(),
+    replay: withProgram({ compacted: () => [collect(keys)] }),
+  });
+  const { recording, matches } = createTranscript(inOrder(['a', 'b']));
+  recording.replay.program(clients[0] as string).compacted?.('', []);
+  expect([matches(inOrder(['a', 'b'])), matches(inOrder(['b', 'a']))]).toEqual([true, false]);
+});
+
 test('nothing matches a transcript that has overflowed', () => {
   const { recording, matches } = createTranscript(copy(), 1);
   const compact = (node: string) => recording.replay.program(node).compacted?.(node, []);

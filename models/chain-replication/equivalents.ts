@@ -24,8 +24,6 @@ const neverFalse = {
     'receiveRequest has already distinguished the kinds of requests',
   'service.ts acceptUpdate: isQuery(message.request.operation) => false':
     'receiveRequest has already distinguished the kinds of requests',
-  "store.ts isQuery: operation.type === 'get' || operation.type === 'read' => operation.type === 'get'":
-    'the result does not matter for a read: receiveRequest handles reads first, and serverToAsk tries every server in turn',
   'membership.ts receiveRetire: message.server !== self => false':
     'the master sends it to the server that it names',
   "membership.ts receiveRetire: role !== 'Spare' && !isActive(server) => false":

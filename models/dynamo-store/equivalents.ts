@@ -16,9 +16,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'entry.ts isNewer: a.actor > b.actor => (a.actor >= b.actor)':
     'no two versions have the same dot',
   'replica.ts create: 1 => 2': leavesOut,
-  'recovery.ts recover: 0 => 1': leavesOut,
-  'anti-entropy.ts receiveLeaf: ...effects, ...answer => ...answer, ...effects':
-    'the data that is not yet on disk here came from the receiver of the reply, which has it',
   'merkle.ts entryText: key, textOf(context) => textOf(context), key':
     'all replicas hash the same pair, in whichever order',
   'entry.ts inOrder: 1 => 2': 'a sort uses only the sign of the comparison',

@@ -3,5 +3,4 @@
 export const equivalents: Readonly<Record<string, string>> = {
   'store.ts write: [keyName(operation.key), operation.value], [clientName(source), number] => [clientName(source), number], [keyName(operation.key), operation.value]':
     'the two rows have different names, and are written together',
-  'store-program.ts storeProgram.recover: 0 => 1 #2': 'each phase that copies resets the cursor',
 };

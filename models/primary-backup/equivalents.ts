@@ -9,7 +9,6 @@ export const equivalents: Readonly<Record<string, string>> = {
     'both logs have the first entry, and if a snapshot hides it, the backup gets a snapshot',
   'primary-backup.ts settingOf: 1000 => 999':
     'one entry less in the log is one more in the snapshot',
-  'primary.ts beat: 1 => 0': 'a heartbeat without an entry reveals a gap just as well',
   'replica.ts receiveFence: endOf(log).last === epoch => false':
     'it only saves an answer that the coordinator would ignore',
 };

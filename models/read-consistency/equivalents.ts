@@ -1,7 +1,6 @@
 /** Automatic mutants that are not bugs, with the reason. The keys are those of `mutants --automatic`. */
 
 export const equivalents: Readonly<Record<string, string>> = {
-  'reading.ts askBound: 1 => 2': 'requests are compared by their numbers, which may have gaps',
   'reading.ts askReadIndex: 1 => 2': 'requests are compared by their ids, which may have gaps',
   'read-consistency.ts readConsistency: ...replicas, ...clients => ...clients, ...replicas':
     'no node depends on the order in which nodes are listed',

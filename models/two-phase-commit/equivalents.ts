@@ -13,8 +13,6 @@ const neverFalse = {
     'its timers are set by beginCommit and all cancelled by both decisions (NoIdleTimer)',
   'coordinator.ts requestVote: state.votes.has(rm) => false':
     'the step that counts the vote cancels the timer, so it never fires for a participant that has voted',
-  "coordinator.ts decideCommit: state.phase !== 'collecting' => false":
-    'called after countVote has refused the vote. Not collecting, it refuses as well, but then votes are empty, and one vote is too few. Not so with one participant alone, which no scope has: test/protocols/two-phase-commit/handlers.test.ts',
   'coordinator.ts sendDecision: votes.has(party) => false':
     'a reader that has voted has no timer, and sends no inquiry',
   'coordinator.ts decideCommit: votes.size < state.transaction.participants.length => false':

@@ -6,12 +6,8 @@ const order =
 const twice = 'it spares looking at a transaction twice, which finds nothing new';
 const mutual = 'a conflict is mutual';
 
-/** Every `Begin` has the flag `readOnly`, which this store ignores. */
-const onlyReads = 'only snapshot isolation treats transactions that only read in another way';
-
 export const equivalents: Readonly<Record<string, string>> = {
   ...sharedEquivalents,
-  'client.ts ask: every => some': onlyReads,
   'commit-abort.ts breakDeadlock: rejection(tx), ...step.effects => ...step.effects, rejection(tx)':
     order,
   'commit-abort.ts commit: reply, ...step.effects => ...step.effects, reply': order,

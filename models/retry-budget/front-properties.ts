@@ -83,6 +83,8 @@ function attemptsAreFaithful({ step, policy, key, old, now }: CallStep): boolean
   if ((['to', 'body', 'again'] as const).some((field) => request[field] !== call[field]))
     return 'the attempt differs from the call';
   if (request.number <= step.before.number) return 'the number of an attempt is reused';
+  if (now.attempts.at(-1)?.number !== request.number)
+    return 'the attempt is not listed as the last';
   if (isTimer(step, 'hedge '))
     return sameData({ dest: request.dest, left: request.left }, old?.plannedHedge);
   const { fronts, hedging } = setupOf(step.world);

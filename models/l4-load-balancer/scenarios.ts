@@ -1,8 +1,10 @@
 /** Scenarios of the layer 4 balancer. Alice's first connection hashes to l1 and b1, and to b3 once that is active. */
 import {
   arrive,
+  copy,
   crash,
   type FinishedRun,
+  input,
   loseAll,
   type Moves,
   overtake,
@@ -13,8 +15,14 @@ import {
   work,
 } from 'lockstep/model';
 import type { Echo } from '../../impl/l4-load-balancer/client.ts';
+import type { Message } from '../../impl/l4-load-balancer/message.ts';
+import { compactedCount } from '../lib/compacted-count.ts';
+import { messageReaders } from '../lib/step-io.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { replayed } from './scopes.ts';
-import { halfOpen, send, set } from './workload.ts';
+import { close, halfOpen, send, set } from './workload.ts';
+
+const { sent } = messageReaders<Message>();
 
 const flow = work(
   'router',
@@ -40,6 +48,19 @@ function served({ world }: FinishedRun): string {
   );
   return `${calls.join(', ')}; ${chained.length} chained`;
 }
+
+/** The balancer and the backend of each tunnelled packet of this kind. */
+const paths =
+  (kind: string) =>
+  ({ steps }: FinishedRun): string =>
+    steps
+      .flatMap((step) => sent(step, 'Encapsulated'))
+      .filter(({ packet }) => packet.kind === kind)
+      .map(({ source, dest }) => `${source} to ${dest}`)
+      .join(', ');
+
+const timersOfL1 = ({ world }: FinishedRun): string =>
+  [...(world.nodes.get('l1')?.timers.keys() ?? [])].join(', ');
 
 export const scenarios: readonly Scenario[] = [
   scenario('a pool change does not move a tracked connection')
@@ -96,4 +117,32 @@ export const scenarios: readonly Scenario[] = [
     .from('static stability')
     .play(onClock, set('b1', 'removed'), flow, crash('controller'), reboot('l1'), ask('one'))
     .expect(served, 'b2', '0 chained'),
+  scenario('an ICMP error follows the connection that it quotes')
+    .from('Eisenbud et al. 2016, section 4.3')
+    .play(opened, set('b3', 'active'), flow)
+    .play(input('alice', { type: 'too big', connection: 'c' }), flow)
+    .expect(paths('TooBig'), 'l1 to b1'),
+  scenario('a flow returns to its balancer when the route is announced again')
+    .from('RFC 2992')
+    .play(opened, moveToL2, ask('two'), timer('l1', 'announce'), flow, ask('three'))
+    .expect(paths('Data'), 'l1 to b1, l2 to b1, l1 to b1'),
+  scenario('a closed connection leaves no timer on its balancer')
+    .from('short connections')
+    .play(opened, close('alice', 'c'), flow)
+    .expect(timersOfL1, 'announce'),
+  scenario('a backend that has never passed a health check is removed')
+    .from('a backend that is down from the start')
+    .play(loseAll, timer('controller', 'unhealthy b1'), flow, ask('one'))
+    .expect(served, 'b2', '0 chained'),
+  scenario('a backend that the operator removes while it is unhealthy does not return')
+    .from('maintenance of a failed backend')
+    .play(loseAll, timer('controller', 'unhealthy b1'), set('b1', 'removed'))
+    .play(reboot('controller'), flow, ask('one'))
+    .expect(served, 'b2', '0 chained'),
+  scenario('a pool is written once, and only the last one stays on the disk')
+    .from('the documentation of `compacted`')
+    .play(loseAll, set('b3', 'active'), copy('Pool l1'), flow, set('b2', 'draining'), flow)
+    .expect(compactedCount('l1'), '2 records compact to 1')
+    .expect(compactedCount('controller'), '2 records compact to 1'),
+  ...optionScenarios,
 ];

@@ -196,6 +196,14 @@ export function stepPropertiesOf(settings: CacheSettings): readonly StepProperty
       ({ before }) => isProcess(before),
       (step) => step.after.dirty.size < settings.dirtyMax || step.after.isDue,
     ),
+    stepProperty<Process>(
+      'under write-back, a write causes a batch only if it fills the buffer',
+      (step) => ['put', 'delete'].includes(received(step, 'Request')?.operation.type ?? ''),
+      (step) =>
+        settings.policy !== 'write-back' ||
+        step.before.dirty.size + 1 >= settings.dirtyMax ||
+        (step.after.isDue === step.before.isDue && sent(step, 'Store').length === 0),
+    ),
     stepProperty<Database>(
       'the database acknowledges exactly the last batch that it has stored',
       (step) => received(step, 'Store') !== undefined,

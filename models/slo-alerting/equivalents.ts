@@ -3,6 +3,5 @@ export const equivalents: Readonly<Record<string, string>> = {
   'burn-rate.ts tick: one, sample => sample, one': 'equality is symmetric',
   "engineer.ts takePage: taken(state, service, incident, setting), complete({ type: 'ok', output: incident }) => complete({ type: 'ok', output: incident }), taken(state, service, incident, setting)":
     'a pager that crashes between the two effects receives the page again',
-  'host.ts hostProgram.compacted: 1 => 2': 'only the last record is read',
   'burn-rate.ts isBurning: long, short => short, long': 'both windows must burn, in either order',
 };

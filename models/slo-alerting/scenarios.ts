@@ -3,6 +3,7 @@ import {
   arrive,
   arriveAndDie,
   type FinishedRun,
+  giveUp,
   lose,
   type Moves,
   overtake,
@@ -15,7 +16,9 @@ import {
   work,
 } from 'lockstep/model';
 import type { Answer } from '../../impl/slo-alerting/message.ts';
-import { collectorOf } from './scopes.ts';
+import { compactedCount } from '../lib/compacted-count.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
+import { type Cluster, collectorOf, fixed, objective, protocolFor } from './scopes.ts';
 import { ask, count, flush, take } from './workload.ts';
 
 /** The answers to the queries, such as `3 requests, 1 bad`. The model's condition checks their quantiles. */
@@ -57,6 +60,14 @@ function interval(good: number, bad = 0): Moves {
 }
 const times = (number: number, moves: Moves): Moves => Array(number).fill(moves).flat();
 
+const outcomes = ({ world }: FinishedRun): string =>
+  world.history.map(({ outcome }) => outcome?.type).join(' ');
+
+const withWindows = (long: number, short: number): Cluster => ({
+  ...fixed,
+  services: [['shop', { ...objective, rules: [{ burn: 1, long, short }] }]],
+});
+
 const workbook = 'The Site Reliability Workbook, chapter 5';
 
 export const scenarios: readonly Scenario[] = [
@@ -74,6 +85,19 @@ export const scenarios: readonly Scenario[] = [
     .play(count('h1', 10), flush('h1'), delivered, reboot('h1'))
     .play(count('h1', 20, { bad: true }), flush('h1'), delivered, query)
     .expect(answers, '2 requests, 1 bad'),
+  scenario('a late delta of an earlier epoch is ignored, although its sequence number is higher')
+    .from('counter resets in Prometheus')
+    .play(count('h1', 10), push, delivered, count('h1', 10, { bad: true }), push, reboot('h1'))
+    .play(count('h1', 20), push, overtake('Push'), query)
+    .expect(answers, '2 requests, 0 bad'),
+  scenario('an abandoned flush has an unknown outcome')
+    .from('a timeout is not a failure')
+    .play(count('h1', 10), flush('h1'), giveUp('h1'), delivered)
+    .expect(outcomes, 'ok info'),
+  scenario('a restarted host needs only its last record')
+    .from('compaction')
+    .play(reboot('h1'), reboot('h1'))
+    .expect(compactedCount('h1'), '3 records compact to 1'),
   scenario('the collector crashes between its record and its acknowledgement')
     .from('a deduplication table must be durable')
     .play(count('h1', 10), push, arriveAndDie('Push', 1), restart('collector'), push, all, query)
@@ -118,4 +142,15 @@ export const scenarios: readonly Scenario[] = [
     .play(interval(0, 2), interval(8), interval(0, 20), overtake('Page alice'), acknowledge)
     .play(tryInput('h1', { type: 'give up' }), interval(0, 2))
     .expect(alerts, '!.!a'),
+  refusedOptions(
+    protocolFor,
+    [
+      [{ ...fixed, error: 0 }, 'error must be between'],
+      [{ ...fixed, error: 1 }, 'error must be between'],
+      [withWindows(2, 0), 'windows must be'],
+      [withWindows(2, 3), 'windows must be'],
+      [withWindows(2.5, 1), 'windows must be'],
+    ],
+    [withWindows(1, 1)],
+  ),
 ];

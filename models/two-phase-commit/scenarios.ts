@@ -151,6 +151,11 @@ export const scenarios: readonly Scenario[] = [
         answering('aborted', run) ??
         ending('aborted,aborted,aborted', run),
     ),
+  scenario('a participant that only reads can abort the transaction too')
+    .from('any participant may abort before it votes')
+    .play(commit, { type: 'input', node: 'rm4', input: { type: 'refuse' } })
+    .settle()
+    .check((run) => answering('aborted', run) ?? ending('aborted,aborted,aborted', run)),
   scenario('a participant that is asked twice votes twice')
     .from('impl/two-phase-commit/participant.ts: once for each time it is asked')
     .play(commit, timer('tm', 'prepare rm1'), twice('Prepare', 'tm', 'rm1'))

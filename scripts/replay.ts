@@ -9,6 +9,8 @@ import { mermaid } from '../harness/conformance/report/mermaid.ts';
 import type { Scene } from '../harness/conformance/report/scene.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
 import type { Failure, ReplayResult, Verdict } from '../harness/conformance/result.ts';
+import { lacksClock, startClock } from '../harness/conformance/timed/clock-scope.ts';
+import type { Event } from '../harness/simulation/event.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
 import { refuseIgnored } from './command/ignored-flags.ts';
@@ -131,6 +133,8 @@ async function replayList(
     if (failure === undefined && failureOfWholeList !== undefined)
       print(`With the calls that are not offered, a check fails: ${plain(failureOfWholeList)}`);
     for (const text of failure ? [failure.story] : variationLines(stored)) print(plain(text));
+    const { clock } = model.replay;
+    if (failure !== undefined && lacksClock(clock, events)) print(missingClock(startClock(clock)));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
     const isPart = verdict === 'ok' && left.length > 0;
     print(isPart ? `${bracket(verdict)} ${happened}` : bracket(verdict));
@@ -148,6 +152,13 @@ async function replayList(
  */
 function verdictWithout(left: readonly LeftOut[], total: number): Verdict {
   return left.length === total || left.some(({ possible }) => possible) ? 'vacuous' : 'ok';
+}
+
+function missingClock(start: Event): string {
+  return (
+    'This list runs without a clock, but all histories of the model have one, so correct code may fail it. ' +
+    `To run it on a clock, start it with ${JSON.stringify(start)}.`
+  );
 }
 
 /** The number of skipped events that are printed. `--json` lists all. */

@@ -93,3 +93,10 @@ it('a file that could not be written is refused before anything runs', async () 
   for (const file of [{ diagram: 'nowhere/run.svg' }, { record: 'nowhere/run.ndjson' }])
     await expect(replay(unread, file)).rejects.toThrow('there is no folder nowhere');
 });
+
+it('a failing list without a clock gets a hint if the model always has one', async () => {
+  const crash = { type: 'crash', node: 'alice' };
+  const start = { type: 'startClock', delay: 3 };
+  expect((await said('clock-sync', [crash])).text).toContain(`with ${JSON.stringify(start)}`);
+  expect(await said('clock-sync', [start, crash])).toEqual({ code: 0, text: '2 events\n[ok]\n' });
+});

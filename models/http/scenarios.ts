@@ -1,6 +1,8 @@
 /** Scenarios of HTTP: how connections fail, and what a client concludes. */
 import { arrive, call, crash, giveUp, type Scenario, scenario, tryInput } from 'lockstep/model';
 import { closeIdle, done, newestDone, served, summary, timeOut, tooSlow } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { originScenarios } from './origin-scenarios.ts';
 import { server } from './scope.ts';
 import { get, post, put, sendAway } from './workload.ts';
 
@@ -109,4 +111,6 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Request alice', 'GoAway alice', 'Request alice'), newestDone('alice'))
     .play(arrive('Response alice'))
     .expect(summary, ...Array(3).fill('alice: no answer'), 'alice: 200 "1"'),
+  ...originScenarios,
+  ...optionScenarios,
 ];

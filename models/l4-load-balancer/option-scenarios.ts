@@ -15,7 +15,7 @@ function verdictOnData(bytes: number): string {
 
 function verdictOnUnknownBackend(): string {
   const program = controllerProgram(replayed);
-  const { state } = program.start('controller', []);
+  const { state } = program.start('controller', [], new Map());
   const step = program.input?.(state, { type: 'set', backend: 'b9', status: 'active' });
   return step === undefined ? 'refused' : 'accepted';
 }

@@ -2,15 +2,19 @@
 import {
   arrive,
   crash,
+  type FinishedRun,
   lose,
   type Moves,
   reboot,
   type Scenario,
   scenario,
   timer,
+  tryInput,
   work,
 } from 'lockstep/model';
+import { directScenarios } from './direct-scenarios.ts';
 import { routesIn, summary, toAll, toBusy, works } from './moves.ts';
+import { recordsOf } from './scopes.ts';
 import { comeBack, deregister, fails, leave, request } from './workload.ts';
 
 /** One request of Alice, with a cookie for b1 so that the run does not depend on the random choice. */
@@ -21,6 +25,16 @@ const toFirst = (body: string): Moves => [
 const answered = arrive('Response', 'Reply');
 const servers = work('l1', 'l2', 'b1', 'b2', 'b3');
 const [done, failed] = ['alice: done', 'alice: no backend has done it'];
+
+const recordsOfB1 = ({ world }: FinishedRun): string =>
+  recordsOf(world, 'b1')
+    .map(({ type }) => type)
+    .join(', ');
+
+function workTimersSet({ steps }: FinishedRun): string {
+  const effects = steps.flatMap((step) => step.effects);
+  return `${effects.filter((one) => one.kind === 'setTimer' && one.timer === 'work').length}`;
+}
 
 export const scenarios: readonly Scenario[] = [
   scenario('a backend drains: it finishes its request, and is then removed')
@@ -109,4 +123,23 @@ export const scenarios: readonly Scenario[] = [
       const isSpread = new Set(routes).size === 3 && new Set(routes.slice(0, 6)).size > 1;
       return isSpread ? undefined : `the requests went to ${routes.join(', ')}`;
     }),
+  scenario('a repeated command to leave or to return changes nothing')
+    .from('an operator who retries')
+    .play(leave('b1'), tryInput('b1', { type: 'leave' }), servers, comeBack('b1'))
+    .play(tryInput('b1', { type: 'return' }), servers)
+    .expect(recordsOfB1, 'changed, removed, changed'),
+  scenario('a repeated acknowledgement does not remove a backend again')
+    .from('a retransmitted change')
+    .play(leave('b1'), timer('b1', 'tell'), servers)
+    .expect(recordsOfB1, 'changed, removed'),
+  scenario('the last balancer cannot be deregistered')
+    .from('the documentation of `deregister`')
+    .play(deregister('b1', 'l2'), tryInput('b1', { type: 'deregister', balancer: 'l1' }))
+    .play(toFirst('o1'), works, answered)
+    .expect(summary, done),
+  scenario('a request that joins the queue does not delay the one in progress')
+    .from('a first-in, first-out queue')
+    .play(toFirst('o1'), request('bob', 'o2', 'l1', 'b1'), arrive('Call', 'Request'))
+    .expect(workTimersSet, '1'),
+  ...directScenarios,
 ];

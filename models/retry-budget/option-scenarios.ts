@@ -25,7 +25,7 @@ function backoffsOf(count: number): readonly number[] {
   const numbers = Array.from({ length: count }, (_, index) => index + 1);
   const busy = numbers.reduce(
     (state, number) => front.receive(state, { ...request, number })?.state ?? state,
-    front.start('front', []).state,
+    front.start('front', [], new Map()).state,
   );
   return numbers
     .flatMap((number) => front.timeout?.(busy, `wait ${number} alice`)?.effects ?? [])
@@ -39,7 +39,7 @@ function deadlinesWith(delayTicks: number): string {
     policy: { ...policy, retryCost: 0 },
     next: undefined,
   });
-  const { state } = front.start('front', []);
+  const { state } = front.start('front', [], new Map());
   const begun = front.receive(state, { ...request, number: 1 });
   const hedge = begun && front.timeout?.(begun.state, 'hedge 1 alice');
   return [...(begun?.effects ?? []), ...(hedge?.effects ?? [])]

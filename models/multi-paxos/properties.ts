@@ -187,7 +187,9 @@ export const localStepProperties: readonly StepProperty[] = [
       return (
         after.outbidBy >= refusal &&
         after.promised === before.promised &&
-        sent(step, 'Prepare').every(({ ballot }) => ballot > before.outbidBy)
+        sent(step, 'Prepare').every(
+          ({ ballot }) => ballot > Math.max(before.outbidBy, before.promised),
+        )
       );
     },
   ),
@@ -237,10 +239,42 @@ export const localStepProperties: readonly StepProperty[] = [
   ),
 ];
 
+const stagger = ({ self, setting }: Server): number =>
+  Math.ceil(setting.electionTicks / 4) * (setting.servers.indexOf(self) + 1);
+
+/** The duration to which a step must set the election timer. Undefined if it must leave the timer alone. */
+function electionTicksAfter(step: NodeStep<Server>): number | undefined {
+  const { before, after } = step;
+  const { electionTicks } = after.setting;
+  const isTimeout = isTimer(step, 'election');
+  if (hasLeader(after)) {
+    const isRenewed = isTimeout || !hasLeader(before) || sent(step, 'Accepted', 'Alive').length > 0;
+    return isRenewed ? electionTicks : undefined;
+  }
+  const isOutbid = received(step, 'Refused') !== undefined && before.role !== after.role;
+  if (hasLeader(before) || isOutbid) return stagger(after);
+  return isTimeout || after.promised > before.promised ? electionTicks + stagger(after) : undefined;
+}
+
+const timersMatchRole = stepProperty<Server>(
+  'the election timer is set for the role of the server, and only a leader has a heartbeat timer',
+  ({ after }) => isServer(after),
+  (step) => {
+    const { after, effects, world, node } = step;
+    const timers = effects.filter((effect) => effect.kind === 'setTimer');
+    const ticks = timers.findLast(({ timer }) => timer === 'election')?.ticks;
+    const expected = electionTicksAfter(step);
+    if (ticks !== expected) return `the election timer is set to ${ticks} instead of ${expected}`;
+    const beats = isLeader(after) && Number.isFinite(after.setting.heartbeatTicks);
+    return world.nodes.get(node)?.timers.has('heartbeat') === beats;
+  },
+);
+
 export const stepProperties: readonly StepProperty[] = [
   ...localStepProperties,
   storeMatchesLog,
   highestBallotWins,
+  timersMatchRole,
 ];
 
 export type Timeouts = Required<
@@ -253,9 +287,6 @@ const receivesFromLeader = (step: TimedStep<Server>): boolean =>
   sent(step, 'Accepted', 'Alive').length > 0;
 const sendsHeartbeat = (step: TimedStep<Server>): boolean => sent(step, 'Heartbeat').length > 0;
 const campaigns = (step: TimedStep<Server>): boolean => sent(step, 'Prepare').length > 0;
-
-const stagger = ({ self, setting }: Server): number =>
-  Math.ceil(setting.electionTicks / 4) * (setting.servers.indexOf(self) + 1);
 
 /** For the soak, because few short histories have a second election on a clock. */
 export const staggered: TimedProperty = notBefore<Server>(

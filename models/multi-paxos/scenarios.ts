@@ -1,61 +1,11 @@
 /** Scenarios of Multi-Paxos: the steady state, and what a new leader must do about the old one's work. */
-import {
-  arrive,
-  call,
-  crash,
-  type FinishedRun,
-  loseAll,
-  type Move,
-  type Moves,
-  type NodeId,
-  type Scenario,
-  scenario,
-  timer,
-  work,
-} from 'lockstep/model';
-import type { Value } from '../../impl/lib/key-value.ts';
-import { durableOf, serverOf } from './mapping.ts';
+import { arrive, crash, loseAll, type Scenario, scenario, timer, work } from 'lockstep/model';
+import { delayScenarios } from './delay-scenarios.ts';
+import { count, deliverAll, elect, first, get, leaderSilent, put, summary } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
 
 const simple = 'Lamport, Paxos Made Simple, 2001, section 3';
 const live = 'Chandra, Griesemer and Redstone, Paxos Made Live, 2007';
-
-const put = (client: NodeId, value: Value) => call(client, { type: 'put', key: 'x', value });
-const get = (client: NodeId) => call(client, { type: 'get', key: 'x' });
-const deliverAll = work('s1', 's2', 's3', 'alice', 'bob', 'carol');
-
-/** The election timers of these servers fire, if they have a leader. */
-const leaderSilent =
-  (...servers: readonly NodeId[]): Move =>
-  (world) =>
-    servers.flatMap((server) => {
-      const { role } = serverOf(world, server);
-      return role.type === 'follower' && role.leader !== null ? [timer(server, 'election')] : [];
-    });
-
-/** The candidate wins with the promise of one other server. */
-const elect = (candidate: NodeId, voter: NodeId): Moves => [
-  leaderSilent(candidate, voter),
-  timer(candidate, 'election'),
-  ...arrive(`Prepare ${candidate} ${voter}`, `Promise ${voter} ${candidate}`),
-];
-
-const first: Moves = [...elect('s1', 's2'), deliverAll];
-
-/** The clients' results, and a server's log. */
-const summary =
-  (server: NodeId) =>
-  ({ world }: FinishedRun): string => {
-    const results = world.history.map(
-      ({ process, outcome }) => `${process} ${outcome?.type === 'ok' ? outcome.output : 'open'}`,
-    );
-    const log = durableOf(world, server).log.map((command) =>
-      command === null ? 'no-op' : `${command.client} ${command.operation.type}`,
-    );
-    return `${results.join(', ')}; ${log.join(', ')}`;
-  };
-
-const count = (type: string) => (run: FinishedRun) =>
-  `${run.steps.flatMap(({ effects }) => effects).filter((effect) => effect.kind === 'send' && effect.message.type === type).length} ${type}`;
 
 export const scenarios: readonly Scenario[] = [
   scenario('a stable leader runs phase 1 once, and then needs one round trip for each command')
@@ -101,4 +51,6 @@ export const scenarios: readonly Scenario[] = [
     .play(elect('s3', 's2'), work('s2', 's3'), get('bob'))
     .play(timer('bob', 'retry'), work('s2', 's3', 'bob'))
     .expect(summary('s3'), 'alice null, bob a', 'alice put, bob get'),
+  ...delayScenarios,
+  ...optionScenarios,
 ];

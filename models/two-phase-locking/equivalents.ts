@@ -26,4 +26,11 @@ export const equivalents: Readonly<Record<string, string>> = {
   'locks.ts waitsFor: one, request => request, one': mutual,
   "session.ts answer: type === 'Begin' ? 'begin' : 'end' => 'begin'":
     'a client ignores the step of the reply that ends its transaction',
+  "locks.ts noLocks: 'read', 'write' => 'write', 'read'":
+    'only membership is tested, not the order',
+  "store-program.ts longLocksUnder: 'read', 'write' => 'write', 'read'":
+    'only membership is tested, not the order',
+  'locks.ts isOlder: difference < 0 => (difference <= 0)':
+    'a difference of zero takes the other branch',
+  'locks.ts conflictingHolders: one, request => request, one': mutual,
 };

@@ -22,6 +22,7 @@ import {
   write,
 } from '../lib/transactions/moves.ts';
 import { endsWith } from './checks.ts';
+import { optionScenarios } from './option-scenarios.ts';
 
 /** The last operation ends like this: and then the store holds this value of x. */
 function ending(type: Outcome['type'], x?: string): RunCheck {
@@ -227,4 +228,5 @@ export const scenarios: readonly Scenario[] = [
         'a1 read x; b1 read y; c1 waits to write y; a1 waits to read x..zz; expire b1',
       ),
     ),
+  ...optionScenarios,
 ];

@@ -22,3 +22,12 @@ function storedIn({ world }: FinishedRun): string {
 }
 
 export const endsWith = comingWith(storedIn, ['retry', 'expire']);
+
+/** The clients' results alone, in the order of their calls. */
+export const results = ({ world }: FinishedRun): string =>
+  world.history
+    .map(({ process, outcome }) => {
+      const result = outcome?.type === 'ok' ? JSON.stringify(outcome.output) : outcome?.type;
+      return `${process} ${result ?? 'waits'}`;
+    })
+    .join(', ');

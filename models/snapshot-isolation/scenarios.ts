@@ -15,7 +15,10 @@ import {
   turns,
   write,
 } from '../lib/transactions/moves.ts';
+import { keyScenarios } from '../lib/transactions/scenarios.ts';
 import { endsWith } from './checks.ts';
+import { conflictScenarios } from './conflict-scenarios.ts';
+import { lateScenarios } from './late-scenarios.ts';
 import { committed, configure, ifDue, install, reads } from './moves.ts';
 import { sessionScenarios } from './session-scenarios.ts';
 
@@ -47,6 +50,9 @@ export const scenarios: readonly Scenario[] = [
     '2: x1 y1',
   ),
   ...sessionScenarios,
+  ...conflictScenarios,
+  ...lateScenarios,
+  ...keyScenarios,
   scenario('vacuum keeps what running transactions need')
     .from('Ports and Grittner 2012, sections 4.2 and 6.1')
     .play(configure('SSI'), call('a', read('x'), write('y', 'a1')), turns('a', 3))

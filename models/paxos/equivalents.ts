@@ -1,18 +1,11 @@
 /** Equivalent automatic mutants, by the names that `mutants --automatic` gives, each with the reason why it has no observable effect. */
 
-const size = 'a register may remember any number of requests';
-const tries = 'a client may try any number of times';
-const tracked = 'a client may track any large number of removals';
 const same = 'if one ballot is the same as another, the other is the same as the one';
 const different = 'the two are not the same here';
 
 export const equivalents: Readonly<Record<string, string>> = {
-  'paxos.ts paxos: 32 => 33': size,
-  'paxos.ts paxos: 32 => 31': size,
   'paxos.ts paxos: ...acceptors, ...clients => ...clients, ...acceptors':
     'in which order nodes are listed is nothing that the protocol knows',
-  'paxos.ts paxos: 12 => 13': tries,
-  'paxos.ts paxos: 12 => 11': tries,
   'client.ts call: ...takeBlock(number), ...step.effects => ...step.effects, ...takeBlock(number)':
     'its first step only begins a ballot, and one in which nothing was proposed may be begun again',
   'ballot.ts noBallot: 0 => 1 #2':
@@ -21,9 +14,16 @@ export const equivalents: Readonly<Record<string, string>> = {
     'the first record does not affect registers that have records of their own',
   'client.ts receive: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
   'removal.ts receiveRemovalReply: message.ballot, ballot => ballot, message.ballot': same,
-  'removal.ts removalsMax: 256 => 257': tracked,
-  'removal.ts removalsMax: 256 => 255': tracked,
   'acceptor.ts accept: ballot, state.removed => state.removed, ballot': same,
+  'acceptor.ts confirm: cell.promised, ballot => ballot, cell.promised': same,
+  'acceptor.ts confirm: ballot, state.removed => state.removed, ballot': same,
+  'acceptor.ts refuse: refused, ...report(state, message) => ...report(state, message), refused':
+    'the network may reorder or lose either reply',
+  'collector.ts collectLater: indexOf => lastIndexOf': 'the names of the acceptors are distinct',
+  'removal.ts track: !Number.isFinite(removalTicks) => false':
+    'an infinite timer is never set, and cancelling it has no effect',
+  'removal.ts announce: ...requests(state.self, removing), ...step.effects => ...step.effects, ...requests(state.self, removing)':
+    'the other effects only set or cancel a timer',
   'acceptor.ts remove: accepted.ballot, ballot => ballot, accepted.ballot': same,
   'acceptor.ts remove: promised, ballot => ballot, promised': same,
   'ballot.ts isBelow: one.client < other.client => (one.client <= other.client)': different,

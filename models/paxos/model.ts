@@ -2,12 +2,16 @@
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { collectorInvariants, collectorSteps, collectorTimed } from './collector-properties.ts';
+import { collectorScenarios } from './collector-scenarios.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
-import { invariants, stepProperties, timed } from './properties.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { invariants, stepProperties } from './properties.ts';
 import { removalMapping } from './removal-mapping.ts';
+import { removalScenarios } from './removal-scenarios.ts';
+import { retryScenarios } from './retry-scenarios.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { noCollectors, settings } from './settings.ts';
@@ -15,6 +19,7 @@ import { singleDecreeRefinement } from './single-decree.ts';
 import { singleDecreeMapping } from './single-decree-mapping.ts';
 import { soak } from './soak.ts';
 import { strictlyLinearizable } from './strict-linearizability.ts';
+import { timed, timerSteps } from './timer-properties.ts';
 import { allOperations, oneWriteEach, settled } from './workload.ts';
 
 const acceptors = ['a1', 'a2', 'a3'];
@@ -56,7 +61,7 @@ export const model = defineModel({
   ],
   fairness: { retransmits: true },
   invariants: [...invariants, ...collectorInvariants],
-  stepProperties: [...stepProperties, ...collectorSteps],
+  stepProperties: [...stepProperties, ...collectorSteps, ...timerSteps],
   timed: [...timed, ...collectorTimed],
   replay: {
     config: 'MCCasPaxosReplay.cfg',
@@ -119,7 +124,13 @@ export const model = defineModel({
       'disk loss': 5,
     },
   },
-  scenarios,
+  scenarios: [
+    ...scenarios,
+    ...retryScenarios,
+    ...removalScenarios,
+    ...collectorScenarios,
+    ...optionScenarios,
+  ],
   mutants,
   lesson,
   equivalents,

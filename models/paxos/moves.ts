@@ -1,10 +1,10 @@
 /** The moves of the scenarios with registers, and a summary of their outcomes. */
 
-import type { Event, FinishedRun, Move, Moves, NodeId } from 'lockstep/model';
+import type { Event, FinishedRun, Move, Moves, NodeId, World } from 'lockstep/model';
 import type { Operation, Value } from '../../impl/lib/key-value.ts';
 import type { Acceptor } from '../../impl/paxos/acceptor.ts';
 import type { Message } from '../../impl/paxos/message.ts';
-import { key as x } from './mapping.ts';
+import { acceptorsOf, key as x } from './mapping.ts';
 import { call, format } from './workload.ts';
 
 /** Three acceptors, whose disks are formatted. */
@@ -113,4 +113,10 @@ export function summary({ world: { history } }: FinishedRun): string {
 /** How many registers take memory. */
 export function registersOf({ cells }: Acceptor): number {
   return [...cells.values()].reduce((sum, { size }) => sum + size, 0);
+}
+
+/** The registers of all acceptors together, as `3 registers`. */
+export function registersIn(world: World): string {
+  const counts = acceptorsOf(world).map((a) => registersOf(world.nodes.get(a)?.state as Acceptor));
+  return `${counts.reduce((sum, count) => sum + count, 0)} registers`;
 }

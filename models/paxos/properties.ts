@@ -1,13 +1,5 @@
 /** Properties of what CasPaxos.tla leaves out: answers, retries, the memory of registers, and all keys but one. */
-import {
-  type Effect,
-  type NodeStep,
-  nodeInvariant,
-  notBefore,
-  sameData,
-  stepProperty,
-  within,
-} from 'lockstep/model';
+import { type Effect, type NodeStep, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
 import { type Acceptor, isRequest } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, isBelow, isSame } from '../../impl/paxos/ballot.ts';
@@ -18,9 +10,9 @@ import { isTimer } from '../lib/step-io.ts';
 
 type WithEffects = { readonly effects: readonly Effect[] };
 
-const isClient = (state: object): boolean => 'removals' in state;
+export const isClient = (state: object): boolean => 'removals' in state;
 
-const isRemovalTimer = ({ event }: Pick<NodeStep, 'event'>): boolean =>
+export const isRemovalTimer = ({ event }: Pick<NodeStep, 'event'>): boolean =>
   event.type === 'timer' && event.timer === 'removal';
 
 function sent<Type extends Message['type']>({ effects }: WithEffects, type: Type) {
@@ -341,41 +333,3 @@ const ofAcceptors = [
 ];
 
 export const stepProperties = [...ofClients, ...ofAcceptors];
-
-/** A timeout begins with each ballot, when the ballot gives way, and with phase 2 of a request that has not timed out. */
-function timeoutKey(state: Client | undefined): string | undefined {
-  if (state?.attempt === undefined) return undefined;
-  const { ballot, givesWay, timeouts, phase } = state.attempt;
-  const part = givesWay ? 'gives way' : timeouts === 0 ? phase.type : 'both phases';
-  return `${ballot.number} ${ballot.round} ${part}`;
-}
-
-/** 10 ticks, doubled with each timeout up to 80. A ballot gives way for 20. */
-const timeoutTicks = ({ attempt }: Client): number =>
-  attempt?.givesWay ? 20 : Math.min(10 * 2 ** (attempt?.timeouts ?? 0), 80);
-
-export const timed = [
-  within<Client>('a ballot ends or is replaced within its timeout', {
-    appliesTo: isClient,
-    pending: timeoutKey,
-    ticks: timeoutTicks,
-  }),
-  notBefore<Client>('a ballot does not time out early', {
-    appliesTo: isClient,
-    opens: ({ before, after }) => timeoutKey(before) !== timeoutKey(after) && timeoutKey(after),
-    forbids: (step) => isTimer(step, 'retry') && timeoutKey(step.before),
-    ticks: timeoutTicks,
-  }),
-  within<Client>('unfinished removals are retransmitted within removalTicks', {
-    appliesTo: isClient,
-    pending: ({ removals }) => removals.length > 0,
-    closes: isRemovalTimer,
-    ticks: ({ setting }) => setting.removalTicks,
-  }),
-  notBefore<Client>('removals are not retransmitted more often than removalTicks', {
-    appliesTo: isClient,
-    opens: isRemovalTimer,
-    forbids: isRemovalTimer,
-    ticks: ({ setting }) => setting.removalTicks,
-  }),
-];

@@ -1,4 +1,9 @@
-/** The mapping to specs/paxos/Removal.tla, for the one register on which the workload has no limit. */
+/**
+ * The mapping to specs/paxos/Removal.tla, for the one register on which the workload has no limit.
+ *
+ * An acceptor's cell counts from its first reply on. Until then no other node depends on it, so an acceptor that loses its disk is
+ * still new, and may be formatted again.
+ */
 import {
   type ActionOf,
   defineSignature,
@@ -9,7 +14,7 @@ import {
 } from 'lockstep/model';
 import { type BlockTaken, blockSize } from '../../impl/lib/client/request-numbers.ts';
 import { valueAt } from '../../impl/lib/collections/large-map.ts';
-import { type Acceptor, acceptorProgram } from '../../impl/paxos/acceptor.ts';
+import { type Acceptor, acceptorProgram, isRequest } from '../../impl/paxos/acceptor.ts';
 import { type Ballot, noBallot } from '../../impl/paxos/ballot.ts';
 import type { AcceptorRecord, Message } from '../../impl/paxos/message.ts';
 import { acceptorsOf, isSingleDecree } from './mapping.ts';
@@ -35,7 +40,12 @@ export const removalMapping = spec.mapping({
   abstraction(world) {
     const states = acceptorsOf(world).map((a) => stateOf(world, a));
     const ballots = (pick: (state: Acceptor) => Ballot | undefined) =>
-      new Map(states.map((state) => [state.self, numberOf(world, pick(state) ?? noBallot)]));
+      new Map(
+        states.map((state) => {
+          const ballot = hasReplied(world, state.self) ? pick(state) : undefined;
+          return [state.self, numberOf(world, ballot ?? noBallot)];
+        }),
+      );
     const sent = (...types: readonly Message['type'][]) =>
       (world.network.everSent as readonly Message[]).filter(
         (message) => message.key === key && types.includes(message.type),
@@ -45,7 +55,9 @@ export const removalMapping = spec.mapping({
       accepted: ballots(({ cells }) => valueAt(cells, key)?.accepted.ballot),
       watermark: ballots(({ removed }) => removed),
       lost: new Set(
-        states.flatMap(({ self, formatted }) => (!formatted && hasSent(world, self) ? [self] : [])),
+        states.flatMap(({ self, formatted }) =>
+          !formatted && hasReplied(world, self) ? [self] : [],
+        ),
       ),
       reported: new Set(
         sent('Accepted', 'Absent').map(({ source, ballot }) => [source, numberOf(world, ballot)]),
@@ -56,7 +68,10 @@ export const removalMapping = spec.mapping({
   actions: { deliver: delivered, loseDisk: ({ node }) => ['LoseDisk', node], crash: stutter },
 });
 
-function delivered({ before, node, effects }: MappingContext): readonly SpecAction[] {
+function delivered({ before, after, node, effects }: MappingContext): readonly SpecAction[] {
+  const isAcceptor = acceptorsOf(before).includes(node);
+  if (isAcceptor && !hasReplied(after, node)) return [];
+  const earlier = isAcceptor && !hasReplied(before, node) ? unreported(before, node) : [];
   const actions = effects.flatMap((effect): readonly SpecAction[] => {
     if (effect.kind === 'persist') return written(before, node, effect.record as NodeRecord);
     const message = effect.kind === 'send' ? (effect.message as Message) : undefined;
@@ -67,7 +82,18 @@ function delivered({ before, node, effects }: MappingContext): readonly SpecActi
       ? [['Report', node, ballot]]
       : [];
   });
-  return actions[0]?.[0] === 'Announce' ? actions.slice(0, 1) : actions;
+  return actions[0]?.[0] === 'Announce' ? actions.slice(0, 1) : [...earlier, ...actions];
+}
+
+/** The actions behind a cell whose replies were all prevented by crashes. */
+function unreported(world: World, node: NodeId): readonly SpecAction[] {
+  const cell = valueAt(stateOf(world, node).cells, key);
+  const accepted = numberOf(world, cell?.accepted.ballot ?? noBallot);
+  const promised = numberOf(world, cell?.promised ?? noBallot);
+  return [
+    ...(accepted > 0 ? [['Accept', node, accepted] as const] : []),
+    ...(promised > accepted ? [['Promise', node, promised] as const] : []),
+  ];
 }
 
 function written(world: World, node: NodeId, record: NodeRecord): readonly SpecAction[] {
@@ -87,8 +113,10 @@ function stateOf(world: World, name: NodeId): Acceptor {
   return acceptorProgram.start(name, durable, new Map()).state;
 }
 
-function hasSent({ network }: World, node: NodeId): boolean {
-  return network.everSent.some((message) => message.source === node && 'key' in message);
+function hasReplied({ network }: World, node: NodeId): boolean {
+  return network.everSent.some(
+    (message) => message.source === node && 'key' in message && !isRequest(message as Message),
+  );
 }
 
 /** Keeps the order of ballots, for up to 8 nodes with fewer than 16 restarts and 32 requests between two of them. */

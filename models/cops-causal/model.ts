@@ -2,6 +2,7 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { copsCausal } from '../../impl/cops-causal/cops-causal.ts';
 import { causal } from './condition.ts';
+import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -91,5 +92,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {},
+  equivalents,
 });

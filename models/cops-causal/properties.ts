@@ -21,7 +21,7 @@ import type {
   Write,
 } from '../../impl/cops-causal/message.ts';
 import type { Shard } from '../../impl/cops-causal/shard.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isTimer, messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
 
 export type Timing = Omit<Config, 'sites' | 'shards'>;
 
@@ -168,6 +168,11 @@ export const stepProperties: readonly StepProperty[] = [
         shards.filter((shard) => hasWrite(step.world, shard, version)).length;
       return stable <= step.after.store.clock && own.every((write) => copies(write) === siteCount);
     },
+  ),
+  stepProperty<Shard>(
+    'a shard makes its clock durable before it answers a poll',
+    (step) => received(step, 'Poll') !== undefined && step.before.store !== step.after.store,
+    persistsFirst,
   ),
   stepProperty<Shard>(
     'the store in memory is the one that a restart would recover',

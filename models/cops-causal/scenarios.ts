@@ -14,6 +14,7 @@ import {
 import type { Message, Operation, Output } from '../../impl/cops-causal/message.ts';
 import { judgeAt } from '../lib/transactions/judge.ts';
 import { transactionsOf } from './condition.ts';
+import { nodeScenarios } from './node-scenarios.ts';
 import { get, getAll, move, put } from './workload.ts';
 
 const paper = 'Lloyd et al. 2011, section';
@@ -118,4 +119,5 @@ export const scenarios: readonly Scenario[] = [
       ({ world }) => judgeAt('strong-session-serializable', transactionsOf(world)).verdict,
       'violation',
     ),
+  ...nodeScenarios,
 ];

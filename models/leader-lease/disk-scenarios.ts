@@ -12,6 +12,7 @@ import {
   scenario,
   textIs,
 } from 'lockstep/model';
+import { compactedCount } from '../lib/compacted-count.ts';
 import { leading, summary } from './checks.ts';
 import { becomeLeader, failAt, leaseEnds, look, refusedAcquire, retry } from './moves.ts';
 import { acquire, campaign, readAs, release, write } from './workload.ts';
@@ -111,4 +112,12 @@ export const diskScenarios: readonly Scenario[] = [
     .play(giveUp('bob'), release('alice', 1))
     .settle()
     .expect(summary, 'alice acquire 1, carol acquire 2, bob acquire unknown, alice release true'),
+  scenario("a duplicate of Alice's request finds her own lease, and she still gets it")
+    .from('an answer to an old request must not pass for one to the new')
+    .play(acquire('alice'), copyAll, arrive('Look', 'Free', 'Claim', 'Look', 'Held', 'Granted'))
+    .check(leading('alice acquire 1', 'alice')),
+  scenario('the store keeps only the last lease of a lock')
+    .from('compaction')
+    .play(becomeLeader('alice'), leaseEnds, becomeLeader('bob'))
+    .expect(compactedCount('store'), '3 records compact to 1'),
 ];

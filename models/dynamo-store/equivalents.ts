@@ -26,4 +26,13 @@ export const equivalents: Readonly<Record<string, string>> = {
     'an entry is replaced by its equal',
   'entry.ts join: storeOf(a), storeOf(b) => storeOf(b), storeOf(a)': joined,
   'entry.ts isNewer: a.n > b.n => (a.n >= b.n)': 'it is evaluated only if they differ',
+  'entry.ts seenIn: context, floor => floor, context': joined,
+  'anti-entropy.ts collect: versions.length < entry.versions.length => true':
+    'an entry is replaced by its equal',
+  'merkle.ts onceForEach: hashes.set(map, hash); => ;': 'the same hash, computed again',
+  'coordinator.ts gather: 0 => 1': 'a get sends no hints',
+  'query-coordinator.ts receivePage: 0 => 1 #2': 'there is at least one page',
+  'query-coordinator.ts countRepair: ...repair.holders, source => source, ...repair.holders':
+    'the holders are a set',
+  'query.ts mergePages: lastOf(page) ?? [] => lastOf(page)': 'a sort puts undefined last',
 };

@@ -1,6 +1,5 @@
 /** Scripted runs of a replicated store: what quorums guarantee, and what goes wrong without each part of the protocol. */
 import {
-  type FinishedRun,
   giveUp,
   lose,
   type Moves,
@@ -10,7 +9,6 @@ import {
   scenario,
   textIs,
 } from 'lockstep/model';
-import type { Listing } from '../../impl/dynamo-store/message.ts';
 import {
   arrive,
   arriveAndFail,
@@ -27,6 +25,9 @@ import {
   timer,
 } from './moves.ts';
 import { sentIn } from './operations.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { queryScenarios } from './query-scenarios.ts';
+import { ringScenarios } from './ring-scenarios.ts';
 import { type Call, get, neighbour, put } from './workload.ts';
 
 const strong = { strong: true };
@@ -66,34 +67,6 @@ const expectsNoHint =
     run.world.nodes.get('spare')?.timers.size === 0
       ? textIs(summary, wanted)(run)
       : 'the spare node keeps something';
-
-/** Alice writes an item of the cart. It reaches these two replicas, and the third misses it. */
-const writeItem = (
-  sort: string,
-  value: string | null,
-  [one, other]: readonly [string, string],
-): Moves => [
-  put('alice', value, { key: 'cart', sort, ...strong }),
-  ...hear('alice', other, one),
-  ...make('alice', one),
-  ...storeAt('alice', other),
-];
-
-/** Bob asks n1 and n3 for one item of the cart. */
-const queryFrom = (from: string): Moves => [
-  { type: 'call', node: 'bob', operation: { type: 'query', key: 'cart', from, limit: 1 } },
-  ...arrive('Query bob n1', 'Page n1 bob', 'Query bob n3', 'Page n3 bob'),
-];
-
-/** `nothing, more; milk`: the items of each listing, and whether it has a continuation. */
-function listings({ world }: FinishedRun): string {
-  const outputs = world.history.flatMap(({ process, outcome }) =>
-    process === 'bob' && outcome?.type === 'ok' ? (outcome.output as Listing) : [],
-  );
-  const textOf = ({ items, next }: Listing) =>
-    `${items.map(({ sort }) => sort).join() || 'nothing'}${next === null ? '' : ', more'}`;
-  return outputs.map(textOf).join('; ');
-}
 
 export const scenarios: readonly Scenario[] = [
   scenario('Alice writes and Bob reads, with two of three replicas each')
@@ -172,13 +145,6 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Leaf n2 n1', 'Leaf n1 n2'))
     .play(get('carol'), hear('carol', 'n2', 'n3'), get('carol'), hear('carol', 'n1', 'n3'))
     .expect(summary, 'alice put open, bob put open, carol get eggs + milk, carol get eggs + milk'),
-  scenario(
-    'a short read: n1 has only tombstones in its page, and stale n3 does not answer alone for the next item',
-  )
-    .from('Cassandra: short read protection (CASSANDRA-2643)')
-    .play(writeItem('milk', '1', ['n2', 'n3']), writeItem('milk', null, ['n1', 'n2']))
-    .play(writeItem('eggs', null, ['n1', 'n2']), queryFrom(''), queryFrom('eggs\0'))
-    .expect(listings, 'nothing, more; nothing'),
   scenario('Alice gives up, and her write happens anyway')
     .from('Cassandra: a write that timed out has not failed')
     .play(put('alice', 'new'), hear('alice', 'n1'), giveUp('alice'))
@@ -322,6 +288,13 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Store spare n1', 'Stored n1 spare'), arrive('Hint bob spare'))
     .play(get('carol'), hear('carol', 'n1', 'n2'))
     .check(expectsNoHint('alice put ok, bob put ok, carol get b + a')),
+  scenario('a second hint does not postpone the handoff of the first')
+    .from(`${dynamo} 4.6: under load, a timer that is restarted never fires`)
+    .play(hinted(put('alice', 'a'), 'n2'), hinted(put('bob', 'b'), 'n3'))
+    .expect(({ steps }) => {
+      const effects = steps.flatMap((step) => (step.node === 'spare' ? step.effects : []));
+      return `${effects.filter(({ kind }) => kind === 'setTimer').length} timer set`;
+    }, '1 timer set'),
   scenario('n2 and n3 confirm that they have the same as n1, but n1 has changed since')
     .from('a stale reply: the floor would cover writes that the others have not seen')
     .play(put('alice', 'one', strong), hear('alice', 'n2', 'n1'), make('alice', 'n1'))
@@ -348,4 +321,7 @@ export const scenarios: readonly Scenario[] = [
     .play(crash('alice'), restart('alice'), put('alice', 'four', strong), settle)
     .play(get('bob'), settle)
     .check(expectsRest('alice put ok, alice put ok, alice put ok, alice put ok, bob get four')),
+  ...queryScenarios,
+  ...ringScenarios,
+  ...optionScenarios,
 ];

@@ -17,7 +17,9 @@ import {
 } from 'lockstep/model';
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type { Page } from '../../impl/progressive-rollout/message.ts';
+import { canaryScenarios } from './canary-scenarios.ts';
 import { hostsOf, planOf } from './mapping.ts';
+import { nodeScenarios } from './node-scenarios.ts';
 import { fleet } from './scopes.ts';
 import { open, release, rollBack, showTo, turnOff } from './workload.ts';
 
@@ -137,4 +139,9 @@ const flags: readonly Scenario[] = [
     .expect(variants, 'shown at 100%; hidden at 100%'),
 ];
 
-export const scenarios: readonly Scenario[] = [...rollouts, ...flags];
+export const scenarios: readonly Scenario[] = [
+  ...rollouts,
+  ...flags,
+  ...canaryScenarios,
+  ...nodeScenarios,
+];

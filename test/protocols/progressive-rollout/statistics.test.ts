@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { compare } from '../../../impl/progressive-rollout/canary.ts';
 import { bucketOf } from '../../../impl/progressive-rollout/flag.ts';
+import { textbookVerdict } from '../../../models/progressive-rollout/canary-scenarios.ts';
 
 const counts = fc
   .integer({ min: 1, max: 300 })
@@ -16,17 +17,10 @@ const options = fc.record({
 
 test.prop([counts, counts, options], { seed: 1, numRuns: 1000 })(
   'a canary fails if its error rate is higher by the margin, with a z-score above the critical value',
-  (canary, baseline, { pagesMin, marginPercent, z }) => {
-    const difference = canary.failed / canary.served - baseline.failed / baseline.served;
-    const rate = (canary.failed + baseline.failed) / (canary.served + baseline.served);
-    const score =
-      difference / Math.sqrt(rate * (1 - rate) * (1 / canary.served + 1 / baseline.served));
-    fc.pre(Math.abs(100 * difference - marginPercent) > 1e-9);
-    const verdict = 100 * difference > marginPercent && score >= z ? 'fail' : 'pass';
-    const isConclusive = Math.min(canary.served, baseline.served) >= pagesMin;
-    expect(compare(canary, baseline, { pagesMin, marginPercent, z })).toBe(
-      isConclusive ? verdict : 'inconclusive',
-    );
+  (canary, baseline, given) => {
+    const verdict = textbookVerdict(canary, baseline, given);
+    fc.pre(verdict !== undefined);
+    expect(compare(canary, baseline, given)).toBe(verdict);
   },
 );
 

@@ -1,49 +1,15 @@
 /** Scenarios of name resolution. The README shows the first five; the others reach limits that random histories do not. */
-import {
-  arrive,
-  crash,
-  type Event,
-  type FinishedRun,
-  lose,
-  type Moves,
-  type Scenario,
-  scenario,
-  timer,
-  work,
-} from 'lockstep/model';
-import type { DnsRecord, Message } from '../../impl/dns-resolution/message.ts';
-import { messageReaders } from '../lib/step-io.ts';
+import { arrive, crash, type Moves, type Scenario, scenario, work } from 'lockstep/model';
 import { cycleOf, fanOut } from './attacker.ts';
+import { calls, deliver, queries, results, seconds, serversAsked, timeOut } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { resolverScenarios } from './resolver-scenarios.ts';
+import { serverScenarios } from './server-scenarios.ts';
 import { fixed } from './setup.ts';
 import { address, alias, guesses, publish, resolve } from './workload.ts';
 
-const { sent } = messageReaders<Message>();
-
-/** Every message arrives, and no time passes. */
-const deliver = work(...fixed.stubs, 'resolver', 'root', 'ns', 'liar');
-const seconds = (count: number): Moves => Array<Event>(count).fill(timer('resolver', 'clock'));
-const calls = (...events: readonly Event[]): Moves => events.flatMap((event) => [event, deliver]);
-
-/** `alice: old for 4 s`: the result of each lookup, and its TTL. */
-function results({ world }: FinishedRun): string {
-  const reads = world.history.filter(({ process }) => fixed.stubs.includes(process));
-  const texts = reads.map(({ process, outcome }) => {
-    if (outcome?.type !== 'ok') return `${process}: ${outcome?.type ?? 'waits'}`;
-    const { content, ttl } = (outcome.output as readonly DnsRecord[]).at(-1) as DnsRecord;
-    return `${process}: ${content.type === 'none' ? 'none' : content.value} for ${ttl} s`;
-  });
-  return texts.join(', ');
-}
-
-const queries = ({ steps }: FinishedRun) => steps.flatMap((step) => sent(step, 'Question'));
-const serversAsked = (run: FinishedRun): string =>
-  queries(run)
-    .map(({ dest }) => dest)
-    .join(' ');
-
 const [first, second] = [publish(address('old')), publish(address('new'))];
 const cached = calls(first, resolve('alice'));
-const timeOut = [...lose('Question'), ...seconds(2)];
 
 /** `length` CNAME records, each in another zone than the one before, and then an address. */
 function chain(length: number): Moves {
@@ -151,4 +117,7 @@ export const scenarios: readonly Scenario[] = [
     .from('RFC 1035, section 2.3.4')
     .play(calls(resolve('alice', 'x'.repeat(254)), resolve('alice', 'x'.repeat(253))))
     .expect(results, 'alice: fail, alice: none for 3 s'),
+  ...resolverScenarios,
+  ...serverScenarios,
+  ...optionScenarios,
 ];

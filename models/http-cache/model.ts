@@ -10,7 +10,10 @@ import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { originScenarios } from './origin-scenarios.ts';
 import { sharedBrowser } from './projection.ts';
+import { proxyScenarios } from './proxy-scenarios.ts';
+import { ruleScenarios } from './rule-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { chain, settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -135,7 +138,7 @@ export const model = defineModel({
       'crash in the middle of a step': 10,
     },
   },
-  scenarios,
+  scenarios: [...scenarios, ...ruleScenarios, ...proxyScenarios, ...originScenarios],
   mutants,
   equivalents,
   lesson,

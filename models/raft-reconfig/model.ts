@@ -1,5 +1,6 @@
 /** Raft with membership changes: what is checked, TLC's counts, and how much must have happened to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
+import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -80,5 +81,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {},
+  equivalents,
 });

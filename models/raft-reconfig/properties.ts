@@ -153,6 +153,7 @@ const leavingServers = (options: NodeOptions) => [
         const isKnown = [...membersOf(server.configuration), ...server.leaving].includes(source);
         return (
           role === 'Leader' &&
+          server.leaving.every((name) => leaving.includes(name)) &&
           (isKnown ? leaving === server.leaving : leaving.includes(source) && needsBroadcast)
         );
       }),

@@ -1,11 +1,9 @@
 /** Scenarios: an ordinary change of each kind, and the known ways in which membership changes go wrong. */
 import {
   arrive,
-  call,
   crash,
   type FinishedRun,
   loseAll,
-  type NodeId,
   restart,
   type Scenario,
   scenario,
@@ -14,53 +12,36 @@ import {
   work,
 } from 'lockstep/model';
 import { elect, put, win } from '../raft/moves.ts';
-import { replayedSetting } from './scopes.ts';
-import { serversIn } from './workload.ts';
-
-const { servers, clients } = replayedSetting;
-const all = work(...servers, ...clients);
-const ready = [synced(...servers), ...elect('s1', 's2', 's3'), all];
-
-const change =
-  (type: string) =>
-  (server: NodeId, client = 'c1') =>
-    call(client, { type, server });
-const [add, promote, remove] = [change('add'), change('promote'), change('remove')];
-const voters = (...names: readonly NodeId[]) => call('c1', { type: 'voters', servers: names });
-const members = call('c2', { type: 'members' });
-const heartbeat = (leader: NodeId) => [timer(leader, 'heartbeat'), all];
-
-/** The leader has logged the client's request, and has not sent it to any server. */
-const logged = (client: NodeId, leader: NodeId) => [
-  ...arrive(`ClientRequest ${client} ${leader}`),
-  synced(leader),
-];
-
-/** The clients' results, and the leader with its term and its configuration. */
-function summary({ world }: FinishedRun): string {
-  const results = world.history.map(({ outcome }) => {
-    if (outcome?.type !== 'ok') return outcome?.reason ?? 'waits';
-    const { output } = outcome;
-    return typeof output === 'string' ? output : output ? Object.values(output).join('+') : 'ok';
-  });
-  const leaders = serversIn(world)
-    .filter(({ role }) => role === 'Leader')
-    .map(({ self, currentTerm, configuration: { voters, outgoing, learners } }) => {
-      const joint = outgoing.length > 0 ? ` and ${outgoing}` : '';
-      return `${self} leads ${voters}${joint}${learners.length > 0 ? `+${learners}` : ''} in term ${currentTerm}`;
-    });
-  return [results.join(', '), ...leaders].join('; ');
-}
-
-const stateOf =
-  (name: NodeId) =>
-  ({ world }: FinishedRun): string => {
-    const server = serversIn(world).find(({ self }) => self === name);
-    const timers = [...(world.nodes.get(name)?.timers.keys() ?? [])];
-    return `${server?.role} in term ${server?.currentTerm} of ${server?.configuration.voters}, timers: ${timers.join() || 'none'}`;
-  };
+import { interfaceScenarios } from './interface-scenarios.ts';
+import {
+  add,
+  all,
+  heartbeat,
+  logged,
+  members,
+  promote,
+  ready,
+  remove,
+  serverIn,
+  stateOf,
+  summary,
+  voters,
+} from './moves.ts';
+import { requestScenarios } from './request-scenarios.ts';
 
 const withFourVoters = [...ready, add('s4'), all, promote('s4'), all];
+
+/** The CheckQuorum timers that s1 sets in the step in which it chooses a successor. */
+function timersAtTransfer({ steps }: FinishedRun): string {
+  const step = steps.find(({ after }) => serverIn(after, 's1').transferee !== null);
+  return (step?.effects ?? [])
+    .flatMap((effect) =>
+      effect.kind === 'setTimer' && effect.timer === 'quorum'
+        ? [`quorum in ${effect.ticks} ticks`]
+        : [],
+    )
+    .join();
+}
 
 export const scenarios: readonly Scenario[] = [
   scenario('a server joins as a learner, catches up, and becomes a voter')
@@ -205,4 +186,17 @@ export const scenarios: readonly Scenario[] = [
       synced('s3'),
     )
     .expect(stateOf('s3'), 'Follower in term 1 of s1,s2,s3,s4, timers: election'),
+  scenario(
+    'a removed leader chooses the voter with the longest log, and gives it an election timeout',
+  )
+    .from('Ongaro 2014, sections 3.10 and 4.2.2')
+    .play(withFourVoters, crash('s2'), remove('s1'), all)
+    .expect(summary, 'ok, ok, ok', 's3 leads s2,s3,s4 in term 2')
+    .expect(timersAtTransfer, 'quorum in 20 ticks'),
+  scenario('a learner does not campaign while its addition is uncommitted')
+    .from('Ongaro 2014, section 4.2.1')
+    .play(ready, add('s4'), logged('c1', 's1'), work('s1', 's4'), timer('s4', 'election'))
+    .expect(stateOf('s4'), 'Follower in term 1 of s1,s2,s3, timers: none'),
+  ...requestScenarios,
+  ...interfaceScenarios,
 ];

@@ -1,9 +1,7 @@
 /** Scenarios of the CDN. Alice and Carol are closest to the edge e1, and Bob to e2. Carol reads German. */
 import {
   arrive,
-  call,
   cut,
-  type Event,
   type FinishedRun,
   input,
   lose,
@@ -13,48 +11,23 @@ import {
   type Scenario,
   scenario,
   timer,
-  work,
 } from 'lockstep/model';
 import type { Message } from '../../impl/cdn/message.ts';
 import type { Server } from '../../impl/cdn/server.ts';
-import type { Request, Response } from '../../impl/http-cache/message.ts';
-import { bareRequest, getRequest, type Kind, languageOf, putRequest } from './pages.ts';
-
-const get = (client: string, uri = '/x', language = languageOf(client)): Event =>
-  call(client, getRequest(uri, language));
-const put = (client: string, text: string, uri = '/x', kind: Kind = 'lasting'): Event =>
-  call(client, putRequest(uri, text, kind));
-const purge = (client: string, uri = '/x'): Event => call(client, bareRequest('PURGE', uri));
-
-const servers = ['shield', 'e1', 'e2'];
-const everyone = ['origin', ...servers, 'alice', 'bob', 'carol'];
-const finish = work(...everyone);
-const finishWithout = (node: string) => work(...everyone.filter((other) => other !== node));
-
-const probes = (...nodes: string[]): Moves => nodes.map((node) => timer(node, 'probe'));
-
-function reads({ world }: FinishedRun): string {
-  return world.history
-    .filter(({ operation }) => (operation as Request).method === 'GET')
-    .map(
-      ({ process, outcome }) =>
-        `${process}: ${outcome?.type === 'ok' ? (outcome.output as Response).body : outcome?.type}`,
-    )
-    .join(', ');
-}
-
-function originRequests({ world }: FinishedRun): string {
-  const sent = world.network.everSent as readonly Message[];
-  const gets = sent.filter(
-    (one) => one.type === 'Request' && one.dest === 'origin' && one.request.method === 'GET',
-  );
-  return `${gets.length} GET at the origin`;
-}
+import { finish, finishWithout, get, originRequests, probes, purge, put, reads } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { overlayScenarios } from './overlay-scenarios.ts';
+import { purgeScenarios } from './purge-scenarios.ts';
 
 function nextHops({ world }: FinishedRun): string {
   const routeOf = (edge: string) =>
     (world.nodes.get(edge)?.state as Server | undefined)?.overlay.router.routes.get('shield');
   return ['e1', 'e2'].map((edge) => `${edge} via ${routeOf(edge)?.next ?? 'nothing'}`).join(', ');
+}
+
+function detours({ world }: FinishedRun): string {
+  const sent = world.network.everSent as readonly Message[];
+  return `${sent.filter((message) => 'detour' in message).length} messages on a detour`;
 }
 
 /** e2 measures only its link to e1, and e1 both of its links. Then e2 reaches the shield through e1. */
@@ -167,4 +140,34 @@ export const scenarios: readonly Scenario[] = [
       finish,
     )
     .expect(reads, 'alice: first en, alice: second en'),
+  scenario('a message on the direct path is not marked as a detour')
+    .from('Andersen et al., SOSP 2001')
+    .play(get('alice'), finish)
+    .expect(detours, '0 messages on a detour'),
+  scenario('a private page is stored in no tier')
+    .from('RFC 9111, section 5.2.2.7')
+    .play(
+      put('bob', 'second', '/y', 'private'),
+      finish,
+      get('alice', '/y'),
+      finish,
+      get('alice', '/y'),
+      finish,
+    )
+    .expect(originRequests, '2 GET at the origin'),
+  scenario('a page expires in both tiers')
+    .from('RFC 9111, section 4.2')
+    .play(get('alice', '/y'), finish, timer('shield', 'second'), timer('e1', 'second'))
+    .play(get('alice', '/y'), finish)
+    .expect(originRequests, '2 GET at the origin'),
+  scenario('a read that no edge answers fails as a gateway timeout')
+    .from('RFC 9110, section 15.6.5')
+    .play(get('alice'), loseAll, timer('alice', 'patience'), loseAll, timer('alice', 'patience'))
+    .expect(
+      ({ world }) => JSON.stringify(world.history[0]?.outcome),
+      '{"type":"fail","reason":"status 504"}',
+    ),
+  ...purgeScenarios,
+  ...overlayScenarios,
+  ...optionScenarios,
 ];

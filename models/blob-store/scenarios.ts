@@ -1,12 +1,14 @@
 /** Scenarios of the blob store. Extent 1 is on e1, e2 and e3. A block has three bytes, and an extent two blocks. */
 import {
   arrive,
+  call,
   crash,
   type FinishedRun,
   lose,
   loseAll,
   type Move,
   type Moves,
+  overtake,
   reboot,
   restart,
   rot,
@@ -18,8 +20,10 @@ import {
   work,
 } from 'lockstep/model';
 import type { ExtentNode } from '../../impl/blob-store/extent-node.ts';
+import type { FrontEnd } from '../../impl/blob-store/front-end-state.ts';
 import type { Operation } from '../../impl/blob-store/message.ts';
-
+import { sent } from './cluster.ts';
+import { directScenarios } from './direct-scenarios.ts';
 import { extentsIn, newestStore } from './metadata.ts';
 import { close, get, put, remove, scan } from './workload.ts';
 
@@ -53,6 +57,19 @@ function firstExtent({ world }: FinishedRun): string {
   });
   return `${extent ? `${extent.status} on ${extent.replicas.join(' ')}` : 'collected'}: ${held.join(' ')}`;
 }
+
+const suspects = ({ world }: FinishedRun): string =>
+  `[${(world.nodes.get('alice')?.state as FrontEnd | undefined)?.suspects}]`;
+
+const lastHalt = ({ steps }: FinishedRun): string =>
+  `${steps.at(-1)?.effects.find((effect) => effect.kind === 'halt')?.reason}`;
+
+/** The kinds of the effects of the last step. */
+const lastEffects = ({ steps }: FinishedRun): string =>
+  `${steps
+    .at(-1)
+    ?.effects.map(({ kind }) => kind)
+    .join(', ')}`;
 
 /** Only e1 gets the second block. */
 const tornAppend: Moves = [
@@ -201,4 +218,55 @@ export const scenarios: readonly Scenario[] = [
     .from(`${paper} 4.3.1`)
     .play(put('alice', 'cat'), all, get('bob'), all)
     .expect(results, 'put ok, get cat'),
+  scenario("a writer's first extent does not close the extent of another")
+    .from(`${paper} 4.1`)
+    .play(put('alice', 'cat'), all, put('bob', 'dog', 'photo/1'), all)
+    .expect(firstExtent, 'open on e1 e2 e3: cat cat cat -'),
+  scenario('a suspected node that answers its ping is no longer suspected')
+    .from('a node that was only slow')
+    .play(put('alice', 'cat'), metadata, lose('Append e1'), all, timeout, loseAll, timeout, all)
+    .expect(results, 'put ok')
+    .expect(suspects, '[]'),
+  scenario('after a refused commit the upload asks for a new extent, and retries that request')
+    .from(`${paper} 4.1`)
+    .play(uploaded, close(1), background, scans(2), arrive('ClientRequest', 'ClientResponse'))
+    .play(loseAll, timer('alice', 'retry'), all)
+    .expect(results, 'put ok')
+    .expect(
+      ({ steps }) => `${steps.flatMap((step) => sent(step, 'Refused')).length} refused`,
+      '0 refused',
+    ),
+  scenario('a replica that is being written is collected by the next survey')
+    .from(`${paper} 4.1`)
+    .play(put('alice', 'cat'), all, remove('alice'), all, put('alice', 'dog'), arrive('Append e1'))
+    .play(loseAll, close(1), work('custodian', 'manager', 'e2', 'e3'))
+    .play(scans(2, work('custodian', 'manager', 'e2', 'e3')), overtake('Survey e1'), synced('e1'))
+    .play(loseAll, scans(1))
+    .expect(firstExtent, 'collected: - - - -'),
+  scenario('a replica makes its fence durable before it reports its length')
+    .from(`${paper} 4.3.2`)
+    .play(tornAppend, loseAll, close(1), work('custodian', 'manager'), arrive('Survey e1'))
+    .expect(lastEffects, 'persist, send'),
+  scenario('a replica makes the seal durable before it cuts its file')
+    .from('after a crash in between, a cut block would count as damaged')
+    .play(tornAppend, loseAll, close(1), background, scan, work('custodian', 'manager'))
+    .play(arrive('Survey e1'))
+    .expect(lastEffects, 'persist, truncate, send'),
+  scenario('an extent node halts when a sync fails')
+    .from('after a failed sync, the content of the file is unknown')
+    .play(put('alice', 'cat'), metadata, arrive('Append e1'), sync('e1', '1', 'io error'))
+    .expect(lastHalt, 'a sync failed: io error'),
+  scenario('a scan without changes writes nothing on the manager')
+    .from('an idle cluster must not fill its log')
+    .play(scans(2))
+    .expect(({ world }) => `${world.nodes.get('manager')?.records.length} records`, '0 records'),
+  scenario('a listing ends at its limit')
+    .from('the documentation of `list`')
+    .play(put('alice', ''), all, put('alice', '', 'photo/1'), all)
+    .play(call('bob', { type: 'list', prefix: 'photo', limit: 1 }), all)
+    .expect(
+      ({ world }) => JSON.stringify(world.history.at(-1)?.outcome),
+      '{"type":"ok","output":["photo"]}',
+    ),
+  ...directScenarios,
 ];

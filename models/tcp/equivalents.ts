@@ -12,4 +12,8 @@ export const equivalents: Readonly<Record<string, string>> = {
   'host.ts finishStep: ...(transition.sends ?? []), ...(needsAck ? [acknowledge(connection, context)] : []) => ...(needsAck ? [acknowledge(connection, context)] : []), ...(transition.sends ?? [])':
     'the network may reorder the two segments anyway',
   'reset.ts refuse: 0 => 1': 'the window of a reset is never read',
+  'connection.ts withIsn: isn, 1 => 1, isn': sum,
+  'handshake.ts receiveSyn: syn.seq, 1 => 1, syn.seq': sum,
+  'receiver.ts receive: number, 1 => 1, number': sum,
+  'receiver.ts receive: expected, 1 => 1, expected': sum,
 };

@@ -4,7 +4,9 @@ import type { Scenario } from 'lockstep/model';
 import type { Setting } from '../../impl/tcp/options.ts';
 import { tcp } from '../../impl/tcp/tcp.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
+import { callScenarios } from './scenarios/calls.ts';
 import { closeScenarios } from './scenarios/close.ts';
+import { congestionScenarios } from './scenarios/congestion.ts';
 import { handshakeScenarios } from './scenarios/handshake.ts';
 import { oldSegmentScenarios } from './scenarios/old-segments.ts';
 import { transferScenarios } from './scenarios/transfer.ts';
@@ -15,6 +17,8 @@ export const scenarios: readonly Scenario[] = [
   ...transferScenarios,
   ...closeScenarios,
   ...oldSegmentScenarios,
+  ...congestionScenarios,
+  ...callScenarios,
   refusedOptions<object>(
     (options) => tcp({ ...setting, ...options } as Setting),
     [

@@ -1,7 +1,31 @@
-/** Moves of scenarios about partitions and timers, and summaries of their runs. */
-import type { FinishedRun, Move, NodeId } from 'lockstep/model';
+/** Moves of scenarios about calls, partitions and timers, and summaries of their runs. */
+import {
+  type Event,
+  type FinishedRun,
+  type Move,
+  type NodeId,
+  played,
+  type World,
+  work,
+} from 'lockstep/model';
 import type { Output } from '../../impl/read-consistency/message.ts';
 import { asked } from './guarantees.ts';
+import { clients, replicas } from './scopes.ts';
+import { elect } from './workload.ts';
+
+/** Events and moves, without `settle`. */
+export type Script = readonly (Event | Move)[];
+
+export const all = work(...replicas, ...clients);
+export const done = (...calls: readonly Event[]): Script => calls.flatMap((call) => [call, all]);
+export const started: Script = [all, elect('r1'), all];
+
+/** The world after these moves. Throws if one is impossible. */
+export function after(world: World, ...moves: Script): World {
+  const run = played(world, moves);
+  if (typeof run === 'string') throw new Error(run);
+  return run.world;
+}
 
 /** Nothing passes between these and all others. */
 export function cutOff(...nodes: readonly NodeId[]): Move {

@@ -1,7 +1,7 @@
 /** Scripted runs: how a store that replies too soon goes wrong, and where each level ends. */
 import {
+  apply,
   arrive,
-  type Event,
   heal,
   loseAll,
   type Moves,
@@ -15,17 +15,18 @@ import {
   work,
 } from 'lockstep/model';
 import type { Level } from '../../impl/read-consistency/message.ts';
+import { clientScenarios } from './client-scenarios.ts';
 import { judgeLevel, promised } from './guarantees.ts';
-import { cutOff, messagesOf, summary, timeIsOver } from './moves.ts';
-import { clients, replicas } from './scopes.ts';
+import { migrationScenarios } from './migration-scenarios.ts';
+import { all, cutOff, done, messagesOf, started, summary, timeIsOver } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { readingScenarios } from './reading-scenarios.ts';
+import { replicas } from './scopes.ts';
 import { elect, put, read, replicaIn } from './workload.ts';
 
 const ongaro = 'Ongaro 2014, section 6.4';
 const terry = 'Terry et al. 1994';
 
-const all = work(...replicas, ...clients);
-const done = (...calls: readonly Event[]): Moves => calls.flatMap((call) => [call, all]);
-const started: Moves = [all, elect('r1'), all];
 const heartbeat = (leader: string): Moves => [timer(leader, 'heartbeat'), all];
 const campaignOfR2: Moves = [timer('r3', 'election'), timer('r2', 'election'), all];
 /** The promises of the followers end, and they elect r2. */
@@ -137,6 +138,22 @@ const leaseReads: readonly Scenario[] = [
     .play(arrive('TimeoutNowRequest'), cutOff('r1', 'bob'), all)
     .play(done(put('alice', 'a', 'x', 'r2'), read('bob', 'lease')))
     .expect(summary, 'bob lease nothing, bob lease nothing, alice put ok, bob lease open'),
+  scenario('a write does not end the lease')
+    .from('the README: a lease read costs two messages while the lease lasts')
+    .play(started, done(read('bob', 'lease'), put('alice', 'a'), read('bob', 'lease')))
+    .expect(messagesOf, '6 10 2'),
+  scenario('the input `elected` is ignored by the leader, and by a replica that is still starting')
+    .from('a transfer to itself would cost the leader its leases')
+    .play(started, reboot('r2'))
+    .check(({ world }) => {
+      const taker = ['r1', 'r2'].find((node) => apply(world, elect(node)) !== undefined);
+      return taker && `${taker} takes the input`;
+    }),
+  scenario('a request for a transfer that was sent in an earlier term is ignored')
+    .from('a message may be delayed for any time')
+    .play(started, cutOff('r3'), elect('r3'), done(elect('r2'), elect('r1')))
+    .play(heal, arrive('Handover'), all, heartbeat('r1'))
+    .check(leaders('r1')),
 ];
 
 const lagging: Moves = [...started, cutOff('r3', 'bob'), ...done(put('alice', 'a')), loseAll, heal];
@@ -172,4 +189,12 @@ const followerReads: readonly Scenario[] = [
     .expect(summary, 'alice put open, bob any nothing, bob session nothing'),
 ];
 
-export const scenarios: readonly Scenario[] = [...leaderReads, ...leaseReads, ...followerReads];
+export const scenarios: readonly Scenario[] = [
+  ...leaderReads,
+  ...leaseReads,
+  ...followerReads,
+  ...clientScenarios,
+  ...readingScenarios,
+  ...optionScenarios,
+  ...migrationScenarios,
+];

@@ -7,12 +7,21 @@ import {
   lose,
   type Moves,
   overtake,
+  reboot,
   type Scenario,
   scenario,
   timer,
 } from 'lockstep/model';
-import type { Consumed, Processed, QueueMessage } from '../../impl/message-broker/message.ts';
+import type {
+  Consumed,
+  Message,
+  Processed,
+  QueueMessage,
+} from '../../impl/message-broker/message.ts';
+import { compactedCount } from '../lib/compacted-count.ts';
+import { persistsFirst } from '../lib/step-io.ts';
 import { logOf, messagesIn } from './log.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { append, fail, redrive, send } from './workload.ts';
 
 const stored = (who: string, body: string, message?: Partial<QueueMessage>): Moves => [
@@ -51,6 +60,20 @@ function summary({ world, steps }: FinishedRun): string {
     record.type === 'committed' ? [`${record.member} commits ${record.offset}`] : [],
   );
   return `${work.join(', ')}; ${[...places, ...commits].join(', ')}`;
+}
+
+const timersOf =
+  (node: string) =>
+  ({ world }: FinishedRun): string =>
+    [...(world.nodes.get(node)?.timers.keys() ?? [])].join(', ');
+
+/** The timers that the last step has set, and the types of the messages that it has sent. */
+function lastStep({ steps }: FinishedRun): string {
+  const effects = (steps.at(-1)?.effects ?? []).flatMap((effect) => {
+    if (effect.kind === 'send') return [(effect.message as Message).type];
+    return effect.kind === 'setTimer' ? [effect.timer] : [];
+  });
+  return effects.join(', ') || 'nothing';
 }
 
 const sqs = 'Amazon SQS Developer Guide';
@@ -107,4 +130,44 @@ export const scenarios: readonly Scenario[] = [
     .play(appended('a'), copy('Join grace'), joins('grace'), arrive('Fetch grace'))
     .play(arrive('Join heidi'), overtake('Join grace'), arrive('Batch grace', 'Fetch grace'))
     .expect(summary, 'grace a; grace commits 1'),
+  scenario('among the tenants that have a turn, the oldest message is first')
+    .from('FairBroker.tla')
+    .play(stored('carol', 'q'), stored('alice', 'n'), works('dave'))
+    .expect(summary, 'dave q; q done, n waiting'),
+  scenario('a restarted broker has visibility timeouts only for the messages in flight')
+    .from(`${sqs}: visibility timeout`)
+    .play(stored('alice', 'a'), stored('alice', 'b'), takes('dave'), reboot('broker'))
+    .expect(timersOf('broker'), '1 jobs'),
+  scenario('a restarted consumer ignores a copy of the last delivery that it has processed')
+    .from(`${patterns}: Idempotent Receiver`)
+    .play(...['a', 'b', 'c'].map((body) => stored('alice', body)), works('dave'), works('dave'))
+    .play(arrive('Receive dave'), copy('Deliver dave'), arrive('Deliver dave'), finishes('dave'))
+    .play(reboot('dave'), arrive('Deliver dave'))
+    .expect(timersOf('dave'), 'ask'),
+  scenario('a lost assignment is sent again, and is durable before the first fetch')
+    .from(kafka)
+    .play(arrive('Join grace'), lose('Assign grace'), timer('grace', 'heartbeat'), joins('grace'))
+    .check(({ steps }) =>
+      persistsFirst(steps.at(-1) ?? { effects: [] }) ? undefined : 'grace fetches first',
+    ),
+  scenario('a member that waits for a rebalance renews its session by joining again')
+    .from(kafka)
+    .play(joins('grace'), arrive('Join heidi'), timer('heidi', 'heartbeat'), arrive('Join heidi'))
+    .expect(lastStep, 'session heidi billing'),
+  scenario('a member ignores a second request to rejoin')
+    .from('duplicated and delayed requests')
+    .play(joins('grace'), arrive('Join heidi', 'Fetch grace'), copy('Rejoin grace'))
+    .play(arrive('Rejoin grace', 'Rejoin grace'))
+    .expect(lastStep, 'nothing'),
+  scenario('a member whose session has expired is fenced before the next generation begins')
+    .from(kafka)
+    .play(appended('a'), joins('grace'), reads('grace'), timer('broker', 'session grace billing'))
+    .play(arrive('Fetch grace'))
+    .expect(summary, 'grace a; '),
+  scenario("a member's compaction keeps its work and its last generation")
+    .from('the documentation of `Member`')
+    .play(appended('a'), appended('b'), joins('grace'), reads('grace'), arrive('Join heidi'))
+    .play(arrive('Fetch grace', 'Rejoin grace', 'Join grace', 'Assign grace'))
+    .expect(compactedCount('grace'), '4 records compact to 3'),
+  ...optionScenarios,
 ];

@@ -1,6 +1,7 @@
 /** Scenarios: how connections work, and the attacks that TLS is there for. */
 import {
   arrive,
+  type FinishedRun,
   lose,
   loseAll,
   overtake,
@@ -11,11 +12,14 @@ import {
   type World,
 } from 'lockstep/model';
 import type { Message } from '../../impl/tls/message.ts';
+import type { Received } from '../../impl/tls/tls.ts';
 import { downgraded, genuineIn } from './attacker.ts';
 import { dates } from './date-scenarios.ts';
+import { directCalls } from './direct-scenarios.ts';
 import { finishedBy, transplanted, withoutProofs } from './downgrade-attack.ts';
 import { agreedIn } from './handshakes.ts';
 import { calls, deliver, mallory, sealedBy, summary } from './moves.ts';
+import { faultyPeers } from './peer-scenarios.ts';
 import { partsOfRecord, symbolic } from './symbolic.ts';
 import { close, connect, read, write } from './workload.ts';
 
@@ -78,6 +82,14 @@ const connections: readonly Scenario[] = [
 const known = calls(connect('alice'), close('alice', one));
 const again = connect('alice', 'shop', 'buy now!');
 
+/** What each read of the shop says about 0-RTT data. */
+const earlyAtShop = ({ world }: FinishedRun): string =>
+  world.history
+    .flatMap(({ process, outcome }) =>
+      process === 'shop' && outcome?.type === 'ok' ? (outcome.output as Received).early : [],
+    )
+    .join(', ');
+
 const earlyData: readonly Scenario[] = [
   scenario('Alice resumes with a ticket, and sends 0-RTT data')
     .from('RFC 8446, section 2.3')
@@ -90,6 +102,19 @@ const earlyData: readonly Scenario[] = [
       "shop: 'buy now!'",
       "shop: '!'",
     ),
+  scenario('Alice resumes without 0-RTT data, and then with it on the ticket of that session')
+    .from('RFC 8446, section 2.2')
+    .play(known, calls(connect('alice'), write('alice', two, 'hello'), read('shop', two)))
+    .play(calls(again, read('shop', 'alice 3')))
+    .expect(
+      summary,
+      connected,
+      connected,
+      "shop: 'hello'",
+      'alice: connected, early data taken',
+      "shop: 'buy now!'",
+    )
+    .expect(earlyAtShop, 'not sent, taken'),
   scenario('Mallory replays 0-RTT data, and the shop rejects it')
     .from('RFC 8446, section 8: a replay on a connection of its own')
     .play(known, calls(again, read('shop', two)))
@@ -285,4 +310,6 @@ export const scenarios: readonly Scenario[] = [
   ...attacks,
   ...dates,
   ...limits,
+  ...faultyPeers,
+  ...directCalls,
 ];

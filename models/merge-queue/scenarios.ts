@@ -15,6 +15,7 @@ import {
   work,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/merge-queue/message.ts';
+import { directScenarios } from './direct-scenarios.ts';
 import { mainOf, queueOf } from './mapping.ts';
 import { type Patch, patches, patchOf } from './project.ts';
 import { flake } from './workload.ts';
@@ -149,4 +150,5 @@ export const scenarios: readonly Scenario[] = [
     .from('Hoare 2014')
     .play(enqueued('docs'), build, arrive('Push', 'Commits'))
     .expect(result, 'main: docs'),
+  ...directScenarios,
 ];

@@ -13,6 +13,7 @@ import {
 } from 'lockstep/model';
 import type { Output } from '../../impl/datagram-transport/endpoint.ts';
 import type { Packet } from '../../impl/datagram-transport/packet.ts';
+import { limitScenarios } from './limit-scenarios.ts';
 import { victim } from './scopes.ts';
 import { latest, migrate, publish, read, spoof, write } from './workload.ts';
 
@@ -86,4 +87,5 @@ export const scenarios: readonly Scenario[] = [
       read('server', 0),
     )
     .expect(reads, '"b"'),
+  ...limitScenarios,
 ];

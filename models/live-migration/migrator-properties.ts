@@ -80,6 +80,20 @@ export const migratorProperties: readonly StepProperty[] = [
       return sameData(messages, expected ? [{ ...expected, source: 'migrator' }] : []);
     },
   ),
+  stepProperty<Migrator>(
+    'the deadline of a switch starts with it, and restarts only while a store still serves and its follower catches up',
+    // The migrator of an exhaustive scope has no timers.
+    ({ node, after, world }) =>
+      node === 'migrator' && isClosed(after.phase) && world.options.network !== 'set',
+    (step) => {
+      const { before, after, effects } = step;
+      const isDue = before.phase !== after.phase || received(step, 'Log')?.closed === null;
+      const durations = effects.flatMap((effect) =>
+        effect.kind === 'setTimer' && effect.timer === 'give up' ? [effect.ticks] : [],
+      );
+      return sameData(durations, isDue ? [after.setting.giveUpAfter] : []);
+    },
+  ),
   stepProperty<Instance>(
     'an instance turns to the other store at each retry, and otherwise stays with its store',
     ({ node }) => isInstance(node),

@@ -2,17 +2,20 @@
 import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
+import { comparisonScenarios } from './comparison-scenarios.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { ignoresEarlierPhases, migratorProperties } from './migrator-properties.ts';
 import { mutants } from './mutants.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { servers } from './projection.ts';
 import { invariants, storeProperties } from './properties.ts';
 import { refine, refineAlso } from './refine.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
+import { storageScenarios } from './storage-scenarios.ts';
 import { timed } from './timed.ts';
 import { anything, backAndForth, calls, settled } from './workload.ts';
 
@@ -90,7 +93,7 @@ export const model = defineModel({
       'crash in the middle of a step': 7,
     },
   },
-  scenarios,
+  scenarios: [...scenarios, ...comparisonScenarios, ...storageScenarios, ...optionScenarios],
   mutants,
   equivalents,
   lesson,

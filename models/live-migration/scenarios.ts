@@ -1,111 +1,42 @@
 /** Scenarios: a whole migration, the races that could lose data, and crashes. */
 import {
-  apply,
   arrive,
   arriveAndDie,
   copy,
   type Event,
   lose,
-  type Move,
-  type Moves,
   overtake,
-  type RunCheck,
   reboot,
   restart,
   type Scenario,
   scenario,
   textIs,
   timer,
-  tryInput,
-  type World,
-  work,
 } from 'lockstep/model';
 import { pieces } from '../../impl/lib/collections/large-map.ts';
-import type { Value } from '../../impl/lib/key-value.ts';
-import type { Message } from '../../impl/live-migration/message.ts';
-import type { PhaseName } from '../../impl/live-migration/phase.ts';
 import { summary } from '../lib/kv-summary.ts';
+import {
+  backlog,
+  beforeComparison,
+  carrying,
+  ending,
+  follow,
+  loseLogTraffic,
+  prepared,
+  read,
+  switched,
+  talk,
+  tryTo,
+  turn,
+  until,
+  write,
+} from './moves.ts';
 import { migratorOf, storeOf } from './projection.ts';
 import { get, goTo, meddle, put } from './workload.ts';
 
 const dblog = 'Andreakis and Papapanagiotou, DBLog, 2020';
 const ghostferry = 'Shopify, Ghostferry: Technical Overview';
 const usual = 'what an operator does';
-
-/** The stores and the migrator exchange messages until none is left. */
-const talk = work('migrator', 'x', 'y');
-const write = (instance: string, value: Value, key?: string): Moves => [
-  put(instance, value, key),
-  ...arrive(`Request ${instance}`, `Answer ${instance}`),
-];
-const read = (instance: string, key?: string): Moves => [
-  get(instance, key),
-  ...arrive(`Request ${instance}`, `Answer ${instance}`),
-];
-/** The instance asks a store that does not serve, and after a timeout the other one. */
-const turn = (instance: string): Moves => [
-  ...arrive(`Request ${instance}`),
-  timer(instance, 'retry'),
-  ...arrive(`Request ${instance}`, `Answer ${instance}`),
-];
-/** Rows are copied and verified: the operator may switch. */
-const prepared: Moves = [talk, goTo('copy'), talk];
-const switched: Moves = [...prepared, goTo('cutover'), talk];
-
-/** They exchange messages until the world is as wanted. */
-const until =
-  (isReached: (world: World) => boolean): Move =>
-  (first) => {
-    const events: Event[] = [];
-    let world = first;
-    for (const event of talk(first)) {
-      if (isReached(world)) break;
-      events.push(event);
-      world = apply(world, event) ?? world;
-    }
-    return events;
-  };
-
-/** Until, in this phase, the row of k1 is in flight from the migrator to Y. */
-const carrying = (phase: PhaseName): Move =>
-  until(
-    (world) =>
-      migratorOf(world)?.phase.name === phase &&
-      (world.network.inFlight as readonly Message[]).some(
-        (one) =>
-          one.type === 'Rows' &&
-          one.dest === 'y' &&
-          one.copy.rows.some(([name]) => name === 'key k1'),
-      ),
-  );
-/** Y takes what is in the log by now, before anything else. */
-const follow: Moves = [
-  timer('migrator', 'tell'),
-  ...arrive('Phase migrator y', 'LogTaken', 'ReadLog', 'Log x', 'Log migrator'),
-];
-
-/** The summary is the wanted one, and the migration must have come to this phase. */
-const ending = (phase: PhaseName, wanted: string): RunCheck => {
-  return (run) => {
-    const { name } = migratorOf(run.world)?.phase ?? { name: 'nowhere' };
-    return name === phase ? textIs(summary, wanted)(run) : `it is in ${name}; wanted: ${phase}`;
-  };
-};
-
-/** The migrator may refuse it. */
-const tryTo = (to: PhaseName) => tryInput('migrator', { to });
-
-/** They exchange messages until Y has the phase `verify`, and has not compared anything. */
-const beforeComparison: Moves = [
-  talk,
-  goTo('copy', true),
-  until((world) => storeOf(world, 'y').phase.name === 'verify'),
-];
-
-const loseLogTraffic: Move = ({ network }) =>
-  network.inFlight
-    .filter(({ type }) => type.includes('Log'))
-    .map((message) => ({ type: 'drop', message }));
 
 const comparisons: readonly Scenario[] = [
   scenario('A row is copied and compared, and Y takes over')
@@ -187,6 +118,11 @@ const races: readonly Scenario[] = [
     .from(`${ghostferry}: cutover`)
     .play(prepared, write('i1', 1), write('i1', 2), goTo('cutover'), talk, get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i1 put null, i2 get 2')),
+  scenario('Y lags too far for the switch, and X serves until Y has caught up')
+    .from('the README: a store closes only when its follower lacks at most lagMax changes')
+    .play(prepared, backlog, goTo('cutover'), talk, read('i2'))
+    .play(timer('migrator', 'tell'), talk, get('i2'), turn('i2'))
+    .check(ending('reverse', `${'i1 put null, '.repeat(5)}i2 get 5, i2 get 5`)),
   scenario('A part of the log comes twice, and Y does not go back to an old value')
     .from('messages are duplicated')
     .play(prepared, write('i1', 1), write('i1', 2), timer('migrator', 'tell'))
@@ -248,6 +184,14 @@ const deaths: readonly Scenario[] = [
     .from('a fence that is kept in memory')
     .play(write('i1', 1), switched, put('i1', 2), turn('i1'), reboot('x'), get('i3'), turn('i3'))
     .check(ending('reverse', 'i1 put null, i1 put null, i3 get 2')),
+  scenario(
+    'X restarts closed with a long log, misses the phase reverse, and still follows the rollback',
+  )
+    .from('a truncation of the log is not durable')
+    .play(prepared, backlog, timer('migrator', 'tell'), talk, goTo('cutover'))
+    .play(until((world) => migratorOf(world)?.phase.name === 'reverse'))
+    .play(lose('Phase migrator x'), reboot('x'), talk, goTo('rollback'), talk, read('i2'))
+    .check(ending('ready', `${'i1 put null, '.repeat(5)}i2 get 5`)),
   scenario('The migrator dies in the middle of the copy, and the next one goes on where Y is')
     .from(usual)
     .play(write('i1', 1), write('i1', 2, 'client t'), talk, goTo('copy'), carrying('copy'))

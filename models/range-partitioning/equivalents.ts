@@ -11,7 +11,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'map-service.ts announce: owner, to => to, owner': anyOrder,
   'map-service.ts decide: ...old.flatMap(cancelTimers), ...startTimers(next, changed) => ...startTimers(next, changed), ...old.flatMap(cancelTimers)':
     'the cancelled and the started timers have different names',
-  'map-service.ts mapServiceProgram.compacted: 1 => 2': 'only the last record is ever read',
   'shards.ts write: number <= versionOf(state, clientName(source)) => number < versionOf(state, clientName(source))':
     '`read` has answered a retry',
   'map-service.ts split: indexOf => lastIndexOf': once,
@@ -21,4 +20,10 @@ export const equivalents: Readonly<Record<string, string>> = {
     'the order of the nodes has no meaning',
   'move.ts takeCopy: version > versionOf(state, name) => version >= versionOf(state, name)': same,
   'move.ts takeCopy: entries.length === 0 => false': same,
+  'backlog.ts fitsBatch: 1 => 2':
+    'any larger batch shows whether more than `size` entries are left',
+  'shards.ts withRecord: ...state.fenced, record.epoch => record.epoch, ...state.fenced':
+    'the order of the fenced epochs has no meaning',
+  'shards.ts withoutOrphans: ...state.map.ranges, ...map.ranges => ...map.ranges, ...state.map.ranges':
+    'the order does not matter to `some`',
 };

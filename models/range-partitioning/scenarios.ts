@@ -15,7 +15,9 @@ import {
 } from 'lockstep/model';
 import { summary } from '../lib/kv-summary.ts';
 import { begin, handOver, lookUp, tryTo, write } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { service } from './projection.ts';
+import { serverScenarios } from './server-scenarios.ts';
 import { middle, other } from './settings.ts';
 import { cas, get, merge, move, put, scan, split } from './workload.ts';
 
@@ -193,4 +195,6 @@ export const scenarios: readonly Scenario[] = [
   ...several,
   ...failures,
   ...late,
+  ...serverScenarios,
+  ...optionScenarios,
 ];

@@ -14,4 +14,12 @@ export const equivalents: Readonly<Record<string, string>> = {
     'the messages go to different nodes, and neither step reads what the other one changes',
   'detector-program.ts answer: (next) => acknowledge(next, message.source, { ...message, node: self, asker: message.sourc...be110d86 => (next) => ping(next, message.node, { asker: message.source, number: message.number }), (ne...5a48681a':
     'the two messages go to different nodes, and any claim may travel with either',
+  "heartbeat-detector.ts sendHeartbeats: ...heartbeats, setTimer('heartbeat', setting.intervalTicks) => setTimer('heartbeat', setting.intervalTicks), ...heartbeats":
+    'a timer cannot fire before its step has ended',
+  'phi-accrual.ts silenceAt: 2 => 3':
+    'it changes only the bounds from which the binary search starts',
+  'phi-accrual.ts silenceAt: 2 * reached => 2 + reached':
+    'it changes only the bounds from which the binary search starts',
+  'phi-accrual.ts silenceAt: floor => ceil':
+    'either middle lies strictly between the bounds of the binary search',
 };

@@ -10,7 +10,7 @@ import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timed } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { probingIndirectly, returning, watching } from './scopes.ts';
-import { clock, clockFaults, settings } from './settings.ts';
+import { clock, clockFaults, incarnationBound, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { anything, goodbye, settled } from './workload.ts';
 
@@ -55,6 +55,7 @@ export const model = defineModel({
   mappings: [{ mapping: heartbeatMapping, config: 'MCHeartbeatDetectorReplay.cfg' }],
   replay: {
     config: 'MCSwimReplay.cfg',
+    constants: incarnationBound,
     protocol: failureDetector({
       nodes,
       doubtMax: 1,

@@ -26,6 +26,7 @@ import {
   silence,
   staysHealthy,
 } from './moves.ts';
+import { nodeScenarios } from './node-scenarios.ts';
 
 const swim = 'Das, Gupta and Motivala, SWIM, DSN 2002';
 const lifeguard = 'Dadgar, Phillips and Currey, Lifeguard, 2017';
@@ -147,4 +148,4 @@ const observed: readonly Scenario[] = [
     .check(hasViews('a: b alive 1, c left 1, d alive 1', 'd: a alive 1, b alive 1, c left 1')),
 ];
 
-export const scenarios: readonly Scenario[] = [...observers, ...observed];
+export const scenarios: readonly Scenario[] = [...observers, ...observed, ...nodeScenarios];

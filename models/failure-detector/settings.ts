@@ -12,6 +12,9 @@ import { idleMapping } from './mapping.ts';
 export const clockFaults = [...usualFaults, 'clock drift', 'clock jump', 'pause'] as const;
 export const clock = { share: 0.5, delay: 2, drift: 0.1, jump: 50, pause: 40 };
 
+/** A history that loses every acknowledgement has a refutation in each period, so the bound is as large as the longest history. */
+export const incarnationBound = { 'Swim!MaxInc': 20_000 };
+
 const names = ['a', 'b', 'c', 'd', 'e'];
 type Sized<Options> = Omit<Options, 'nodes'> & { readonly size: number };
 
@@ -19,7 +22,7 @@ function swimScope({ size, ...options }: Sized<DetectorOptions>): SettingScope {
   const nodes = names.slice(0, size);
   return {
     protocol: failureDetector({ nodes, ...options }),
-    constants: { Node: new Set(nodes) },
+    constants: { ...incarnationBound, Node: new Set(nodes) },
     survives: [['b'], ['b', 'c']],
   };
 }

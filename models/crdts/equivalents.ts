@@ -13,8 +13,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'lww-register.ts isBefore: a.time < b.time => (a.time <= b.time)':
     'it is evaluated only if the times differ',
   'pn-counter.ts pnCounter.join: a.state, b.state => b.state, a.state': commutative,
-  'store.ts entryCount: 0 => 1':
-    'the count decides only how long a timer takes, and the order within a map',
   'replica.ts deltaSend: knownOf(replica, peer), store.context => store.context, knownOf(replica, peer)':
     'what both have seen is the same; that nothing of an actor was seen is said or left out',
   'replica.ts mergeState: replica.store, storeFrom(schema, message) => storeFrom(schema, message), replica.store':
@@ -37,4 +35,30 @@ export const equivalents: Readonly<Record<string, string>> = {
   'store.ts joinStores: seenIn(a, object), seenIn(b, object) => seenIn(b, object), seenIn(a, object)':
     commutative,
   'store.ts joinStores: a.context, b.context => b.context, a.context': commutative,
+  'or-set.ts orSet.join: additionsOf(a), additionsOf(b) => additionsOf(b), additionsOf(a)':
+    'joining is commutative (JoinLawsInv)',
+  'or-set.ts orSetOf: isLarge ? sortedMap(additions) : additions => sortedMap(additions)':
+    'both kinds of map have the same entries; only the cost of a removal differs',
+  'or-set.ts orSetOf: additions.size > builtInSizeMax => additions.size <= builtInSizeMax':
+    'both kinds of map have the same entries; only the cost of a removal differs',
+  'or-set.ts orSetOf: additions.size > builtInSizeMax => additions.size >= builtInSizeMax':
+    'both kinds of map have the same entries; only the cost of a removal differs',
+  'or-set.ts orSetOf: isLarge ? sortedMap(additions) : additions => additions':
+    'both kinds of map have the same entries; only the cost of a removal differs',
+  'or-set.ts orSetOf: isLarge ? sortedMap(additions) : additions => isLarge ? additions : sortedMap(additions)':
+    'both kinds of map have the same entries; only the cost of a removal differs',
+  'replica-program.ts replicaProgram.start: ...peers.flatMap((peer) => [syncTimer(peer), stateTimer(peer)]), gcTimer => gcTimer, ...peers.flatMap((peer) => [syncTimer(peer), stateTimer(peer)])':
+    'the timers are independent',
+  'replica-program.ts replicaProgram.start: syncTimer(peer), stateTimer(peer) => stateTimer(peer), syncTimer(peer)':
+    'the timers are independent',
+  'replica-program.ts replicaProgram.timeout: ...effects, setTimer(timer, ticks) => setTimer(timer, ticks), ...effects':
+    'a crash loses the timer in either order',
+  'replica.ts canDelta: store.context, knownOf(replica, peer) => knownOf(replica, peer), store.context':
+    'the meet of two vectors is commutative',
+  'rga.ts deadLeaves: dead.length === 0 => false': 'a shortcut: filtering no elements gives none',
+  'store.ts withoutElements: dots.length === 0 => false':
+    'a shortcut: removing no elements leaves the same entries',
+  'rga.ts isRooted: every => some': 'a delta has one element',
+  'store.ts deadElements: sequences(schema) .flatMap((object) => deadLeaves(objects.get(object) as Rga, isStable)) ....f5f8c769 => sequences(schema) .flatMap((object) => deadLeaves(objects.get(object) as Rga, isStable))':
+    'the discarded elements are used as a set',
 };

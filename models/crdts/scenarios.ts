@@ -35,6 +35,7 @@ import {
   update,
   write,
 } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
 
 /** The results of the readers' calls, in their order, and how much was sent and written: `a text ["A"]; Delta 1 (2)`. */
 function summaryOf({ world, steps }: FinishedRun): string {
@@ -282,4 +283,5 @@ export const scenarios: readonly Scenario[] = [
     .play(update('a', 'labels', remove('A')), read('a', 'labels'))
     .play(syncTo('a', 'b'), read('b', 'labels'))
     .check(endsWith('a labels [], b labels []; record 6 Delta 3 deltas 4', 'a 3 0, b 3 0, c 0 0')),
+  ...optionScenarios,
 ];

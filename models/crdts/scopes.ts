@@ -53,15 +53,17 @@ const typesSetting = {
   replicas: ['a', 'b'],
 } as const satisfies Setting;
 
-/** By the list of nodes, which is the same object in a setting, its protocol and its worlds. */
-const settings = new WeakMap<readonly NodeId[], Setting>();
+/** A protocol carries its setting. A table in this module would not know the protocols of a mutant, which has its own copy of the model. */
+type ProtocolWithSetting = Protocol & { readonly setting?: Setting };
 
 /** Stored event lists were made without pings, and counting unanswered messages would multiply the worlds of refine. */
 const withoutPings = { unansweredMax: Number.POSITIVE_INFINITY };
 
-export function protocolOf(setting: Setting, options: Partial<Options> = withoutPings): Protocol {
-  settings.set(setting.replicas, setting);
-  return crdts(setting.schema, setting.replicas, options);
+export function protocolOf(
+  setting: Setting,
+  options: Partial<Options> = withoutPings,
+): ProtocolWithSetting {
+  return { ...crdts(setting.schema, setting.replicas, options), setting };
 }
 
 export const replayed = protocolOf(replayedSetting);
@@ -70,7 +72,7 @@ export const refinedThree = protocolOf(threeSetting);
 export const refinedTypes = protocolOf(typesSetting);
 
 export function settingOf({ protocol }: World): Setting {
-  return settings.get(protocol.nodes) ?? replayedSetting;
+  return (protocol as ProtocolWithSetting).setting ?? replayedSetting;
 }
 
 /** The updates of one incarnation, and of all replicas; as in MCCrdtCoreCodeRefine*.cfg. */

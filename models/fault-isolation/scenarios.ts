@@ -1,6 +1,7 @@
 /** Scenarios of fault isolation. Alice begins at router r1, and Bob at r2. A batch has one change. */
 import {
   arrive,
+  arriveAndDie,
   crash,
   type FinishedRun,
   isFree,
@@ -13,11 +14,14 @@ import {
   type Scenario,
   scenario,
   timer,
+  tryInput,
   work,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/fault-isolation/message.ts';
+import { compactedCount } from '../lib/compacted-count.ts';
 import { fixed, isWorker, protocolFor } from './cluster.ts';
 import { wrongBlastRadius } from './enumeration.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { placeOn } from './refinement.ts';
 import { contentOf, directoryIn, replicasIn } from './views.ts';
 import { get, place, poison, put, replace } from './workload.ts';
@@ -67,6 +71,17 @@ const withData: Moves = [
 /** The first of two batches has been copied. */
 const halfCopied: Moves = [withData, place('shop', 'b'), arrive('Import', 'Pull', 'Batch')].flat();
 
+/** The source has fenced itself, and the last batch, with a write, is in flight. */
+const lastBatch: Moves = [
+  ...halfCopied,
+  put('bob', 'shop', 'new'),
+  allBut('b'),
+  ...arrive('Pull', 'Batch', 'Pull'),
+];
+
+const routedTenants = ({ world }: FinishedRun): string =>
+  `${[...directoryIn(world).routes.changes.values()].at(-1)?.map(([tenant]) => tenant)}`;
+
 export const names = {
   poison: 'a poison tenant takes down its own shard, and its neighbour is served by a retry',
   stability:
@@ -78,6 +93,7 @@ export const names = {
 };
 
 export const scenarios: readonly Scenario[] = [
+  ...optionScenarios,
   scenario(names.poison)
     .from(shuffle)
     .play(
@@ -173,4 +189,26 @@ export const scenarios: readonly Scenario[] = [
     )
     .expect(results, 'put shop ok, put shop ok, get shop old')
     .expect(stages, 'absent active'),
+  scenario('the batch with the last change activates the target, without another round trip')
+    .from(cells)
+    .play(lastBatch, arrive('Batch'))
+    .expect(stages, 'fenced active'),
+  scenario('a target that crashes during the last batch does not serve without it')
+    .from(cells)
+    .play(lastBatch, arriveAndDie('Batch', 1), restart('b'))
+    .settle()
+    .play(get('bob', 'shop'), all)
+    .expect(results, 'put shop ok, put shop ok, put shop ok, get shop new'),
+  scenario('a replacement announces only the routes that it changes')
+    .from(shuffle)
+    .play(neighbours, replace('a1', 'a4'))
+    .expect(routedTenants, 'evil'),
+  scenario('a spare cannot replace a worker of another cell')
+    .from(cells)
+    .play(tryInput('controller', { type: 'replace', worker: 'b1', spare: 'a4' }))
+    .expect(({ world }) => `${world.nodes.get('controller')?.records.length} records`, '0 records'),
+  scenario('compaction keeps the stage of a tenant, and the changes that are not overwritten')
+    .from(cells)
+    .play(withData, put('alice', 'shop', 'new'), all)
+    .expect(compactedCount('a'), '4 records compact to 3'),
 ];

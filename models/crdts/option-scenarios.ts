@@ -9,6 +9,7 @@ import {
   scenario,
 } from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
+import type { LwwRegister } from '../../impl/crdts/lww-register.ts';
 import type { DiskRecord } from '../../impl/crdts/message.ts';
 import type { Options } from '../../impl/crdts/options.ts';
 import { type Replica, recover, snapshotOf } from '../../impl/crdts/replica.ts';
@@ -71,6 +72,19 @@ function concurrent(left: unknown, right: unknown): string {
   return lastResult(
     stepsOf({}, write('a', left), write('b', right), ...syncTo('b', 'a'), read('a', 'shape')),
   );
+}
+
+/** The timestamps of a write without a clock and of one with a clock, when the wall clock shows 7. */
+function stampsOf(options: Partial<Options>): string {
+  const protocol = crdts(schema, ['a', 'b'], options);
+  const replica = stepsOf(options).at(-1)?.after.nodes.get('a')?.state as Replica;
+  const now = protocol.readsClock ? { monotonic: 0, wall: 7 } : undefined;
+  const write = { type: 'update', object: 'title', update: { type: 'write', value: 'A' } } as const;
+  const stamps = [write, { ...write, clock: 2 }].map((operation) => {
+    const step = protocol.program('a').call?.(replica, operation, now);
+    return (step?.state.store.objects.get('title') as LwwRegister | undefined)?.time;
+  });
+  return `${stamps}`;
 }
 
 const toB = sync('a', 'b');
@@ -136,4 +150,7 @@ export const optionScenarios: readonly Scenario[] = [
       const collected = snapshotOf({ ...recover(schema, records), buffer: new Map() });
       return `${recover(schema, [...records, collected]).buffer.size} buffered`;
     }, '0 buffered'),
+  scenario('a write without a timestamp gets that of the wall clock')
+    .from('the documentation of `usesWallClock`')
+    .expect(() => stampsOf({ usesWallClock: true }), '7,2'),
 ];

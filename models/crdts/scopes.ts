@@ -53,7 +53,7 @@ const typesSetting = {
   replicas: ['a', 'b'],
 } as const satisfies Setting;
 
-/** A protocol carries its setting. A table in this module would not know the protocols of a mutant, which has its own copy of the model. */
+/** A protocol carries its setting. Its list of nodes cannot identify it, because an automatic mutant replaces that list. */
 type ProtocolWithSetting = Protocol & { readonly setting?: Setting };
 
 /** Stored event lists were made without pings, and counting unanswered messages would multiply the worlds of refine. */

@@ -3,8 +3,11 @@
  * which the code prevents. test/protocols/newsql/anomalies.test.ts removes one rule at a time, and sees each anomaly happen.
  */
 import { call, crash, type FinishedRun, type Scenario, scenario } from 'lockstep/model';
+import { clientDialogues } from './client-dialogues.ts';
 import { leadersIn } from './layout.ts';
 import { boot, loseEvery, run, untilAnswered } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
+import { serverDialogues } from './server-dialogues.ts';
 import { append, everything, read, transaction } from './workload.ts';
 
 const paper = 'Corbett et al. 2012, section';
@@ -41,6 +44,9 @@ export const names = {
 };
 
 export const scenarios: readonly Scenario[] = [
+  ...optionScenarios,
+  ...clientDialogues,
+  ...serverDialogues,
   scenario('the leaders of both shards crash during the commit wait, and the next ones commit')
     .from(`${paper} 4.2.1`)
     .play(boot(), both, run(1), crash('a1'), crash('b1'), untilAnswered('alice'), audit)

@@ -7,15 +7,19 @@ import {
   primaryBackup,
 } from '../../impl/primary-backup/primary-backup.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
+import { coordinatorScenarios } from './coordinator-scenarios.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { lossWithinLag } from './loss.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { safeStore } from './object.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { placementMapping, placementScope, withPlacer } from './placement-mapping.ts';
+import { placementScenarios } from './placement-scenarios.ts';
 import { diskProperties, stepProperties } from './properties.ts';
 import { withFenceCopies } from './released.ts';
+import { replicaScenarios } from './replica-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
 import { soak } from './soak.ts';
@@ -158,7 +162,13 @@ export const model = defineModel({
   ],
   object: safeStore,
   condition: lossWithinLag,
-  scenarios,
+  scenarios: [
+    ...scenarios,
+    ...coordinatorScenarios,
+    ...replicaScenarios,
+    ...placementScenarios,
+    ...optionScenarios,
+  ],
   run: {
     // Servers beyond the third are standbys.
     protocol(count?: number) {

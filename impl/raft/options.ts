@@ -52,7 +52,7 @@ export interface RaftOptions {
   readonly waitingMax?: number;
   /** The servers that may start an election; default: all. */
   readonly contenders?: readonly NodeId[];
-  /** No election starts in a later term. It bounds exhaustive checks. */
+  /** No timeout starts an election in a later term, but a leadership transfer may. It bounds exhaustive checks. */
   readonly termMax?: number;
   /** How many sessions there are before the oldest ends; default 1,000. */
   readonly sessionsMax?: number;

@@ -64,7 +64,7 @@ export interface ReactionOptions extends SendingOptions {
   readonly reconfiguration?: Reconfiguration | undefined;
   /** The servers that may start an election. The others only vote. */
   readonly contenders: readonly NodeId[];
-  /** No election starts in a later term. It bounds exhaustive checks. */
+  /** No timeout starts an election in a later term, but a leadership transfer may. It bounds exhaustive checks. */
   readonly termMax: number;
 }
 

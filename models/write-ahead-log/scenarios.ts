@@ -24,6 +24,7 @@ import { encodeControl } from '../../impl/write-ahead-log/record.ts';
 import { pageFile, type Store } from '../../impl/write-ahead-log/store.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
 import { expecting, outcomes, summaryOf } from './checks.ts';
+import { damageScenarios } from './damage-scenarios.ts';
 import {
   boot,
   commit,
@@ -45,6 +46,7 @@ import {
   timer,
   write,
 } from './moves.ts';
+import { optionScenarios } from './option-scenarios.ts';
 import { optionsOf, sectorBytes } from './scopes.ts';
 import { sessionScenarios } from './session-scenarios.ts';
 
@@ -272,4 +274,6 @@ export const scenarios: readonly Scenario[] = [
     .play(read('b', 'p', 'q'))
     .settle()
     .check(expecting(outcomes, 'a fail given up, b {"p":null,"q":null}')),
+  ...damageScenarios,
+  ...optionScenarios,
 ];

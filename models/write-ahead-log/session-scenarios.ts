@@ -56,6 +56,9 @@ const refusing =
     return step === undefined ? undefined : `it takes ${JSON.stringify(input)}`;
   };
 
+/** The store undoes the one put of this transaction, and ends it. These timers run only if it is being rolled back. */
+const rollsBack = (tx: string) => [timer(`undo ${tx}`), timer(`undo ${tx}`)];
+
 export const sessionScenarios: readonly Scenario[] = [
   scenario('a long transaction fills the log, and is rolled back and tried again')
     .from('long transactions: Informix rolls them back at a high-water mark of the log, LTXHWM')
@@ -257,4 +260,43 @@ export const sessionScenarios: readonly Scenario[] = [
     .play(ready, write('a', { p: 'x'.repeat(11) }))
     .settle()
     .check(expecting(outcomes, 'a fail a value has at most 10 bytes')),
+  scenario('a put overtaken by its abort is rolled back without the idle timeout')
+    .from('half-open connections: RFC 793, section 3.4')
+    .play(ready, write('a', { p: 'a1' }), giveUp('a'), deliver('Abort', 'a', storeName), put('a'))
+    .play(deliver('Abort', 'a', storeName), rollsBack('a1'), write('b', { p: 'b1' }), put('b'))
+    .settle()
+    .check(expecting(outcomes, 'a fail given up, b null')),
+  scenario("a client's next transaction rolls back its old one without the idle timeout")
+    .from(exactlyOnce)
+    .play(ready, write('a', { p: 'a1' }), put('a'), drop('Commit', 'a', storeName), giveUp('a'))
+    .play(write('a', { q: 'a2' }), deliver('Put', 'a', storeName), rollsBack('a1'))
+    .settle()
+    .check(expecting(outcomes, 'a info no answer, a null')),
+  scenario(
+    'a put that finds the log full rolls back the oldest transaction without the idle timeout',
+  )
+    .from('long transactions: Informix rolls them back at a high-water mark of the log, LTXHWM')
+    .play(ready, write('a', { p: 'a1' }), put('a'), drop('Commit', 'a', storeName))
+    .play(committing('b', 'q', 'r'), sync, hear('b'))
+    .play(write('b', { r: 'b2' }), put('b'), commit('b'), sync, hear('b'))
+    .play(write('b', { r: 'b3' }), put('b'), commit('b'), sync, hear('b'))
+    .play(write('b', { r: 'b4' }), deliver('Put', 'b', storeName), rollsBack('a1'))
+    .check(expecting(outcomes, 'a waits, b null, b null, b null, b waits')),
+  scenario('the answer to an earlier restart does not stop the rollback request of a later one')
+    .from(recovering)
+    .play(ready, committing('a', 'q'), sync, hear('a'), reboot('a'))
+    .play(deliver('AbortOld', 'a', storeName), read('a', 'p'), reboot('a'))
+    .play(deliver('Reply', storeName, 'a', 1), timer('abort', 'a'))
+    .check(expecting(outcomes, 'a null, a info the client crashed')),
+  scenario('a client that has used several blocks of numbers reuses none after a restart')
+    .from(recovering)
+    .play(
+      ready,
+      ['a1', 'a2'].flatMap((p) => [write('a', { p }), 'settle' as const]),
+    )
+    .play(reboot('a'), write('a', { p: 'a3' }))
+    .settle()
+    .play(read('b', 'p'))
+    .settle()
+    .check(expecting(outcomes, 'a null, a null, a null, b {"p":"a3"}')),
 ];

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { crashDisk, type Disk, filesOf, unsynced } from '../../../harness/simulation/disk.ts';
 import { restart } from '../../../impl/write-ahead-log/recovery.ts';
 import { storeOptions } from '../../../impl/write-ahead-log/write-ahead-log.ts';
+import { damaged, damages } from '../../../models/write-ahead-log/damage-scenarios.ts';
 import {
   boot,
   deliver,
@@ -44,19 +45,9 @@ describe.each([
   ['with a commit in its log', logged],
   ['whose log was truncated', cut],
 ])('a store %s', (_, moves) => {
-  test.each([
-    ['control', undefined, /^the control file is missing, although log.1 has content$/],
-    ['log.1', undefined, /^log.1 is missing$/],
-    ['log.2', undefined, /^log.2 is missing$/],
-    ['pages', undefined, /^pages is missing$/],
-    ['log.1', 64, /^log.1 is too short: it has 64 of \d+ bytes$/],
-    ['log.2', 0, /^log.2 is too short/],
-  ])('refuses %s with the length %s', (file, length, cause) => {
+  test.each(damages)('refuses %s with the length %s', (file, length, cause) => {
     const stage = new Stage().play(...moves);
-    const files = new Map(filesOf(diskOf(stage)));
-    if (length === undefined) files.delete(file);
-    else files.set(file, (files.get(file) as string).slice(0, length));
-    expect(refusalOf(stage, files)).toMatch(cause);
+    expect(refusalOf(stage, damaged(stage.world, file, length))).toMatch(cause);
   });
 });
 

@@ -58,8 +58,6 @@ const sameResult = {
     inRange,
   'replication.ts appendEntries: last < previous || last > lastIndex(server) => (last < previous) && (last > lastIndex(server))':
     inRange,
-  'client.ts clientProgram.start: 0 => 1':
-    'the first entry of a log is a no-op, so no session was used at index 1',
   'machine.ts closeOldest: other[1].used < oldest[1].used => (other[1].used <= oldest[1].used)':
     'sessions have distinct last indexes',
   'startup.ts start: 0 => 1': 'the start rewrites the log, which resets this field',
@@ -121,8 +119,6 @@ const defaults = {
   'replicated-state-machine.ts replicatedStateMachine: 6 => 5': size,
   'options.ts serverOptions: 4 => 5': size,
   'options.ts serverOptions: 4 => 3': size,
-  'options.ts logOf: 2 => 3': size,
-  'options.ts logOf: 2 => 1': size,
   'options.ts serverOptions: 2 => 3': size,
   'options.ts serverOptions: 2 => 1': size,
   'options.ts serverOptions: 100 => 101': size,

@@ -5,7 +5,11 @@
 import type { Scenario } from 'lockstep/model';
 import { diskScenarios } from './disk-scenarios.ts';
 import { electionScenarios } from './election-scenarios.ts';
+import { embeddedScenarios } from './embedded-scenarios.ts';
 import { flowScenarios } from './flow-scenarios.ts';
+import { keyValueScenarios } from './key-value-scenarios.ts';
+import { largeLeaderScenarios } from './large-leader-scenarios.ts';
+import { largeStateScenarios } from './large-state-scenarios.ts';
 import { lessonScenarios } from './lesson-scenarios.ts';
 import { logScenarios } from './log-scenarios.ts';
 import { serviceScenarios } from './service-scenarios.ts';
@@ -21,4 +25,8 @@ export const scenarios: readonly Scenario[] = [
   ...flowScenarios,
   ...diskScenarios,
   ...lessonScenarios,
+  ...largeStateScenarios,
+  ...largeLeaderScenarios,
+  ...keyValueScenarios,
+  ...embeddedScenarios,
 ];

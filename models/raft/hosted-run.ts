@@ -1,0 +1,78 @@
+/** A host that proposes its inputs and reports every event to an observer, on three real Raft servers in the simulator. */
+import { type TimedEvent, timedRun } from 'lockstep/model';
+import { protocolOf } from '../../impl/lib/define-protocol.ts';
+import { send, setTimer } from '../../impl/lib/effects.ts';
+import type { Envelope, Protocol } from '../../impl/protocol.ts';
+import {
+  embeddedServer,
+  type Host,
+  propose,
+  type RaftEvent,
+  readIndex,
+} from '../../impl/raft/embedded-server.ts';
+import { jsonSnapshot } from '../../impl/raft/state-machine.ts';
+
+type HostEvent = RaftEvent<string, string, number>;
+type Report = Envelope & { readonly event: HostEvent | { readonly type: 'tick' } };
+
+type Forward = Envelope & { readonly text: string };
+
+const servers = ['s1', 's2', 's3'];
+const report = (source: string, event: Report['event']) =>
+  send({ type: 'Report', source, dest: 'observer', event });
+
+/** The input `?` asks for a read index, `>text` forwards a command to s1, and any other text is proposed. */
+function requestOf(text: string, source: string) {
+  if (text === '?') return readIndex(7);
+  return text.startsWith('>')
+    ? send({ type: 'Forward', source, dest: 's1', text: text.slice(1) })
+    : propose(text);
+}
+
+const host: Host<null, string, string, number, Forward> = {
+  messageTypes: ['Forward'],
+  start: () => ({ state: null, effects: [setTimer('tick', 5)] }),
+  receive: (state, { text }) => ({ state, effects: [propose(text)] }),
+  timeout: (state, _timer, { self }) => ({ state, effects: [report(self, { type: 'tick' })] }),
+  input: (state, text, { self }) => ({ state, effects: [requestOf(text, self)] }),
+  onEvent: (state, event, { self }) => ({ state, effects: [report(self, event)] }),
+};
+
+/** The events of each server. The first leader is s1. */
+export function hostedRun(
+  events: readonly TimedEvent[],
+  isCut = (_: Envelope, _at: number) => false,
+) {
+  const server = embeddedServer(
+    {
+      initial: '',
+      apply: (text, more) => ({ state: text + more, output: text.length }),
+      snapshot: jsonSnapshot<string>(),
+    },
+    host,
+    { servers, segmentFrames: 32, frameBytes: 256, snapshotEntries: 4, keptEntries: 1 },
+  );
+  const seen: Report[] = [];
+  const observer = { start: () => ({ state: null, effects: [] }), receive: () => undefined };
+  const programs = new Map<string, ReturnType<Protocol['program']>>([['observer', observer]]);
+  for (const name of servers) programs.set(name, server);
+  const boot = servers.flatMap((node): TimedEvent[] => [
+    { at: 0, event: { type: 'crash', node } },
+    { at: 0, event: { type: 'restart', node } },
+  ]);
+  timedRun(protocolOf('hosted', programs, []), {
+    events: [...boot, ...events],
+    until: 220,
+    link: () => ({ order: 'any', lossy: true, duplicating: false }),
+    delay: (message, at) => {
+      if (message.type === 'Report') seen.push(message as Report);
+      return isCut(message, at) ? 'lost' : 1;
+    },
+  });
+  return (node: string) => seen.filter(({ source }) => source === node).map(({ event }) => event);
+}
+
+export const hostInput = (at: number, node: string, text: unknown): TimedEvent => ({
+  at,
+  event: { type: 'input', node, input: text },
+});

@@ -1,0 +1,170 @@
+/** Scenarios of the key-value state machine and its options: limits, and malformed operations in old logs. They call it directly. */
+import { type Scenario, scenario } from 'lockstep/model';
+import { json, nameBytesMax, textBytesMax } from '../../impl/lib/validation/shape.ts';
+import { dataOfEntry, entryOfData } from '../../impl/raft/codec.ts';
+import type { Entry, Operation } from '../../impl/raft/command.ts';
+import { applyOperation, keyValueMachine } from '../../impl/raft/key-value.ts';
+import { operationRoom } from '../../impl/raft/options.ts';
+import {
+  nodeOptions,
+  type RaftOptions,
+  raft,
+  replicatedStateMachine,
+  storeFor,
+} from '../../impl/raft/raft.ts';
+import { react } from '../../impl/raft/reaction.ts';
+import { follower, nothingDurable, type Server } from '../../impl/raft/server.ts';
+import type { StateMachine } from '../../impl/raft/state-machine.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
+
+const source = 'impl/raft/key-value.ts';
+const cluster = { servers: ['s1', 's2', 's3'], clients: ['c1'] };
+
+/** The answers to these operations, which begin with an empty store, and the store after them. */
+const after = (operations: readonly unknown[], valueBytesMax?: number) => (): string => {
+  let store: Parameters<typeof applyOperation>[0] = new Map();
+  const answers = operations.map((operation, index) => {
+    const { state, output } = applyOperation(store, operation as Operation, {
+      client: 'c1',
+      index,
+      valueBytesMax,
+    });
+    store = state;
+    return output;
+  });
+  return `${JSON.stringify(answers)} ${JSON.stringify([...store])}`;
+};
+
+const append = (value: unknown) => ({ type: 'append', key: 'x', value }) as Operation;
+const put = (value: unknown, key: unknown = 'x') => ({ type: 'put', key, value }) as Operation;
+const entryOf = (operation: Operation, limit = {}): Entry => ({
+  term: 1,
+  command: { client: 'c1', number: 1, opened: 0, operation, ...limit },
+});
+
+/** The limit that a leader logs with the last of the pending operations. */
+function loggedLimit(stored: string, ...pending: readonly Operation[]): string {
+  const last = pending.at(-1) as Operation;
+  return `${keyValueMachine(300).valueLimit?.(
+    new Map([['x', stored]]),
+    last,
+    pending.map((one) => entryOf(one)),
+  )}`;
+}
+
+/** The limit that a leader logs with an append, when a long value of its key is logged but not applied. */
+function limitAfterPending(): string {
+  const options = { ...nodeOptions(cluster), stateMachine: keyValueMachine(300) };
+  const log = [entryOf(put('€'.repeat(100))), entryOf(put('a', 'y'))];
+  const before = follower({ self: 's1', ...cluster }, { ...nothingDurable, currentTerm: 1, log });
+  const leader: Server = { ...before, role: 'Leader' };
+  const request = { client: 'c1', number: 2, operation: append('b') };
+  const [step] = react(options, leader, {
+    type: 'ClientRequest',
+    source: 'c1',
+    dest: 's1',
+    request,
+    opened: 0,
+  });
+  const command = step?.state.log.at(-1)?.command;
+  return `${typeof command === 'object' && command.valueBytesMax}`;
+}
+
+/** The greatest length of ASCII text that the store accepts in an operation. */
+function longest(options: RaftOptions, operationOf: (text: string) => Operation): number {
+  const { operations } = storeFor(options);
+  let [accepted, refused] = [0, 2 * textBytesMax];
+  while (refused - accepted > 1) {
+    const length = Math.floor((accepted + refused) / 2);
+    if (operations.check(operationOf('k'.repeat(length)), '') === undefined) accepted = length;
+    else refused = length;
+  }
+  return accepted;
+}
+
+/** A compare-and-set with the longest key and values must fit into the log, and leave at most two bytes unused. */
+function unfitting(segmentFrames: number): string | undefined {
+  const options = { ...cluster, segmentFrames };
+  const bytes = longest(options, (key) => put('', key)) + 2 * longest(options, put);
+  const unused = operationRoom(options) - bytes;
+  return unused >= 0 && unused <= 2 ? undefined : `${unused} bytes are left in a log record`;
+}
+
+/** Whether a client accepts each operation, for the store and for a state machine that takes any JSON value. */
+function accepted(...operations: readonly unknown[]): string {
+  const options = { ...cluster, segmentFrames: 4 };
+  const anyJson = { ...storeFor(options), operations: json() } as StateMachine;
+  return [raft(options), replicatedStateMachine(anyJson, options)]
+    .map((protocol) =>
+      operations.map((one) => protocol.validateOperation?.(one, 'c1') === undefined).join(' '),
+    )
+    .join('; ');
+}
+
+export const keyValueScenarios: readonly Scenario[] = [
+  scenario('an append may fill a value up to the limit, which counts bytes of UTF-8')
+    .from(source)
+    .expect(
+      after([append('abc'), append('€'), append('d'), append('e')], 4),
+      '[null,false,null,false] [["x","abcd"]]',
+    )
+    .expect(() => keyValueMachine(4).outcome?.(append('e'), false).type ?? '', 'fail')
+    .expect(() => keyValueMachine(4).outcome?.(append('e'), null).type ?? '', 'ok'),
+  scenario('the limit is logged only with an append that could reach it')
+    .from(source)
+    .expect(() => loggedLimit('a', append('b')), 'undefined')
+    .expect(() => loggedLimit('€'.repeat(100), append('b')), '300')
+    .expect(() => loggedLimit('a', put('€'.repeat(100)), append('b')), '300')
+    .expect(() => loggedLimit('a', put('€'.repeat(100))), 'undefined')
+    .expect(limitAfterPending, '300')
+    .expect(() => {
+      const { command } = entryOfData(dataOfEntry(entryOf(append('b'), { valueBytesMax: 300 })));
+      return `${command !== 'NoOp' && command.valueBytesMax}`;
+    }, '300'),
+  scenario('malformed operations in an old log keep their meaning, or change nothing')
+    .from(source)
+    .expect(after([put('a', 5), { type: 'append', key: 5, value: 1 }]), '[null,null] [["5","a1"]]')
+    .expect(after([put('a'), { type: 'put', key: 'x' }]), '[null,null] []')
+    .expect(after([put('a'), { type: 'cas', key: 'x', from: 'a' }]), '[null,true] []')
+    .expect(
+      after([
+        null,
+        { type: 'put', value: 'a' },
+        put('a', []),
+        { type: 'delete', key: 'x' },
+        append([]),
+      ]),
+      '[false,false,false,false,false] []',
+    )
+    .expect(after([put([]), append('a')]), '[null,false] [["x",[]]]'),
+  scenario('the largest operation fits into a log record')
+    .from('the documentation of the options')
+    .check(
+      () => unfitting(4),
+      () => unfitting(64),
+    )
+    .expect(
+      () => `${longest(cluster, put)} ${longest(cluster, (key) => put('', key))}`,
+      `${textBytesMax} ${nameBytesMax}`,
+    ),
+  scenario('a client refuses an operation that is malformed, or too large for the log')
+    .from('impl/raft/replicated-state-machine.ts')
+    .expect(
+      () => accepted(put('a'), put([]), 'v'.repeat(15_000), 'v'.repeat(17_000)),
+      'true false false false',
+      'true true true false',
+    ),
+  refusedOptions<Partial<RaftOptions>>(
+    (options) => raft({ ...cluster, ...options }),
+    [
+      [{ pieceBytes: 0 }, 'pieceBytes'],
+      [{ pieceBytes: 2 ** 20 + 1 }, 'pieceBytes'],
+      [{ servers: [] }, 'no servers'],
+      [{ voters: [] }, 'voters'],
+      [{ voters: ['s1', 's1'] }, 'voters'],
+      [{ voters: ['s4'] }, 'voters'],
+      [{ segmentFrames: 1, frameBytes: 128 }, 'no entry fits'],
+    ],
+    [{ pieceBytes: 1 }, { pieceBytes: 2 ** 20 }, { voters: ['s1'] }, { servers: ['s1'] }],
+  ),
+];

@@ -1,7 +1,7 @@
 /** Scenarios of a leader with large entries or a large store: what it sends, and when it takes a snapshot. They call it directly. */
 import { type Scenario, scenario } from 'lockstep/model';
 import { sortedMap } from '../../impl/lib/collections/sorted-map.ts';
-import { checkpointIfDue } from '../../impl/raft/checkpoint.ts';
+import { checkpointIfDue, endCheckpoint } from '../../impl/raft/checkpoint.ts';
 import type { Entry } from '../../impl/raft/command.ts';
 import { firstMachine } from '../../impl/raft/machine.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
@@ -75,9 +75,11 @@ function nextCandidate(weights: readonly number[]): string {
   return `${aged(candidatesOf(server.snapshot), server, nodeOptions(cluster)).newer.index}`;
 }
 
+const freshNode = () => raft(cluster).program('s1').start('s1', [], new Map()).state as Node;
+
 /** The checkpoint that a server begins, if a snapshot at index 3 is due and this many frames of the ring are used. */
 const checkpointOf = (stable: Server, frames: number) => (): string => {
-  const fresh = raft(cluster).program('s1').start('s1', [], new Map()).state as Node;
+  const fresh = freshNode();
   const log = {
     ...fresh.log,
     start: 1,
@@ -92,6 +94,24 @@ const checkpointOf = (stable: Server, frames: number) => (): string => {
   const { checkpoint } = checkpointIfDue(nodeOptions(cluster), node).node;
   return checkpoint === null ? 'none' : `snapshot at ${checkpoint.control.durable.snapshot.index}`;
 };
+
+/** The files that are removed when a checkpoint ends. A start has found the files 2 and 4 on the disk. */
+function removed(before: readonly number[], after: readonly number[]): string {
+  const manifestOf = (numbers: readonly number[]) => ({
+    files: numbers.map((number) => [number, 1] as const),
+    next: 5,
+    weight: 0,
+  });
+  const durable = leaderOf([], 1);
+  const writing = { manifest: manifestOf(after), items: [], written: 0, storeWeight: 0 };
+  const { effects } = endCheckpoint({
+    ...freshNode(),
+    saved: { manifest: manifestOf(before), durable, storeWeight: 0 },
+    stale: ['snapshot.2', 'snapshot.4'],
+    checkpoint: { control: { start: 1, durable }, why: 'snapshot', writing },
+  });
+  return `${effects.flatMap((effect) => (effect.kind === 'remove' ? [effect.file] : [])).sort()}`;
+}
 
 const light = [40, 40, 40];
 const lagging = leaderOf(light, 2, 10);
@@ -119,4 +139,8 @@ export const largeLeaderScenarios: readonly Scenario[] = [
     .expect(checkpointOf(lagging, 4), 'snapshot at 1')
     .expect(checkpointOf(leaderOf(light, 2, 5), 4), 'snapshot at 3')
     .expect(checkpointOf(leaderOf([40, 40, 900], 2, 10), 4), 'snapshot at 3'),
+  scenario('a checkpoint removes the snapshot files that its control file does not list')
+    .from('impl/raft/checkpoint.ts')
+    .expect(() => removed([1, 2], [3, 4]), 'snapshot.1,snapshot.2')
+    .expect(() => removed([1, 2], [1, 2, 3]), 'snapshot.4'),
 ];

@@ -1,6 +1,7 @@
 /** Dialogues with one client. The key d is in shard `a`, n in `b`, and u in `c`. */
 import type { NodeId, Scenario } from 'lockstep/model';
 import type { Access } from '../../impl/lib/transactions/message.ts';
+import { sizeOf } from '../../impl/lib/validation/shape.ts';
 import type { Body } from '../../impl/newsql/message.ts';
 import type { NewSqlOptions } from '../../impl/newsql/options.ts';
 import { append, read, write } from '../lib/transactions/moves.ts';
@@ -30,6 +31,11 @@ const snapshot = (source: NodeId, isLeader: boolean) =>
 const rows = (source: NodeId) => from(source, { type: 'ReadReply', tx, grant: '1.1', rows: [] });
 const wounded = (source: NodeId, attempt = tx) =>
   from(source, { type: 'Refused', tx: attempt, reason: 'wounded' });
+
+const committed = from('a1', { type: 'Outcome', tx, timestamp: 5 });
+
+const work = { priority: 0, shards: [0], reads: [], writes: [['d', 'A']] };
+const prepareBytes = sizeOf({ type: 'Prepare', tx, grant: null, work });
 
 export const clientDialogues: readonly Scenario[] = [
   dialogue('a client reads all other shards at once, and remembers only leaders', alice(), [
@@ -67,4 +73,18 @@ export const clientDialogues: readonly Scenario[] = [
     [wounded('a1')],
     [wounded('a1', 'alice#2'), 'Release a1 a2, fail (wounded)'],
   ]),
+  dialogue('a write of exactly workBytesMax is prepared', alice({ workBytesMax: prepareBytes }), [
+    [call(write('d', 'A')), 'Prepare a1 a2'],
+    [committed, 'ok'],
+    [committed],
+  ]),
+  dialogue('a read-only transaction has no locks to release', alice(), [
+    [call(read('d')), 'SnapshotRead a1 a2'],
+    [giveUp, 'fail (given up)'],
+  ]),
+  dialogue(
+    'each shard gets only its own writes',
+    alice({ workBytesMax: prepareBytes + sizeOf('A'.repeat(750)) }),
+    [[call(write('d', 'A'.repeat(500)), write('n', 'A'.repeat(500))), 'Prepare a1 a2 b1 b2']],
+  ),
 ];

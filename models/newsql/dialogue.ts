@@ -79,6 +79,7 @@ export class DrivenServer {
   private state: ShardState;
   private leader: Leader | null = null;
   private proposals: Command[] = [];
+  private readonly timers = new Set<string>();
   private ticks = 0;
 
   constructor(shard: number, options: Partial<NewSqlOptions> = {}) {
@@ -90,11 +91,18 @@ export class DrivenServer {
   }
 
   /** Becomes the leader, and learns that the true time is 100. */
-  lead(): this {
+  elect(): readonly Output[] {
     const { host, self: dest } = this;
-    this.take(host.onEvent(null, { type: 'startedLeading', term: 1 }, this.replica()));
+    const first = this.take(
+      host.onEvent(null, { type: 'startedLeading', term: 1 }, this.replica()),
+    );
     const reply = { type: 'TimeReply', source: 't1', dest, epoch: 1, origin: 0 } as const;
     this.take(host.receive(this.leader, { ...reply, time: 100, error: 1 }, this.replica()));
+    return first;
+  }
+
+  lead(): this {
+    this.elect();
     return this;
   }
 
@@ -108,7 +116,9 @@ export class DrivenServer {
     return [];
   }
 
+  /** Fires the timer if it is set, whatever its duration. */
   timeout(timer: string): readonly Output[] {
+    if (!this.timers.delete(timer)) return [];
     return this.take(this.host.timeout?.(this.leader, timer, this.replica()));
   }
 
@@ -138,7 +148,10 @@ export class DrivenServer {
   private take(step: HostStep<Leader | null, Command> | undefined): readonly Output[] {
     if (step === undefined) return [];
     this.leader = step.state;
-    for (const one of step.effects) if (one.kind === 'propose') this.proposals.push(one.command);
+    for (const one of step.effects) {
+      if (one.kind === 'propose') this.proposals.push(one.command);
+      if (one.kind === 'setTimer') this.timers.add(one.timer);
+    }
     return step.effects;
   }
 }

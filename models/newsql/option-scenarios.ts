@@ -1,14 +1,28 @@
-/** Scenarios for the options of a cluster. */
+/** Scenarios that call the implementation directly: the options, a client's results, and what a shard remembers. */
 import { type Scenario, scenario } from 'lockstep/model';
 import { type NewSqlOptions, settingsOf } from '../../impl/newsql/options.ts';
+import { evaluate } from '../../impl/newsql/plan.ts';
+import { prepare, resolve, shardMachine } from '../../impl/newsql/shard-state.ts';
 import { documentedDefaults } from '../lib/documented-defaults.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
+import { read, write } from '../lib/transactions/moves.ts';
 import { threeShards } from './dialogue.ts';
 import { shardsOf } from './layout.ts';
+import { alice, workOf } from './server-actions.ts';
 
 const settingsWith = (options: Partial<NewSqlOptions>) =>
   settingsOf({ ...threeShards, ...options });
 const unordered = 'in the order of their keys';
+
+/** The number of commit records that shard 1 keeps after a transaction of these shards. */
+function remembered(shards: readonly number[]): number | undefined {
+  const options = { shard: 1, versionsMax: 1 };
+  const prepared = prepare(shardMachine(options).initial, {
+    tx: alice,
+    work: workOf(alice, { shards }),
+  });
+  return prepared && resolve(options, prepared, { tx: alice, timestamp: 1 })?.committed.size;
+}
 
 export const optionScenarios: readonly Scenario[] = [
   documentedDefaults(settingsWith({}), {
@@ -40,4 +54,16 @@ export const optionScenarios: readonly Scenario[] = [
       const { workBytesMax } = settingsWith({ raft: { segmentFrames: 12, frameBytes: 512 } });
       return workBytesMax < 12 * 512 ? undefined : `${workBytesMax} bytes exceed a segment`;
     }),
+  scenario('only a coordinator with other participants remembers a commit')
+    .from('the documentation of `ShardState`')
+    .expect(() => `${[[1, 2], [1], [0, 1]].map(remembered)}`, '1,0,0'),
+  scenario('a write replaces the value that the transaction sees')
+    .from('the documentation of `evaluate`')
+    .expect(
+      () =>
+        JSON.stringify(
+          evaluate({ accesses: [write('x', 'new'), read('x')] }, [['x', 'old']]).output,
+        ),
+      '[null,"new"]',
+    ),
 ];

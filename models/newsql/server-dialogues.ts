@@ -1,11 +1,31 @@
-/** Dialogues with one server, as coordinator, participant and reader of snapshots. Every transaction uses the key x. */
-import type { NodeId, Scenario } from 'lockstep/model';
+/** Dialogues with one server, as coordinator, participant and reader of snapshots. */
+import type { Scenario } from 'lockstep/model';
 import { sizeOf } from '../../impl/lib/validation/shape.ts';
-import { type Body, clientOf, numberOf, type Tx, type Work } from '../../impl/newsql/message.ts';
+import type { Tx, Work } from '../../impl/newsql/message.ts';
 import type { NewSqlOptions } from '../../impl/newsql/options.ts';
-import { type Action, DrivenServer, dialogue, type Turn } from './dialogue.ts';
-
-type Act = Action<DrivenServer>;
+import { DrivenServer, dialogue, type Turn } from './dialogue.ts';
+import {
+  abort,
+  ack,
+  alice,
+  apply,
+  bob,
+  closed,
+  commitWait,
+  logged,
+  outcome,
+  prepare,
+  read,
+  reads,
+  refuse,
+  request,
+  resend,
+  snapshot,
+  vote,
+  wait,
+  workOf,
+  written,
+} from './server-actions.ts';
 
 const paper = 'Corbett et al. 2012, section';
 const coordinator = { from: `${paper} 4.2.1`, node: () => new DrivenServer(0).lead() };
@@ -15,53 +35,6 @@ const follower = (options: Partial<NewSqlOptions>) => ({
   ...reader,
   node: () => new DrivenServer(0, options),
 });
-
-/** Alice is older than Bob. */
-const [alice, bob] = ['alice#1', 'bob#1'];
-const priorityOf = (tx: Tx): number => (clientOf(tx) === 'alice' ? 1 : 2);
-const reads = [{ from: 'x', to: 'y' }];
-const workOf = (tx: Tx, change: Partial<Work> = {}): Work => ({
-  priority: priorityOf(tx),
-  shards: [0, 1],
-  reads: [],
-  writes: [['x', `${numberOf(tx)}`]],
-  ...change,
-});
-
-const from =
-  (source: NodeId, body: Body): Act =>
-  (server) =>
-    server.receive(source, body);
-const request = (body: Body): Act => from(clientOf(body.tx), body);
-const read = (tx: Tx) => request({ type: 'Read', tx, priority: priorityOf(tx), reads });
-const prepare = (tx: Tx, change?: Partial<Work>) =>
-  request({ type: 'Prepare', tx, grant: null, work: workOf(tx, change) });
-const abort = (tx: Tx) => request({ type: 'Abort', tx });
-const snapshot = (tx: Tx, timestamp: number | null) =>
-  request({ type: 'SnapshotRead', tx, reads, timestamp, staleTicks: 0 });
-const vote = (source: NodeId) => from(source, { type: 'Vote', tx: alice, timestamp: 1 });
-const ack = (source: NodeId) => from(source, { type: 'Ack', tx: alice });
-const outcome = (tx: Tx, timestamp: number | null) =>
-  from('a2', { type: 'Outcome', tx, timestamp });
-const apply: Act = (server) => server.apply();
-const refuse: Act = (server) => server.refuse();
-const resend: Act = (server) => server.timeout('resend');
-const commitWait: Act = (server) => server.timeout(`commitWait ${alice}`);
-const wait =
-  (ticks: number): Act =>
-  (server) =>
-    server.wait(ticks);
-
-/** The log has a write of x at this timestamp. */
-const written =
-  (timestamp: number): Act =>
-  (server) => {
-    const tx = `carol#${timestamp}`;
-    return server.apply([
-      { type: 'prepare', tx, work: workOf(tx) },
-      { type: 'commit', tx, timestamp },
-    ]);
-  };
 
 const voted = (tx: Tx, change?: Partial<Work>): readonly Turn<DrivenServer>[] => [
   [prepare(tx, change), 'propose prepare'],
@@ -83,9 +56,28 @@ const committed: readonly Turn<DrivenServer>[] = [
 ];
 
 const coordinatorDialogues: readonly Scenario[] = [
+  dialogue('each entry of a batch is announced with the state after that entry', coordinator, [
+    [prepare(alice, { shards: [0] }), 'propose prepare'],
+    [apply],
+    [wait(20)],
+    [commitWait, 'propose commit'],
+    [abort('alice#2'), 'propose abort'],
+    [apply, 'Outcome (abort) alice, Outcome (commit) alice'],
+  ]),
+  dialogue(
+    "voters learn of an abort that the end of the client's next attempt implies",
+    coordinator,
+    [
+      [vote('b1')],
+      [abort('alice#2'), 'propose abort'],
+      [apply, 'Outcome (abort) alice'],
+      [wait(200)],
+      [resend, 'Outcome (abort) alice b1 b2'],
+      [resend],
+    ],
+  ),
   dialogue('a commit is proposed once, and cannot be aborted any more', coordinator, [
     ...decided,
-    [commitWait],
     [abort(alice)],
     [apply, 'Outcome (commit) alice b1 c1'],
     [(server) => server.apply([{ type: 'abort', tx: alice }])],
@@ -96,6 +88,8 @@ const coordinatorDialogues: readonly Scenario[] = [
   dialogue('a commit is repeated until the last participant acknowledges it', coordinator, [
     ...committed,
     [ack('b1')],
+    [read(bob), 'ReadReply bob'],
+    [resend, 'Outcome (commit) c1 c2'],
     [resend, 'Outcome (commit) c1 c2'],
     [ack('c1'), 'propose forget'],
     [ack('c1')],
@@ -144,13 +138,34 @@ const coordinatorDialogues: readonly Scenario[] = [
 ];
 
 const participantDialogues: readonly Scenario[] = [
+  dialogue(
+    'a new leader votes at once, and holds the read locks of a prepared transaction',
+    { ...participant, node: () => new DrivenServer(1) },
+    [
+      [logged(alice, { reads, writes: [] })],
+      [(server) => server.elect(), 'TimeRequest t1, Vote a1 a2'],
+      [prepare(bob)],
+    ],
+  ),
+  dialogue('the timeout of a transaction runs from its first request', participant, [
+    [read(bob), 'ReadReply bob'],
+    [wait(100)],
+    [read(alice), 'ReadReply alice'],
+    [prepare(bob)],
+    [wait(100)],
+    [resend, 'Refused (timed out) bob'],
+  ]),
   dialogue('a participant proposes and acknowledges a commit once for each request', participant, [
     ...voted(alice),
     [prepare(alice)],
+    [read(alice)],
     [outcome(alice, 110), 'propose commit'],
     [outcome(alice, 110)],
     [apply, 'Ack a2'],
     [outcome(alice, 110), 'Ack a2'],
+    [(server) => server.apply([{ type: 'commit', tx: alice, timestamp: 110 }])],
+    [prepare(alice)],
+    [resend],
   ]),
   dialogue(
     'an abort is not acknowledged',
@@ -216,6 +231,38 @@ const rowBytes = sizeOf(['x', '10']);
 
 const snapshotDialogues: readonly Scenario[] = [
   dialogue(
+    'a snapshot waits only for prepared transactions that write into its range',
+    follower({}),
+    [
+      [logged(bob, { writes: [['y', '1']] })],
+      [closed(10)],
+      [snapshot(alice, 10), 'SnapshotReply (follower) alice'],
+      [
+        logged('carol#1', {
+          writes: [
+            ['w', '1'],
+            ['x', '1'],
+          ],
+        }),
+      ],
+      [closed(20)],
+      [snapshot(alice, 20)],
+      [
+        request({
+          type: 'SnapshotRead',
+          tx: alice,
+          reads: [...reads, { from: 'z', to: 'zz' }],
+          timestamp: 20,
+          staleTicks: 0,
+        }),
+      ],
+    ],
+  ),
+  dialogue("a client's next read replaces the one that waits", reader, [
+    [snapshot(alice, 50), 'propose close'],
+    [snapshot('alice#2', 60), 'propose close'],
+  ]),
+  dialogue(
     'a follower serves a snapshot up to its safe time',
     follower({ rowsBytesMax: rowBytes }),
     [
@@ -247,6 +294,7 @@ const snapshotDialogues: readonly Scenario[] = [
     [wait(20)],
     [snapshot(alice, null)],
     [apply, 'SnapshotReply (leader) alice bob'],
+    [closed(200)],
   ]),
   dialogue('a repeated read closes its timestamp if Raft has refused that', reader, [
     [snapshot(alice, 50), 'propose close'],

@@ -33,6 +33,7 @@ import { replayedWal } from './scopes.ts';
 /** A file, the length to which it is cut or undefined if it is removed, and the reason for which the store must refuse it. */
 export const damages: readonly (readonly [FileName, number | undefined, RegExp])[] = [
   ['control', undefined, /^the control file is missing, although log.1 has content$/],
+  ['control', 3, /^the control file is corrupt$/],
   ['log.1', undefined, /^log.1 is missing$/],
   ['log.2', undefined, /^log.2 is missing$/],
   ['pages', undefined, /^pages is missing$/],

@@ -19,7 +19,7 @@ import {
 import { documentedDefaults } from '../lib/documented-defaults.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
 import { outcomes } from './checks.ts';
-import { commit, hear, put, ready, sync, write } from './moves.ts';
+import { commit, committing, hear, put, ready, sync, write } from './moves.ts';
 
 const smallest: WalOptions = { pages: ['p'], clients: ['a'], segments: 1, segmentFrames: 3 };
 const pages = nodeNames('p', 9);
@@ -32,8 +32,13 @@ const runWith = (options: Partial<WalOptions>, ...moves: readonly (Event | Move)
   );
 
 /** An update of an embedded transaction. */
-const update = (page: string): Event =>
-  input(storeName, { type: 'update', tx: 'own1', page, value: 'new' });
+const update = (page: string, value = 'new', tx = 'own1'): Event =>
+  input(storeName, { type: 'update', tx, page, value });
+const ownCommit = input(storeName, { type: 'commit', tx: 'own1' });
+
+/** Whether the store accepts all of these inputs. */
+const verdict = (options: Partial<WalOptions>, ...moves: readonly (Event | Move)[]): string =>
+  typeof runWith(options, ...moves) === 'string' ? 'refused' : 'accepted';
 
 /** The distinct durations with which timers of this kind were set. */
 function ticksOf(run: FinishedRun | string, kind: string): string {
@@ -45,7 +50,7 @@ function ticksOf(run: FinishedRun | string, kind: string): string {
 }
 
 const flushTicks = (count: number): string =>
-  ticksOf(runWith({}, ...pages.slice(0, count).map(update), ...sync), 'flush');
+  ticksOf(runWith({}, ...pages.slice(0, count).map((page) => update(page)), ...sync), 'flush');
 
 export const optionScenarios: readonly Scenario[] = [
   refusedOptions<Partial<WalOptions>>(
@@ -88,9 +93,26 @@ export const optionScenarios: readonly Scenario[] = [
     .expect(() => ticksOf(runWith({}, update('p1')), 'expire'), 'never set'),
   scenario('no frame is written after lsnMax')
     .from('the documentation of lsnMax')
-    .check(() => {
-      const takesTwo = (lsnMax: number): boolean =>
-        typeof runWith({ lsnMax }, update('p1'), update('p2')) !== 'string';
-      return takesTwo(2) && !takesTwo(1) ? undefined : 'the limit is not exact';
-    }),
+    .expect(() => verdict({ lsnMax: 2 }, update('p1'), update('p2')), 'accepted')
+    .expect(() => verdict({ lsnMax: 1 }, update('p1'), update('p2')), 'refused')
+    .expect(() => verdict({ lsnMax: 1 }, update('p1'), ownCommit), 'refused'),
+  scenario('an embedded transaction may write the value that a page has, but none that is too long')
+    .from('the update takes the lock, whatever its value')
+    .expect(
+      () => verdict({}, update('p1'), ownCommit, ...sync, update('p1', 'new', 'own2')),
+      'accepted',
+    )
+    .expect(() => verdict({}, update('p1', 'x'.repeat(234))), 'refused'),
+  scenario('a write to a page that does not exist fails')
+    .from('a request that can never succeed must not be retried')
+    .expect(() => {
+      const run = runWith({}, write('a', { other: 'new' }), ...put('a'));
+      return typeof run === 'string' ? run : outcomes(run);
+    }, 'a fail there is no page other'),
+  scenario('the idle timeout ends with the commit record')
+    .from('a transaction that is committing cannot be rolled back')
+    .play(ready, committing('a', 'p'))
+    .check(({ world }) =>
+      world.nodes.get(storeName)?.timers.has('expire a1') ? 'its timer still runs' : undefined,
+    ),
 ];

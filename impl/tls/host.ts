@@ -59,8 +59,10 @@ export function takeNumber(state: Host) {
 export function receive(state: Host, message: Message, suite: CipherSuite): HostStep | undefined {
   const known = state.connections.get(message.connection);
   if (known === undefined) return acceptHello(state, message, suite);
-  const transition = takeAll({ connection: known, records: [] }, message, { state, suite });
-  if (isFailure(transition)) return fail(state, known, alerted(known, transition, suite));
+  const context = { state, suite };
+  const transition = takeAll({ connection: known, records: [] }, message, context);
+  if (isFailure(transition))
+    return fail(state, known, alerted(withWriteKeys(known, message, context), transition, suite));
   const step = commit(
     withTicket(state, known, transition),
     transition,
@@ -231,6 +233,14 @@ function refuse(state: Host, { source, connection }: Message, failure: Failure):
 interface Ending {
   readonly reason: string;
   readonly records: readonly TlsRecord[];
+}
+
+/** A client that rejects the server's flight needs keys for its alert. They may come from a ServerHello in the same message. */
+function withWriteKeys(connection: Connection, { records }: Message, context: Context): Connection {
+  const [hello] = records;
+  if (connection.writes !== undefined || hello?.type !== 'ServerHello') return connection;
+  const agreed = take(connection, hello, context);
+  return isFailure(agreed) ? connection : agreed.connection;
 }
 
 /** The fatal alert for the peer, unless the failure came from the peer. */

@@ -228,4 +228,11 @@ export const mutants: readonly Mutant[] = [
     shownBy: 'Mallory sends Alice her own record, and the connection ends',
     spec: brokenSpec('MCTlsRecordBrokenOneKey.cfg', 'RecordsInOrderPrefixInv'),
   },
+  {
+    name: "the client sends no alert when it rejects the server's flight",
+    source: 'RFC 8446, section 6.2',
+    harm: 'The server keeps the connection until its idle timeout, and does not learn that its certificate was rejected.',
+    code: [patch(host, 'receive', 'withWriteKeys(known, message, context)', 'known')],
+    shownBy: "the server's Finished has a wrong MAC, and Alice aborts",
+  },
 ];

@@ -55,7 +55,8 @@ export const faultyPeers: readonly Scenario[] = [
     .from('RFC 8446, section 4.4.4')
     .play(connect('alice'), arrive('ClientHello'))
     .play(replaced('ServerHello', (contents) => [...contents.slice(0, -1), wrongFinished]))
-    .expect(summary, 'alice: decrypt_error'),
+    .expect(summary, 'alice: decrypt_error')
+    .expect(alerts, 'alice: decrypt_error'),
   scenario('the client sends data under its handshake key, and the shop aborts')
     .from('RFC 8446, section 2: no application data before Finished, except 0-RTT data')
     .play(

@@ -51,6 +51,13 @@ const isHello = (step: Step): boolean =>
 const isConnected = (step: Step): boolean =>
   sent(step, 'Finished').length > 0 && step.before !== null;
 
+/** The client accepts the ServerHello, and rejects a later record of the same message. */
+function failsAfterServerHello(step: Step): boolean {
+  const outcome = outcomeIn(step);
+  if (outcome?.type !== 'fail' || messageIn(step)?.records[0]?.type !== 'ServerHello') return false;
+  return outcome.reason !== 'illegal_parameter';
+}
+
 const records = [
   stepProperty<Host>(
     'the next record is accepted, unless it is fatal or too much',
@@ -112,8 +119,9 @@ const records = [
       const [was, is] = endsOf(step);
       const message = messageIn(step) as Message;
       if (is !== undefined) return !message.isLast || (is.reads === undefined && !is.handshake);
-      const mayBeFromPeer = message.isLast || message.type === 'Alert' || was?.writes === undefined;
-      return mayBeFromPeer || sent(step, 'Alert').length === 1;
+      const mayBeFromPeer = message.isLast || message.type === 'Alert';
+      const hasKeys = was?.writes !== undefined || failsAfterServerHello(step);
+      return mayBeFromPeer || !hasKeys || sent(step, 'Alert').length === 1;
     },
   ),
   stepProperty<Host>(

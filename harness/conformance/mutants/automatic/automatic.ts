@@ -35,7 +35,13 @@ import { recordCalls } from './recorded-calls.ts';
 import { inSampleOrder } from './sample.ts';
 import { scoreOf } from './score.ts';
 import { specEdits } from './spec-operators.ts';
-import { countLoops, createStepMeter, type StepMeter, usualStepsMax } from './step-limit.ts';
+import {
+  countLoops,
+  createStepMeter,
+  type StepMeter,
+  stepsMargin,
+  usualStepsMax,
+} from './step-limit.ts';
 import { typeErrors } from './type-check.ts';
 
 export interface AutomaticOptions {
@@ -278,13 +284,16 @@ async function statusOf(
       checker(control).check(control);
       const needed = context.controlMeter.takePeak();
       if (2 * needed <= context.stepsMax) return { status: 'timed out' };
-      context.stepsMax = 10 * needed;
+      context.stepsMax = stepsMargin * needed;
       return statusOf(edit, typeError, context);
     }
     result = statusFrom(outcome, listed);
     if (outcome.status === 'killed') return result;
     if (index > 0 || isTrusted) continue;
-    const own = context.inOwnScenarios({ ...protocols, meter }, control);
+    const own = context.inOwnScenarios(
+      { model: protocols.model, meter },
+      { model: control.model, meter: context.controlMeter },
+    );
     if (own !== undefined) return own;
   }
   if (isTrusted) return result;

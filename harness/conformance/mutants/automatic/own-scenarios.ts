@@ -8,35 +8,41 @@ import type { Model } from '../../model.ts';
 import { failingScenario } from '../../replay/play-scenario.ts';
 import { stageOf } from '../../replay/stage.ts';
 import type { Status } from './load-mutant.ts';
-import type { StepMeter } from './step-limit.ts';
+import { type StepMeter, stepsMargin } from './step-limit.ts';
 
 interface Copy {
   readonly model: Model;
+  readonly meter: StepMeter;
 }
 
 /** Undefined if the mutant passes, or if the unmutated copy does not. */
-export type OwnScenarios = (
-  mutant: Copy & { readonly meter: StepMeter },
-  control: Copy,
-) => Status | undefined;
+export type OwnScenarios = (mutant: Copy, control: Copy) => Status | undefined;
 
 export function createOwnScenarios(spec: Spec): OwnScenarios {
   const cache = createSessionCache();
-  const killerIn = (model: Model): string | undefined => {
+  const killerIn = ({ model, meter }: Copy): string | undefined => {
     try {
       const { session, checks } = stageOf(model, spec, cache);
-      const found = failingScenario(session, checks, model.scenarios)?.found;
+      // Loop iterations are counted for each scenario here, and not for each handler call.
+      const found = failingScenario(session, checks, model.scenarios, meter.reset)?.found;
       return found && `${found.kind} ${found.name}`;
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       return `exception ${error.name}`;
     }
   };
-  let isUsable: boolean | undefined;
-  return ({ model, meter }, control) => {
-    isUsable ??= killerIn(control.model) === undefined;
-    // The loop iterations of all scenarios add up here, so a mutant that is only slower may reach the limit.
-    const killedBy = isUsable ? meter.attempt(() => killerIn(model)) : undefined;
+  const measured = (control: Copy): { readonly passes: boolean; readonly steps: number } => {
+    control.meter.reset();
+    control.meter.takePeak();
+    return { passes: killerIn(control) === undefined, steps: control.meter.takePeak() };
+  };
+  let unmutated: ReturnType<typeof measured> | undefined;
+  return (mutant, control) => {
+    unmutated ??= measured(control);
+    if (!unmutated.passes) return undefined;
+    const { meter } = mutant;
+    const killedBy = meter.withLongSteps(() => killerIn(mutant), stepsMargin * unmutated.steps);
+    if (meter.exceeded()) return { status: 'timed out' };
     return killedBy === undefined ? undefined : { status: 'killed', killedBy };
   };
 }

@@ -17,10 +17,10 @@ export interface StepMeter {
   /** Called on every iteration of every loop. */
   readonly step: () => void;
   readonly reset: () => void;
-  /** Runs with a higher limit, as for a soak, where a node may start from thousands of records. */
-  readonly withLongSteps: <T>(run: () => T) => T;
-  /** Like `withLongSteps`, for work whose length says nothing about the mutant. Undefined if it reaches the limit. */
-  readonly attempt: <T>(run: () => T) => T | undefined;
+  /**
+   * Runs with a higher limit, as for a soak, where a node may start from thousands of records. `least` raises it further.
+   */
+  readonly withLongSteps: <T>(run: () => T, least?: number) => T;
   /** Whether the limit was ever reached. */
   readonly exceeded: () => boolean;
   /** The most iterations of one handler call since this was last asked. */
@@ -30,22 +30,14 @@ export interface StepMeter {
 /** The first limit for one handler call. Most code needs a few dozen iterations, but a checksum needs one for each byte. */
 export const usualStepsMax = 10_000;
 const longStepsMax = 20_000_000;
+/** Where the unmutated code needs many iterations, a mutant may take so many times as many. */
+export const stepsMargin = 10;
 
 export function createStepMeter(limit = usualStepsMax): StepMeter {
   let steps = 0;
   let peak = 0;
   let stepsMax = limit;
   let exceeded = false;
-  const withLongSteps: StepMeter['withLongSteps'] = (run) => {
-    steps = 0;
-    stepsMax = Math.max(limit, longStepsMax);
-    try {
-      return run();
-    } finally {
-      steps = 0;
-      stepsMax = limit;
-    }
-  };
   return {
     step() {
       steps += 1;
@@ -60,13 +52,15 @@ export function createStepMeter(limit = usualStepsMax): StepMeter {
     reset() {
       steps = 0;
     },
-    withLongSteps,
-    attempt(run) {
-      const before = exceeded;
-      const result = withLongSteps(run);
-      const isCut = exceeded;
-      exceeded = before;
-      return isCut ? undefined : result;
+    withLongSteps(run, least = 0) {
+      steps = 0;
+      stepsMax = Math.max(limit, longStepsMax, least);
+      try {
+        return run();
+      } finally {
+        steps = 0;
+        stepsMax = limit;
+      }
     },
     exceeded: () => exceeded,
     takePeak() {

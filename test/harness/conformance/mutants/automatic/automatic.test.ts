@@ -86,14 +86,23 @@ describe('automatic mutants', () => {
     ]);
   });
 
-  it('are seen by a scenario that calls the code itself, unless it fails anyway', async () => {
+  describe('in a scenario that calls the code itself', () => {
     const find = "from '../../../impl/protocol.ts';";
-    const code = planted(find, `${find}\nexport const isValid = (size: number) => size > 77;`);
+    const code = planted(
+      find,
+      `${find}
+      export const isValid = (size: number) => size > 77;
+      export function countTo(end: number): number {
+        let count = 0;
+        while (count < end) count += 1;
+        return count;
+      }`,
+    );
     const modelFile = 'test/harness/conformance/validated.ts';
-    const statusesWith = async (isWrong: string) => {
+    const statusesWith = async (isWrong: string, only: string) => {
       const text = `
         import { scenario } from '../../../harness/model-api.ts';
-        import { isValid } from './tally.ts';
+        import { countTo, isValid } from './tally.ts';
         import { model as base } from './tally-mutants.ts';
         const sizes = scenario('sizes').from('a test').check(() => (${isWrong} ? 'wrong' : undefined));
         export const model = { ...base, scenarios: [sizes] };`;
@@ -101,31 +110,22 @@ describe('automatic mutants', () => {
         ...code,
         read: (path: string) => (path === modelFile ? text : code.read(path)),
       };
-      const { mutants } = await run({
-        host,
-        modelFile,
-        only: 'isValid: 77 => 76',
-        effort: 'sample',
-      });
+      const { mutants } = await run({ host, modelFile, only, effort: 'sample' });
       return mutants.map(({ status, killedBy }) => killedBy ?? status);
     };
-    expect(await statusesWith('isValid(77)')).toEqual(['scenario sizes']);
-    expect(await statusesWith('isValid(78)')).toEqual(['survived']);
-  });
 
-  it('do not time out in an attempt that reaches the limit', () => {
-    const meter = createStepMeter();
-    const loop = (count: number) => () => {
-      try {
-        for (let done = 0; done < count; done++) meter.step();
-        return 'passed';
-      } catch {
-        return 'failed';
-      }
-    };
-    expect([meter.attempt(loop(1e8)), meter.attempt(loop(1e6))]).toEqual([undefined, 'passed']);
-    expect(meter.exceeded()).toBe(false);
-    expect([loop(1e6)(), meter.exceeded()]).toEqual(['failed', true]);
+    it('are killed, unless the scenario fails anyway', async () => {
+      expect(await statusesWith('isValid(77)', 'isValid: 77 => 76')).toEqual(['scenario sizes']);
+      expect(await statusesWith('isValid(78)', 'isValid: 77 => 76')).toEqual(['survived']);
+    });
+
+    it('time out if they loop forever', async () => {
+      expect(await statusesWith('countTo(3) < 3', 'countTo: += => -=')).toEqual(['timed out']);
+    });
+
+    it('do not time out in a loop that is long in the unmutated code too', async () => {
+      expect(await statusesWith('countTo(3e7) < 3', 'countTo: 0 => 1')).toEqual(['survived']);
+    });
   });
 
   it('may read the clock if their protocol does', () => {

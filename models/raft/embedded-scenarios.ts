@@ -1,6 +1,22 @@
 /** Scenarios of a Raft server inside a host program (embedded-server.ts): the events that the host receives, in order. */
-import { type Scenario, scenario } from 'lockstep/model';
-import { hostedRun, hostInput } from './hosted-run.ts';
+import {
+  call,
+  createWorld,
+  type Event,
+  input,
+  loseAll,
+  type Move,
+  played,
+  type Scenario,
+  scenario,
+  synced,
+  timer,
+  work,
+} from 'lockstep/model';
+import type { EmbeddedOptions } from '../../impl/raft/embedded-server.ts';
+import { eventsIn, hostedProtocol, hostedRun, hostInput } from './hosted-run.ts';
+import { deliver, servers, win } from './moves.ts';
+import { sent } from './steps.ts';
 
 type Events = ReturnType<ReturnType<typeof hostedRun>>;
 
@@ -56,6 +72,66 @@ function transferred(): string {
   return `${listed(of('s1'))}; ${listed(of('s2'))}`;
 }
 
+const elected = [...win('s1', 's2'), work(...servers)];
+
+function scripted(moves: readonly (Move | Event)[], options: Partial<EmbeddedOptions> = {}) {
+  const run = played(createWorld(hostedProtocol(options)), [synced(...servers), ...moves]);
+  if (typeof run === 'string') throw new Error(run);
+  return run;
+}
+
+const eventsAfter =
+  (node: string, ...moves: readonly (Move | Event)[]) =>
+  (): string => {
+    const effects = scripted(moves).steps.flatMap((step) => step.effects);
+    const messages = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
+    if (messages.some(({ source: from, dest }) => from === dest)) return 'a message to itself';
+    return listed(eventsIn(messages, node));
+  };
+
+/** s2 confirms a read, but the answer waits for the disk of s1, which steps down meanwhile. */
+const confirmedLate = [
+  ...elected,
+  input('s1', '?'),
+  deliver('AppendEntriesRequest', 's1', 's2'),
+  input('s1', 'a'),
+  deliver('AppendEntriesResponse', 's2', 's1'),
+  timer('s1', 'quorum'),
+  timer('s1', 'quorum'),
+];
+
+/** s2 has an entry that s1 has not committed, and is elected. */
+const takenOver = [
+  ...elected,
+  input('s1', 'a'),
+  synced('s1'),
+  deliver('AppendEntriesRequest', 's1', 's2'),
+  synced('s2'),
+  timer('s3', 'election'),
+  loseAll,
+  ...win('s2', 's3'),
+];
+
+const readByClient = [
+  ...elected,
+  input('s1', 'abc'),
+  work(...servers),
+  call('c1', '#c'),
+  work(...servers, 'c1'),
+];
+
+function clientAnswers(): string {
+  const responses = scripted(readByClient).steps.flatMap((step) => sent(step, 'ClientResponse'));
+  return `${responses.map(({ answer }) => answer)}`;
+}
+
+function timersOfBusyLeader(): string {
+  const { world } = scripted([...elected, input('s1', 'a'), timer('s1', 'heartbeat')], {
+    waitingMax: 1,
+  });
+  return `${[...(world.nodes.get('s1')?.timers.keys() ?? [])].sort()}`;
+}
+
 export const embeddedScenarios: readonly Scenario[] = [
   scenario("every replica applies the host's proposals, and a follower refuses them")
     .from(source)
@@ -74,4 +150,28 @@ export const embeddedScenarios: readonly Scenario[] = [
       'tick, startedLeading 1, refused propose, stoppedLeading 1',
       'tick, startedLeading 2',
     ),
+  scenario('a host starts leading only after it has seen every command of earlier terms')
+    .from(source)
+    .expect(eventsAfter('s2', ...takenOver, input('s2', 'b')), 'refused propose')
+    .expect(
+      eventsAfter('s2', ...takenOver, work('s2', 's3')),
+      'a at 2 in term 1 gives 0 and a, startedLeading 2',
+    ),
+  scenario('a host stops leading at once, and gets no read index after that')
+    .from(source)
+    .expect(eventsAfter('s1', ...confirmedLate), 'startedLeading 1, stoppedLeading 1')
+    .expect(
+      eventsAfter('s1', ...confirmedLate, synced('s1')),
+      'startedLeading 1, stoppedLeading 1',
+    ),
+  scenario("a client's read takes no entry, and is not reported to the host")
+    .from(source)
+    .expect(clientAnswers, '2')
+    .expect(
+      eventsAfter('s1', ...readByClient),
+      'startedLeading 1, abc at 2 in term 1 gives 0 and abc',
+    ),
+  scenario('a timer that fires while the write queue is full is set again')
+    .from(source)
+    .expect(timersOfBusyLeader, 'heartbeat,quorum,tick'),
 ];

@@ -45,8 +45,6 @@ const inRange = 'heartbeat and replicate stay between what was sent and the end 
 
 const oneOfThem = 'at most one of the three lists is non-empty';
 const apart = 'timers are set at once, and messages wait for the disk';
-const sameSnapshot =
-  'if unapplied entries fill half of the log, the checkpoint repeats the current snapshot';
 const otherRole = 'each needs another role';
 
 /** Another way to the same result. */
@@ -63,8 +61,6 @@ const sameResult = {
   'startup.ts start: 0 => 1': 'the start rewrites the log, which resets this field',
   'startup.ts start: 0 => 1 #2': 'the start rewrites the log, which resets this field',
   'node.ts take: push => unshift': 'each record has a place of its own in the file',
-  'node.ts take: steps.length === 0 => false':
-    'an empty list changes nothing, and a timer without steps never gets any',
   'node.ts release: ...sends, ...effects => ...effects, ...sends':
     'the messages depend only on synced data, so they may leave before or after the next write',
   'reaction.ts serve: ...again, ...first => ...first, ...again': oneOfThem,
@@ -94,9 +90,6 @@ const sameResult = {
     apart,
   'snapshots.ts handleInstallSnapshotRequest: response, resetElectionTimer(following) => resetElectionTimer(following), response':
     apart,
-  'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => false': sameSnapshot,
-  'snapshots.ts takeSnapshot: snapshot.index <= server.snapshot.index => snapshot.index < server.snapshot.index':
-    sameSnapshot,
   'chunks.ts chunkAt: end >= rest.length => end > rest.length': 'the last chunk is then empty',
   'snapshots.ts receiveChunkResponse: index !== server.snapshot.index => false':
     '`offsetOf` also ignores the offset of another snapshot',
@@ -112,35 +105,7 @@ const sameResult = {
   "sending.ts replicate: server.role !== 'Leader' => false": 'appendEntries checks it too',
 } as const;
 
-const size = 'the exact default is not part of the contract';
-
-const defaults = {
-  'replicated-state-machine.ts replicatedStateMachine: 6 => 7': size,
-  'replicated-state-machine.ts replicatedStateMachine: 6 => 5': size,
-  'options.ts serverOptions: 4 => 5': size,
-  'options.ts serverOptions: 4 => 3': size,
-  'options.ts serverOptions: 2 => 3': size,
-  'options.ts serverOptions: 2 => 1': size,
-  'options.ts serverOptions: 100 => 101': size,
-  'options.ts serverOptions: 100 => 99': size,
-  'options.ts serverOptions: 256 => 257': size,
-  'options.ts serverOptions: 256 => 255': size,
-  'options.ts serverOptions: 1_000 => 1001': size,
-  'options.ts serverOptions: 1_000 => 999': size,
-  'options.ts logOf: 4_096 => 4097': size,
-  'options.ts logOf: 4_096 => 4095': size,
-  'options.ts serverOptions: 262_144 => 262145': size,
-  'options.ts serverOptions: 262_144 => 262143': size,
-  'options.ts logOf: 640 => 641': size,
-  'options.ts logOf: 640 => 639': size,
-  'options.ts serverOptions: 1_000 => 1001 #2': size,
-  'options.ts serverOptions: 1_000 => 999 #2': size,
-  'options.ts serverOptions: 1_000 => 1001 #3': size,
-  'options.ts serverOptions: 1_000 => 999 #3': size,
-} as const;
-
 export const equivalents: Readonly<Record<string, string>> = {
   ...neverFalse,
   ...sameResult,
-  ...defaults,
 };

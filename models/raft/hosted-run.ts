@@ -2,8 +2,11 @@
 import { type TimedEvent, timedRun } from 'lockstep/model';
 import { protocolOf } from '../../impl/lib/define-protocol.ts';
 import { send, setTimer } from '../../impl/lib/effects.ts';
+import { json } from '../../impl/lib/validation/shape.ts';
 import type { Envelope, Protocol } from '../../impl/protocol.ts';
+import { clientProgram } from '../../impl/raft/client.ts';
 import {
+  type EmbeddedOptions,
   embeddedServer,
   type Host,
   propose,
@@ -38,38 +41,54 @@ const host: Host<null, string, string, number, Forward> = {
   onEvent: (state, event, { self }) => ({ state, effects: [report(self, event)] }),
 };
 
+/** The state is the text of all commands. The client `c1` may read it too: `#text` asks where that text is. */
+const machine = {
+  initial: '',
+  apply: (text: string, more: string) => ({ state: text + more, output: text.length }),
+  snapshot: jsonSnapshot<string>(),
+  isRead: (operation: string) => operation.startsWith('#'),
+  read: (text: string, operation: string) => text.indexOf(operation.slice(1)),
+};
+
+export function hostedProtocol(options: Partial<EmbeddedOptions> = {}): Protocol {
+  const sizes = { segmentFrames: 32, frameBytes: 256, snapshotEntries: 4, keptEntries: 1 };
+  const server = embeddedServer(machine, host, { servers, clients: ['c1'], ...sizes, ...options });
+  const stateMachine = { ...machine, name: 'text', operations: json() };
+  const observer = { start: () => ({ state: null, effects: [] }), receive: () => undefined };
+  const programs = new Map<string, ReturnType<Protocol['program']>>([
+    ['observer', observer],
+    ['c1', clientProgram({ servers, attemptsMax: 1, stateMachine })],
+  ]);
+  for (const name of servers) programs.set(name, server);
+  return protocolOf('hosted', programs, ['c1']);
+}
+
+/** The events that a server has reported in these messages. */
+export function eventsIn(messages: readonly Envelope[], node: string): readonly Report['event'][] {
+  const reports = messages.filter(({ type, source }) => type === 'Report' && source === node);
+  return reports.map((message) => (message as Report).event);
+}
+
 /** The events of each server. The first leader is s1. */
 export function hostedRun(
   events: readonly TimedEvent[],
   isCut = (_: Envelope, _at: number) => false,
 ) {
-  const server = embeddedServer(
-    {
-      initial: '',
-      apply: (text, more) => ({ state: text + more, output: text.length }),
-      snapshot: jsonSnapshot<string>(),
-    },
-    host,
-    { servers, segmentFrames: 32, frameBytes: 256, snapshotEntries: 4, keptEntries: 1 },
-  );
-  const seen: Report[] = [];
-  const observer = { start: () => ({ state: null, effects: [] }), receive: () => undefined };
-  const programs = new Map<string, ReturnType<Protocol['program']>>([['observer', observer]]);
-  for (const name of servers) programs.set(name, server);
+  const seen: Envelope[] = [];
   const boot = servers.flatMap((node): TimedEvent[] => [
     { at: 0, event: { type: 'crash', node } },
     { at: 0, event: { type: 'restart', node } },
   ]);
-  timedRun(protocolOf('hosted', programs, []), {
+  timedRun(hostedProtocol(), {
     events: [...boot, ...events],
     until: 220,
     link: () => ({ order: 'any', lossy: true, duplicating: false }),
     delay: (message, at) => {
-      if (message.type === 'Report') seen.push(message as Report);
+      seen.push(message);
       return isCut(message, at) ? 'lost' : 1;
     },
   });
-  return (node: string) => seen.filter(({ source }) => source === node).map(({ event }) => event);
+  return (node: string) => eventsIn(seen, node);
 }
 
 export const hostInput = (at: number, node: string, text: unknown): TimedEvent => ({

@@ -15,6 +15,7 @@ import {
 import { react } from '../../impl/raft/reaction.ts';
 import { follower, nothingDurable, type Server } from '../../impl/raft/server.ts';
 import type { StateMachine } from '../../impl/raft/state-machine.ts';
+import { documentedDefaults } from '../lib/documented-defaults.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
 
 const source = 'impl/raft/key-value.ts';
@@ -52,13 +53,13 @@ function loggedLimit(stored: string, ...pending: readonly Operation[]): string {
   )}`;
 }
 
-/** The limit that a leader logs with an append, when a long value of its key is logged but not applied. */
-function limitAfterPending(): string {
+/** The limit that a leader logs with an append of `value`, after these operations that are logged but not applied. */
+function limitAfter(pending: readonly Operation[], value: string): string {
   const options = { ...nodeOptions(cluster), stateMachine: keyValueMachine(300) };
-  const log = [entryOf(put('€'.repeat(100))), entryOf(put('a', 'y'))];
+  const log = pending.map((operation) => entryOf(operation));
   const before = follower({ self: 's1', ...cluster }, { ...nothingDurable, currentTerm: 1, log });
   const leader: Server = { ...before, role: 'Leader' };
-  const request = { client: 'c1', number: 2, operation: append('b') };
+  const request = { client: 'c1', number: 2, operation: append(value) };
   const [step] = react(options, leader, {
     type: 'ClientRequest',
     source: 'c1',
@@ -90,15 +91,22 @@ function unfitting(segmentFrames: number): string | undefined {
   return unused >= 0 && unused <= 2 ? undefined : `${unused} bytes are left in a log record`;
 }
 
+const smallLog = { ...cluster, segmentFrames: 4 };
+const anyJson = () =>
+  replicatedStateMachine({ ...storeFor(smallLog), operations: json() } as StateMachine, smallLog);
+
 /** Whether a client accepts each operation, for the store and for a state machine that takes any JSON value. */
 function accepted(...operations: readonly unknown[]): string {
-  const options = { ...cluster, segmentFrames: 4 };
-  const anyJson = { ...storeFor(options), operations: json() } as StateMachine;
-  return [raft(options), replicatedStateMachine(anyJson, options)]
+  return [raft(smallLog), anyJson()]
     .map((protocol) =>
       operations.map((one) => protocol.validateOperation?.(one, 'c1') === undefined).join(' '),
     )
     .join('; ');
+}
+
+function defaults() {
+  const options = nodeOptions(cluster);
+  return { ...options, ...options.log };
 }
 
 export const keyValueScenarios: readonly Scenario[] = [
@@ -116,11 +124,14 @@ export const keyValueScenarios: readonly Scenario[] = [
     .expect(() => loggedLimit('€'.repeat(100), append('b')), '300')
     .expect(() => loggedLimit('a', put('€'.repeat(100)), append('b')), '300')
     .expect(() => loggedLimit('a', put('€'.repeat(100))), 'undefined')
-    .expect(limitAfterPending, '300')
+    .expect(() => limitAfter([put('€'.repeat(100)), put('a', 'y')], 'b'), '300')
     .expect(() => {
       const { command } = entryOfData(dataOfEntry(entryOf(append('b'), { valueBytesMax: 300 })));
       return `${command !== 'NoOp' && command.valueBytesMax}`;
     }, '300'),
+  scenario('a long append is logged with the limit, even for an empty store')
+    .from(source)
+    .expect(() => limitAfter([], '€'.repeat(100)), '300'),
   scenario('malformed operations in an old log keep their meaning, or change nothing')
     .from(source)
     .expect(after([put('a', 5), { type: 'append', key: 5, value: 1 }]), '[null,null] [["5","a1"]]')
@@ -136,6 +147,7 @@ export const keyValueScenarios: readonly Scenario[] = [
       ]),
       '[false,false,false,false,false] []',
     )
+    .expect(after([put('a', null), append(null)]), '[null,null] [["null","a"],["x","null"]]')
     .expect(after([put([]), append('a')]), '[null,false] [["x",[]]]'),
   scenario('the largest operation fits into a log record')
     .from('the documentation of the options')
@@ -153,7 +165,36 @@ export const keyValueScenarios: readonly Scenario[] = [
       () => accepted(put('a'), put([]), 'v'.repeat(15_000), 'v'.repeat(17_000)),
       'true false false false',
       'true true true false',
-    ),
+    )
+    .expect(() => accepted(put(7), put(-1)), 'true false', 'true true'),
+  scenario('a client accepts the largest compare-and-set, and names the limit of the log')
+    .from('impl/raft/replicated-state-machine.ts')
+    .expect(
+      () => {
+        const text = 'v'.repeat(longest(smallLog, put));
+        return accepted({ type: 'cas', key: text, from: text, to: text });
+      },
+      'true',
+      'true',
+    )
+    .expect(() => {
+      const problem = anyJson().validateOperation?.('v'.repeat(17_000), 'c1');
+      return `${problem?.replace(/\d+/, 'n')}`;
+    }, 'operation is larger than the n bytes that fit into the log'),
+  documentedDefaults(defaults(), {
+    segments: 2,
+    segmentFrames: 640,
+    frameBytes: 4_096,
+    snapshotEntries: 1_000,
+    keptEntries: 100,
+    pieceBytes: 2 ** 20,
+    chunkBytes: 262_144,
+    batchMax: 4,
+    inFlightMax: 256,
+    heartbeatTicks: 2,
+    waitingMax: 1_000,
+    sessionsMax: 1_000,
+  }),
   refusedOptions<Partial<RaftOptions>>(
     (options) => raft({ ...cluster, ...options }),
     [

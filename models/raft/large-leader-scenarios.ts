@@ -78,22 +78,34 @@ function nextCandidate(weights: readonly number[]): string {
 const freshNode = () => raft(cluster).program('s1').start('s1', [], new Map()).state as Node;
 
 /** The checkpoint that a server begins, if a snapshot at index 3 is due and this many frames of the ring are used. */
-const checkpointOf = (stable: Server, frames: number) => (): string => {
-  const fresh = freshNode();
-  const log = {
-    ...fresh.log,
-    start: 1,
-    entries: Array<string>(frames).fill('record'),
-    synced: frames,
+const checkpointOf =
+  (stable: Server, frames: number, synced = frames) =>
+  (): string => {
+    const fresh = freshNode();
+    const log = {
+      ...fresh.log,
+      start: 1,
+      entries: Array<string>(frames).fill('record'),
+      synced,
+    };
+    const manifest = { files: [], next: 1, weight: 0 };
+    const isLarge = stable.snapshot.machine.store.size > 0;
+    const saved: Saved | null = isLarge ? { manifest, durable: stable, storeWeight: 0 } : null;
+    const candidates = candidatesOf({ ...stable.snapshot, index: 3 });
+    const node: Node = {
+      ...fresh,
+      server: stable,
+      stable,
+      log,
+      saved,
+      candidates,
+      checkpoint: null,
+    };
+    const { checkpoint } = checkpointIfDue(nodeOptions(cluster), node).node;
+    return checkpoint === null
+      ? 'none'
+      : `snapshot at ${checkpoint.control.durable.snapshot.index}`;
   };
-  const manifest = { files: [], next: 1, weight: 0 };
-  const isLarge = stable.snapshot.machine.store.size > 0;
-  const saved: Saved | null = isLarge ? { manifest, durable: stable, storeWeight: 0 } : null;
-  const candidates = candidatesOf({ ...stable.snapshot, index: 3 });
-  const node: Node = { ...fresh, server: stable, stable, log, saved, candidates, checkpoint: null };
-  const { checkpoint } = checkpointIfDue(nodeOptions(cluster), node).node;
-  return checkpoint === null ? 'none' : `snapshot at ${checkpoint.control.durable.snapshot.index}`;
-};
 
 /** The files that are removed when a checkpoint ends. A start has found the files 2 and 4 on the disk. */
 function removed(before: readonly number[], after: readonly number[]): string {
@@ -115,6 +127,8 @@ function removed(before: readonly number[], after: readonly number[]): string {
 
 const light = [40, 40, 40];
 const lagging = leaderOf(light, 2, 10);
+const servers = ['s1', 's2', 's3'];
+const withThirdServer = { servers, configuration: { ...lagging.configuration, voters: servers } };
 
 export const largeLeaderScenarios: readonly Scenario[] = [
   scenario('a batch weighs at most one piece, and the window at most two')
@@ -139,6 +153,14 @@ export const largeLeaderScenarios: readonly Scenario[] = [
     .expect(checkpointOf(lagging, 4), 'snapshot at 1')
     .expect(checkpointOf(leaderOf(light, 2, 5), 4), 'snapshot at 3')
     .expect(checkpointOf(leaderOf([40, 40, 900], 2, 10), 4), 'snapshot at 3'),
+  scenario('one lagging peer delays a snapshot, even if it has never answered')
+    .from('impl/raft/checkpoint.ts')
+    .expect(checkpointOf({ ...lagging, ...withThirdServer, matchIndex: { s2: 4 } }, 3), 'none'),
+  scenario('no checkpoint begins while it could free nothing, or would save replaced entries')
+    .from('impl/raft/checkpoint.ts')
+    .expect(checkpointOf(lagging, 4, 0), 'none')
+    .expect(checkpointOf({ ...lagging, role: 'Follower', applied: 2 }, 4), 'none')
+    .expect(checkpointOf({ ...lagging, role: 'Follower', applied: 3 }, 4), 'snapshot at 3'),
   scenario('a checkpoint removes the snapshot files that its control file does not list')
     .from('impl/raft/checkpoint.ts')
     .expect(() => removed([1, 2], [3, 4]), 'snapshot.1,snapshot.2')

@@ -240,6 +240,15 @@ export const largeStateScenarios: readonly Scenario[] = [
     .from(readme)
     .expect(() => itemsWritten(stateOf(storeOf(2)), stateOf(three)), '0 3')
     .expect(() => itemsWritten(stateOf(storeOf(1), 5, entries)), '3'),
+  scenario('a state that shrinks stays in the snapshot files, so that no file number is reused')
+    .from('impl/raft/codec.ts')
+    .expect(() => itemsWritten(stateOf(three), stateOf(storeOf(1))), '3 2'),
+  scenario('an older file with the name of a new snapshot file is removed first')
+    .from('Rebello et al. 2020: after a failed sync, a name that is read need not be durable')
+    .expect(() => {
+      const writing = plan(null, stateOf(three), pieceBytes);
+      return `${writing && writePiece(writing, pieceBytes).effects[0]?.kind}`;
+    }, 'remove'),
   scenario('a checkpoint writes only the keys and the entries that have changed')
     .from(readme)
     .expect(

@@ -11,8 +11,10 @@ import {
   timer,
   work,
 } from 'lockstep/model';
+import type { Node } from '../../impl/raft/node-state.ts';
 import { all, ending, ready, reports, two } from './checks.ts';
 import { ask, deliver, drop, duplicate, elect, get, overtake, put, servers, win } from './moves.ts';
+import { leads } from './steps.ts';
 
 /** s3 comes back, and lacks four commands that the snapshot of s1 covers. */
 export const away = [
@@ -140,6 +142,13 @@ export const snapshotScenarios: readonly Scenario[] = [
         's1 Leader 1, 7 + 1 (8); s2 Follower 1, 7 + 1 (8); s3 Follower 1, 7 + 1 (8)',
       ),
     ),
+  scenario('a leader steps down when its chunk is answered from a later term')
+    .from('Ongaro and Ousterhout 2014, figure 2: rules for all servers')
+    .play(away, timer('s1', 'heartbeat'), deliver('AppendEntriesRequest', 's1', 's3'))
+    .play(deliver('AppendEntriesResponse', 's3', 's1'), elect('s2', 's3'), loseAll)
+    .play(timer('s1', 'heartbeat'), deliver('SnapshotChunk', 's1', 's3'))
+    .play(deliver('SnapshotChunkResponse', 's3', 's1'))
+    .expect(({ world }) => `${leads(world.nodes.get('s1')?.state as Node)}`, 'false'),
   scenario('a snapshot arrives, and matching entries after it stay')
     .from('Ongaro and Ousterhout 2014, figure 13, InstallSnapshot 6')
     .play(ready, put('c1', '1a'), all, put('c1', '1b'))

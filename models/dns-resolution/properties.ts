@@ -232,9 +232,10 @@ export const stepProperties = [
       if (hasFailed && was.untried.length > 0 && lookup.untried.length >= was.untried.length)
         return false;
       // The lookup of the server's address begins after the server was chosen, and may record failures in the same step.
-      const known = lookup.query === undefined ? step.before.failures : failures;
-      const rank = known.indexOf(lookup.server.name);
-      return lookup.untried.every(({ name }) => known.indexOf(name) >= rank);
+      const atChoice = [...step.before.failures, ...(hasFailed ? [was.server.name] : [])];
+      const known = lookup.query === undefined ? atChoice : failures;
+      const rank = known.lastIndexOf(lookup.server.name);
+      return lookup.untried.every(({ name }) => known.lastIndexOf(name) >= rank);
     }),
   ),
   stepProperty<Resolver>(

@@ -20,7 +20,7 @@ import {
   readIndex,
 } from '../raft/embedded-server.ts';
 import { firstMachine } from '../raft/machine.ts';
-import { lastIndex, resetElectionTimer } from '../raft/server.ts';
+import { lastIndex } from '../raft/server.ts';
 import { mapSnapshot } from '../raft/state-machine.ts';
 import { encodeControl } from '../raft/storage.ts';
 import {
@@ -157,6 +157,7 @@ export function replicaProgram(setting: Setting, raft: EmbeddedOptions): Replica
     snapshot: mapSnapshot<Lease>(),
   };
   const server = embeddedServer(machine, leaseHost(setting), raft);
+  const voter = embeddedServer(machine, leaseHost(setting), { ...raft, contenders: [] });
   return {
     ...server,
     start(self, records, files, now) {
@@ -170,9 +171,8 @@ export function replicaProgram(setting: Setting, raft: EmbeddedOptions): Replica
     },
     timeout(state, timer, now) {
       const { server: own } = state.raft;
-      if (timer === 'election' && own.self !== setting.store && lastIndex(own) === 0)
-        return { state, effects: [resetElectionTimer(own)] };
-      return server.timeout?.(state, timer, now);
+      const onlyVotes = own.self !== setting.store && lastIndex(own) === 0;
+      return (onlyVotes ? voter : server).timeout?.(state, timer, now);
     },
   };
 }

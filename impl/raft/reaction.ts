@@ -91,13 +91,17 @@ export function fire(
 }
 
 function expired(options: ReactionOptions, server: Server, timer: string): readonly NamedStep[] {
-  const { self } = server;
-  if (timer === 'election') {
-    if (!mayCampaign(server)) return named(null, forgetLeader(server));
-    const isContender = options.contenders.includes(self) && server.currentTerm < options.termMax;
-    return isContender ? named(['Timeout', self], timeout(server)) : [];
-  }
+  if (timer === 'election') return electionTimeout(options, server);
   return timer === 'heartbeat' ? heartbeat(options, server) : checkQuorum(options, server);
+}
+
+/** A server that does not campaign still forgets its leader. Otherwise it would ignore every later candidate. */
+function electionTimeout(options: ReactionOptions, server: Server): readonly NamedStep[] {
+  const { self, currentTerm, leader } = server;
+  if (!mayCampaign(server)) return named(null, forgetLeader(server));
+  if (currentTerm >= options.termMax) return [];
+  if (options.contenders.includes(self)) return named(['Timeout', self], timeout(server));
+  return leader === null ? [] : named(null, forgetLeader(server));
 }
 
 /** CheckQuorum: a leader steps down unless a quorum has answered since the last check. An unfinished transfer is aborted. */

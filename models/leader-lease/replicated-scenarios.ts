@@ -197,6 +197,17 @@ const migrations: readonly Scenario[] = [
     .play(restart('store'), started, retry('bob'), all, timer('store', 'heartbeat'), all)
     .play(crash('store'), failover, acquire('alice', 'other'), all)
     .expect(summary, 'bob acquire 2, alice acquire null'),
+  scenario('an empty replica that has only had a heartbeat votes again when the leader is gone')
+    .from('Ongaro 2014, section 9.6: a server ignores candidates only until its election timeout')
+    .play(all, timer('store', 'election'), work('store', 'store3'), loseAll)
+    .play(
+      timer('store', 'heartbeat'),
+      arrive('AppendEntriesRequest store store2'),
+      synced('store2'),
+    )
+    .play(crash('store3'), reboot('store'), loseAll, all, timer('store2', 'election'))
+    .play(started, acquire('bob'), all)
+    .expect(summary, 'bob acquire 2'),
   scenario('a store imports its old records only once')
     .from('replicas are added to a store that has run alone')
     .play(started, manyTurns, servers.flatMap(reboot), started)

@@ -106,9 +106,11 @@ export const membershipScenarios: readonly Scenario[] = [
     .from('Ongaro 2014, section 4.2.1')
     .expect(() => electionTimeout('s1'), 'Timeout', 'leader null')
     .expect(() => electionTimeout('s3'), 'other', 'leader null'),
-  scenario('only a contender starts an election, and only up to the last term')
+  scenario('a server that is no contender forgets its leader, so that it can vote again')
+    .from('Ongaro 2014, section 9.6')
+    .expect(() => electionTimeout('s1', { contenders: ['s2'] }), 'other', 'leader null'),
+  scenario('no timeout starts an election after the last term')
     .from('the documentation of the options')
-    .expect(() => electionTimeout('s1', { contenders: ['s2'] }), 'nothing', 'leader undefined')
     .expect(() => electionTimeout('s1', { termMax: 1 }), 'nothing', 'leader undefined'),
   scenario(
     'a configuration is kept in the log on disk, and in the state that snapshots are taken of',

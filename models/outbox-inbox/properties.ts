@@ -74,10 +74,17 @@ const ofShop = (limits: Limits) => [
   ),
   // A client may have abandoned an earlier request, which was then never committed.
   stepProperty<Shop>(
-    'the shop confirms only the last committed request of a client',
+    'the shop confirms only the request that it commits, or the last committed one of a client',
     (step) => sent(step, 'Changed').length > 0,
-    (step) =>
-      sent(step, 'Changed').every(({ dest, request }) => step.after.requests.get(dest) === request),
+    (step) => {
+      const { before, after, event } = step;
+      const asker = event.type === 'timer' ? before.open.get(event.timer)?.asker : undefined;
+      return sent(step, 'Changed').every(({ dest, request }) => {
+        const last = after.requests.get(dest) ?? 0;
+        // The transaction of an abandoned request may commit after a later one.
+        return sameData(asker, { client: dest, request }) ? request <= last : request === last;
+      });
+    },
   ),
   stepProperty<Shop>(
     'a commit is reported at once to its client and, once, to each waiting relay',

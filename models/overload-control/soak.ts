@@ -78,7 +78,8 @@ export const soak = defineSoak({
       name: 'a connection breaks, and loses a request',
       among: ['s1', 's2'],
       blocks: ({ type, dest }, stage) => type === 'Work' && dest === stage,
-      ticks: periodTicks,
+      // Shorter than a renewal, but long enough that requests which are already inside do not dominate the message rate.
+      ticks: 3 * periodTicks,
     },
     'node down',
     'network outage',

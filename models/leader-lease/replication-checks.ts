@@ -14,6 +14,7 @@ import { setTimer } from '../../impl/lib/effects.ts';
 import { replicaOf } from '../../impl/raft/embedded-server.ts';
 import { entriesFrom, lastIndex } from '../../impl/raft/server.ts';
 import { messageReaders } from '../lib/step-io.ts';
+import { fires, isReady } from '../raft/steps.ts';
 
 const { received, sent } = messageReaders<Message>();
 const isReplica = (state: object): boolean => 'raft' in state;
@@ -57,6 +58,11 @@ export const replicaInvariants = [
 ];
 
 export const replicaSteps = [
+  stepProperty<StoreReplica>(
+    'a replica forgets its leader at its election timeout, so that it can vote again',
+    (step) => isReplica(step.before) && fires(step, 'election') && isReady(step.before.raft),
+    ({ after }) => after.raft.server.leader === null,
+  ),
   stepProperty<StoreReplica>(
     'a replica sends only replies that it has held, and none ahead of an earlier one',
     (step) => isReplica(step.before) && sent(step, ...replyTypes).length > 0,

@@ -2,7 +2,6 @@
 import { brokenSpec, type CodePatch, type Mutant, patch } from 'lockstep/model';
 
 const election = 'impl/raft/election.ts';
-const reaction = 'impl/raft/reaction.ts';
 const replication = 'impl/raft/replication.ts';
 const server = 'impl/raft/server.ts';
 const service = 'impl/raft/service.ts';
@@ -303,12 +302,5 @@ export const mutants: readonly Mutant[] = [
     harm: 'A leader that was elected again takes an old refusal for a confirmation, and serves a stale read.',
     code: [patch(replication, 'handleAppendEntriesRequest', '{ ...message, round: 0 }', 'message')],
     shownBy: 'several reads are confirmed by one round',
-  },
-  {
-    name: 'a server that is no contender never forgets its leader',
-    source: 'Ongaro 2014, section 9.6: a server with a live leader ignores candidates',
-    harm: 'After the leader restarts, such servers never vote again, and the cluster stays without a leader.',
-    code: [patch(reaction, 'electionTimeout', 'leader === null ? []', 'true ? []')],
-    shownBy: 'a server that is no contender forgets its leader, so that it can vote again',
   },
 ];

@@ -29,7 +29,7 @@ function after(world: World, moves: readonly (Move | Event)[]) {
   return run;
 }
 
-/** A new server starts, and a client writes each key once. Each write takes three frames, and a segment has five. */
+/** A new server starts, and a client writes each key once. A value is longer than a frame. */
 function writes(): { readonly world: World; readonly steps: readonly Applied[] } {
   const sizes = { segments: 3, segmentFrames: 5, frameBytes: 64, pieceBytes: 120 };
   const snapshots = { snapshotEntries: 2, keptEntries: 1 };

@@ -51,7 +51,7 @@ function overflow(options: RaftOptions, entries: readonly Entry[]): string | und
 }
 
 function entryOf(client: string, operation: unknown): Entry {
-  const command = { client, number: largest, opened: largest, operation };
+  const command = { client, number: largest, opened: largest, operation, valueBytesMax: largest };
   return { term: largest, command };
 }
 
@@ -62,7 +62,7 @@ const longestOperation = (names: Partial<RaftOptions>) => (): string | undefined
   const { validateOperation } = replicatedStateMachine(anyJson, options);
   const client = options.clients[0] as string;
   let length = spanningBytesMax(nodeOptions(options).log);
-  while (length > 0 && validateOperation?.('v'.repeat(length), client) !== undefined) length -= 8;
+  while (length > 0 && validateOperation?.('v'.repeat(length), client) !== undefined) length--;
   if (length < 1_000) return `only ${length} bytes are accepted`;
   return overflow(options, [entryOf(client, 'v'.repeat(length))]);
 };

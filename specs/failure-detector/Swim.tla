@@ -76,11 +76,14 @@ Confirm(i, j) ==
     /\ Declare(i, j, "dead", view[i][j].inc)
     /\ UNCHANGED inc
 
-\* Every message of a node says that its sender is alive, so "alive" needs no
-\* claim in told.
-IsGossiped(j, update) ==
-    \/ update.status = "alive" /\ update.inc <= inc[j]
-    \/ [node |-> j, status |-> update.status, inc |-> update.inc] \in told
+\* The updates about j that a node can receive. Every message of a node says
+\* that its sender is alive, so "alive" needs no claim in told.
+Gossip(j) ==
+    [status : {"alive"}, inc : 1..inc[j]]
+        \cup {[status |-> claim.status, inc |-> claim.inc] :
+                claim \in {each \in told : each.node = j}}
+
+IsGossiped(j, update) == update \in Gossip(j)
 
 \* i receives a newer claim about j, from any node.
 Hear(i, j, update) ==
@@ -130,7 +133,7 @@ Crash(j) ==
 Next ==
     \/ \E i, j \in Node :
         \/ Suspect(i, j) \/ Confirm(i, j)
-        \/ \E update \in Entry : Hear(i, j, update)
+        \/ \E update \in Gossip(j) : Hear(i, j, update)
     \/ \E j \in Node : Refute(j) \/ Join(j) \/ Leave(j) \/ Crash(j)
 
 Spec == Init /\ [][Next]_vars

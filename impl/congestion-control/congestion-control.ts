@@ -14,10 +14,12 @@ export interface Setting extends Omit<ClientSetting, 'gateway'>, QueueSetting, S
   readonly clients: ReadonlyMap<NodeId, Controller>;
 }
 
-function checkSetting({ clients: _, timeout, clockTicks, markThreshold, ...sizes }: Setting): void {
+function checkSetting({ clients: _, dropPolicy = 'tail', ...numbers }: Setting): void {
+  const { timeout, clockTicks, markThreshold, ...sizes } = numbers;
   checkPositive({ ...sizes, 'timeout.least': timeout.least, 'timeout.most': timeout.most });
   const rules = {
     'clockTicks and markThreshold must not be negative': clockTicks >= 0 && markThreshold >= 0,
+    "dropPolicy must be 'tail' or 'longest queue'": ['tail', 'longest queue'].includes(dropPolicy),
     'initialWindow must be at most windowMax': sizes.initialWindow <= sizes.windowMax,
     'timeout.least must be at most timeout.most': timeout.least <= timeout.most,
   } satisfies object;

@@ -48,6 +48,7 @@ const spec = defineSignature({
     Enqueue: [],
     Mark: [],
     DropTail: [],
+    PushOut: [],
     Receive: [],
     Discard: [],
     DisturbData: ['link'],
@@ -145,10 +146,12 @@ const sendsFrom = (sent: number, { sent: last }: Flow): readonly Action[] =>
 function arrived(context: MappingContext<Extract<MappingContext['event'], { type: 'deliver' }>>) {
   const { before, after } = context;
   const message = context.event.message as Message;
-  const { data, acks } = channelsIn(before);
+  const { data, queue, acks } = channelsIn(before);
   if (message.type === 'Ack')
     return [...overtaken('DisturbAcks', acks, answerOf(message)), ...reaction(before, after)];
   if (message.dest === 'server') return [['Receive'] as const];
+  // Only a packet of another sender shortens the watched sender's part of the queue.
+  if (channelsIn(after).queue.length < queue.length) return [['PushOut'] as const];
   return [...overtaken('DisturbData', data, message.number), queued(before, after)];
 }
 

@@ -37,6 +37,7 @@ export const model = defineModel({
   configs: [
     { file: 'MCCongestionControl.cfg', expect: ok(2_178, 4_148, 37) },
     { file: 'MCCongestionControlMark.cfg', expect: ok(1_733, 3_086, 28) },
+    { file: 'MCCongestionControlShared.cfg', expect: ok(1_725, 6_215, 26) },
     { file: 'MCCongestionControlFaults.cfg', expect: ok(3_807, 29_115, 23) },
     { file: 'MCCongestionControlFaultsLarge.cfg', expect: ok(143_530, 1_177_653, 38) },
     {

@@ -6,6 +6,7 @@ const newReno = 'impl/congestion-control/new-reno.ts';
 const cubic = 'impl/congestion-control/cubic.ts';
 const client = 'impl/congestion-control/client.ts';
 const sender = 'impl/congestion-control/sender.ts';
+const queue = 'impl/congestion-control/queue.ts';
 const receiver = 'impl/congestion-control/receiver.ts';
 
 export const mutants: readonly Mutant[] = [
@@ -147,6 +148,13 @@ export const mutants: readonly Mutant[] = [
     harm: 'With many senders the queue stays long, and every transfer is delayed.',
     code: [patch(reaction, 'ecnMark', 'reduced(flow, context, 1)', 'reduced(flow, context)')],
     shownBy: 3,
+  },
+  {
+    name: 'a full queue always drops the arriving packet',
+    source: 'RFC 2309, section 2: lock-out',
+    harm: 'Other senders keep the queue full, and a transfer waits through one timeout after another.',
+    code: [patch(queue, 'pushOut', 'counts.get(sender) === most', 'true')],
+    shownBy: 46,
   },
   {
     name: 'the server keeps state for any sender name',

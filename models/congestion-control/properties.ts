@@ -48,15 +48,29 @@ function invariantsOf({ queueMax, windowMax }: Setting): readonly NodeInvariant[
 const timersIn = ({ effects }: Pick<NodeStep, 'effects'>) =>
   effects.filter(({ kind }) => kind.endsWith('Timer'));
 
-function queueRules(
-  step: NodeStep<Gateway>,
-  { queueMax, markThreshold, serviceTicks }: Setting,
-): true | string {
+function queueAfterArrival(
+  queue: readonly Packet[],
+  packet: Packet,
+  { queueMax, markThreshold, dropPolicy }: Setting,
+): readonly Packet[] {
+  const appended = (kept: readonly Packet[]) => [
+    ...kept,
+    { ...packet, marked: kept.length >= markThreshold },
+  ];
+  if (queue.length < queueMax) return appended(queue);
+  if (dropPolicy !== 'longest queue') return queue;
+  const share = ({ sender }: Packet) => queue.filter((one) => one.sender === sender).length;
+  const victim = [...queue, packet].reduce((one, later) =>
+    share(later) >= share(one) ? later : one,
+  );
+  return victim === packet ? queue : appended(queue.filter((one) => one !== victim));
+}
+
+function queueRules(step: NodeStep<Gateway>, setting: Setting): true | string {
+  const { serviceTicks } = setting;
   const [from, to] = [step.before.queue, step.after.queue];
   const packet = received(step, 'Packet');
-  const added =
-    packet && from.length < queueMax ? [{ ...packet, marked: from.length >= markThreshold }] : [];
-  if (!sameData(to, packet ? [...from, ...added] : from.slice(1)))
+  if (!sameData(to, packet ? queueAfterArrival(from, packet, setting) : from.slice(1)))
     return 'the wrong packets are queued or marked';
   const forwarded = packet ? [] : [{ ...from[0], source: 'gateway', dest: 'server' }];
   if (!sameData(sent(step, 'Packet'), forwarded)) return 'the wrong packet is forwarded';

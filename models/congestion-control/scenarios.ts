@@ -275,6 +275,7 @@ export const scenarios: readonly Scenario[] = [
       [{ queueMax: 0 }, 'queueMax must be a whole number'],
       [{ timeout: { least: 0, most: 1 } }, 'timeout.least must be a whole number'],
       [{ timeout: { least: 1, most: 1.5 } }, 'timeout.most must be a whole number'],
+      [{ dropPolicy: 'head' as never }, 'dropPolicy must be'],
       [{ markThreshold: -1 }, 'must not be negative'],
       [{ clockTicks: -1 }, 'must not be negative'],
       [{ initialWindow: 17 }, 'initialWindow must be at most windowMax'],

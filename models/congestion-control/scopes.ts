@@ -52,5 +52,6 @@ export const running = congestionControl({
   reassemblyTicks: 12_000,
   queueMax: 50,
   markThreshold: 25,
+  dropPolicy: 'longest queue',
   serviceTicks: 1,
 });

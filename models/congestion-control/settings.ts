@@ -36,6 +36,7 @@ export const settings = defineSettings({
       packetBytes: fc.constantFrom(2, 1, 3),
       queueMax: fc.constantFrom(8, 1, 2, 20),
       markThreshold: fc.constantFrom(8, 1, 3),
+      dropPolicy: fc.constantFrom('tail', 'longest queue'),
       serviceTicks: fc.constantFrom(10, 3),
       timeout: fc.record({
         least: fc.constantFrom(1_000, 655),

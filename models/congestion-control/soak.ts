@@ -34,6 +34,8 @@ function settingOf({ senders, queueMax, marks, initialWindow }: Drawn): Setting 
     clients: new Map(clients.slice(0, senders)),
     initialWindow,
     queueMax,
+    // Drop tail can lock a sender out, so it has no bound on starvation.
+    dropPolicy: 'longest queue',
     markThreshold: marks ? queueMax / 2 : queueMax,
     timeout: { least: least * small.tickMillis, most: most * small.tickMillis },
     clockTicks: 3,

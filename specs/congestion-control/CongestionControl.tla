@@ -212,6 +212,13 @@ DropTail ==
     /\ Arrive /\ Len(queue) >= Room
     /\ UNCHANGED <<sender, queue, acks, received>>
 
+\* Longest queue drop: a full queue makes room for another sender's packet.
+\* Room = 0 stands for other senders, which can fill the queue by themselves.
+PushOut ==
+    /\ Room = 0 /\ queue # <<>>
+    /\ queue' = SubSeq(queue, 1, Len(queue) - 1)
+    /\ UNCHANGED <<sender, data, acks, received>>
+
 \* The last packet before a gap.
 InOrder(set) ==
     CHOOSE n \in 0..MaxPacket : 1..n \subseteq set /\ n + 1 \notin set
@@ -255,7 +262,7 @@ Next ==
     \/ \E count \in Packet : Write(count)
     \/ Send \/ Ack \/ EcnMark \/ DupAck \/ ThreeDup \/ Rto
     \/ IdleRestart \/ BeginAnew
-    \/ Enqueue \/ Mark \/ DropTail \/ Receive \/ Discard
+    \/ Enqueue \/ Mark \/ DropTail \/ PushOut \/ Receive \/ Discard
     \/ \E link \in Disturbed(data) : DisturbData(link)
     \/ \E link \in Disturbed(acks) : DisturbAcks(link)
 

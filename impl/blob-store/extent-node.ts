@@ -248,7 +248,9 @@ export const extentNodeProgram: Program<
 > = {
   start(self, records, files) {
     const replicas = restore(records, files);
-    const known = new Set([...replicas.keys()].map(fileOf));
+    // A file without a block goes too: after a failed sync of the directory, its name may never become durable.
+    const stored = [...replicas].filter(([, { blocks }]) => blocks.length > 0);
+    const known = new Set(stored.map(([extent]) => fileOf(extent)));
     const leftOver = [...files.keys()].filter((file) => !known.has(file));
     return {
       state: { self, replicas },

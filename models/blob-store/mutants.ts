@@ -112,4 +112,11 @@ export const mutants: readonly Mutant[] = [
     code: [patch(file('extent-node'), 'write', 'blocks.length === 0', 'false')],
     shownBy: names.rot,
   },
+  {
+    name: 'a file is used again after the sync of its name has failed',
+    source: 'Rebello et al., Can Applications Recover from fsync Failures?, 2020',
+    harm: 'A power failure takes a copy that the custodian has counted as durable.',
+    code: [patch(file('extent-node'), 'start', 'blocks.length > 0', 'true')],
+    shownBy: names.directorySync,
+  },
 ];

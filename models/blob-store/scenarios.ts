@@ -93,6 +93,7 @@ export const names = {
   collectorWins:
     'the collector wins the race, so the commit is refused and the blob is uploaded again',
   commitWins: 'the commit wins the race, so the collector is refused',
+  directorySync: 'after a failed sync of the directory, a copy goes to a new file',
 };
 
 export const scenarios: readonly Scenario[] = [
@@ -256,6 +257,14 @@ export const scenarios: readonly Scenario[] = [
     .from('after a failed sync, the content of the file is unknown')
     .play(put('alice', 'cat'), metadata, arrive('Append e1'), sync('e1', '1', 'io error'))
     .expect(lastHalt, 'a sync failed: io error'),
+  scenario(names.directorySync)
+    .from('Rebello et al., Can Applications Recover from fsync Failures?, 2020')
+    .play(put('alice', 'cat'), metadata, work('alice', 'e2', 'e3'), loseAll)
+    .play(close(1), work('custodian', 'manager', 'e2', 'e3'), loseAll)
+    .play(scan, work('custodian', 'manager'), arrive('Survey e1', 'Read e1 e2', 'Block e2 e1'))
+    .play(sync('e1', '1'), sync('e1', '1', 'io error'), restart('e1'))
+    .play(arrive('Read e1 e3', 'Block e3 e1'), synced('e1'), reboot('e1'))
+    .expect(firstExtent, 'sealed on e1 e2 e3: cat cat cat -'),
   scenario('a scan without changes writes nothing on the manager')
     .from('an idle cluster must not fill its log')
     .play(scans(2))

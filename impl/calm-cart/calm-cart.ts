@@ -14,7 +14,7 @@ export interface CartOptions {
   readonly clients: readonly NodeId[];
   /** How many updates a cart takes; default 200. */
   readonly updatesMax?: number;
-  /** How long a client waits before it tries the next replica; default 10. */
+  /** How long a client waits before it tries the next replica, and a replica for the facts of a checkout; default 10. */
   readonly retryTicks?: number;
   /** How often a replica retransmits facts, and how many to each peer; default 15 and 256. */
   readonly gossipTicks?: number;

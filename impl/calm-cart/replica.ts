@@ -26,7 +26,7 @@ export interface Replica {
   /** The number of facts. The n-th fact that the replica learned has the id n in its gossip. */
   readonly learned: number;
   readonly unacknowledged: SendQueues<Entry>;
-  /** The checkouts that wait for facts, by cart. The client retries one that a crash loses. */
+  /** The checkouts that wait for facts, by cart. The client retries one that expires, or that a crash loses. */
   readonly waiting: ReadonlyMap<string, Asked>;
 }
 
@@ -100,22 +100,29 @@ function unsealedCheckout(replica: Replica, asked: Asked): ReplicaStep {
   return respond(replica, asked, contentsOf(cartAt(replica, asked.cart)));
 }
 
+const expiryPrefix = 'expire ';
+
 /** @spec CalmCart!Checkout */
 function checkout(replica: Replica, cart: string): ReplicaStep | undefined {
   const asked = replica.waiting.get(cart);
   if (asked === undefined) return undefined;
   if (!isComplete(cartAt(replica, cart))) return undefined;
   const state = { ...replica, waiting: without(replica.waiting, cart) };
-  return respond(state, asked, contentsOf(cartAt(replica, cart)));
+  const { effects } = respond(state, asked, contentsOf(cartAt(replica, cart)));
+  return { state, effects: [...effects, cancelTimer(expiryPrefix + cart)] };
 }
 
-function answer(replica: Replica, asked: Asked): ReplicaStep | undefined {
+/** A checkout waits for `retryTicks`. By then its client has retried with the whole cart, or is gone. */
+function answer(replica: Replica, asked: Asked, config: Config): ReplicaStep | undefined {
   const { cart, number, query } = asked;
   if (query === null) return respond(replica, asked, []);
   if (query === 'added') return added(replica, asked);
   if (query === 'unsealedCheckout') return unsealedCheckout(replica, asked);
   if (number < (replica.waiting.get(cart)?.number ?? 0)) return undefined;
-  return { state: { ...replica, waiting: withEntry(replica.waiting, cart, asked) }, effects: [] };
+  return {
+    state: { ...replica, waiting: withEntry(replica.waiting, cart, asked) },
+    effects: optionalTimer(expiryPrefix + cart, config.retryTicks),
+  };
 }
 
 function receiveRequest(
@@ -128,7 +135,9 @@ function receiveRequest(
   const joined = forEachItem(first, facts, (state, [position, fact]) =>
     learn(state, { cart, position, fact }, source, config),
   );
-  const answered = andThen(joined, (state) => answer(state, { source, number, cart, query }));
+  const answered = andThen(joined, (state) =>
+    answer(state, { source, number, cart, query }, config),
+  );
   return andThen(answered, (state) => checkout(state, cart));
 }
 
@@ -195,7 +204,11 @@ export function replicaProgram(config: Config): ReplicaProgram {
       const change = isBusy(replica) ? [cancelTimer('gossip')] : timer;
       return { ...step, effects: [...step.effects, ...change] };
     },
-    timeout(replica) {
+    timeout(replica, name) {
+      if (name.startsWith(expiryPrefix)) {
+        const waiting = without(replica.waiting, name.slice(expiryPrefix.length));
+        return { state: { ...replica, waiting }, effects: [] };
+      }
       const messages = oldestQueued(replica.unacknowledged, config.gossipMax).map(
         ({ peer, id, item }) =>
           send({ type: 'Gossip', source: replica.self, dest: peer, id, entry: item }),

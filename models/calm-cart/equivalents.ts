@@ -13,5 +13,5 @@ export const equivalents: Readonly<Record<string, string>> = {
     commutes,
   'replica.ts answer: 0 => 1': 'request numbers start at 1',
   'replica.ts answer: number < (replica.waiting.get(cart)?.number ?? 0) => number <= (replica.waiting.get(cart)?.number ?? 0)':
-    'a request with the same number is the one that already waits',
+    'a request with the same number is the one that already waits, and it expires either way',
 };

@@ -66,6 +66,13 @@ export const mutants: readonly Mutant[] = [
     code: [patch(file('client'), 'atNextReplica', "open?.query !== 'checkout'", 'true')],
   },
   {
+    name: 'a checkout waits for ever',
+    source: 'A manifest may list a fact that no replica has',
+    harm: 'A replica keeps the request of every client that crashed during such a checkout.',
+    code: [patch(file('replica'), 'answer', 'config.retryTicks', 'Infinity')],
+    shownBy: 5,
+  },
+  {
     name: 'an abandoned checkout is reported as failed',
     source: 'A timeout is not a failure',
     harm: 'A call that supposedly had no effect has sealed the cart.',

@@ -12,6 +12,7 @@ import {
 import type { Client } from '../../impl/calm-cart/client.ts';
 import type { Config, Message, Operation } from '../../impl/calm-cart/message.ts';
 import type { Replica } from '../../impl/calm-cart/replica.ts';
+import { exactly } from '../lib/exact-duration.ts';
 import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
 
 const { sent, received } = messageReaders<Message>();
@@ -119,6 +120,13 @@ export function refusals(updatesMax: number): StepProperty {
   );
 }
 
+/** The carts with a waiting checkout in `one` that `other` does not have. */
+function changedCheckouts(one: Replica | undefined, other: Replica | undefined): readonly string[] {
+  return [...(one?.waiting ?? [])]
+    .filter(([cart, asked]) => asked !== other?.waiting.get(cart))
+    .map(([cart]) => cart);
+}
+
 export function timedFor({
   retryTicks,
   gossipTicks,
@@ -144,6 +152,15 @@ export function timedFor({
       appliesTo: (_, node) => !isReplica(node),
       pending: ({ open }) => open !== undefined,
       closes: (step) => sent(step, 'Request').some(({ dest }) => dest !== step.before?.replica),
+      ticks: retryTicks,
+    }),
+    ...exactly<Replica>('a checkout that waits expires after `retryTicks`', {
+      appliesTo: (_, node) => isReplica(node),
+      opens: ({ before, after }) => changedCheckouts(after, before),
+      cancels: ({ event, before, after }) =>
+        event.type === 'timer' ? [] : changedCheckouts(before, after),
+      closes: ({ event, before, after }) =>
+        event.type === 'timer' && changedCheckouts(before, after),
       ticks: retryTicks,
     }),
     period('gossip', gossipTicks),

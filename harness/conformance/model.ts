@@ -70,7 +70,7 @@ export interface Excuse {
 
 export interface RefineScope extends Scope {
   readonly worldsMax: number;
-  /** The mapping to the specification of `config`, for a scope of `refineAlso`. Default: the model's. */
+  /** The mapping to the specification of `config`. Default: the model's. */
   readonly mapping?: Mapping;
   /**
    * Sets of interchangeable nodes, for symmetry reduction. The claim is tested on a sample of worlds, and refused if it is

@@ -14,6 +14,7 @@ import {
 import { bindWhole, type Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Edge } from '../refine/edges.ts';
+import { refineMapping } from '../refine/refine.ts';
 import { defaultSeed, shrinkAndReport } from '../replay/replay.ts';
 import { checksOf, runOnce } from '../replay/run.ts';
 import type {
@@ -86,7 +87,7 @@ function verdictOf(
 }
 
 function cover(model: Model, spec: Spec, options: DriveOptions): Covered {
-  const session = bindWhole(spec, model.refine.mapping ?? model.mapping, model.refine);
+  const session = bindWhole(spec, refineMapping(model), model.refine);
   const worldsMax = options.worldsMax ?? model.refine.worldsMax;
   const graph = specGraph(spec, session.states, worldsMax);
   const waivers = model.refine.unrealised ?? {};

@@ -44,7 +44,7 @@ const listedMax = 3;
 export function refine(model: Model, spec: Spec, options: RefineOptions = {}): RefineResult {
   const clock = options.clock ?? (() => performance.now());
   const begun = clock();
-  const session = bindWhole(spec, mappingOf(model), scopeOf(model, options), options.cache);
+  const session = bindWhole(spec, refineMapping(model), scopeOf(model, options), options.cache);
   const symmetry = symmetryOf(session, model.refine);
   const forward = walkForward(session, {
     symmetry,
@@ -82,7 +82,8 @@ export function refine(model: Model, spec: Spec, options: RefineOptions = {}): R
   };
 }
 
-function mappingOf({ refine, mapping }: Model): Model['mapping'] {
+/** The mapping of the refine scope. */
+export function refineMapping({ refine, mapping }: Model): Model['mapping'] {
   return refine.mapping ?? mapping;
 }
 
@@ -125,7 +126,7 @@ export function refineEvents(
   events: readonly Event[],
   options: ReportOptions & Pick<RefineOptions, 'cache'> = {},
 ): Failure | undefined {
-  const session = bindWhole(spec, mappingOf(model), model.refine, options.cache);
+  const session = bindWhole(spec, refineMapping(model), model.refine, options.cache);
   const checks = refineChecks(model);
   const run = runOnce(session, checks, events, false);
   const { found } = run;

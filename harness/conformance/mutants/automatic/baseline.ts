@@ -11,6 +11,7 @@ import {
   type SessionCache,
 } from '../../mapping/session.ts';
 import type { Model, Settings } from '../../model.ts';
+import { refineMapping } from '../../refine/refine.ts';
 import { strict } from '../../replay/stage.ts';
 
 export interface Baseline {
@@ -64,7 +65,7 @@ export function baselineOf(unmutated: Model, specs: Baseline['specs']): Baseline
     install,
     specs,
     caches,
-    refine: bind(specs.refine, model.mapping, model.refine, caches.refine),
+    refine: bind(specs.refine, refineMapping(model), model.refine, caches.refine),
     replay: bind(specs.replay, model.mapping, strict(model.replay), caches.replay),
   };
 }

@@ -6,7 +6,7 @@
 import type { Event } from '../../../simulation/event.ts';
 import { bind } from '../../mapping/session.ts';
 import type { Model } from '../../model.ts';
-import { refine, refineEvents } from '../../refine/refine.ts';
+import { refine, refineEvents, refineMapping } from '../../refine/refine.ts';
 import { failingScenario } from '../../replay/play-scenario.ts';
 import { replayEvents } from '../../replay/replay.ts';
 import { checksOf, type Run } from '../../replay/run.ts';
@@ -76,7 +76,7 @@ export function createCodeMutantChecker(
     mutated: Model,
     infected: ReadonlySet<number>,
   ): MutantOutcome | undefined => {
-    const session = bind(specs.refine, model.mapping, mutated.refine, caches.refine);
+    const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
     const { newWorlds: newWorldsMax } = options;
     const excused = Object.keys(model.refine.unrealised ?? {});
     const found = explore(calls.graph, session, { infected, newWorldsMax, excused });

@@ -6,7 +6,7 @@ import {
 import { bindWhole, type Session } from '../../../../harness/conformance/mapping/session.ts';
 import { createEdgeCoverage } from '../../../../harness/conformance/refine/edges.ts';
 import { type Forward, walkForward } from '../../../../harness/conformance/refine/forward.ts';
-import { refine } from '../../../../harness/conformance/refine/refine.ts';
+import { refine, refineMapping } from '../../../../harness/conformance/refine/refine.ts';
 import { symmetryOf } from '../../../../harness/conformance/refine/symmetry.ts';
 import type { Failure } from '../../../../harness/conformance/result.ts';
 import { loadFor } from '../../../../harness/home.ts';
@@ -70,7 +70,7 @@ export function refineAgain(
   { worlds, steps, walk }: Honest,
   story: ReportOptions,
 ): Failure | undefined {
-  const session = bindWhole(spec, model.mapping, model.refine);
+  const session = bindWhole(spec, refineMapping(model), model.refine);
   const book = createEdgeCoverage(session.states);
   for (const step of steps) {
     const answer = session.explains(step);

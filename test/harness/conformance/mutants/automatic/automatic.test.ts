@@ -59,6 +59,27 @@ describe('automatic mutants', () => {
     expect(swapped).toMatchObject({ verdict: 'ok', misjudged: [] });
   });
 
+  it('are checked with the mapping of the refine scope, if it has its own', async () => {
+    const protocol = { ...model.replay.protocol, name: 'replayed' };
+    const forReplay: Model['mapping'] = {
+      ...model.mapping,
+      abstraction(world) {
+        if (world.protocol.name !== protocol.name) throw new TypeError('not the replay scope');
+        return model.mapping.abstraction(world);
+      },
+    };
+    const result = await mutateAutomatically(
+      {
+        ...model,
+        mapping: forReplay,
+        replay: { ...model.replay, protocol },
+        refine: { ...model.refine, mapping: model.mapping },
+      },
+      { ...options, only: 'handle: log, answer => answer, log' },
+    );
+    expect(result.mutants.map(({ killedBy }) => killedBy)).toEqual(['refine: step Finish']);
+  });
+
   it('report a history that the unmutated code fails too as a violation', async () => {
     const never = stepProperty(
       'no message is delivered',

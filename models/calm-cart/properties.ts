@@ -86,6 +86,18 @@ export const stepProperties: readonly StepProperty[] = [
       effects.some(({ kind }) => kind === 'persist') !==
       sameData(before.unacknowledged, after.unacknowledged),
   ),
+  stepProperty<Replica>(
+    'the expiry timer of a checkout is cancelled when the checkout is answered',
+    (step) => sent(step, 'Response').some(({ query }) => query === 'checkout'),
+    (step) =>
+      sent(step, 'Response').every(
+        ({ cart, query }) =>
+          query !== 'checkout' ||
+          step.effects.some((effect) =>
+            sameData(effect, { kind: 'cancelTimer', timer: `expire ${cart}` }),
+          ),
+      ),
+  ),
   stepProperty<Client>(
     'a client returns only the response to its open request',
     (step) => outcomeIn(step)?.type === 'ok',

@@ -189,7 +189,7 @@ export interface Model {
   readonly replay: Scope & {
     readonly histories: number;
     readonly eventsMax: number;
-    /** The number of events after which a history stops settling, and `settled` is checked. Default: 1,000. */
+    /** The number of events after which a history stops settling, and `settled` is checked. Default: 1,000, plus two for each message in flight. */
     readonly settleEventsMax?: number;
     /** Further histories, each with a drawn setting. See `defineSettings`. */
     readonly settings?: Settings;

@@ -107,8 +107,8 @@ export interface OpenRun {
   finish(settles: boolean): Run;
 }
 
-/** How many events the settling of a run may take, unless the model says otherwise. */
-const settlingMax = 1_000;
+/** How many events settling may take, unless the model says otherwise. Each message in flight adds its delivery and a reply. */
+const settlingMax = ({ network }: World): number => 1_000 + 2 * network.inFlight.length;
 /** How many steps the linearizability checker may take for one history. */
 const checkerStepsMax = 2_000_000;
 
@@ -161,7 +161,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
   };
   const settleAndCheck = (options: SettleOptions): void => {
     const error = orThrown(() => {
-      const eventsMax = model.replay.settleEventsMax ?? settlingMax;
+      const eventsMax = model.replay.settleEventsMax ?? settlingMax(world);
       rest = settle(world, { eventsMax, ...options });
       for (const step of rest.steps) if (found === undefined) accept(step);
       return undefined;

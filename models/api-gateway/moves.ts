@@ -1,16 +1,9 @@
 /** The moves that the scenarios share. A result `users v1, no orders` is a response with one part of version 1. */
-import {
-  call,
-  createWorld,
-  type Event,
-  type FinishedRun,
-  type Move,
-  played,
-  work,
-} from 'lockstep/model';
+import { call, createWorld, type Event, type FinishedRun, type Move, work } from 'lockstep/model';
 import { apiGateway } from '../../impl/api-gateway/api-gateway.ts';
 import type { Operation, Result, Tokens } from '../../impl/api-gateway/message.ts';
 import type { Settings } from '../../impl/api-gateway/options.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { replayed } from './cluster.ts';
 import { bearer, login, tokensOf } from './workload.ts';
 
@@ -60,7 +53,5 @@ export const whole = 'users v1, orders v1';
 
 /** A run with other options than those of the replay scope. Throws if a move is impossible, which fails the scenario. */
 export function runWith(options: Partial<Settings>, ...moves: readonly Script[]): FinishedRun {
-  const run = played(createWorld(apiGateway({ ...replayed, ...options })), moves.flat());
-  if (typeof run === 'string') throw new Error(run);
-  return run;
+  return playedOrThrow(createWorld(apiGateway({ ...replayed, ...options })), moves.flat());
 }

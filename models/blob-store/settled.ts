@@ -6,7 +6,6 @@ import {
   filesOf,
   type Move,
   openOperations,
-  played,
   reboot,
   toHistory,
   type World,
@@ -16,6 +15,7 @@ import type { Custodian } from '../../impl/blob-store/custodian.ts';
 import type { ExtentNode } from '../../impl/blob-store/extent-node.ts';
 import type { Operation } from '../../impl/blob-store/message.ts';
 import type { Extent } from '../../impl/blob-store/stream-manager.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { blobMap } from './blob-map.ts';
 import { clusterOf, isExtentNode } from './cluster.ts';
 import { extentsIn, newestStore } from './metadata.ts';
@@ -61,9 +61,7 @@ export function unfinishedWork(world: World): string | undefined {
 }
 
 function after(world: World, moves: readonly (Move | Event)[]): World {
-  const run = played(world, [...moves, work(...world.protocol.nodes)]);
-  if (typeof run === 'string') throw new Error(run);
-  return run.world;
+  return playedOrThrow(world, [...moves, work(...world.protocol.nodes)]).world;
 }
 
 /** An extent node verifies its files when it starts, so this also reveals bit rot. */

@@ -4,7 +4,6 @@ import {
   createWorld,
   type Event,
   type Move,
-  played,
   type Scenario,
   scenario,
 } from 'lockstep/model';
@@ -13,6 +12,7 @@ import type { LwwRegister } from '../../impl/crdts/lww-register.ts';
 import type { DiskRecord } from '../../impl/crdts/message.ts';
 import type { Options } from '../../impl/crdts/options.ts';
 import { type Replica, recover, snapshotOf } from '../../impl/crdts/replica.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { outcomeIn } from '../lib/step-io.ts';
 import {
   add,
@@ -35,8 +35,7 @@ type Steps = readonly Applied[];
 /** The steps of two replicas. Throws if a move is impossible. */
 function stepsOf(options: Partial<Options>, ...moves: readonly (Move | Event)[]): Steps {
   const first = createWorld(crdts(schema, ['a', 'b'], options), { network: 'copies' });
-  const run = played(first, [begin('a'), begin('b'), ...moves]);
-  if (typeof run === 'string') throw new Error(run);
+  const run = playedOrThrow(first, [begin('a'), begin('b'), ...moves]);
   return run.steps;
 }
 

@@ -5,13 +5,13 @@ import {
   type FinishedRun,
   lose,
   type Move,
-  played,
   timer,
   work,
 } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import type { DnsRecord, Message, MessageOf } from '../../impl/dns-resolution/message.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { fixed } from './setup.ts';
 
@@ -32,9 +32,7 @@ export function runWith(
   options: Partial<Setting>,
   ...moves: readonly (Script[number] | Script)[]
 ): FinishedRun {
-  const run = played(createWorld(dnsResolution({ ...fixed, ...options })), moves.flat());
-  if (typeof run === 'string') throw new Error(run);
-  return run;
+  return playedOrThrow(createWorld(dnsResolution({ ...fixed, ...options })), moves.flat());
 }
 
 /** `alice: old for 4 s`: the result of each lookup, and its TTL. */

@@ -1,13 +1,7 @@
 /** Scripted runs of stores with other options than those of the replay scope. They are not compared with the specification. */
-import {
-  createWorld,
-  type FinishedRun,
-  type Move,
-  type Moves,
-  type NodeId,
-  played,
-} from 'lockstep/model';
+import { createWorld, type FinishedRun, type Move, type Moves, type NodeId } from 'lockstep/model';
 import { dynamoStore } from '../../impl/dynamo-store/dynamo-store.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { timer } from './moves.ts';
 
 export type StoreOptions = Parameters<typeof dynamoStore>[0];
@@ -21,9 +15,7 @@ export function runOf(
     if (move === 'settle') throw new Error('only a run in the replay scope can settle');
     return move;
   });
-  const run = played(createWorld(dynamoStore(options)), events);
-  if (typeof run === 'string') throw new Error(run);
-  return run;
+  return playedOrThrow(createWorld(dynamoStore(options)), events);
 }
 
 /** Each running timer of the node fires. */

@@ -6,13 +6,13 @@ import {
   type Move,
   type NodeId,
   type Protocol,
-  played,
   type Step,
   type World,
 } from 'lockstep/model';
 import { quorumIndex } from '../../impl/lib/quorum.ts';
 import type { Command, Entry } from '../../impl/raft/command.ts';
 import type { Message } from '../../impl/raft/message.ts';
+import { playedOrThrow } from './played-or-throw.ts';
 
 interface Sent {
   readonly entry: Entry;
@@ -110,14 +110,9 @@ export function withStoppedClocks(protocol: Protocol): Protocol {
 /** For `refine`: the protocol begins where the moves lead, has no timers, and syncs at once. Its nodes must not crash. */
 export function startedBy(protocol: Protocol, moves: readonly (Move | Event)[]): Protocol {
   let first: World | undefined;
-  const firstWorld = (): World => {
-    const run = played(createWorld(protocol, {}), moves);
-    if (typeof run === 'string') throw new Error(run);
-    return run.world;
-  };
   return mapPrograms(protocol, (program) => ({
     start(self) {
-      first ??= firstWorld();
+      first ??= playedOrThrow(createWorld(protocol, {}), moves).world;
       return { state: first.nodes.get(self)?.state, effects: [] };
     },
     receive: (state, message) => syncedAtOnce(program, program.receive(state, message)),

@@ -2,9 +2,6 @@
 import {
   type Applied,
   createWorld,
-  type Event,
-  type Move,
-  played,
   reboot,
   type Scenario,
   scenario,
@@ -16,6 +13,7 @@ import {
 import { controlFile } from '../../impl/lib/control-file.ts';
 import type { Node } from '../../impl/raft/node-state.ts';
 import { raft } from '../../impl/raft/raft.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { put } from './moves.ts';
 
 const source = 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014';
@@ -23,19 +21,17 @@ const lead = [synced('s1'), timer('s1', 'election'), synced('s1')];
 const keys = [...'abcdefg'];
 const valueFor = (key: string): string => `value ${key.repeat(70)}`;
 
-function after(world: World, moves: readonly (Move | Event)[]) {
-  const run = played(world, moves);
-  if (typeof run === 'string') throw new Error(run);
-  return run;
-}
-
 /** A new server starts, and a client writes each key once. A value is longer than a frame. */
 function writes(): { readonly world: World; readonly steps: readonly Applied[] } {
   const sizes = { segments: 3, segmentFrames: 5, frameBytes: 64, pieceBytes: 120 };
   const snapshots = { snapshotEntries: 2, keptEntries: 1 };
   const protocol = raft({ servers: ['s1'], clients: ['c1'], ...sizes, ...snapshots });
   const puts = keys.flatMap((key) => [put('c1', valueFor(key), key), work('s1', 'c1')]);
-  return after(createWorld(protocol, { sectorBytes: 64 }), [...reboot('s1'), ...lead, ...puts]);
+  return playedOrThrow(createWorld(protocol, { sectorBytes: 64 }), [
+    ...reboot('s1'),
+    ...lead,
+    ...puts,
+  ]);
 }
 
 function lostWrite(): string | undefined {
@@ -45,7 +41,7 @@ function lostWrite(): string | undefined {
   for (const { event, effects, after: world } of steps) {
     if (event.type !== 'sync') continue;
     acknowledged += effects.filter(({ kind }) => kind === 'send').length;
-    const { nodes } = after(world, [...reboot('s1'), ...lead]).world;
+    const { nodes } = playedOrThrow(world, [...reboot('s1'), ...lead]).world;
     const store = (nodes.get('s1')?.state as Node | undefined)?.server.machine.store;
     const lost = keys.slice(0, acknowledged).find((key) => store?.get(key) !== valueFor(key));
     if (lost !== undefined) return `a power failure after the sync '${event.tag}' loses ${lost}`;
@@ -87,8 +83,8 @@ function startSyncs(steps: readonly Applied[]): string {
 
 /** The first of the two restarts moves the entries of the log into the snapshot files. */
 function secondRestart(): string {
-  const { world } = after(writes().world, [...reboot('s1'), synced('s1')]);
-  return startSyncs(after(world, [...reboot('s1'), ...lead]).steps);
+  const { world } = playedOrThrow(writes().world, [...reboot('s1'), synced('s1')]);
+  return startSyncs(playedOrThrow(world, [...reboot('s1'), ...lead]).steps);
 }
 
 export const checkpointScenarios: readonly Scenario[] = [

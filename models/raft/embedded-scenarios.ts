@@ -6,7 +6,6 @@ import {
   input,
   loseAll,
   type Move,
-  played,
   type Scenario,
   scenario,
   synced,
@@ -14,6 +13,7 @@ import {
   work,
 } from 'lockstep/model';
 import type { EmbeddedOptions } from '../../impl/raft/embedded-server.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { eventsIn, hostedProtocol, hostedRun, hostInput } from './hosted-run.ts';
 import { deliver, servers, win } from './moves.ts';
 import { sent } from './steps.ts';
@@ -75,9 +75,7 @@ function transferred(): string {
 const elected = [...win('s1', 's2'), work(...servers)];
 
 function scripted(moves: readonly (Move | Event)[], options: Partial<EmbeddedOptions> = {}) {
-  const run = played(createWorld(hostedProtocol(options)), [synced(...servers), ...moves]);
-  if (typeof run === 'string') throw new Error(run);
-  return run;
+  return playedOrThrow(createWorld(hostedProtocol(options)), [synced(...servers), ...moves]);
 }
 
 const eventsAfter =

@@ -4,11 +4,11 @@ import {
   type FinishedRun,
   type Move,
   type NodeId,
-  played,
   type World,
   work,
 } from 'lockstep/model';
 import type { Output } from '../../impl/read-consistency/message.ts';
+import { playedOrThrow } from '../lib/played-or-throw.ts';
 import { asked } from './guarantees.ts';
 import { clients, replicas } from './scopes.ts';
 import { elect } from './workload.ts';
@@ -22,9 +22,7 @@ export const started: Script = [all, elect('r1'), all];
 
 /** The world after these moves. Throws if one is impossible. */
 export function after(world: World, ...moves: Script): World {
-  const run = played(world, moves);
-  if (typeof run === 'string') throw new Error(run);
-  return run.world;
+  return playedOrThrow(world, moves).world;
 }
 
 /** Nothing passes between these and all others. */

@@ -1,6 +1,7 @@
 /** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
+import { compaction } from './compaction.ts';
 import { condition } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
@@ -49,6 +50,7 @@ export const model = defineModel({
   stepProperties,
   timed: timed(20),
   soak,
+  compaction,
   fairness: {
     retransmits: true,
     waived: {

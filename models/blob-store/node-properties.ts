@@ -1,5 +1,6 @@
 /** What ExtentStream leaves out of an extent node: checksums, reports, and the space on its disk. These cover every extent. */
 import {
+  crashDisk,
   filesOf,
   type NodeInvariant,
   type NodeStep,
@@ -54,7 +55,23 @@ function shrunk({ node, before, after }: NodeStep<ExtentNode>): readonly number[
   );
 }
 
+/** The extent whose first block the step stores. */
+function firstStored({ node, event, before, after }: NodeStep<ExtentNode>): number | undefined {
+  if (!isExtentNode(node) || event.type !== 'sync') return undefined;
+  const id = Number(event.tag);
+  const [old, next] = [before, after].map(({ replicas }) => replicas.get(id)?.blocks.length);
+  return old === 0 && next === 1 ? id : undefined;
+}
+
 export const nodeProperties: readonly StepProperty[] = [
+  stepProperty<ExtentNode>(
+    'the file of an extent is durable when its first block is recorded',
+    (step) => firstStored(step) !== undefined,
+    (step) => {
+      const disk = step.world.nodes.get(step.node)?.disk;
+      return disk !== undefined && filesOf(crashDisk(disk)).has(`extent-${firstStored(step)}`);
+    },
+  ),
   stepProperty(
     'a node ignores a block that was changed in transit',
     (step) => isExtentNode(step.node) && typeof blockIn(step)?.bytes === 'string',

@@ -87,8 +87,10 @@ function inside(expr: Expr, place: Place, scene: Scene): LocatedError | undefine
       return firstOf(expr.items, place, scene);
     case 'quantifier':
     case 'map':
-    case 'function':
       return inLoop(expr.bindings, expr.body, place, scene);
+    case 'function':
+      // The body of a recursive function cannot be evaluated apart from the function.
+      return expr.self === undefined ? inLoop(expr.bindings, expr.body, place, scene) : undefined;
     case 'filter':
       return inLoop([expr.binding], expr.body, place, scene);
     case 'choose':

@@ -86,8 +86,10 @@ function cannotApply(f: Value, x: Value): EvaluationError {
       );
     }
     if (f.tag === Tag.func || f.tag === Tag.lazyFunction) {
+      // The images of a lazy function are not shown: a recursive one would fail here again while it computes them.
+      const shown = f.tag === Tag.func ? show(f) : `[x \\in ${show(f.domain)} |-> ...]`;
       return new EvaluationError(
-        `In applying the function\n${show(f)},\nthe first argument is:\n${show(x)}\nwhich is not in its domain.`,
+        `In applying the function\n${shown},\nthe first argument is:\n${show(x)}\nwhich is not in its domain.`,
       );
     }
   }

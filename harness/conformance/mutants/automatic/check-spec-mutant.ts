@@ -3,7 +3,7 @@
  * of the mutant that the code does not take. Then each configuration, smallest first, must give its expected verdict,
  * violated property and counts. Last, each deliberately broken configuration must still violate its intended property.
  */
-import { EvaluationError } from '../../../tla/diagnostic.ts';
+import { evaluationFailure } from '../../../tla/diagnostic.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import { withExpectation } from '../../expectation.ts';
 import { MappingError } from '../../mapping/dictionary.ts';
@@ -71,9 +71,9 @@ async function byCode(
     if (failure === undefined || failure.kind === 'exception') return undefined;
     return { status: 'killed', killedBy: `refine: ${killerOf(failure)}` };
   } catch (error) {
-    // The configurations will report the evaluation error.
-    if (error instanceof EvaluationError || error instanceof MappingError) return undefined;
-    throw error;
+    // The configurations will report an evaluation error or an infinite recursion. Any other error is thrown again.
+    if (!(error instanceof MappingError)) evaluationFailure(error);
+    return undefined;
   }
 }
 

@@ -129,7 +129,7 @@ export async function mutateAutomatically(
       options.onMutant?.(mutant);
     }
   }
-  const misjudged = misjudgedOf(model, all, mutants);
+  const misjudged = misjudgedOf(model, all, mutants, options.side);
   const [failure] = failures.sort((a, b) => a.events.length - b.events.length);
   return {
     verdict: failure
@@ -356,10 +356,12 @@ function misjudgedOf(
   { equivalents = {} }: Model,
   all: readonly Sided[],
   mutants: readonly AutomaticMutant[],
+  side: AutomaticOptions['side'],
 ): readonly string[] {
   const keys = new Set(all.map(({ key }) => key));
   const killed = new Map(mutants.map((mutant) => [mutant.key, mutant]));
   return Object.keys(equivalents).flatMap((key) => {
+    if (side === (/^\S+\.tla /.test(key) ? 'code' : 'spec')) return [];
     if (!keys.has(key)) return [`listed as equivalent, but there is no such mutant: ${key}`];
     const mutant = killed.get(key);
     if (mutant === undefined || mutant.status === 'equivalent') return [];

@@ -80,6 +80,14 @@ describe('automatic mutants', () => {
     expect(result.mutants.map(({ killedBy }) => killedBy)).toEqual(['refine: step Finish']);
   });
 
+  it('do not miss the equivalents of the side that is left out', async () => {
+    const listed = { 'tally.ts gone: 1 => 2': 'why', 'Tally.tla Gone: 1 => 2': 'why' };
+    const { misjudged } = await run({ side: 'code', only: 'handle: log, answer =>' }, listed);
+    expect(misjudged).toEqual([
+      'listed as equivalent, but there is no such mutant: tally.ts gone: 1 => 2',
+    ]);
+  });
+
   it('report a history that the unmutated code fails too as a violation', async () => {
     const never = stepProperty(
       'no message is delivered',

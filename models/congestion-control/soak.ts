@@ -15,6 +15,8 @@ interface Drawn {
   readonly queueMax: number;
   readonly marks: boolean;
   readonly initialWindow: number;
+  /** Default: `longest queue`. Drop tail can lock a sender out, so it has no bound on starvation. */
+  readonly dropPolicy?: Setting['dropPolicy'];
 }
 
 const packetsMax = 16;
@@ -23,7 +25,7 @@ const messageBytes = 100;
 /** The minimum and maximum RTO, in ticks. */
 const [least, most] = [15, 60];
 
-function settingOf({ senders, queueMax, marks, initialWindow }: Drawn): Setting {
+function settingOf({ senders, queueMax, marks, initialWindow, dropPolicy }: Drawn): Setting {
   const clients = [
     ['alice', newReno],
     ['bob', cubic],
@@ -34,8 +36,7 @@ function settingOf({ senders, queueMax, marks, initialWindow }: Drawn): Setting 
     clients: new Map(clients.slice(0, senders)),
     initialWindow,
     queueMax,
-    // Drop tail can lock a sender out, so it has no bound on starvation.
-    dropPolicy: 'longest queue',
+    dropPolicy: dropPolicy ?? 'longest queue',
     markThreshold: marks ? queueMax / 2 : queueMax,
     timeout: { least: least * small.tickMillis, most: most * small.tickMillis },
     clockTicks: 3,

@@ -256,7 +256,7 @@ function statesOf(spec: Specification, file: string): readonly (readonly Value[]
       ? trace.states.flatMap((state) => (state.kind === 'exact' ? [state.values] : []))
       : judgeTrace(spec, trace).states;
   } catch (error) {
-    if (!(error instanceof FormatError)) throw error;
+    if (!(error instanceof FormatError || error instanceof EvaluationError)) throw error;
     throw new CommandError(exitCodes.usage, `${shortPath(resolve(file))}: ${error.message}`);
   }
 }

@@ -1,5 +1,6 @@
 /** The steps of Next that a WF or SF conjunct of the configuration's SPECIFICATION requires. */
 import type { Program } from './compile/program.ts';
+import { runEntry } from './compile/run-entry.ts';
 import { EvaluationError, orError } from './diagnostic.ts';
 import type { LoadedSpec } from './engine.ts';
 import { sourceText } from './source-text.ts';
@@ -26,13 +27,12 @@ export function fairSuccessors(
   const program = programs.get(spec) ?? compileFairSteps(spec as LoadedSpec);
   programs.set(spec, program);
   useVocabulary((spec as LoadedSpec).specification.vocabulary);
-  const entries = program.entries as readonly (() => boolean)[];
   const codes = Int32Array.from(state, codeOf);
   // Quantified fairness has hundreds of conditions, and few are enabled. Only those are tried on each successor.
-  const enabled = entries.filter((_, index) => {
+  const enabled = [...program.entries.keys()].filter((index) => {
     if (index % 2 === 0) return false;
     program.load(codes, 0);
-    return mayHold(entries[index - 1] as () => boolean);
+    return mayHold(() => runEntry(program, index - 1));
   });
   if (enabled.length === 0) return [];
   const { successors, error } = enumerableSuccessors(spec, state);
@@ -40,7 +40,7 @@ export function fairSuccessors(
     if (!isSelected(action) || next.every((value, i) => value === state[i])) return false;
     program.load(codes, 0);
     program.loadNext(Int32Array.from(next, codeOf), 0);
-    return enabled.some((isTaken) => isTaken());
+    return enabled.some((isTaken) => runEntry(program, isTaken));
   });
   if (fair.length === 0 && error !== undefined) throw error;
   return fair;

@@ -3,6 +3,7 @@
  * action with given arguments. The branches are much cheaper to evaluate, and imply the whole.
  */
 import { compileProgram, type Program } from './compile/program.ts';
+import { runEntry } from './compile/run-entry.ts';
 import { restrictedPredicate } from './explore/action-restriction.ts';
 import { explainFalse } from './explore/explain.ts';
 import type { Scene } from './explore/place.ts';
@@ -92,5 +93,5 @@ function predicate(expr: Expr, variables: readonly Variable[]): Program {
 function holds(program: Program, before: State, after: State): boolean {
   program.load(Int32Array.from(before.map(codeOf)), 0);
   program.loadNext(Int32Array.from(after.map(codeOf)), 0);
-  return (program.entries[0] as () => boolean)();
+  return runEntry(program);
 }

@@ -1,6 +1,11 @@
 /** `lockstep check --load-trace`: checks each step of a saved trace, without a search. */
 import { resolve } from 'node:path';
-import { DiagnosticError, FormatError } from '../../harness/tla/diagnostic.ts';
+import {
+  DiagnosticError,
+  EvaluationError,
+  FormatError,
+  orError,
+} from '../../harness/tla/diagnostic.ts';
 import { setHost, silentHost } from '../../harness/tla/modules/host.ts';
 import { loadSpecification, type Specification } from '../../harness/tla/specification.ts';
 import { readTrace } from '../../harness/tla/trace/files.ts';
@@ -30,7 +35,11 @@ export async function judgeTraceFile(
     if (!(error instanceof DiagnosticError) && !(error instanceof FormatError)) throw error;
     throw new CommandError(exitCodes.usage, `${shortPath(resolve(file))}: ${error.message}`);
   }
-  const judged = judgeTrace(specification, steps);
+  const judged = orError(() => judgeTrace(specification, steps));
+  if (judged instanceof EvaluationError) {
+    const message = `${specification.module} cannot be evaluated in a state of the trace: ${judged.message}`;
+    throw new CommandError(exitCodes.evaluation, message);
+  }
   const exitCode = judged.flaw === undefined ? exitCodes.ok : exitCodes.safety;
   const verdict = judged.flaw === undefined ? 'ok' : 'violation';
   if (json === true)

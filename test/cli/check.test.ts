@@ -89,6 +89,10 @@ describe('check on a file without a .cfg', () => {
     const broken = await check('--const', 'N=2', '--load-trace', file);
     expect(broken.status).toBe(12);
     expect(broken.stdout).toContain('false: x < N');
+    expect(await check('--const', 'N="three"', '--load-trace', file)).toMatchObject({
+      status: 75,
+      stderr: expect.stringContaining('Count cannot be evaluated in a state of the trace'),
+    });
   });
 });
 

@@ -320,3 +320,19 @@ test.runIf(isWhole)(
     }
   },
 );
+
+test.each([
+  ['an action', '/\\ total < asked', '/\\ total < Same(asked)'],
+  ['an invariant', 'answered <= total /\\', 'answered <= Same(total) /\\'],
+])('an infinite recursion in %s is an evaluation error', async (_, find, text) => {
+  const same = 'RECURSIVE Same(_)\nSame(n) == IF n = 0 THEN 0 ELSE 1 + Same(n + 1)\nInit ==';
+  await own.create('tally', ['Tally.tla', 'Init ==', same], ['Tally.tla', find, text]);
+  for (const command of isWhole ? ['replay', 'refine', 'drive'] : ['refine']) {
+    const { status, stdout, stderr } = await own.run(command, 'tally');
+    expect([command, stdout + stderr]).toEqual([
+      command,
+      expect.stringContaining('possibly infinite recursion'),
+    ]);
+    expect(status).toBeGreaterThan(0);
+  }
+});

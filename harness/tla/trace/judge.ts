@@ -4,6 +4,7 @@
  * violates one.
  */
 import type { Program } from '../compile/program.ts';
+import { runEntry } from '../compile/run-entry.ts';
 import { explainFalse } from '../explore/explain.ts';
 import { planSearch } from '../explore/plan.ts';
 import { sceneOf } from '../explore/violation.ts';
@@ -73,7 +74,7 @@ function match(
     if (found === undefined && isIt(program.next)) found = program.next.slice();
   };
   if (before !== undefined) program.load(before, 0);
-  (program.entries[entry] as () => void)();
+  runEntry(program, entry);
   if (found !== undefined) return { codes: found, allowed: true };
   return { codes: Int32Array.from(written(spec, state, before), codeOf), allowed: false };
 }

@@ -146,7 +146,8 @@ export async function guardsOf(home: Home, config: string): Promise<GuardCoverag
   };
 }
 
-function filesOf(home: Home, config: string): SpecificationFiles {
+/** The files of a configuration. Throws HomeError if it or its root module is missing. */
+export function filesOf(home: Home, config: string): SpecificationFiles {
   const { specs, libraries = [], texts } = home;
   const file = locateConfig(`${specs}/${config}`);
   const text = textOf(file);

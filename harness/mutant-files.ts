@@ -2,8 +2,12 @@
 
 import type { Model } from './conformance/model.ts';
 import type { SpecSide } from './conformance/mutants/automatic/check-spec-mutant.ts';
+import {
+  type UsedDefinitions,
+  usedDefinitions,
+} from './conformance/mutants/automatic/used-definitions.ts';
 import { filesBelow, filesIn, moduleHost, pathFrom, textOf } from './files.ts';
-import { checkConfig, type Home, loadFor } from './home.ts';
+import { checkConfig, filesOf, type Home, loadFor } from './home.ts';
 import { HomeError } from './home-error.ts';
 
 /** The implementation's files, with the paths that patches use, and the host that reads them. */
@@ -15,8 +19,14 @@ export function sourceFilesOf({ root = '.', sources = [], load }: Home) {
 /** Modules with bounds (`MC...`) are not mutated. Nor are those in other folders, which no configuration loads. */
 export function specSideOf(home: Home): SpecSide {
   const paths = filesIn(home.specs, '.tla').filter((path) => !/\/MC[^/]*$/.test(path));
+  const used = new Map<string, UsedDefinitions>();
   return {
     modules: new Map(paths.map((path) => [path, textOf(path) ?? ''])),
+    usedBy(config) {
+      const found = used.get(config) ?? usedDefinitions(filesOf(home, config));
+      used.set(config, found);
+      return found;
+    },
     load: (config, texts) => loadFor({ ...home, texts }, config),
     check: (config, texts, statesMax) =>
       checkConfig({ ...home, texts }, config, { statesMax, explains: false }),

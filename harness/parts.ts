@@ -9,7 +9,8 @@ import {
   mutateAutomatically,
 } from './conformance/mutants/automatic/automatic.ts';
 import { branchesTaken } from './conformance/mutants/branch-coverage.ts';
-import { mutate } from './conformance/mutants/mutate.ts';
+import { mutate, resultOf } from './conformance/mutants/mutate.ts';
+import type { Share } from './conformance/mutants/share.ts';
 import { refine, together } from './conformance/refine/refine.ts';
 import { replay } from './conformance/replay/replay.ts';
 import {
@@ -62,6 +63,8 @@ export interface MutateModelOptions extends RandomOptions {
   readonly thorough?: boolean | undefined;
   /** Check a sample of automatic mutants. */
   readonly sample?: boolean | undefined;
+  /** Check only this share of the mutants. Its verdict is not that of the model. */
+  readonly share?: Share | undefined;
 }
 
 export interface CheckModelOptions {
@@ -266,29 +269,30 @@ export async function mutateModel(
   const named = await mutateByName(model, home, { ...options, ...specs });
   // Automatic mutants need `equivalents`, because a survivor that is not a bug must be listed there.
   if (home.model === undefined || model.equivalents === undefined) return named;
-  const { seed, thorough, sample, onProgress } = options;
+  const { seed, thorough, sample, share, onProgress } = options;
   const living = sample === true ? sampled : 0;
   const automatic = await mutateModelAutomatically(model, home, {
     ...(thorough === true ? {} : { effort: 'sample', living, side: 'code' }),
     seed,
+    share,
     onProgress,
     ...specs,
   });
   if (automatic.mutants.length === 0 && automatic.misjudged.length === 0) return named;
-  const verdict = worst([named.verdict, automatic.verdict]);
-  return { ...named, verdict, seconds: named.seconds + automatic.seconds, automatic };
+  return resultOf(named.mutants, named.seconds + automatic.seconds, automatic);
 }
 
 async function mutateByName(
   model: Model,
   home: Home,
-  { seed, histories, onProgress, replaySpec, refineSpec }: RandomOptions & LoadedSpecs,
+  { seed, histories, share, onProgress, replaySpec, refineSpec }: MutateModelOptions & LoadedSpecs,
 ): Promise<MutantsResult> {
   return mutate(model, {
     host: moduleHost(home.root ?? '.', home.load),
     modelFile: modelFileOf(model, home),
     replaySpec,
     refineSpec,
+    share,
     loadScope: (config) => (isLarge(config) ? undefined : loadFor(home, config)),
     check: (config) => checkMutant(home, config),
     ...(histories === undefined ? {} : { histories }),
@@ -302,7 +306,7 @@ type LoadedSpecs = Pick<AutomaticOptions, 'replaySpec' | 'refineSpec'>;
 export type AutomaticBudget = PartOptions &
   Pick<
     AutomaticOptions,
-    'effort' | 'seed' | 'budget' | 'living' | 'seconds' | 'only' | 'side' | 'onMutant'
+    'effort' | 'seed' | 'budget' | 'living' | 'seconds' | 'only' | 'side' | 'share' | 'onMutant'
   >;
 
 /** Generates mutants of the implementation and the specification, and checks whether each is killed. */

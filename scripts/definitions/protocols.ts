@@ -204,6 +204,11 @@ export function addMutants(program: Command): void {
     .option('--seconds <n>', 'with --automatic: time limit', natural)
     .option('--side <side>', 'with --automatic: mutate only the `code` or only the `spec`', side)
     .option('--only <key>', 'with --automatic: only mutants whose name contains this text')
+    .option(
+      '--jobs <n>',
+      'with --automatic: number of worker processes (default: one per core; one with --budget or --only)',
+      positive,
+    )
     .action(async (protocol, options) => {
       if (options.automatic === true) {
         const { automaticMutants } = await import('../mutants/mutants-automatic.ts');

@@ -2,12 +2,15 @@
  * `lockstep mutants --automatic`: generates small mutations, and reports those that no check
  * detects.
  */
+import { availableParallelism } from 'node:os';
+import { combineAutomatic } from '../../harness/conformance/mutants/automatic/verdict.ts';
 import type { AutomaticMutant } from '../../harness/conformance/result.ts';
 import { exitCodeOf } from '../command/exit-codes.ts';
 import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
-import { runAlone } from '../verify/part-command.ts';
+import { runInParallel } from '../verify/part-command.ts';
 import { reproduceFailure } from '../verify/reproduce.ts';
+import { sharesFor } from '../verify/shares.ts';
 import { automaticLines, isSurvivor, mutantLine, reproduceAutomatic } from './automatic-report.ts';
 
 export interface AutomaticCommandOptions {
@@ -16,6 +19,7 @@ export interface AutomaticCommandOptions {
   readonly seconds?: number;
   readonly only?: string;
   readonly side?: 'code' | 'spec';
+  readonly jobs?: number;
   readonly json?: boolean;
 }
 
@@ -26,14 +30,18 @@ export async function automaticMutants(
 ): Promise<number> {
   const { json, seed, budget, seconds, only, side } = options;
   const line = progressUnless(json, `mutants ${name}`);
-  const asked = { seed, budget, seconds, only, side };
+  // A few chosen mutants do not repay the start of further workers.
+  const { jobs = (budget ?? only) === undefined ? availableParallelism() : 1 } = options;
+  const asked = sharesFor(jobs).map((share) => ({ seed, budget, seconds, only, side, share }));
   // Print each mutant immediately: a full run takes minutes and may be interrupted.
   const printMutant = (mutant: AutomaticMutant): void => {
     if (json === true || (only === undefined && !isSurvivor(mutant))) return;
     line.clear();
     print(mutantLine(mutant));
   };
-  const result = await runAlone('automatic', name, asked, line, printMutant);
+  const shares = await runInParallel('automatic', name, asked, line, printMutant);
+  const longest = Math.max(...shares.map((share) => share.seconds));
+  const result = { ...combineAutomatic(shares), seconds: longest };
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
     printJson({ ...result, exitCode });

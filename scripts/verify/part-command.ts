@@ -1,5 +1,5 @@
 /**
- * Runs one part as its own command. The work is done in a child process, so that this one can
+ * Runs one part as its own command. The work is done in child processes, so that this one can
  * handle Ctrl-C and show progress.
  */
 import type { AutomaticMutant, Progress } from '../../harness/conformance/result.ts';
@@ -14,17 +14,34 @@ export async function runAlone<P extends AlonePart>(
   protocol: string,
   alone: AloneOptions,
   line: ProgressLine,
-  onMutant?: (mutant: AutomaticMutant) => void,
 ): Promise<ResultAlone<P>> {
-  const pool = partPool(1);
+  const [result] = await runInParallel(part, protocol, [alone], line);
+  return result as ResultAlone<P>;
+}
+
+/** Runs the part in one process for each set of options. The progress line shows their sum. */
+export async function runInParallel<P extends AlonePart>(
+  part: P,
+  protocol: string,
+  jobs: readonly AloneOptions[],
+  line: ProgressLine,
+  onMutant?: (mutant: AutomaticMutant) => void,
+): Promise<readonly ResultAlone<P>[]> {
+  const pool = partPool(jobs.length);
+  const latest = new Map<AloneOptions, Progress>();
+  const sum = (field: 'done' | 'total'): number =>
+    [...latest.values()].reduce((all, each) => all + (each[field] ?? 0), 0);
   let progress: Progress | undefined;
-  const onProgress = (_: string, now: Progress): void => {
-    progress = now;
-    line.update(now);
-  };
-  const work = pool.run({ protocol, part, options: {}, alone }, onProgress, onMutant);
+  const work = jobs.map((alone) => {
+    const onProgress = (_: string, now: Progress): void => {
+      latest.set(alone, now);
+      progress = { ...now, done: sum('done'), ...(now.total && { total: sum('total') }) };
+      line.update(progress);
+    };
+    return pool.run({ protocol, part, options: {}, alone }, onProgress, onMutant);
+  });
   try {
-    return (await untilInterrupted(work, () => reached(progress))) as ResultAlone<P>;
+    return (await untilInterrupted(Promise.all(work), () => reached(progress))) as ResultAlone<P>[];
   } finally {
     line.clear();
     pool.close();

@@ -20,7 +20,7 @@ import type {
   RandomOptions,
   RefineModelOptions,
 } from '../../harness/parts.ts';
-import type { Part, PartResult, VerifyOptions } from '../../harness/verify.ts';
+import type { Part, PartResult, VerifyPartOptions } from '../../harness/verify.ts';
 import { CommandError } from '../command/command-error.ts';
 import type { ExitCode } from '../command/exit-codes.ts';
 import { root } from '../repository.ts';
@@ -52,8 +52,8 @@ export interface PartJob {
   /** `study` builds the data script `alone.script` of the study site. */
   readonly part: Part | AlonePart | 'study';
   readonly options: Pick<
-    VerifyOptions,
-    'thorough' | 'twice' | 'sample' | 'seed' | 'coverage' | 'details'
+    VerifyPartOptions,
+    'thorough' | 'twice' | 'sample' | 'seed' | 'coverage' | 'details' | 'share'
   >;
   /** Replaces `options` if the part runs as its own command. */
   readonly alone?: AloneOptions;

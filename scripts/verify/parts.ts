@@ -41,7 +41,7 @@ import type { Event } from '../../harness/simulation/event.ts';
 import {
   type Part,
   type PartResult,
-  type VerifyOptions,
+  type VerifyPartOptions,
   verifyPart,
 } from '../../harness/verify.ts';
 import { CommandError } from '../command/command-error.ts';
@@ -52,7 +52,7 @@ import { blamed } from '../models/model-error.ts';
 export function runPart(
   part: Part,
   model: LocatedModel,
-  options: VerifyOptions,
+  options: VerifyPartOptions,
 ): Promise<PartResult> {
   return blamed(model, () => verifyPart(part, model, model.home, options));
 }

@@ -5,7 +5,15 @@
 import type { Spec } from '../../tla/spec.ts';
 import { defineModel } from '../define-model.ts';
 import type { Model } from '../model.ts';
-import type { MutantResult, MutantsResult, OnProgress, Verdict } from '../result.ts';
+import {
+  type AutomaticResult,
+  type MutantResult,
+  type MutantsResult,
+  type OnProgress,
+  type Verdict,
+  worst,
+} from '../result.ts';
+import { combineAutomatic } from './automatic/verdict.ts';
 import {
   createMutantChecker,
   type MutantCheck,
@@ -15,6 +23,7 @@ import {
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from './module-graph.ts';
 import type { CodePatch, Mutant } from './mutant.ts';
 import { applyPatches, type Compiler, loadCompiler, PatchError } from './patch.ts';
+import { inShare, interleaved, type Share } from './share.ts';
 
 export interface MutateOptions {
   readonly host: ModuleHost;
@@ -32,6 +41,8 @@ export interface MutateOptions {
   /** The number of histories for one mutant. Default: 300, or the model's number if that is smaller. */
   readonly histories?: number;
   readonly seed?: number;
+  /** Only this share of the mutants. */
+  readonly share?: Share | undefined;
   readonly onProgress?: OnProgress;
   /** Milliseconds, from any origin. */
   readonly clock?: () => number;
@@ -50,13 +61,9 @@ export async function mutate(model: Model, options: MutateOptions): Promise<Muta
     checker: createMutantChecker(model, { replaySpec, refineSpec }, options),
   };
   const mutants: MutantResult[] = [];
-  for (const [done, mutant] of model.mutants.entries()) {
-    options.onProgress?.({
-      done,
-      total: model.mutants.length,
-      unit: 'mutants',
-      detail: mutant.name,
-    });
+  const chosen = inShare(model.mutants, options.share);
+  for (const [done, mutant] of chosen.entries()) {
+    options.onProgress?.({ done, total: chosen.length, unit: 'mutants', detail: mutant.name });
     const { name, source } = mutant;
     const code =
       mutant.code === undefined
@@ -65,9 +72,35 @@ export async function mutate(model: Model, options: MutateOptions): Promise<Muta
     const spec = mutant.spec === undefined ? {} : { spec: await runSpec(mutant.spec, options) };
     mutants.push({ name, source, ...code, ...spec });
   }
+  return resultOf(mutants, (clock() - begun) / 1000);
+}
+
+/** The result of the named mutants, and of the automatic ones if there are any. `seconds` includes both. */
+export function resultOf(
+  mutants: readonly MutantResult[],
+  seconds: number,
+  automatic?: AutomaticResult,
+): MutantsResult {
+  const verdict = worst([verdictOf(mutants), automatic?.verdict ?? 'ok']);
   const killed = mutants.filter(isKilled).length;
-  const seconds = (clock() - begun) / 1000;
-  return { verdict: verdictOf(mutants), seconds, killed, total: mutants.length, mutants };
+  return {
+    verdict,
+    seconds,
+    killed,
+    total: mutants.length,
+    mutants,
+    ...(automatic && { automatic }),
+  };
+}
+
+/** Combines the shares of a thorough run. */
+export function combineMutants(shares: readonly MutantsResult[]): MutantsResult {
+  const automatic = shares.flatMap((share) => share.automatic ?? []);
+  return resultOf(
+    interleaved(shares.map(({ mutants }) => mutants)),
+    shares.reduce((sum, { seconds }) => sum + seconds, 0),
+    automatic.length === 0 ? undefined : combineAutomatic(automatic),
+  );
 }
 
 type CodeResult = NonNullable<MutantResult['code']>;

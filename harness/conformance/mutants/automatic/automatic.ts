@@ -5,19 +5,13 @@
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
-import { verdictOfFailure } from '../../explain/failure.ts';
 import type { Model } from '../../model.ts';
-import type {
-  AutomaticMutant,
-  AutomaticResult,
-  Failure,
-  OnProgress,
-  Verdict,
-} from '../../result.ts';
+import type { AutomaticMutant, AutomaticResult, Failure, OnProgress } from '../../result.ts';
 import { checkBySoak } from '../../soak/soak-mutant.ts';
 import { withImports } from '../imported-file.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from '../module-graph.ts';
 import { type Compiler, loadCompiler } from '../patch.ts';
+import { inShare, type Share } from '../share.ts';
 import { transpileWith } from '../transpile.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
 import {
@@ -33,7 +27,6 @@ import { type Loaded, loadMutant, loadProtocols, type Status } from './load-muta
 import { createOwnScenarios, type OwnScenarios } from './own-scenarios.ts';
 import { recordCalls } from './recorded-calls.ts';
 import { inSampleOrder } from './sample.ts';
-import { scoreOf } from './score.ts';
 import { specEdits } from './spec-operators.ts';
 import {
   countLoops,
@@ -43,6 +36,7 @@ import {
   usualStepsMax,
 } from './step-limit.ts';
 import { typeErrors } from './type-check.ts';
+import { withVerdict } from './verdict.ts';
 
 export interface AutomaticOptions {
   readonly host: ModuleHost;
@@ -65,6 +59,8 @@ export interface AutomaticOptions {
   readonly living?: number | undefined;
   /** Only those whose key contains this text. */
   readonly only?: string | undefined;
+  /** Only this share of the chosen mutants. */
+  readonly share?: Share | undefined;
   readonly onProgress?: OnProgress | undefined;
   /** Called with each result as soon as it is known, because a full run takes minutes. */
   readonly onMutant?: ((mutant: AutomaticMutant) => void) | undefined;
@@ -103,7 +99,8 @@ export async function mutateAutomatically(
   const elapsed = () => (clock() - begun) / 1000;
   const compiler = await loadCompiler();
   const all = [...codeOf(options, compiler), ...specOf(options)];
-  const sample = inSampleOrder(chosen(all, options), seed).slice(0, options.budget);
+  const ordered = inSampleOrder(chosen(all, options), seed).slice(0, options.budget);
+  const sample = inShare(ordered, options.share);
   const failures: Failure[] = [];
   const context = createContext(model, options, compiler, (failure) => failures.push(failure));
   const mutants: AutomaticMutant[] = [];
@@ -130,18 +127,9 @@ export async function mutateAutomatically(
     }
   }
   const misjudged = misjudgedOf(model, all, mutants, options.side);
-  const [failure] = failures.sort((a, b) => a.events.length - b.events.length);
-  return {
-    verdict: failure
-      ? verdictOfFailure(failure)
-      : verdictOf(mutants, misjudged, options.effort ?? 'full'),
-    seconds: elapsed(),
-    seed,
-    generated: { code: countOf(all, 'code'), spec: countOf(all, 'spec') },
-    mutants,
-    misjudged,
-    ...(failure && { failure }),
-  };
+  const generated = { code: countOf(all, 'code'), spec: countOf(all, 'spec') };
+  const findings = { seconds: elapsed(), seed, generated, mutants, misjudged };
+  return withVerdict(findings, failures, options.effort ?? 'full');
 }
 
 const batchSize = 100;
@@ -329,12 +317,8 @@ function statusInSoak(
 async function statusOfSpec(edit: Sided, { model, options }: Context): Promise<Status> {
   const { spec } = options;
   if (spec === undefined) return { status: 'stillborn', reason: 'there is no specification' };
-  const text = applyEdit(spec.modules.get(edit.file) ?? '', edit);
   const { specWorlds: worlds, statesMax } = bounds[options.effort ?? 'full'];
-  const result = await checkSpecMutant(model, spec, new Map([[edit.file, text]]), {
-    worlds,
-    statesMax,
-  });
+  const result = await checkSpecMutant(model, spec, edit, { worlds, statesMax });
   const listed = model.equivalents?.[edit.key];
   return result.status === 'survived' && listed !== undefined
     ? { status: 'equivalent', reason: listed }
@@ -367,24 +351,4 @@ function misjudgedOf(
     if (mutant === undefined || mutant.status === 'equivalent') return [];
     return [`listed as equivalent, but ${mutant.killedBy ?? mutant.status}: ${key}`];
   });
-}
-
-/**
- * The minimum mutation scores. A sample has only a handful of mutants and uses the quick check, which kills 97 % of
- * what the full check kills in two-phase commit, and nearly all in chain replication. So a sample tolerates one
- * survivor, but not two.
- */
-const scoresMin = { sample: 0.75, full: 0.95 } as const;
-
-function verdictOf(
-  mutants: readonly AutomaticMutant[],
-  misjudged: readonly string[],
-  effort: 'sample' | 'full',
-): Verdict {
-  const { noticed, of } = scoreOf(mutants.filter(({ side }) => side === 'code'));
-  if (misjudged.length > 0) return 'vacuous';
-  // If no code mutant compiled, nothing was tested.
-  if (of === 0 && mutants.some(({ side, status }) => side === 'code' && status === 'stillborn'))
-    return 'vacuous';
-  return noticed >= of * scoresMin[effort] ? 'ok' : 'vacuous';
 }

@@ -2,8 +2,9 @@
  * Checks one mutant of the specification. First, refine looks for a step of the code that the mutant forbids, or a step
  * of the mutant that the code does not take. Then each configuration, smallest first, must give its expected verdict,
  * violated property and counts. Last, each deliberately broken configuration must still violate its intended property.
+ * A configuration that does not use the mutated definition is skipped.
  */
-import { evaluationFailure } from '../../../tla/diagnostic.ts';
+import { EvaluationError } from '../../../tla/diagnostic.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import { withExpectation } from '../../expectation.ts';
 import { MappingError } from '../../mapping/dictionary.ts';
@@ -11,6 +12,8 @@ import type { Model } from '../../model.ts';
 import { refine } from '../../refine/refine.ts';
 import type { AutomaticStatus, CheckResult } from '../../result.ts';
 import { killerOf } from '../check-mutant.ts';
+import { applyEdit, type Edit } from './edit.ts';
+import type { UsedDefinitions } from './used-definitions.ts';
 
 /** Texts that replace files on disk, by path. */
 export type Texts = ReadonlyMap<string, string>;
@@ -18,6 +21,8 @@ export type Texts = ReadonlyMap<string, string>;
 export interface SpecSide {
   /** The protocol's own modules, by path. */
   readonly modules: Texts;
+  /** What a configuration uses of the unmutated modules. */
+  usedBy(config: string): UsedDefinitions;
   /** Throws DiagnosticError. */
   load(config: string, texts: Texts): Promise<Spec>;
   /** Errors in the specification are returned as results. */
@@ -40,16 +45,25 @@ export interface SpecMutantOptions {
 export async function checkSpecMutant(
   model: Model,
   side: SpecSide,
-  texts: Texts,
+  edit: Edit,
   options: SpecMutantOptions,
 ): Promise<SpecMutantOutcome> {
-  return (
-    (await byCode(model, side, texts, options)) ??
-    (await byConfigs(model, side, texts, options)) ?? {
-      status: 'survived',
-      reason: 'refinement and every configuration still give the expected results',
-    }
-  );
+  const texts = new Map([[edit.file, applyEdit(side.modules.get(edit.file) ?? '', edit)]]);
+  const loads = (config: string): boolean => side.usedBy(config).files.has(edit.file);
+  // A mapping may name any definition, so only the module decides whether refine runs.
+  const refined = loads(model.refine.config)
+    ? await byCode(model, side, texts, options)
+    : undefined;
+  if (refined !== undefined) return refined;
+  const loading = configsFor(model, options.statesMax).filter(({ file }) => loads(file));
+  const using = loading.filter(({ file }) => side.usedBy(file).names.has(edit.within));
+  // One configuration is enough to show that an unused definition no longer loads.
+  const configs = using.length > 0 ? using : loading.slice(0, 1);
+  const reason =
+    using.length > 0
+      ? 'refinement and every configuration still give the expected results'
+      : 'no configuration that is tried uses this definition';
+  return (await byConfigs(configs, side, texts, options)) ?? { status: 'survived', reason };
 }
 
 async function byCode(
@@ -71,19 +85,19 @@ async function byCode(
     if (failure === undefined || failure.kind === 'exception') return undefined;
     return { status: 'killed', killedBy: `refine: ${killerOf(failure)}` };
   } catch (error) {
-    // The configurations will report an evaluation error or an infinite recursion. Any other error is thrown again.
-    if (!(error instanceof MappingError)) evaluationFailure(error);
-    return undefined;
+    // The configurations will report an evaluation error.
+    if (error instanceof MappingError || error instanceof EvaluationError) return undefined;
+    throw error;
   }
 }
 
 async function byConfigs(
-  model: Model,
+  configs: readonly Wanted[],
   side: SpecSide,
   texts: Texts,
   { statesMax }: SpecMutantOptions,
 ): Promise<SpecMutantOutcome | undefined> {
-  for (const { file, expect } of configsFor(model, statesMax)) {
+  for (const { file, expect } of configs) {
     // Twice the expected number of states is enough to know that the count differs.
     const most = 'distinct' in expect ? 2 * expect.distinct + 1_000 : statesMax;
     const result = withExpectation(await side.check(file, texts, most), expect);

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { combineAutomatic } from '../../../../../harness/conformance/mutants/automatic/verdict.ts';
+import type { AutomaticResult } from '../../../../../harness/conformance/result.ts';
+
+const share = (verdict: string, killed: number, survived: number, more = {}) =>
+  ({
+    verdict,
+    seconds: 2,
+    seed: 7,
+    generated: { code: 40, spec: 0 },
+    mutants: [...Array(killed).fill('killed'), ...Array(survived).fill('survived')].map(
+      (status) => ({ side: 'code', status }),
+    ),
+    misjudged: [],
+    ...more,
+  }) as unknown as AutomaticResult;
+
+test('the score of all mutants decides, and not that of a share', () => {
+  const low = share('vacuous', 18, 2);
+  expect(combineAutomatic([low, share('ok', 20, 0)])).toMatchObject({ verdict: 'ok', seconds: 4 });
+  expect(combineAutomatic([low, share('ok', 19, 1)]).verdict).toBe('vacuous');
+});
+
+test('a wrong entry of equivalents that every share reports is listed once', () => {
+  const wrong = share('vacuous', 20, 0, { misjudged: ['no such mutant'] });
+  expect(combineAutomatic([wrong, wrong])).toMatchObject({
+    verdict: 'vacuous',
+    misjudged: ['no such mutant'],
+  });
+});
+
+test('the shortest failure of the unmutated code decides the verdict', () => {
+  const failing = (length: number) =>
+    share('violation', 20, 0, { failure: { kind: 'invariant', events: Array(length).fill(0) } });
+  const { verdict, failure } = combineAutomatic([share('ok', 20, 0), failing(3), failing(2)]);
+  expect([verdict, failure?.events.length]).toEqual(['violation', 2]);
+});

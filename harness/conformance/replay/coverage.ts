@@ -6,6 +6,9 @@ const countMax = 255;
 /** The cube lets one new feature outweigh many that were seen a few times. */
 const rarities = Float64Array.from({ length: countMax + 1 }, (_, count) => 1 / (count + 1) ** 3);
 
+/** Called before each history. Returns the coverage that the history starts from, or undefined to skip it. */
+export type BeforeHistory = (coverage: Coverage) => Coverage | undefined;
+
 export class Coverage {
   readonly #counts: Uint8ClampedArray;
 

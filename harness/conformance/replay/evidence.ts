@@ -130,9 +130,13 @@ function faultsOf(
   return Object.fromEntries(kinds.map((fault) => [fault, countOf(fault)]));
 }
 
-type Offers = Record<string, { taken: number; refused: number; ok: number }>;
+export type Offers = Record<string, { taken: number; refused: number; ok: number }>;
 
-function countOffers(offers: Offers, { steps, world }: Run, refused: readonly Event[]): void {
+export function countOffers(
+  offers: Offers,
+  { steps, world }: Run,
+  refused: readonly Event[],
+): void {
   const entry = (event: Event) => {
     const kind = offerOf(event);
     if (kind === undefined) return undefined;

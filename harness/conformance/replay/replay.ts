@@ -46,6 +46,8 @@ export interface ReplayOptions extends ReportOptions, SearchOptions {
   /** Milliseconds, from any origin. */
   readonly clock?: () => number;
   readonly cache?: SessionCache | undefined;
+  /** Called with each random history that has run. */
+  readonly onHistory?: (run: Played) => void;
 }
 
 /**
@@ -62,6 +64,7 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
   const onRun: OnRun = (stage, run) => {
     meter.add(run, run.refused, stage.session, stage.checks.model);
     depthMeter.add(run, stage.checks.model);
+    options.onHistory?.(run);
   };
   const first = searchFailure(fixed, onRun, options, seed);
   const random =
@@ -111,11 +114,11 @@ function searchVaried(
   seed: number,
 ): { readonly failure: Failure | undefined; readonly unjudged: number } {
   const { model } = fixed.checks;
-  const { histories: before = model.replay.histories, cache } = options;
+  const { histories: before = model.replay.histories, cache, beforeHistory } = options;
   const only = options.only === undefined ? undefined : options.only - before;
   const total = variedCount(model, before);
   const count = only !== undefined && (only < 1 || only > total) ? 0 : total;
-  const asked = { seed, count, only, cache, judged: true };
+  const asked = { seed, count, only, cache, beforeHistory, judged: true };
   let unjudged = 0;
   let done = before;
   for (const staged of variedHistories(model, { spec, fixed: fixed.session }, asked)) {

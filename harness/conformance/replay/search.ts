@@ -1,7 +1,7 @@
 /** Searches the random histories of the fixed replay scope for a failure, and lets fast-check shrink its plan. */
 import fc from 'fast-check';
 import type { Failure, OnProgress } from '../result.ts';
-import { Coverage } from './coverage.ts';
+import { type BeforeHistory, Coverage } from './coverage.ts';
 import { type Plan, plans } from './plan.ts';
 import { type Run, unchecked } from './run.ts';
 import { hiddenNondeterminism } from './run-twice.ts';
@@ -17,6 +17,7 @@ export interface SearchOptions {
   readonly shrinkTriesMax?: number;
   /** Run every history twice, and compare. See run-twice.ts. */
   readonly twice?: boolean | undefined;
+  readonly beforeHistory?: BeforeHistory | undefined;
 }
 
 export interface Search {
@@ -38,7 +39,7 @@ export function searchFailure(
   const { session, checks } = stage;
   const { model } = checks;
   const { histories: total = model.replay.histories, only } = options;
-  const { shrinkTriesMax: triesMax = fastCheckTriesMax } = options;
+  const { shrinkTriesMax: triesMax = fastCheckTriesMax, beforeHistory = (own) => own } = options;
   const numRuns = only === undefined ? total : only > total ? 0 : only;
   let failing: Run | undefined;
   let hidden: Failure | undefined;
@@ -54,8 +55,9 @@ export function searchFailure(
   // condition that throws would end the search early and pass.
   const thrown: unknown[] = [];
   const holds = (plan: Plan): boolean => {
-    const coverage = new Coverage(covered);
+    const coverage = beforeHistory(new Coverage(covered));
     done += 1;
+    if (coverage === undefined) return true;
     if (only !== undefined && done < only) {
       // Each history depends on what the earlier ones have covered.
       play(session, unchecked(checks), { plan, coverage }, false);

@@ -11,7 +11,7 @@ import { callModel, MappingError, ModelError } from '../mapping/dictionary.ts';
 import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Variation } from '../settings.ts';
-import { Coverage } from './coverage.ts';
+import { type BeforeHistory, Coverage } from './coverage.ts';
 import { type Plan, plans } from './plan.ts';
 import { checksOf, type Run, runEvents, unchecked } from './run.ts';
 import { type Played, play, type Stage, stageOf, strict } from './stage.ts';
@@ -90,18 +90,28 @@ export interface VariedOptions {
   /** Without it, the histories are only executed. */
   readonly judged: boolean;
   readonly cache?: SessionCache | undefined;
+  readonly beforeHistory?: BeforeHistory | undefined;
 }
 
 /** `fixed` is the session of the fixed scope, and `spec` the specification with the constants of its configuration. */
 export function* variedHistories(
   model: Model,
   { spec, fixed }: { readonly spec: Spec; readonly fixed: Session },
-  { seed, count, only, judged, cache = createSessionCache() }: VariedOptions,
+  {
+    seed,
+    count,
+    only,
+    judged,
+    cache = createSessionCache(),
+    beforeHistory = (own) => own,
+  }: VariedOptions,
 ): Generator<Staged<Played>> {
   if (count === 0) return;
-  const coverage = new Coverage();
+  const covered = new Coverage();
   const draws = fc.sample(drawsOf(model), { seed: seed + 1, numRuns: count });
   for (const [index, draw] of draws.slice(0, only).entries()) {
+    const coverage = beforeHistory(covered);
+    if (coverage === undefined) continue;
     const varied = inVariation(model, variationFor(model, draw));
     const isSkipped = only !== undefined && index + 1 < only;
     const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);

@@ -137,8 +137,8 @@ export function createCodeMutantChecker(
   let baselineScenario: Run | 'none' | undefined;
 
   const histories = createNewHistories(baseline, options);
-  const byHistories = (mutated: Model, protocols: Protocols): MutantOutcome | undefined => {
-    const found = histories.check(mutated, protocols);
+  const byHistories = (...args: Parameters<typeof histories.check>): MutantOutcome | undefined => {
+    const found = histories.check(...args);
     if (typeof found === 'string') return { status: 'killed', killedBy: `vacuous: ${found}` };
     return found && kill(found, 'replay');
   };
@@ -150,7 +150,10 @@ export function createCodeMutantChecker(
         'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
       // Only timed properties observe the duration of a timer, but the mutant may differ more in a variation.
       const mayShow = varies(model) || (model.timed ?? []).length > 0;
-      return (mayShow ? byHistories(model, protocols) : undefined) ?? { status: 'durations', why };
+      const found = mayShow
+        ? byHistories(model, protocols, { ignoresTimerPositions: true })
+        : undefined;
+      return found ?? { status: 'durations', why };
     }
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
     const install = () => baseline.install(protocols);
@@ -165,8 +168,7 @@ export function createCodeMutantChecker(
     if (infection.kind === 'none') {
       const why = 'it behaves like the unmutated code on every recorded input';
       // It may still differ in a variation, at another time, or in its compaction.
-      const later = histories.areAlikeFor(protocols) ? undefined : byHistories(model, protocols);
-      return later ?? scripted ?? { status: 'alike', why };
+      return byHistories(model, protocols) ?? scripted ?? { status: 'alike', why };
     }
     // If the unmutated code failed as well, another run may still tell the two apart.
     const why = 'it behaves differently, but no check fails';

@@ -1,10 +1,16 @@
-/** The last replay check of an automatic mutant: histories that are generated from the mutant's own behaviour. */
+/**
+ * The last replay check of an automatic mutant: histories that are generated from the mutant's own behaviour. Each starts
+ * from the coverage that it had with the unmutated code, so the histories are independent of each other. Those in which
+ * the mutant answers every call alike are skipped.
+ */
 import type { Model } from '../../model.ts';
-import { neverAccepted, untakenActions } from '../../replay/evidence.ts';
+import { type BeforeHistory, Coverage } from '../../replay/coverage.ts';
+import { countOffers, neverAccepted, type Offers, untakenActions } from '../../replay/evidence.ts';
 import { defaultSeed, replay } from '../../replay/replay.ts';
+import type { Played } from '../../replay/stage.ts';
 import type { Failure, ReplayResult } from '../../result.ts';
 import type { Baseline, Protocols } from './baseline.ts';
-import { createTranscript, type Transcript } from './transcript.ts';
+import { createTranscript, type MatchOptions, type Transcript } from './transcript.ts';
 
 export interface NewHistoriesOptions {
   readonly seed?: number | undefined;
@@ -19,12 +25,12 @@ export interface NewHistoriesOptions {
 
 export interface NewHistories {
   /** A failure, or the description of something that happens with the unmutated code and never with the mutant. */
-  check(mutated: Model, protocols: Protocols): Failure | string | undefined;
+  check(mutated: Model, protocols: Protocols, options?: MatchOptions): Failure | string | undefined;
   /** The result of the unmutated code, computed once. */
   unmutated(): ReplayResult;
-  /** Whether the histories pass with the unmutated code, and would be exactly the same with the mutant. */
-  areAlikeFor(protocols: Protocols): boolean;
 }
+
+type Counts = Pick<ReplayResult, 'offers' | 'actions'>;
 
 export function createNewHistories(
   { model, specs, caches, install }: Baseline,
@@ -33,34 +39,90 @@ export function createNewHistories(
   const options = { buildsReport: false, cache: caches.replay, histories, seed, shrinkTriesMax: 0 };
   let transcript: Transcript | undefined;
   let known: ReplayResult | undefined;
+  /** For each history of the unmutated code, the coverage before it and what it counted. */
+  let coverages: Coverage[] = [];
+  let counts: Counts[] = [];
   const unmutated = (): ReplayResult => {
     if (known !== undefined) return known;
     transcript = control && createTranscript(control);
+    [coverages, counts] = [[], []];
     install(transcript?.recording);
-    known = replay(model, specs.replay, options);
+    known = replay(model, specs.replay, {
+      ...options,
+      beforeHistory(coverage) {
+        transcript?.nextSegment();
+        coverages.push(new Coverage(coverage));
+        return coverage;
+      },
+      onHistory: (run) => counts.push(countsOf(run)),
+    });
     return known;
   };
-  const missedIn = ({ offers, actions }: ReplayResult) => [
+  /** The result of the mutant, with the counts of the histories that it skips. */
+  const replayed: (...args: Parameters<NewHistories['check']>) => ReplayResult = (
+    mutated,
+    protocols,
+    how,
+  ) => {
+    const isAlike =
+      unmutated().failure === undefined ? transcript?.matcher(protocols, how) : undefined;
+    const skipped: Counts[] = [];
+    let done = 0;
+    const beforeHistory: BeforeHistory = () => {
+      const index = done++;
+      if (isAlike?.(index + 1) !== true) return new Coverage(coverages[index]);
+      skipped.push(counts[index] as Counts);
+      return undefined;
+    };
+    // Segment 0 has the start of the nodes, which all histories of the fixed scope share.
+    const skipping = isAlike?.(0) === true ? { beforeHistory } : {};
+    install(protocols);
+    const result = replay(mutated, specs.replay, { ...options, ...skipping });
+    return { ...result, ...sumOf([result, ...skipped]) };
+  };
+  const missedIn = ({ offers, actions }: Counts) => [
     ...neverAccepted(offers).map((text) => text.replace(/\d+/, 'many')),
     ...untakenActions(model, actions),
   ];
   return {
     unmutated,
-    areAlikeFor: (protocols) =>
-      unmutated().failure === undefined && transcript?.matches(protocols) === true,
-    check(mutated, protocols) {
-      install(protocols);
-      const result = replay(mutated, specs.replay, options);
+    check(mutated, protocols, how) {
+      const result = replayed(mutated, protocols, how);
       if (result.failure !== undefined) return result.failure;
-      const missed = missedIn(result);
-      if (missed.length === 0) return undefined;
       // With so few histories, the unmutated code also misses some rare actions.
       const alike = missedIn(unmutated());
-      if (missed.every((text) => alike.includes(text))) return undefined;
+      if (missedIn(result).every((text) => alike.includes(text))) return undefined;
       // A harmless mutant may only have changed these few histories, so the model's own number decides.
-      install(protocols);
       const all = replay(mutated, specs.replay, { ...options, histories: model.replay.histories });
       return all.failure ?? missedIn(all).find((text) => !alike.includes(text));
     },
   };
+}
+
+function countsOf(run: Played): Counts {
+  const offers: Offers = {};
+  countOffers(offers, run, run.refused);
+  const actions: Record<string, number> = {};
+  for (const answer of run.explained)
+    for (const { name } of answer.kind === 'actions' ? answer.actions : [])
+      actions[name] = (actions[name] ?? 0) + 1;
+  return { offers, actions };
+}
+
+function sumOf(all: readonly Counts[]): Counts {
+  const offers: Offers = {};
+  const actions: Record<string, number> = {};
+  for (const each of all) {
+    for (const [name, count] of Object.entries(each.actions))
+      actions[name] = (actions[name] ?? 0) + count;
+    for (const [kind, count] of Object.entries(each.offers)) {
+      const { taken = 0, refused = 0, ok = 0 } = offers[kind] ?? {};
+      offers[kind] = {
+        taken: taken + count.taken,
+        refused: refused + count.refused,
+        ok: ok + count.ok,
+      };
+    }
+  }
+  return { offers, actions };
 }

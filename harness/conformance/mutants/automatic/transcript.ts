@@ -1,32 +1,46 @@
 /**
- * Everything that one check asks of the unmutated code, with the answers. A check is deterministic and sees the code only
- * through its protocols. So a mutant that gives the same answers has the same result, and the check need not run for it.
+ * Everything that a check asks of the unmutated code, with the answers, in segments such as one for each history. A check is
+ * deterministic and sees the code only through its protocols. So a mutant that gives the same answers in a segment has the
+ * same result there, and that segment need not run for it.
  */
-import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
+import type { Effect, NodeId, Protocol } from '../../../../impl/protocol.ts';
 import { keyOf } from '../../../simulation/key.ts';
 import type { Protocols } from './baseline.ts';
 
 export interface Transcript {
   /** The protocols to run the check with. */
   readonly recording: Protocols;
-  /** Whether these protocols give every recorded answer. False if the check made too many calls to keep. */
-  matches(protocols: Protocols): boolean;
+  /** Begins the next segment. The first, number 0, needs no call. */
+  nextSegment(): void;
+  /** Returns a test of whether these protocols give every answer of a segment. It fails if the segment was not kept. */
+  matcher(protocols: Protocols, options?: MatchOptions): (segment: number) => boolean;
+}
+
+export interface MatchOptions {
+  /** The position of a timer among the effects of a step does not count. Its duration does. */
+  readonly ignoresTimerPositions?: boolean;
+}
+
+/** The protocol of the fixed scope, or of one setting. */
+interface Source {
+  readonly select: (protocols: Protocols) => Protocol | undefined;
+  readonly protocol: Protocol | undefined;
+  readonly nodes: Set<NodeId>;
 }
 
 /** A call of a function of a node's program, or of the protocol itself. */
 interface Call {
+  readonly source: Source;
   readonly node: NodeId | undefined;
   readonly name: string;
   readonly args: readonly unknown[];
   readonly result: unknown;
 }
 
-/** The calls of one protocol. */
-interface Section {
-  readonly select: (protocols: Protocols) => Protocol | undefined;
-  readonly protocol: Protocol | undefined;
-  readonly nodes: Set<NodeId>;
-  readonly calls: Call[];
+interface Segment {
+  readonly sources: Set<Source>;
+  /** Undefined if a call threw, or if there were too many. */
+  calls: Call[] | undefined;
 }
 
 type Members = Readonly<Record<string, unknown>>;
@@ -35,40 +49,39 @@ type Members = Readonly<Record<string, unknown>>;
 const usualCallsMax = 1_000_000;
 
 export function createTranscript(unmutated: Protocols, callsMax = usualCallsMax): Transcript {
-  const sections = new Map<string, Section>();
+  const sources = new Map<string, Source>();
+  let current: Segment = { sources: new Set(), calls: [] };
+  const segments = [current];
   let count = 0;
-  let isComplete = true;
-  const abandon = (): void => {
-    isComplete = false;
-    for (const { calls } of sections.values()) calls.length = 0;
-  };
-  const recorded = <T extends object>(target: T, { calls }: Section, node?: NodeId): T =>
+  const recorded = <T extends object>(target: T, source: Source, node?: NodeId): T =>
     withFunctions(target, (name, original) => (...args) => {
       try {
-        const call = { node, name, args, result: original(...args) };
-        if (isComplete && !repeats(calls.at(-1), call)) {
-          calls.push(call);
-          if (++count > callsMax) abandon();
+        const call = { source, node, name, args, result: original(...args) };
+        current.sources.add(source);
+        if (current.calls !== undefined && !repeats(current.calls.at(-1), call)) {
+          current.calls.push(call);
+          if (++count > callsMax) current.calls = undefined;
         }
         return call.result;
       } catch (error) {
-        abandon();
+        current.calls = undefined;
         throw error;
       }
     });
-  const recording = (key: string, select: Section['select']): Protocol | undefined => {
+  const recording = (key: string, select: Source['select']): Protocol | undefined => {
     const protocol = select(unmutated);
-    const section = sections.get(key) ?? { select, protocol, nodes: new Set(), calls: [] };
-    sections.set(key, section);
+    const source = sources.get(key) ?? { select, protocol, nodes: new Set() };
+    sources.set(key, source);
+    current.sources.add(source);
     if (protocol === undefined) return undefined;
     const programs = new Map<NodeId, ReturnType<Protocol['program']>>();
     const program: Protocol['program'] = (node) => {
-      section.nodes.add(node);
-      const own = programs.get(node) ?? recorded(protocol.program(node), section, node);
+      source.nodes.add(node);
+      const own = programs.get(node) ?? recorded(protocol.program(node), source, node);
       programs.set(node, own);
       return own;
     };
-    return { ...recorded(protocol, section), program };
+    return { ...recorded(protocol, source), program };
   };
   return {
     recording: {
@@ -77,8 +90,14 @@ export function createTranscript(unmutated: Protocols, callsMax = usualCallsMax)
       inSetting: (setting) =>
         recording(`setting ${keyOf(setting)}`, ({ inSetting }) => inSetting?.(setting)),
     },
-    matches: (protocols) =>
-      isComplete && [...sections.values()].every((section) => agrees(section, protocols)),
+    nextSegment() {
+      current = { sources: new Set(), calls: [] };
+      segments.push(current);
+    },
+    matcher(protocols, { ignoresTimerPositions = false } = {}) {
+      const isSame = ignoresTimerPositions ? sameButForTimerPositions : sameInOrder;
+      return (index) => agrees(segments[index], protocols, isSame);
+    },
   };
 }
 
@@ -98,26 +117,53 @@ function withFunctions<T extends object>(
 }
 
 /** Replay calls each handler twice, to detect nondeterminism. */
-function repeats(last: Call | undefined, { node, name, args }: Call): boolean {
-  if (last === undefined || last.node !== node || last.name !== name) return false;
+function repeats(last: Call | undefined, { source, node, name, args }: Call): boolean {
+  if (last?.source !== source || last.node !== node || last.name !== name) return false;
   return last.args.length === args.length && last.args.every((arg, index) => arg === args[index]);
 }
 
-function agrees({ select, protocol, nodes, calls }: Section, protocols: Protocols): boolean {
+function agrees(
+  segment: Segment | undefined,
+  protocols: Protocols,
+  isSame: typeof sameInOrder,
+): boolean {
+  if (segment?.calls === undefined) return false;
   try {
-    const other = select(protocols);
-    if (protocol === undefined || other === undefined) return protocol === other;
-    if (!looksAlike(protocol, other)) return false;
-    if (![...nodes].every((node) => looksAlike(protocol.program(node), other.program(node))))
-      return false;
-    return calls.every(({ node, name, args, result }) => {
+    const others = new Map(
+      [...segment.sources].map((source) => [source, source.select(protocols)]),
+    );
+    if (![...others].every(([source, other]) => hasOutlineOf(source, other))) return false;
+    return segment.calls.every(({ source, node, name, args, result }) => {
+      const other = others.get(source) as Protocol;
       const target = (node === undefined ? other : other.program(node)) as unknown as Members;
-      return sameInOrder(result, (target[name] as AnyFunction)(...args));
+      return isSame(result, (target[name] as AnyFunction)(...args));
     });
   } catch {
     // The unmutated code did not throw.
     return false;
   }
+}
+
+function hasOutlineOf({ protocol, nodes }: Source, other: Protocol | undefined): boolean {
+  if (protocol === undefined || other === undefined) return protocol === other;
+  return (
+    looksAlike(protocol, other) &&
+    [...nodes].every((node) => looksAlike(protocol.program(node), other.program(node)))
+  );
+}
+
+function sameButForTimerPositions(a: unknown, b: unknown): boolean {
+  return sameInOrder(a, b) || sameInOrder(withTimersLast(a), withTimersLast(b));
+}
+
+/** The effects on one timer keep their order. A step that halts is unchanged, because its later effects are not executed. */
+function withTimersLast(result: unknown): unknown {
+  const effects = (result as { readonly effects?: readonly Effect[] } | undefined)?.effects;
+  if (!Array.isArray(effects) || effects.some(({ kind }) => kind === 'halt')) return result;
+  const rank = (effect: Effect): string => ('timer' in effect ? `timer ${effect.timer}` : '');
+  const compare = (a: Effect, b: Effect): number =>
+    Number(rank(a) > rank(b)) - Number(rank(a) < rank(b));
+  return { ...(result as object), effects: effects.toSorted(compare) };
 }
 
 /** Whether two objects have the same data, and functions of the same names. */

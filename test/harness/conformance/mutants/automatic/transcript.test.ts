@@ -1,4 +1,4 @@
-/** The histories are skipped for a mutant only if nothing that they ask of it can tell it from the unmutated code. */
+/** A history is skipped for a mutant only if nothing that it asks of the mutant can tell it from the unmutated code. */
 import { expect, test } from 'vitest';
 import { defineSettings } from '../../../../../harness/conformance/define-model.ts';
 import {
@@ -19,9 +19,13 @@ const withProgram = (changes: object): Protocol => {
 const keepAll = (_: string, records: unknown[]) => records;
 const correct = () => withProgram({ compacted: keepAll });
 
+const scoped: number[] = [];
 const settings = defineSettings({
   draw: (fc) => fc.constantFrom(1, 2),
-  scope: () => ({ protocol: correct() }),
+  scope(setting) {
+    scoped.push(setting);
+    return { protocol: correct() };
+  },
 });
 const base = tallyModel({ protocol: correct() });
 const model = { ...base, replay: { ...base.replay, settings } };
@@ -38,8 +42,28 @@ const inSecondSetting = (other: () => Protocol): Protocols => ({
   inSetting: (setting) => (setting === 2 ? other() : correct()),
 });
 
-test('another copy of the code is alike', () => {
-  expect(histories.areAlikeFor(copy())).toBe(true);
+/** The settings of the varied histories that run for a mutant. */
+const settingsRunFor = (mutant: Protocols) => {
+  histories.unmutated();
+  scoped.length = 0;
+  try {
+    histories.check(baseline.model, mutant);
+  } catch {
+    // A mutant may throw when its setting is built.
+  }
+  return [...new Set(scoped)].sort();
+};
+
+test('another copy of the code skips every history, and misses nothing by that', () => {
+  expect(settingsRunFor(copy())).toEqual([]);
+  const strict = { ...baseline.model, evidence: { ...model.evidence, untaken: {} } };
+  const counted = createNewHistories(
+    { ...baseline, model: strict },
+    { histories: 12, control: copy() },
+  );
+  counted.unmutated();
+  scoped.length = 0;
+  expect([counted.check(strict, copy()), scoped]).toEqual([undefined, []]);
 });
 
 test.each([
@@ -48,15 +72,49 @@ test.each([
   ['the functions that it has', () => tally(clients)],
   ['its nodes', () => ({ ...correct(), clients: [] })],
   ['throwing', () => JSON.parse('')],
-])('a mutant that differs in one setting is not alike: %s', (_, other) => {
-  expect(histories.areAlikeFor(inSecondSetting(other))).toBe(false);
+])(
+  'a mutant that differs in one setting runs only the histories of that setting: %s',
+  (_, other) => {
+    expect(settingsRunFor(inSecondSetting(other))).toEqual([2]);
+  },
+);
+
+test('a mutant whose nodes start differently skips no history', () => {
+  const own = correct();
+  const program: Protocol['program'] = (node) => ({
+    ...own.program(node),
+    start: (...args) => ({ ...own.program(node).start(...args), effects: [cancel('unset')] }),
+  });
+  expect(settingsRunFor({ ...copy(), replay: { ...own, program } })).toEqual([1, 2]);
 });
 
-test('nothing is alike if the unmutated code fails', () => {
+test('nothing is skipped if the unmutated code fails', () => {
   const broken = inSecondSetting(() => withProgram({ receive: () => undefined }));
-  expect(createNewHistories(baseline, { histories: 12, control: broken }).areAlikeFor(broken)).toBe(
-    false,
-  );
+  const failing = createNewHistories(baseline, { histories: 12, control: broken });
+  expect(failing.check(baseline.model, broken)).toMatchObject({ setting: 2 });
+});
+
+const set = (timer: string, ticks = 1) => ({ kind: 'setTimer', timer, ticks }) as const;
+const cancel = (timer: string) => ({ kind: 'cancelTimer', timer }) as const;
+const persist = (record: number) => ({ kind: 'persist', record });
+const halt = { kind: 'halt', reason: '' };
+
+test.each([
+  ['a timer and a write', [set('a'), persist(1)], [persist(1), set('a')], true],
+  ['two timers', [set('a'), cancel('b')], [cancel('b'), set('a')], true],
+  ['two effects on one timer', [set('a'), cancel('a')], [cancel('a'), set('a')], false],
+  ['two writes', [persist(1), persist(2)], [persist(2), persist(1)], false],
+  ['a timer and a halt', [set('a'), halt], [halt, set('a')], false],
+  ['two durations', [set('a', 1), set('b', 2)], [set('a', 2), set('b', 1)], false],
+])('swapping %s changes only the position of a timer, or more', (_, own, swapped, isAlike) => {
+  const stepping = (effects: unknown): Protocols => ({
+    ...copy(),
+    replay: withProgram({ start: () => ({ state: 0, effects }) }),
+  });
+  const { recording, matcher } = createTranscript(stepping(own));
+  recording.replay.program('server').start('server', [], new Map(), undefined as never);
+  expect(matcher(stepping(swapped))(0)).toBe(false);
+  expect(matcher(stepping(swapped), { ignoresTimerPositions: true })(0)).toBe(isAlike);
 });
 
 test.each([
@@ -68,16 +126,16 @@ test.each([
     ...copy(),
     replay: withProgram({ compacted: () => [collect(keys)] }),
   });
-  const { recording, matches } = createTranscript(inOrder(['a', 'b']));
+  const { recording, matcher } = createTranscript(inOrder(['a', 'b']));
   recording.replay.program(clients[0] as string).compacted?.('', []);
-  expect([matches(inOrder(['a', 'b'])), matches(inOrder(['b', 'a']))]).toEqual([true, false]);
+  expect([matcher(inOrder(['a', 'b']))(0), matcher(inOrder(['b', 'a']))(0)]).toEqual([true, false]);
 });
 
-test('nothing matches a transcript that has overflowed', () => {
-  const { recording, matches } = createTranscript(copy(), 1);
+test('nothing matches a segment in which the transcript overflowed', () => {
+  const { recording, nextSegment, matcher } = createTranscript(copy(), 1);
   const compact = (node: string) => recording.replay.program(node).compacted?.(node, []);
   compact(clients[0] as string);
-  expect(matches(copy())).toBe(true);
+  nextSegment();
   compact(clients[1] as string);
-  expect(matches(copy())).toBe(false);
+  expect([0, 1].map(matcher(copy()))).toEqual([true, false]);
 });

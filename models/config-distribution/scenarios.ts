@@ -10,9 +10,12 @@ import {
   scenario,
   timer,
 } from 'lockstep/model';
+import { configDistribution } from '../../impl/config-distribution/config-distribution.ts';
 import { uploadTimer } from '../../impl/config-distribution/control-plane.ts';
 import type { Message, ReadOutput } from '../../impl/config-distribution/message.ts';
+import type { DistributionOptions } from '../../impl/config-distribution/options.ts';
 import { pollTimer } from '../../impl/config-distribution/proxy.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { control, corrupt, replayed } from './scopes.ts';
 import { publish, read } from './workload.ts';
@@ -76,4 +79,13 @@ export const scenarios: readonly Scenario[] = [
     .play(publish(['x', 'a']), upload, corrupt('s1', 'entries'), corrupt('s2', 'truncated'))
     .play(poll, poll, readX, upload, poll, readX)
     .expect(reads, 'p1 no configuration yet', 'p1 v1 a'),
+  refusedOptions<Partial<DistributionOptions>>(
+    (options) => configDistribution({ control, stores: ['s1'], proxies: ['p1'], ...options }),
+    [
+      [{ stores: [] }, 'stores must be a whole number'],
+      [{ pollTicks: 0 }, 'pollTicks must be a whole number'],
+      [{ snapshotBytes: 2 ** 30 }, 'snapshotBytes must be at most'],
+    ],
+    [{}],
+  ),
 ];

@@ -10,6 +10,8 @@ import {
   timer,
 } from 'lockstep/model';
 import type { Connection } from '../../impl/dns-load-balancing/client.ts';
+import { dnsLoadBalancing } from '../../impl/dns-load-balancing/dns-load-balancing.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
 import { planIn } from './mapping.ts';
 import { connect, resolve, setServing } from './workload.ts';
 
@@ -71,4 +73,23 @@ export const scenarios: readonly Scenario[] = [
     .play(round('web2'), applies('e1'), resolves('alice'))
     .play(loseAll, round(), applies('e1'), resolves('alice'))
     .expect(results, 'plan 1: 2', 'plan 2: 2 3 1'),
+  refusedOptions(
+    (options: object) =>
+      dnsLoadBalancing({
+        planner: 'planner',
+        enactors: ['e1'],
+        nameServer: 'ns',
+        endpoints: new Map([['web1', '192.0.2.1']]),
+        clients: [],
+        names: ['www'],
+        ...options,
+      }),
+    [
+      [{ plansKept: 0 }, 'plansKept'],
+      [{ enactors: [] }, 'the number of enactors'],
+      [{ endpoints: new Map() }, 'the number of endpoints'],
+      [{ names: [] }, 'the number of names'],
+    ],
+    [{}],
+  ),
 ];

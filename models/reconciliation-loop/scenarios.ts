@@ -16,6 +16,9 @@ import {
 } from 'lockstep/model';
 import type { Operation } from '../../impl/reconciliation-loop/message.ts';
 import { groupOf, noObjects } from '../../impl/reconciliation-loop/objects.ts';
+import type { LoopOptions } from '../../impl/reconciliation-loop/options.ts';
+import { reconciliationLoop } from '../../impl/reconciliation-loop/reconciliation-loop.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
 import { api, autoscaler, kubelet, revisionsOf } from './scopes.ts';
 import { apply, kill, remove, sample } from './workload.ts';
 
@@ -91,4 +94,24 @@ export const scenarios: readonly Scenario[] = [
     .play(user(apply('web', 1, 'a')), convergeAll, user(remove('web', 'background')))
     .play(user(apply('web', 1, 'a')), lose('Events c2'), convergeAll)
     .expect(changesOf('web'), 'want 1a, +0a, gone, want 1a, -0, +0a'),
+  refusedOptions<Partial<LoopOptions>>(
+    (options) =>
+      reconciliationLoop({
+        api,
+        controllers: ['c1'],
+        kubelet,
+        autoscaler,
+        clients: [],
+        ...options,
+      }),
+    [
+      [{ resyncTicks: 0 }, 'resyncTicks must be a whole number'],
+      [{ namesMax: 257 }, 'namesMax must be at most 256'],
+      [{ eventsMax: 257 }, 'eventsMax must be at most 256'],
+      [{ maxReplicas: 65 }, 'maxReplicas must be at most 64'],
+      [{ minReplicas: 3, maxReplicas: 2 }, 'minReplicas must be at most 2'],
+      [{ requeueTicks: 3, requeueTicksMax: 2 }, 'requeueTicks must be at most 2'],
+    ],
+    [{ namesMax: 256, eventsMax: 256, minReplicas: 64, maxReplicas: 64 }],
+  ),
 ];

@@ -11,13 +11,14 @@ import { failingScenario } from '../../replay/play-scenario.ts';
 import { replayEvents } from '../../replay/replay.ts';
 import { checksOf, type Run } from '../../replay/run.ts';
 import { strict } from '../../replay/stage.ts';
-import { inVariation, variationOf, varies } from '../../replay/variation.ts';
+import { inVariation, varies } from '../../replay/variation.ts';
 import type { Failure } from '../../result.ts';
 import { lacksClock, startClock } from '../../timed/clock-scope.ts';
 import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
 import { explore } from './explore.ts';
 import { createNewHistories, type NewHistoriesOptions } from './new-histories.ts';
+import { ownFailure } from './own-failure.ts';
 import { type Infection, infectionOf, type RecordedCalls } from './recorded-calls.ts';
 
 /** The protocols of a mutant. */
@@ -56,15 +57,16 @@ export function createCodeMutantChecker(
   const inReplay = { ...noReport, cache: caches.replay };
   const kill = (failure: Failure, scope: 'refine' | 'replay', how = ''): MutantOutcome => {
     baseline.install(options.control);
-    const replayed = (): Failure | undefined =>
-      replayEvents(inVariation(model, failure), specs.replay, failure.events, inReplay);
     const unmutated =
-      scope === 'refine' ? refineEvents(model, specs.refine, failure.events, inRefine) : replayed();
+      scope === 'refine'
+        ? refineEvents(model, specs.refine, failure.events, inRefine)
+        : replayEvents(inVariation(model, failure), specs.replay, failure.events, inReplay);
     if (unmutated !== undefined) {
       // The refine scope has an exhaustive check of its own, but this history may be new.
       baseline.install();
-      const own = scope === 'replay' ? replayed() : undefined;
-      if (own !== undefined) options.onFailure?.({ ...own, ...variationOf(failure) });
+      const own =
+        scope === 'replay' ? ownFailure(model, specs.replay, failure, inReplay) : undefined;
+      if (own !== undefined) options.onFailure?.(own);
       return { status: 'faulty', why: `the unmutated code fails too: ${unmutated.summary}` };
     }
     const { events } = failure;

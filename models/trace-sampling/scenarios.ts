@@ -11,6 +11,7 @@ import {
   work,
 } from 'lockstep/model';
 import { servedIn } from './condition.ts';
+import { directScenarios } from './direct-scenarios.ts';
 import { headerProblem, skewProblem } from './edge-cases.ts';
 import { forkService, ownedByFirst } from './exhaustive.ts';
 import { traceparentOf, workOf } from './requests.ts';
@@ -113,4 +114,5 @@ export const scenarios: readonly Scenario[] = [
     .settle()
     .expect(stored, 'request >2 >>5! >>7: complete')
     .check(skewProblem),
+  ...directScenarios,
 ];

@@ -6,6 +6,7 @@ import { because, type Violation } from './explore/violation.ts';
 import { type Host, host, withHost, withoutWrites } from './modules/host.ts';
 import { changesDuringSearch, type Recording } from './run-host.ts';
 import type { Specification } from './specification.ts';
+import { AutomatonTooLarge } from './temporal/automaton.ts';
 import type { Watch } from './temporal/graph.ts';
 import {
   checkLiveness,
@@ -102,7 +103,7 @@ function searchForCounterexample(
     if (result.kind === 'merged') return merged(result.name);
     return result.kind === 'vacuous' ? vacuous(spec) : violated(spec, result.violation);
   } catch (thrown) {
-    if (thrown instanceof UnknownAnswer)
+    if (thrown instanceof UnknownAnswer || thrown instanceof AutomatonTooLarge)
       return { verdict: 'unknown', exitCode: 2, limit: thrown.message };
     const limit = limitBehind(thrown);
     if (limit !== undefined) return { verdict: 'unknown', exitCode: 2, limit, overBudget: true };

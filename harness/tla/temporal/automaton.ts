@@ -21,6 +21,30 @@ export interface Automaton {
   readonly eventualities: number;
 }
 
+/** The tableau is exponential in the number of eventualities that are pending at once. */
+export class AutomatonTooLarge extends Error {}
+
+/** A node takes several kilobytes while the automaton is built. */
+const nodesMax = 100_000;
+const transitionsMax = 2_000_000;
+
+/** Called for each transition, with the nodes that are known so far. */
+type Count = (nodes: number) => void;
+
+function counter(): Count {
+  let transitions = 0;
+  return (nodes) => {
+    if (nodes <= nodesMax && ++transitions <= transitionsMax) return;
+    const size =
+      nodes > nodesMax
+        ? `${nodesMax.toLocaleString('en')} nodes`
+        : `${transitionsMax.toLocaleString('en')} transitions`;
+    throw new AutomatonTooLarge(
+      `temporal properties cannot be checked: the automaton of one has more than ${size}. A disjunction of many temporal formulas, or \\E over them, grows exponentially`,
+    );
+  };
+}
+
 type KeyOf = (formula: Temporal) => string;
 
 /**
@@ -65,7 +89,7 @@ interface Sketch {
 }
 
 /** The ways in which formulas can hold at a position: what holds now, and the obligations for the next position. */
-function expand(formulas: readonly Temporal[], keyOf: KeyOf): Sketch[] {
+function expand(formulas: readonly Temporal[], keyOf: KeyOf, count: Count): Sketch[] {
   const results = new Map<string, Sketch>();
   const visit = (
     todo: readonly Temporal[],
@@ -75,6 +99,7 @@ function expand(formulas: readonly Temporal[], keyOf: KeyOf): Sketch[] {
     const [formula, ...rest] = todo;
     if (formula === undefined) {
       results.set(sketchKey(old, next), { old, next });
+      count(results.size);
       return;
     }
     const key = keyOf(formula);
@@ -123,6 +148,7 @@ function eventualitiesOf(
     eventualitiesOf(formula.body, found, keyOf);
 }
 
+/** Throws AutomatonTooLarge. */
 export function automatonOf(formula: Temporal): Automaton {
   const keyOf = shortKeys();
   const eventualities = new Map<string, Extract<Temporal, { kind: 'eventually' }>>();
@@ -137,10 +163,12 @@ export function automatonOf(formula: Temporal): Automaton {
     numbers.set(key, sketches.length);
     return sketches.push(sketch) - 1;
   };
-  const initial = expand([formula], keyOf).map(numberOf);
+  const counted = counter();
+  const count: Count = (nodes) => counted(Math.max(nodes, sketches.length));
+  const initial = expand([formula], keyOf, count).map(numberOf);
   const successors: number[][] = [];
   for (let i = 0; i < sketches.length; i++) {
-    successors[i] = expand([...(sketches[i] as Sketch).next.values()], keyOf).map(numberOf);
+    successors[i] = expand([...(sketches[i] as Sketch).next.values()], keyOf, count).map(numberOf);
   }
   const nodes = sketches.map(({ old }, i): AutomatonNode => {
     const atoms = [...old.values()].filter((part) => part.kind === 'atom');

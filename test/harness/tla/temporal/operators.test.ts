@@ -89,3 +89,14 @@ describe('a formula that cannot be judged', () => {
     expect(refused).toThrow(/a CASE of temporal formulas needs an OTHER/);
   });
 });
+
+it.runIf(isWhole)('a property whose automaton would exhaust the memory is refused', () => {
+  const counter = String.raw`EXTENDS Naturals
+VARIABLE x
+Spec == x = 0 /\ [][x' = (x + 1) % 40]_x
+P == \E n \in 1..30 : x = n ~> x = n + 1`;
+  expect(run(counter, 'SPECIFICATION Spec\nPROPERTY P')).toMatchObject({
+    exitCode: 2,
+    limit: expect.stringContaining('more than 100,000 nodes'),
+  });
+});

@@ -18,8 +18,8 @@ import { killerOf } from '../check-mutant.ts';
 import { type Baseline, type Protocols, withProtocols } from './baseline.ts';
 import { explore } from './explore.ts';
 import { createNewHistories, type NewHistoriesOptions } from './new-histories.ts';
-import { ownFailure } from './own-failure.ts';
 import { type Infection, infectionOf, type RecordedCalls } from './recorded-calls.ts';
+import { unmutatedFailure } from './unmutated-failure.ts';
 
 /** The protocols of a mutant. */
 export type MutantProtocols = Protocols;
@@ -65,7 +65,7 @@ export function createCodeMutantChecker(
       // The refine scope has an exhaustive check of its own, but this history may be new.
       baseline.install();
       const own =
-        scope === 'replay' ? ownFailure(model, specs.replay, failure, inReplay) : undefined;
+        scope === 'replay' ? unmutatedFailure(model, specs.replay, failure, inReplay) : undefined;
       if (own !== undefined) options.onFailure?.(own);
       return { status: 'faulty', why: `the unmutated code fails too: ${unmutated.summary}` };
     }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ownFailure } from '../../../../../harness/conformance/mutants/automatic/own-failure.ts';
+import { unmutatedFailure } from '../../../../../harness/conformance/mutants/automatic/unmutated-failure.ts';
 import { replay } from '../../../../../harness/conformance/replay/replay.ts';
 import type { Failure } from '../../../../../harness/conformance/result.ts';
 import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
@@ -13,10 +13,10 @@ const twoRequests = replay(model, bounded).failure as Failure;
 const within = (eventsMax: number) => ({ ...model, replay: { ...model.replay, eventsMax } });
 const options = { buildsReport: false };
 
-test('only as many events as a history has are held against the specification', () => {
+test('only as many events as a history has are checked against the specification', () => {
   const { length } = twoRequests.events;
-  expect(ownFailure(within(length), bounded, twoRequests, options)?.name).toBe('SmallInv');
-  expect(ownFailure(within(1), bounded, twoRequests, options)).toBeUndefined();
+  expect(unmutatedFailure(within(length), bounded, twoRequests, options)?.name).toBe('SmallInv');
+  expect(unmutatedFailure(within(1), bounded, twoRequests, options)).toBeUndefined();
 });
 
 test('a property of the code counts at any length', () => {
@@ -26,5 +26,5 @@ test('a property of the code counts at any length', () => {
     ({ world }) => world.history.length < 2,
   );
   const strict = { ...within(1), stepProperties: [once] };
-  expect(ownFailure(strict, tallySpec('replay'), twoRequests, options)?.name).toBe(once.name);
+  expect(unmutatedFailure(strict, tallySpec('replay'), twoRequests, options)?.name).toBe(once.name);
 });

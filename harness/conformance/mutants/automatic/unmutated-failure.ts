@@ -8,9 +8,10 @@ import type { Failure } from '../../result.ts';
 /**
  * A mutant that makes no progress may retry hundreds of times while its run settles. The constants of the specification,
  * such as the highest ballot, cover only `eventsMax` events and the unmutated code's own settling. So only that many
- * events are held against the specification. A property of the code or of the client history counts at any length.
+ * events are checked against the specification. A property of the code or of the client history counts at any length,
+ * if it fails before the specification does.
  */
-export function ownFailure(
+export function unmutatedFailure(
   model: Model,
   spec: Spec,
   { events, ...ofMutant }: Failure,

@@ -28,13 +28,14 @@ export class AutomatonTooLarge extends Error {}
 const nodesMax = 100_000;
 const transitionsMax = 2_000_000;
 
-/** Called for each transition, with the nodes that are known so far. */
-type Count = (nodes: number) => void;
+/** Called with the number of nodes that are known so far, and the number of new transitions. */
+type Count = (nodes: number, added: number) => void;
 
 function counter(): Count {
   let transitions = 0;
-  return (nodes) => {
-    if (nodes <= nodesMax && ++transitions <= transitionsMax) return;
+  return (nodes, added) => {
+    transitions += added;
+    if (nodes <= nodesMax && transitions <= transitionsMax) return;
     const size =
       nodes > nodesMax
         ? `${nodesMax.toLocaleString('en')} nodes`
@@ -99,7 +100,7 @@ function expand(formulas: readonly Temporal[], keyOf: KeyOf, count: Count): Sket
     const [formula, ...rest] = todo;
     if (formula === undefined) {
       results.set(sketchKey(old, next), { old, next });
-      count(results.size);
+      count(results.size, 1);
       return;
     }
     const key = keyOf(formula);
@@ -133,7 +134,11 @@ function sketchKey(
   old: ReadonlyMap<string, Temporal>,
   next: ReadonlyMap<string, Temporal>,
 ): string {
-  return `${[...old.keys()].sort().join(',')}|${[...next.keys()].sort().join(',')}`;
+  return `${setKey(old)}|${setKey(next)}`;
+}
+
+function setKey(formulas: ReadonlyMap<string, Temporal>): string {
+  return [...formulas.keys()].sort().join(',');
 }
 
 function eventualitiesOf(
@@ -164,11 +169,18 @@ export function automatonOf(formula: Temporal): Automaton {
     return sketches.push(sketch) - 1;
   };
   const counted = counter();
-  const count: Count = (nodes) => counted(Math.max(nodes, sketches.length));
+  const count: Count = (nodes, added) => counted(Math.max(nodes, sketches.length), added);
   const initial = expand([formula], keyOf, count).map(numberOf);
   const successors: number[][] = [];
-  for (let i = 0; i < sketches.length; i++) {
-    successors[i] = expand([...(sketches[i] as Sketch).next.values()], keyOf, count).map(numberOf);
+  // Many nodes have the same obligations, and therefore the same successors.
+  const expanded = new Map<string, number[]>();
+  for (const { next } of sketches) {
+    const key = setKey(next);
+    const known = expanded.get(key);
+    count(sketches.length, known?.length ?? 0);
+    const targets = known ?? expand([...next.values()], keyOf, count).map(numberOf);
+    expanded.set(key, targets);
+    successors.push(targets);
   }
   const nodes = sketches.map(({ old }, i): AutomatonNode => {
     const atoms = [...old.values()].filter((part) => part.kind === 'atom');

@@ -90,13 +90,16 @@ describe('a formula that cannot be judged', () => {
   });
 });
 
-it.runIf(isWhole)('a property whose automaton would exhaust the memory is refused', () => {
+it.runIf(isWhole).each([
+  ['100,000 nodes', String.raw`\E n \in 1..30 : x = n ~> x = n + 1`],
+  ['2,000,000 transitions', String.raw`\E n \in 1..7 : <>(x = 2 * n /\ [](x # 2 * n + 1))`],
+])('a property whose automaton has more than %s is refused', (limit, property) => {
   const counter = String.raw`EXTENDS Naturals
 VARIABLE x
 Spec == x = 0 /\ [][x' = (x + 1) % 40]_x
-P == \E n \in 1..30 : x = n ~> x = n + 1`;
+P == ${property}`;
   expect(run(counter, 'SPECIFICATION Spec\nPROPERTY P')).toMatchObject({
     exitCode: 2,
-    limit: expect.stringContaining('more than 100,000 nodes'),
+    limit: expect.stringContaining(`more than ${limit}`),
   });
 });

@@ -117,6 +117,8 @@ export interface Failure extends Variation {
   readonly events: readonly Event[];
   /** The name of the action, invariant, object or condition concerned. */
   readonly name?: string;
+  /** Set if the action allows the step, but a bound or guard of the next-state relation excludes it. */
+  readonly beyondBound?: true;
   /** The module of the further mapping that found the failure, if it was not the main mapping. */
   readonly module?: string;
   /** The location of the false conjunct, or else of the action. */

@@ -62,9 +62,11 @@ function reportIn(
 ): Failure {
   const { found } = run;
   const events = eventListOf(run);
+  const isBeyond = found.kind === 'step' && found.falsehood?.inNext === 'false';
+  const bound = isBeyond ? { beyondBound: true as const } : {};
   if (options.buildsReport === false) {
     const summary = summaryOf(found);
-    return { kind: found.kind, name: found.name, summary, story: summary, events };
+    return { kind: found.kind, name: found.name, ...bound, summary, story: summary, events };
   }
   activate(session.spec);
   const blame = assignBlame(session, checks, run, found, options.check);
@@ -75,6 +77,7 @@ function reportIn(
   return {
     kind: kindOf(found),
     name: found.name,
+    ...bound,
     summary: summaryOf(found),
     ...formatReport(session, run, found, { blame, functionOf, reproduce, variation }),
     events,

@@ -7,9 +7,8 @@ import type { Failure } from '../../result.ts';
 
 /**
  * A mutant that makes no progress may retry hundreds of times while its run settles. The constants of the specification,
- * such as the highest ballot, cover only `eventsMax` events and the unmutated code's own settling. So only that many
- * events are checked against the specification. A property of the code or of the client history counts at any length,
- * if it fails before the specification does.
+ * such as the highest ballot, cover only `eventsMax` events and the unmutated code's own settling. So a step that
+ * exceeds a bound of the next-state relation after that many events is no finding. Any other failure counts at any length.
  */
 export function unmutatedFailure(
   model: Model,
@@ -20,9 +19,8 @@ export function unmutatedFailure(
   const varied = inVariation(model, ofMutant);
   const { eventsMax } = varied.replay;
   const whole = replayEvents(varied, spec, events, options);
-  const isOfSpec = whole?.kind === 'step' || whole?.kind === 'invariant';
   const own =
-    isOfSpec && whole.events.length > eventsMax
+    whole?.beyondBound && whole.events.length > eventsMax
       ? replayEvents(varied, spec, events.slice(0, eventsMax), options)
       : whole;
   return own && { ...own, ...variationOf(ofMutant) };

@@ -2,29 +2,31 @@ import { expect, test } from 'vitest';
 import { unmutatedFailure } from '../../../../../harness/conformance/mutants/automatic/unmutated-failure.ts';
 import { replay } from '../../../../../harness/conformance/replay/replay.ts';
 import type { Failure } from '../../../../../harness/conformance/result.ts';
-import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
 import { tallyModel } from '../../tally-model.ts';
-import { tallySpec } from '../../tally-spec.ts';
+import { type SpecOptions, tallySpec } from '../../tally-spec.ts';
 
 const model = tallyModel();
-/** The second request that is counted exceeds this bound. */
-const bounded = tallySpec('replay', { invariant: 'SmallInv' });
-const twoRequests = replay(model, bounded).failure as Failure;
-const within = (eventsMax: number) => ({ ...model, replay: { ...model.replay, eventsMax } });
-const options = { buildsReport: false };
 
-test('only as many events as a history has are checked against the specification', () => {
-  const { length } = twoRequests.events;
-  expect(unmutatedFailure(within(length), bounded, twoRequests, options)?.name).toBe('SmallInv');
-  expect(unmutatedFailure(within(1), bounded, twoRequests, options)).toBeUndefined();
+/** What is reported for a run that this specification rejects, with an `eventsMax` of its length and of 1. */
+function reported(options: SpecOptions) {
+  const spec = tallySpec('replay', options);
+  const failure = replay(model, spec).failure as Failure;
+  return [failure.events.length, 1].map((eventsMax) => {
+    const limited = { ...model, replay: { ...model.replay, eventsMax } };
+    return unmutatedFailure(limited, spec, failure, { buildsReport: false })?.name;
+  });
+}
+
+test('a bound of Next counts only within eventsMax events', () => {
+  const bounded = { find: ': Handle(m)', replace: String.raw`: total < 1 /\ Handle(m)` };
+  expect(reported(bounded)).toEqual(['Handle', undefined]);
 });
 
-test('a property of the code counts at any length', () => {
-  const once = stepProperty(
-    'there is one call',
-    () => true,
-    ({ world }) => world.history.length < 2,
-  );
-  const strict = { ...within(1), stepProperties: [once] };
-  expect(unmutatedFailure(strict, tallySpec('replay'), twoRequests, options)?.name).toBe(once.name);
+test('a step that its action forbids counts at any length', () => {
+  const strict = { find: 'm.id > last[m.source]', replace: 'total < 1' };
+  expect(reported(strict)).toEqual(['Handle', 'Handle']);
+});
+
+test('an invariant counts at any length', () => {
+  expect(reported({ invariant: 'SmallInv' })).toEqual(['SmallInv', 'SmallInv']);
 });

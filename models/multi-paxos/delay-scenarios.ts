@@ -2,6 +2,7 @@
 import {
   arrive,
   copy,
+  crash,
   type FinishedRun,
   giveUp,
   loseAll,
@@ -16,7 +17,7 @@ import {
 import type { Message } from '../../impl/multi-paxos/message.ts';
 import { messageReaders } from '../lib/step-io.ts';
 import { serverOf } from './mapping.ts';
-import { count, deliverAll, elect, first, put, summary } from './moves.ts';
+import { count, deliverAll, elect, first, get, put, summary } from './moves.ts';
 
 const { sent } = messageReaders<Message>();
 
@@ -48,6 +49,19 @@ const retransmissions = ({ steps }: FinishedRun): string =>
     .join('; ');
 
 export const delayScenarios: readonly Scenario[] = [
+  scenario('a request that is chosen in two slots is applied once')
+    .from('Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.3')
+    // Only s1 has alice's request, in slot 3. Under s2 her retry is chosen in slot 1, and bob's write in slot 2.
+    .play(first, proposed('carol'), giveUp('carol'), proposed('carol'), proposed('alice'), loseAll)
+    .play(elect('s2', 's3'), timer('alice', 'retry'), work('s2', 's3', 'alice'))
+    .play(put('bob', 'bob'), timer('bob', 'retry'), work('s2', 's3', 'bob'), loseAll)
+    .play(timer('s2', 'heartbeat'), work('s1', 's2', 's3'), crash('s2'), elect('s1', 's3'))
+    .play(work('s1', 's3'), get('bob'), timer('bob', 'retry'), work('s1', 's3', 'bob'))
+    .expect(
+      summary('s1'),
+      'carol open, carol open, alice null, bob null, bob bob',
+      'alice put, bob put, alice put, bob get',
+    ),
   scenario('a proposal is sent again after a whole interval, to those that have not accepted it')
     .from('the documentation of `heartbeatTimeout`')
     .play(first, proposed('alice'), loseAll, proposed('bob'))

@@ -97,4 +97,18 @@ export const mutants: readonly Mutant[] = [
     harm: 'The gap in the log blocks all later commands.',
     code: [patch(leader, 'heartbeatTimeout', '...repeated, ', '')],
   },
+  {
+    name: 'a request that is chosen twice is applied twice',
+    source: 'Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.3',
+    harm: 'An old write overwrites a later one.',
+    code: [
+      patch(
+        'impl/multi-paxos/store.ts',
+        'execute',
+        '!isNewRequest(store.sessions, client, number)',
+        'false',
+      ),
+    ],
+    shownBy: 'a request that is chosen in two slots is applied once',
+  },
 ];

@@ -1,8 +1,10 @@
 /** Scenarios that call the implementation directly: its options, its limits, and the jitter of many calls. */
 import { type Scenario, scenario } from 'lockstep/model';
 import { frontProgram } from '../../impl/retry-budget/front.ts';
-import type { Call, Hedging, Setting } from '../../impl/retry-budget/message.ts';
+import type { Call, Hedging, Message, Setting } from '../../impl/retry-budget/message.ts';
+import type { Failure } from '../../impl/retry-budget/policy.ts';
 import { retryBudget } from '../../impl/retry-budget/retry-budget.ts';
+import { DirectNode, messagesIn } from '../lib/direct-node.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
 import { policy, unhedged } from './scopes.ts';
 
@@ -49,6 +51,24 @@ function deadlinesWith(delayTicks: number): string {
     .join(' and ');
 }
 
+/** The result of a call with time for one attempt, if its attempt and then its hedge fail in these ways. */
+function resultAfter(...results: readonly Failure[]): string {
+  const fronts = [{ node: 'front', policy: { ...policy, retryCost: 0 } }] as const;
+  const front = new DirectNode<Message>(retryBudget({ ...hedged({}), fronts }), 'front');
+  const sent = [
+    ...front.deliver({ ...request, number: 1, left: policy.tryTicks }),
+    ...front.fire('hedge 1 alice'),
+  ];
+  const responses = messagesIn<Message>(sent).map(({ dest: source, number }, index): Message => {
+    return { type: 'Response', source, dest: 'front', number, result: results[index] as Failure };
+  });
+  return messagesIn<Message>(front.deliver(...responses))
+    .flatMap((message) => (message.type === 'Response' ? [message.result.type] : []))
+    .join(' ');
+}
+
+const refusal = { type: 'refused', after: 0 } as const;
+
 const verdictOn = (left: number): string =>
   retryBudget(unhedged).validateOperation?.({ ...idempotent, left }, 'alice') === undefined
     ? 'accepted'
@@ -64,6 +84,10 @@ export const optionScenarios: readonly Scenario[] = [
   scenario('a hedge is sent only if time remains for it')
     .from('a hedge shares the timeout of its attempt')
     .expect(() => [25, 26].map(deadlinesWith).join('; '), '26 and 1', '26'),
+  scenario('a refused hedge does not hide that its attempt may have been executed')
+    .from('the meaning of a failed call')
+    .expect(() => resultAfter({ type: 'unknown' }, refusal), 'unknown')
+    .expect(() => resultAfter(refusal, refusal), 'refused'),
   scenario('a deadline is at most 1,000,000 ticks')
     .from('the documentation of the options')
     .expect(() => [1_000_000, 1_000_001].map(verdictOn).join('; '), 'accepted', 'refused'),

@@ -9,6 +9,8 @@ export const equivalents: Readonly<Record<string, string>> = {
   'leader.ts setVoteTimer: indexOf => lastIndexOf': 'no leader is there twice',
   "participant.ts refuse: state.phase !== 'working' => false":
     'only a working participant gets the input that its work has failed',
+  "participant.ts refuse: persist('refused'), ...castVote(state, 'aborted') => ...castVote(state, 'aborted'), persist('refused')":
+    'a participant that restarts without a vote refuses again',
   "participant.ts inquire: state.phase !== 'prepared' => false":
     'its timer is set for the prepared alone, and cancelled by both decisions',
   'leader.ts safe: last.ballot > top.ballot => last.ballot >= top.ballot':

@@ -14,6 +14,7 @@ import {
 } from 'lockstep/model';
 import type { Message } from '../../impl/consistent-hashing/message.ts';
 import { ownersOf } from '../../impl/consistent-hashing/view.ts';
+import { directScenarios } from './direct-scenarios.ts';
 import { failures } from './failure-scenarios.ts';
 import { begin, cassandra, dynamo, settledAnd, talk } from './moves.ts';
 import { service, serviceOf } from './projection.ts';
@@ -96,4 +97,9 @@ const changes: readonly Scenario[] = [
     .check(settledAnd('alice put null, alice put null, bob get new')),
 ];
 
-export const scenarios: readonly Scenario[] = [...usual, ...changes, ...failures];
+export const scenarios: readonly Scenario[] = [
+  ...usual,
+  ...changes,
+  ...failures,
+  ...directScenarios,
+];

@@ -12,6 +12,9 @@ import {
   timer,
   work,
 } from 'lockstep/model';
+import { logicalClocks } from '../../impl/logical-clocks/logical-clocks.ts';
+import type { Message } from '../../impl/logical-clocks/message.ts';
+import { DirectNode, messagesIn } from '../lib/direct-node.ts';
 import { costing, summary } from './checks.ts';
 import { processIn } from './mapping.ts';
 import { driftMax } from './scopes.ts';
@@ -156,9 +159,31 @@ const clocks: readonly Scenario[] = [
     }),
 ];
 
+/** How many of alice's four requests bob acknowledges, if they arrive in this order and he buffers two. */
+function acknowledgedAfter(...order: readonly number[]): string {
+  const protocol = logicalClocks({
+    processes: ['alice', 'bob'],
+    driftMax,
+    waitingMax: 4,
+    reorderMax: 2,
+  });
+  const alice = new DirectNode<Message>(protocol, 'alice');
+  const requests = ['a', 'b', 'c', 'd'].flatMap((lock) =>
+    messagesIn<Message>(alice.invoke({ type: 'acquire', lock })),
+  );
+  const arriving = order.map((number) => requests[number - 1] as Message);
+  const sent = messagesIn<Message>(new DirectNode<Message>(protocol, 'bob').deliver(...arriving));
+  return String(sent.at(-1)?.taken);
+}
+
+const reordering = scenario('a process buffers exactly reorderMax messages that overtake another')
+  .from('the option reorderMax')
+  .expect(() => acknowledgedAfter(4, 3, 2, 1), '3');
+
 export const scenarios: readonly Scenario[] = [
   ...order,
   ...links,
+  reordering,
   ...crashes,
   ...givingUp,
   ...refusals,

@@ -13,7 +13,10 @@ import {
   scenario,
   timer,
 } from 'lockstep/model';
-import type { Answer } from '../../impl/rate-limiter/message.ts';
+import type { Answer, Setting } from '../../impl/rate-limiter/message.ts';
+import { rateLimiter } from '../../impl/rate-limiter/rate-limiter.ts';
+import { refusedOptions } from '../lib/refused-options.ts';
+import { replayed } from './scopes.ts';
 import { take } from './workload.ts';
 
 const ticks = (node: string, count: number): readonly Event[] =>
@@ -68,4 +71,18 @@ export const scenarios: readonly Scenario[] = [
     .play(take('window'), ticks('window', 3), take('window'), take('window'))
     .play(ticks('window', 1), take('window'), ticks('window', 2), take('window'))
     .expect(answers, 'passed, passed, denied, denied, passed'),
+  scenario('a limiter says when a request can never pass')
+    .from('the option share')
+    .play(take('l1', 3), take('l1', 2))
+    .expect(answers, 'at most 2 at once, passed'),
+  refusedOptions<Partial<Setting>>(
+    (options) => rateLimiter({ ...replayed, ...options }),
+    [
+      [{ share: -1 }, 'non-negative integers'],
+      [{ reportTicks: 0 }, 'reportTicks'],
+      [{ rate: { ...replayed.rate, tokens: 0 } }, 'rate.tokens'],
+      [{ rate: { ...replayed.rate, ticks: 0 } }, 'rate.ticks'],
+    ],
+    [{ alone: 0, reportTicks: 1 }],
+  ),
 ];

@@ -13,6 +13,7 @@ import {
   work,
 } from 'lockstep/model';
 import type { Availability, Ending, Plan } from '../../impl/saga/message.ts';
+import { directScenarios } from './direct-scenarios.ts';
 import { takenIn } from './mapping.ts';
 import { fixed, retriable, stepFor } from './scopes.ts';
 import { book, look } from './workload.ts';
@@ -117,4 +118,5 @@ export const scenarios: readonly Scenario[] = [
     .play(call('alice', { type: 'look', company: 'nobody', item: 'flight' }))
     .play(call('alice', { type: 'look', company: 'airline', item: 'balloon' }), deliverAll)
     .expect(summary, `${'alice fail, '.repeat(7)}alice 0 free 0 held 0 sold; nothing taken`),
+  ...directScenarios,
 ];

@@ -13,7 +13,8 @@ import {
   work,
 } from 'lockstep/model';
 import type { Operation } from '../../impl/schema-evolution/message.ts';
-import { entriesOf } from '../../impl/schema-evolution/table.ts';
+import { storeProgram } from '../../impl/schema-evolution/store.ts';
+import { type Batch, emptyTable, entriesOf } from '../../impl/schema-evolution/table.ts';
 import { tableOf } from './mapping.ts';
 import { find, get, put, remove, want } from './workload.ts';
 
@@ -43,6 +44,13 @@ function summary({ world }: FinishedRun): string {
       : [],
   );
   return `found ${found.join(' ') || 'nothing'}; ${entriesOf(tableOf(world)).flat().length} entries`;
+}
+
+/** The stage and the goal that the store recovers from a record with these. */
+function recovered(newest: string | undefined, goal: string): string {
+  const record = { schema: { ...emptyTable.schema, newest, goal } } as Batch;
+  const { schema } = storeProgram.start('store', [record], new Map()).state;
+  return `${schema.newest}, towards ${schema.goal}`;
 }
 
 const paper = 'Rae et al. 2013';
@@ -105,4 +113,8 @@ export const scenarios: readonly Scenario[] = [
     .play(learns('s1'), put('s1', 'x', 'a'), copy('Change'), arrive('Change', 'Done'))
     .play(answered(remove('s2', 'x')), reboot('store'), arrive('Change s1'), query('a'))
     .expect(summary, 'found nothing; 0 entries'),
+  scenario('a stored schema with an unknown goal or no stage is recovered')
+    .from('records that were written before inputs were validated')
+    .expect(() => recovered('delete-only', 'private'), 'delete-only, towards absent')
+    .expect(() => recovered(undefined, 'private'), 'absent, towards absent'),
 ];

@@ -4,6 +4,8 @@ import { apply, type Event, openOperations, type World, work } from 'lockstep/mo
 /** How many timeouts a call may need, and the longest wait for one. */
 const timeoutsMax = 50;
 const waitTicks = 1_000;
+/** Ends a call whose nodes exchange messages for ever. Each new message makes the next step slower. */
+const eventsMax = 5_000;
 
 const after = (world: World, events: readonly Event[]): World =>
   events.reduce((current, event) => apply(current, event) ?? current, world);
@@ -22,10 +24,11 @@ export function afterCalls(first: World, calls: readonly Event[]): World {
   let world = first;
   for (const call of calls) {
     world = after(world, [call]);
+    const deadline = world.time + eventsMax;
     for (let count = 0; ; count++) {
       world = after(world, deliver(world));
       if (openOperations(world).length === 0) break;
-      if (count === timeoutsMax) return world;
+      if (count === timeoutsMax || world.time >= deadline) return world;
       world = after(world, timeouts(world));
     }
   }

@@ -7,8 +7,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'cubic.ts grow: 0 => 1': unknownPeak,
   'congestion-control.ts congestionControl: [gateway, gatewayProgram(server, setting)], [server, serverProgram(setting)] => [server, serverProgram(setting)], [gateway, gatewayProgram(server, setting)]':
     'the order of the nodes has no meaning',
-  'client.ts begin: isNew ? takeBlock(connection) : [] => takeBlock(connection)':
-    'a restart skips more connection numbers, and still reuses none',
   'queue.ts pushOut: 0 => 1': 'all counts grow by one, and they are only compared with each other',
   'queue.ts pushOut: 1 => 2': 'all counts double, and they are only compared with each other',
   'client.ts transmit: false => true': 'the gateway overwrites the mark',

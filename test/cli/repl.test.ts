@@ -96,4 +96,11 @@ describe('in a module', () => {
     expect(repl.feed('s')).toEqual(['{0, 1}']);
     expect(repl.feed(':state 4')).toEqual(['the trace has states 1 to 3']);
   });
+
+  test('names the trace if Next cannot be evaluated in its states', () => {
+    const [config, trace] = [join(folder, 'Text.cfg'), join(folder, 'trace.json')];
+    writeFileSync(config, 'CONSTANT N = "three"\nINIT Init\nNEXT Next\n');
+    const read = () => new Repl(join(folder, 'Count.tla'), { config, trace }).feed('x');
+    expect(read).toThrow('trace.json: The second argument of < should be an integer');
+  });
 });

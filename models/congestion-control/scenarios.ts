@@ -16,6 +16,7 @@ import {
   type Setting,
 } from '../../impl/congestion-control/congestion-control.ts';
 import { afterIdle, initialWindow } from '../../impl/congestion-control/controller.ts';
+import { type Flow, idleRestart, newFlow } from '../../impl/congestion-control/sender.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
 import { keeping, results, sending, timeouts, windows } from './checks.ts';
 import { setting } from './scopes.ts';
@@ -58,6 +59,16 @@ const opened = ['open 2', 'open 3', 'open 4', 'open 5', 'open 6', 'open 7', 'ope
 const text = 'abcdefghijklmnopqrstuvwxyz'.repeat(2);
 /** Six packets have arrived, and the window is 8: packets 7 to 14 are in flight. */
 const open: Moves = [transfer('alice', text), ...times(6, trip())];
+
+function phaseAfterIdle(phase: Flow['phase']): string {
+  const sender = {
+    initialWindow: 2,
+    windowMax: 8,
+    duplicateThreshold: 3,
+    timeout: { least: 1, most: 9 },
+  };
+  return idleRestart({ ...newFlow(sender), phase }, sender).phase;
+}
 
 export const scenarios: readonly Scenario[] = [
   scenario('slow start doubles the window in each round trip')
@@ -269,6 +280,10 @@ export const scenarios: readonly Scenario[] = [
       () => [1, 4, 5].map((cwnd) => afterIdle({ cwnd, ssthresh: 9, credit: 0 }, 4).cwnd).join(),
       '1,4,4',
     ),
+  scenario('an idle restart ends a reduction, so that the next congestion signal counts')
+    .from('RFC 5681, section 4.1')
+    .expect(() => phaseAfterIdle('reduced'), 'open')
+    .expect(() => phaseAfterIdle('timeout'), 'timeout'),
   refusedOptions<Partial<Setting>>(
     (options) => congestionControl({ ...setting, ...options }),
     [

@@ -12,8 +12,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'fields.ts secondsMax: 2_147_483_648 => 2147483649': veryLong,
   'fields.ts secondsMax: 2_147_483_648 => 2147483647': veryLong,
   'policy.ts lifetimeOf: lifetime > 0 => (lifetime >= 0)': 'a lifetime of 0 is 0 either way',
-  'cache.ts tickCache: open.size > 0 => (open.size >= 0)':
-    'ages are differences, so seconds that pass while nothing is stored or in flight change none',
   'fields.ts withFields: ...fields.filter(([name]) => !names.has(name.toLowerCase())), ...newer => ...newer, ...fields.filter(([name]) => !names.has(name.toLowerCase()))':
     anyOrder,
   "policy.ts policyOf: 'proxy-revalidate', 's-maxage' => 's-maxage', 'proxy-revalidate'": any,

@@ -23,7 +23,6 @@ export const equivalents: Readonly<Record<string, string>> = {
     twice,
   'locks.ts waitsFor: ...holders, ...ahead => ...ahead, ...holders':
     'only membership is tested, not the order',
-  'locks.ts waitsFor: one, request => request, one': mutual,
   "session.ts answer: type === 'Begin' ? 'begin' : 'end' => 'begin'":
     'a client ignores the step of the reply that ends its transaction',
   "locks.ts noLocks: 'read', 'write' => 'write', 'read'":

@@ -1,5 +1,15 @@
 /** Scenarios for the client: which replica it asks, when it gives up, and how it renews its session. */
-import { type FinishedRun, loseAll, type Scenario, scenario, timer } from 'lockstep/model';
+import {
+  arrive,
+  type Event,
+  type FinishedRun,
+  loseAll,
+  reboot,
+  type Scenario,
+  scenario,
+  timer,
+  work,
+} from 'lockstep/model';
 import { all, done, started, summary } from './moves.ts';
 import { clients, replayedOptions } from './scopes.ts';
 import { elect, levels, put, read } from './workload.ts';
@@ -21,7 +31,20 @@ const unanswered = Array.from({ length: replayedOptions.attemptsMax }, () => [
   timer('alice', 'retry'),
 ]).flat();
 
+/** Alice writes without r2, restarts after these events, and reads at r2. */
+const restarting = (name: string, ...events: readonly Event[]): Scenario =>
+  scenario(name)
+    .from('the README: the session token is not durable')
+    .play(started, put('alice', 'a'), work('alice', 'r1', 'r3'), events, reboot('alice'))
+    .play(read('alice', 'session', 'r2'), arrive('Read alice r2', 'Value r2 alice'))
+    .expect((run) => summary(run).split(', ').at(-1), 'alice session nothing');
+
 export const clientScenarios: readonly Scenario[] = [
+  restarting('a client that restarts while idle begins a new session'),
+  restarting(
+    'a client that restarts during a read begins a new session',
+    read('alice', 'any', 'r3'),
+  ),
   scenario("a follower read goes to the client's nearest replica, and other reads to the leader")
     .from('the README: follower reads spread the load')
     .play(started, done(...levels.map((level) => read('alice', level))))

@@ -57,7 +57,7 @@ export function judgeLevel(
 ): ConditionVerdict {
   const isRead = readsAt(level, ...promise.with);
   if (!history.some(readsAt(level))) return { verdict: 'ok' };
-  const judged = transactionsOf(history.filter((entry) => isWrite(entry) || isRead(entry)));
+  const judged = transactionsOf(history, (entry) => isWrite(entry) || isRead(entry));
   const { levels: verdicts, compiled } = judgeTransactions(judged);
   const verdict = verdicts[promise.is];
   if (verdict.verdict !== 'violation') return verdict;
@@ -71,8 +71,10 @@ export function judgeLevel(
   return { verdict: 'violation', broken: `${level} reads`, words };
 }
 
-function transactionsOf(history: Recorded): TransactionalHistory {
-  const transactions = toHistory(history).map(
+/** A call that is left out still ends its client's session if its outcome is unknown. */
+function transactionsOf(history: Recorded, isChecked: typeof isWrite): TransactionalHistory {
+  const checked = toHistory(history).filter((_, at) => isChecked(history[at] as RecordedOperation));
+  const transactions = checked.map(
     ({ process, input, invoke, outcome, output, return: end }): Transaction => {
       const values = outcome === 'ok' ? (output as Output).values : undefined;
       const accesses = accessesOf(input as Operation, values);

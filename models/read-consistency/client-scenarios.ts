@@ -37,7 +37,7 @@ const restarting = (name: string, ...events: readonly Event[]): Scenario =>
     .from('the README: the session token is not durable')
     .play(started, put('alice', 'a'), work('alice', 'r1', 'r3'), events, reboot('alice'))
     .play(read('alice', 'session', 'r2'), arrive('Read alice r2', 'Value r2 alice'))
-    .expect((run) => summary(run).split(', ').at(-1), 'alice session nothing');
+    .expect((run) => summary(run).split(', ').at(-1) ?? '', 'alice session nothing');
 
 export const clientScenarios: readonly Scenario[] = [
   restarting('a client that restarts while idle begins a new session'),

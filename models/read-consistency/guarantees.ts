@@ -71,11 +71,12 @@ export function judgeLevel(
   return { verdict: 'violation', broken: `${level} reads`, words };
 }
 
-/** A call that is left out still ends its client's session if its outcome is unknown. */
+/** A client keeps its session token after an unknown outcome, so it also keeps its name, which `toHistory` would change. */
 function transactionsOf(history: Recorded, isChecked: typeof isWrite): TransactionalHistory {
-  const checked = toHistory(history).filter((_, at) => isChecked(history[at] as RecordedOperation));
-  const transactions = checked.map(
-    ({ process, input, invoke, outcome, output, return: end }): Transaction => {
+  const checked = history.filter(isChecked);
+  const transactions = toHistory(checked).map(
+    ({ input, invoke, outcome, output, return: end }, at): Transaction => {
+      const { process } = checked[at] as RecordedOperation;
       const values = outcome === 'ok' ? (output as Output).values : undefined;
       const accesses = accessesOf(input as Operation, values);
       return { process, accesses, invoke, outcome, return: end };

@@ -75,3 +75,22 @@ describe('on generated histories', () => {
     expect(keeps(run(list), level, level)).toBe(true);
   });
 });
+
+test('a session goes on after a write with an unknown outcome', () => {
+  const call = ({ node, operation }: ReturnType<typeof put>, invoke: number) => ({
+    process: node,
+    operation,
+    invoke,
+  });
+  const ok = (output: unknown) => ({ type: 'ok', output }) as const;
+  const verdictFor = (value: string | null) =>
+    judgeLevel(
+      [
+        { ...call(put('alice', 'first'), 0), return: 1, outcome: ok({ at: 1 }) },
+        { ...call(put('alice', 'second'), 2), outcome: { type: 'info', reason: 'no answer' } },
+        { ...call(read('alice', 'session', 'r3'), 4), return: 5, outcome: ok({ values: [value] }) },
+      ],
+      'session',
+    ).verdict;
+  expect(['first', 'second', null].map(verdictFor)).toEqual(['ok', 'ok', 'violation']);
+});

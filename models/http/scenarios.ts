@@ -1,5 +1,8 @@
 /** Scenarios of HTTP: how connections fail, and what a client concludes. */
 import { arrive, call, crash, giveUp, type Scenario, scenario, tryInput } from 'lockstep/model';
+import { http } from '../../impl/http/http.ts';
+import type { Message } from '../../impl/http/message.ts';
+import { DirectNode } from '../lib/direct-node.ts';
 import { closeIdle, done, newestDone, served, summary, timeOut, tooSlow } from './moves.ts';
 import { optionScenarios } from './option-scenarios.ts';
 import { originScenarios } from './origin-scenarios.ts';
@@ -8,6 +11,16 @@ import { get, post, put, sendAway } from './workload.ts';
 
 const keepAlive = 'github.com/nodejs/node/issues/52649: the keep-alive race';
 const retries = 'RFC 9110, section 9.2.2: idempotent methods';
+
+/** The outcome of a PUT whose connection is reset, and whose retry gets this status. */
+function outcomeOfRetry(status: number): string | undefined {
+  const client = new DirectNode<Message>(http({ clients: ['alice'], server, workMax: 1 }), 'alice');
+  const envelope = { source: server, dest: 'alice' };
+  client.invoke({ method: 'PUT', path: 'a', ifMatch: '"1"' });
+  client.deliver({ ...envelope, type: 'Reset', connection: 1 });
+  const response = { ...envelope, type: 'Response', connection: 2, response: { status } } as const;
+  return client.deliver(response).find((effect) => effect.kind === 'complete')?.outcome.type;
+}
 
 export const scenarios: readonly Scenario[] = [
   scenario('two requests share one connection')
@@ -111,6 +124,9 @@ export const scenarios: readonly Scenario[] = [
     .play(arrive('Request alice', 'GoAway alice', 'Request alice'), newestDone('alice'))
     .play(arrive('Response alice'))
     .expect(summary, ...Array(3).fill('alice: no answer'), 'alice: 200 "1"'),
+  scenario('a retried write that is refused has an unknown outcome')
+    .from('RFC 9110, section 9.2.2: the first copy may have taken effect')
+    .expect(() => [399, 400, 412].map(outcomeOfRetry).join(' '), 'ok info info'),
   ...originScenarios,
   ...optionScenarios,
 ];

@@ -113,6 +113,13 @@ export const scenarios: readonly Scenario[] = [
     .play(learns('s1'), put('s1', 'x', 'a'), copy('Change'), arrive('Change', 'Done'))
     .play(answered(remove('s2', 'x')), reboot('store'), arrive('Change s1'), query('a'))
     .expect(summary, 'found nothing; 0 entries'),
+  scenario('the store writes nothing once the change is complete')
+    .from('a runner that keeps asking for the next step')
+    .expect(() => {
+      const { state } = storeProgram.start('store', [], new Map());
+      const step = storeProgram.receive(state, { type: 'Next', source: 'runner', dest: 'store' });
+      return `${step?.effects.length ?? 0} effects`;
+    }, '0 effects'),
   scenario('a stored schema with an unknown goal or no stage is recovered')
     .from('records that were written before inputs were validated')
     .expect(() => recovered('delete-only', 'private'), 'delete-only, towards absent')

@@ -75,6 +75,9 @@ export const directScenarios: readonly Scenario[] = [
   scenario('compaction keeps only the last ring')
     .from('a disk that does not grow')
     .expect(() => recordsAfter(['c1'], ['c2']), 'c2'),
+  scenario('a ring that is empty or has an unknown member is refused')
+    .from('a mistake of the operator')
+    .expect(() => recordsAfter(['c1'], [], ['c2', 'c9']), 'c1'),
   scenario('an acknowledgement of part of a batch releases nothing')
     .from('an acknowledgement from before a crash')
     .expect(() => queuedAfter('a'), 'a b')

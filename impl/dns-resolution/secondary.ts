@@ -39,6 +39,13 @@ export function refresh(state: Secondary): SecondaryStep | undefined {
   };
 }
 
+/** At `refreshesMax` the open request still times out, as if its retry were lost. Otherwise a response of any age would renew the copy. */
+function abandon(state: Secondary): SecondaryStep | undefined {
+  return state.isWaiting
+    ? { state: { ...state, number: state.number + 1 }, effects: [] }
+    : undefined;
+}
+
 /** @spec ZoneTransfer!Load */
 export function load(state: Secondary, batch: MessageOf<'Transfer'>): SecondaryStep | undefined {
   if (!state.isWaiting || batch.number !== state.number) return undefined;
@@ -84,6 +91,7 @@ export function secondaryProgram(setting: Setting): SecondaryProgram {
       if (message.type === 'Notify') return notified(state, message);
       return message.type === 'Question' ? answer(state, message) : undefined;
     },
-    timeout: (state, timer) => (timer === 'expire' ? expire(state) : refresh(state)),
+    timeout: (state, timer) =>
+      timer === 'expire' ? expire(state) : (refresh(state) ?? abandon(state)),
   };
 }

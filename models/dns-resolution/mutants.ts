@@ -219,6 +219,13 @@ export const mutants: readonly Mutant[] = [
     shownBy: 1,
   },
   {
+    name: 'the last request of a secondary never times out',
+    source: 'RFC 1034, section 4.3.5',
+    harm: 'A response that was delayed for longer than EXPIRE is served as a fresh copy.',
+    code: [patch(file('secondary'), 'abandon', 'state.number + 1', 'state.number')],
+    shownBy: 'a response after the timeout of the last allowed request is ignored',
+  },
+  {
     name: 'CNAME chains have no limit',
     source: 'RFC 1034, section 3.6.2',
     harm: 'Two CNAME records that point at each other crash the resolver.',

@@ -266,6 +266,11 @@ export const stepProperties = [
     },
   ),
   stepProperty<Secondary>(
+    "a secondary's request ends when it times out",
+    (step) => isTimer(step, 'refresh') && step.before.isWaiting,
+    ({ before, after }) => after.number > before.number,
+  ),
+  stepProperty<Secondary>(
     'an idle secondary refreshes when it hears of a newer serial',
     (step) => received(step, 'Notify') !== undefined,
     (step) => {

@@ -135,6 +135,5 @@ export const refineTransfer: RefineScopeDefinition = {
   },
   faults: [],
   crashesMax: 0,
-  waived: { Refresh: { edges: 3, why: 'it would be the fourth request, and the scope has three' } },
   worldsMax: 5_000,
 };

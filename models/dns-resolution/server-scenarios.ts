@@ -82,6 +82,10 @@ export const serverScenarios: readonly Scenario[] = [
     .play(arrive('Refresh'), copy('Transfer'), arrive('Transfer'), timer('bank2', 'expire'))
     .play(arrive('Transfer'))
     .expect(answerAt('bank2', 'www.bank'), 'lame'),
+  scenario('a response after the timeout of the last allowed request is ignored')
+    .from('RFC 1034, section 4.3.5: EXPIRE counts from the last successful check')
+    .play(atBank('safe'), Array(fixed.refreshesMax).fill(refresh), transfer)
+    .expect(answerAt('bank2', 'www.bank'), 'lame'),
   scenario('a secondary asks for the next batch without waiting for a timer')
     .from('RFC 1995, section 4')
     .expect(() => {

@@ -115,6 +115,13 @@ function afterBlock(source: string, extent: number, index: number, bytes: string
   return next === undefined ? 'waits' : `asks ${next.dest}`;
 }
 
+/** The effects of a block that arrives at an extent node after its replica was dropped. */
+function effectsOfLateBlock(): string {
+  const block = { extent: 1, index: 1, checksum: checksumOf('cat'), bytes: 'cat' };
+  const effects = nodeOf('e1', {}).deliver({ type: 'Block', source: 'e2', dest: 'e1', ...block });
+  return effects.map(({ kind }) => kind).join(' ') || 'none';
+}
+
 function suspectsAfter(timeouts: number, nodeCount: number): string {
   const alice = reader({ nodeCount });
   for (let fired = 0; fired < timeouts; fired++) alice.fire('storage');
@@ -165,6 +172,9 @@ export const directScenarios: readonly Scenario[] = [
     .expect(() => afterBlock('e3', 1, 0, null), 'waits')
     .expect(() => afterBlock('e3', 1, 0, 'cat'), 'done')
     .expect(() => afterBlock('e1', 1, 0, null), 'asks e2'),
+  scenario('an extent node does not write a block that it no longer needs')
+    .from('replies to earlier reads may arrive at any time')
+    .expect(effectsOfLateBlock, 'none'),
   scenario('a reader suspects the nodes that timed out last: one, or as many as there are spares')
     .from('the documentation of `suspects`')
     .expect(() => suspectsAfter(1, 5), 'e1')

@@ -6,12 +6,8 @@ const different = 'the two are not the same here';
 export const equivalents: Readonly<Record<string, string>> = {
   'paxos.ts paxos: ...acceptors, ...clients => ...clients, ...acceptors':
     'in which order nodes are listed is nothing that the protocol knows',
-  'client.ts call: ...takeBlock(number), ...step.effects => ...step.effects, ...takeBlock(number)':
-    'its first step only begins a ballot, and one in which nothing was proposed may be begun again',
   'ballot.ts noBallot: 0 => 1 #2':
     'no other ballot has this round, so the number is never compared',
-  "acceptor.ts acceptorProgram.compacted: { type: 'formatted', removed }, ...registers.flatMap(([key, { promised, accepted }]): read...92ee2b3a => ...registers.flatMap(([key, { promised, accepted }]): readonly AcceptorRecord[] => [ { typ...b580b57e":
-    'the first record does not affect registers that have records of their own',
   'client.ts receive: message.ballot, attempt.ballot => attempt.ballot, message.ballot': same,
   'removal.ts receiveRemovalReply: message.ballot, ballot => ballot, message.ballot': same,
   'acceptor.ts accept: ballot, state.removed => state.removed, ballot': same,

@@ -9,8 +9,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'host.ts timers: push => unshift #3': 'the two timers are independent',
   'calls.ts drop: complete(outcome), ...abort(before, context).map(send) => ...abort(before, context).map(send), complete(outcome)':
     'the user and the peer are notified independently',
-  'host.ts finishStep: ...(transition.sends ?? []), ...(needsAck ? [acknowledge(connection, context)] : []) => ...(needsAck ? [acknowledge(connection, context)] : []), ...(transition.sends ?? [])':
-    'the network may reorder the two segments anyway',
   'reset.ts refuse: 0 => 1': 'the window of a reset is never read',
   'connection.ts withIsn: isn, 1 => 1, isn': sum,
   'handshake.ts receiveSyn: syn.seq, 1 => 1, syn.seq': sum,

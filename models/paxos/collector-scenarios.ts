@@ -99,4 +99,11 @@ export const collectorScenarios: readonly Scenario[] = [
     .from(source)
     .expect(() => [...readsIn(runOf(backlog, 499)).keys()].join(', '), 'x, y')
     .expect(() => remains(runOf(backlog, 600)), '0 registers, 0 timers'),
+  scenario('a collector does not read a register again while its removal is unfinished')
+    .from(source)
+    .expect(() => {
+      const { steps } = runOf([{ at: 1, event: crash('a3') }, ...abandoned('x', 10)], 6 * period);
+      const reads = steps.filter((step) => step.node === 'a2' && sent(step, 'Prepare').length > 0);
+      return `a2 reads in period ${[...new Set(reads.map(({ at }) => Math.floor(at / period)))]}`;
+    }, 'a2 reads in period 2'),
 ];

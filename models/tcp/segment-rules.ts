@@ -77,11 +77,13 @@ export function segmentRules(
       last === undefined || (last.ack === to.expected && (last.window === room || last === oldest)),
     'a read that frees room updates the window':
       to.unread === from.unread || to.hasEnded || isOpening(from) || last?.window === room,
-    'a pure ACK answers a segment or updates the window, and no new data follows it': sent.every(
-      (one) =>
-        one.type !== 'Ack' ||
-        (one === last && (event.type === 'deliver' || (to.unread !== from.unread && !to.hasEnded))),
-    ),
+    'a pure ACK answers a segment or updates the window, and is the last segment of its step':
+      sent.every(
+        (one) =>
+          one.type !== 'Ack' ||
+          (one === last &&
+            (event.type === 'deliver' || (to.unread !== from.unread && !to.hasEnded))),
+      ),
     'recovery lasts from a loss until all that was sent by then is acknowledged':
       to.recover === recover,
   });

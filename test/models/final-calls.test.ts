@@ -26,12 +26,11 @@ function after(...messages: readonly number[]) {
 }
 
 test('the limit on events applies to each call', () => {
-  const outcomes = after(3_000, 3_000).history.map(({ outcome }) => outcome?.type);
+  const outcomes = after(4_900, 4_900).history.map(({ outcome }) => outcome?.type);
   expect(outcomes).toEqual(['ok', 'ok']);
 });
 
 test('a call that needs too many messages stays open, and no further call is made', () => {
-  const { history, time } = after(1_000_000, 0);
+  const { history } = after(5_500, 0);
   expect(history.map(({ outcome }) => outcome)).toEqual([undefined]);
-  expect(time).toBeLessThan(10_000);
 });

@@ -77,6 +77,7 @@ const heartbeats: readonly Scenario[] = [
   )
     .from('the documentation of the options')
     .expect(stalledWith({ checksQuorum: false })(...unanswered), 'nothing')
+    .expect(stalledWith({ ...twoInSync, checksQuorum: false })(...unanswered), 'nothing')
     .expect(stalledWith({ mode: 'synchronous' })(...unanswered), 'nothing'),
   scenario('a backup answers a ping')
     .from('the README: a primary that reaches only the coordinator')

@@ -97,10 +97,6 @@ const orderAndTime = {
     'the order in which nodes are listed is nothing that the protocol knows',
   'chain-replication.ts chainReplication: ...servers, master => master, ...servers':
     'the order in which nodes are listed is nothing that the protocol knows',
-  'master.ts withTimer: step === undefined || needsAnnouncing(was) => (step === undefined)':
-    'a timer that is set is set again: it takes longer',
-  'server-program.ts withTimers: isWanted && !isSet => isWanted':
-    'a timer that is set is set again: it takes longer',
   'server-program.ts withTimers: !isWanted && isSet => !isWanted':
     'a timer that is not set is cancelled',
 } as const;

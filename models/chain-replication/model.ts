@@ -1,6 +1,7 @@
 /** The model of chain replication: configurations, scopes and required evidence. */
 import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
+import { directScenarios } from './direct-scenarios.ts';
 import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { links } from './links.ts';
@@ -216,7 +217,7 @@ export const model = defineModel({
     operations: 160,
     effectiveFaults: { loss: 8, duplication: 8, reordering: 5, partition: 4, crash: 8 },
   },
-  scenarios,
+  scenarios: [...scenarios, ...directScenarios],
   soak,
   mutants,
   lesson,

@@ -40,6 +40,9 @@ import { type Staged, shrinkVariation, variedCount, variedHistories } from './va
 /** The value is arbitrary. A fixed seed keeps passing runs reproducible. */
 export const defaultSeed = 2020;
 
+/** A thorough run has this many times the model's histories. */
+export const thoroughFactor = 10;
+
 export interface ReplayOptions extends ReportOptions, SearchOptions {
   /** Default: `defaultSeed`. */
   readonly seed?: number;

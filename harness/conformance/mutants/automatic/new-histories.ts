@@ -6,7 +6,7 @@
 import type { Model } from '../../model.ts';
 import { type BeforeHistory, Coverage } from '../../replay/coverage.ts';
 import { countOffers, neverAccepted, type Offers, untakenActions } from '../../replay/evidence.ts';
-import { defaultSeed, replay } from '../../replay/replay.ts';
+import { defaultSeed, replay, thoroughFactor } from '../../replay/replay.ts';
 import type { Played } from '../../replay/stage.ts';
 import type { Failure, ReplayResult } from '../../result.ts';
 import type { Baseline, Protocols } from './baseline.ts';
@@ -14,7 +14,10 @@ import { createTranscript, type MatchOptions, type Transcript } from './transcri
 
 export interface NewHistoriesOptions {
   readonly seed?: number | undefined;
-  /** The number of new histories. */
+  /**
+   * The number of new histories in the fixed scope, up to that of a thorough run. Varied histories follow in the model's
+   * proportion, so without that limit a model with few fixed histories would get more than the heap can hold.
+   */
   readonly histories: number;
   /**
    * The unmutated code, loaded as a mutant is. It confirms each kill, so that a check which fails for any reloaded code
@@ -34,8 +37,9 @@ type Counts = Pick<ReplayResult, 'offers' | 'actions'>;
 
 export function createNewHistories(
   { model, specs, caches, install }: Baseline,
-  { histories, seed = defaultSeed, control }: NewHistoriesOptions,
+  { histories: wanted, seed = defaultSeed, control }: NewHistoriesOptions,
 ): NewHistories {
+  const histories = Math.min(wanted, thoroughFactor * Math.max(1, model.replay.histories));
   const options = { buildsReport: false, cache: caches.replay, histories, seed, shrinkTriesMax: 0 };
   let transcript: Transcript | undefined;
   let known: ReplayResult | undefined;

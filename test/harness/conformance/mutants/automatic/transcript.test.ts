@@ -139,3 +139,13 @@ test('nothing matches a segment in which the transcript overflowed', () => {
   compact(clients[1] as string);
   expect([0, 1].map(matcher(copy()))).toEqual([true, false]);
 });
+
+test('a model with few fixed histories gets no more histories than in a thorough run', () => {
+  const replay = {
+    ...baseline.model.replay,
+    histories: 1,
+    settings: { ...settings, histories: 3 },
+  };
+  const few = { ...baseline, model: { ...baseline.model, replay } };
+  expect(createNewHistories(few, { histories: 100 }).unmutated().histories).toBe(10 + 30);
+});

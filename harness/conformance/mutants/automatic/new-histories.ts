@@ -15,8 +15,8 @@ import { createTranscript, type MatchOptions, type Transcript } from './transcri
 export interface NewHistoriesOptions {
   readonly seed?: number | undefined;
   /**
-   * The number of new histories in the fixed scope, up to that of a thorough run. Varied histories follow in the model's
-   * proportion, so without that limit a model with few fixed histories would get more than the heap can hold.
+   * The number of new histories in the fixed scope, up to that of a thorough run, so that the score counts no kill that
+   * needs more histories than `verify` ever runs. Varied histories follow in the model's proportion.
    */
   readonly histories: number;
   /**

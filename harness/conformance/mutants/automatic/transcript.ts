@@ -1,10 +1,12 @@
 /**
- * Everything that a check asks of the unmutated code, with the answers, in segments such as one for each history. A check is
- * deterministic and sees the code only through its protocols. So a mutant that gives the same answers in a segment has the
- * same result there, and that segment need not run for it.
+ * Everything that a check asks of the unmutated code, in segments such as one for each history. A check is deterministic and
+ * sees the code only through its protocols. So a mutant that gives the same answers in a segment has the same result there,
+ * and that segment need not run for it. The answers are computed again for each comparison, because the states of some
+ * hundred histories can take gigabytes.
  */
-import type { Effect, NodeId, Protocol } from '../../../../impl/protocol.ts';
+import type { Effect, NodeId, Protocol, Step } from '../../../../impl/protocol.ts';
 import { keyOf } from '../../../simulation/key.ts';
+import { deepFreeze } from '../../../simulation/strict.ts';
 import type { Protocols } from './baseline.ts';
 
 export interface Transcript {
@@ -34,7 +36,22 @@ interface Call {
   readonly node: NodeId | undefined;
   readonly name: string;
   readonly args: readonly unknown[];
-  readonly result: unknown;
+}
+
+/** Stands for an argument that an earlier call of the segment returned. The outputs of a segment are numbered in order. */
+class Output {
+  readonly index: number;
+
+  constructor(index: number) {
+    this.index = index;
+  }
+}
+
+/** The parts of a result that later calls may get as arguments: the state and the messages of a step. */
+function outputsOf(result: unknown): readonly object[] {
+  const { state, effects } = (result ?? {}) as Partial<Step<unknown>>;
+  const sent = Array.isArray(effects) ? effects.map((effect) => effect?.message) : [];
+  return [state, ...sent].filter((part) => typeof part === 'object' && part !== null);
 }
 
 interface Segment {
@@ -45,24 +62,35 @@ interface Segment {
 
 type Members = Readonly<Record<string, unknown>>;
 
-/** Each call keeps a state alive, so this bounds the memory. */
-const usualCallsMax = 1_000_000;
+/** Bounds the memory. The histories after this many calls run for every mutant. */
+const usualCallsMax = 3_000_000;
 
 export function createTranscript(unmutated: Protocols, callsMax = usualCallsMax): Transcript {
   const sources = new Map<string, Source>();
   let current: Segment = { sources: new Set(), calls: [] };
   const segments = [current];
   let count = 0;
+  let last: { readonly call: Call; readonly first: number } | undefined;
+  let outputs = new WeakMap<object, Output>();
+  let outputCount = 0;
+  const keep = (call: Call, result: unknown): void => {
+    if (current.calls === undefined) return;
+    if (last === undefined || !repeats(last.call, call)) {
+      const args = call.args.map((arg) => outputs.get(arg as object) ?? arg);
+      current.calls.push({ ...call, args });
+      if (++count > callsMax) current.calls = undefined;
+      last = { call, first: outputCount };
+    }
+    outputCount = last.first;
+    for (const output of outputsOf(result)) outputs.set(output, new Output(outputCount++));
+  };
   const recorded = <T extends object>(target: T, source: Source, node?: NodeId): T =>
     withFunctions(target, (name, original) => (...args) => {
       try {
-        const call = { source, node, name, args, result: original(...args) };
+        const result = original(...args);
         current.sources.add(source);
-        if (current.calls !== undefined && !repeats(current.calls.at(-1), call)) {
-          current.calls.push(call);
-          if (++count > callsMax) current.calls = undefined;
-        }
-        return call.result;
+        keep({ source, node, name, args }, result);
+        return result;
       } catch (error) {
         current.calls = undefined;
         throw error;
@@ -93,6 +121,7 @@ export function createTranscript(unmutated: Protocols, callsMax = usualCallsMax)
     nextSegment() {
       current = { sources: new Set(), calls: [] };
       segments.push(current);
+      [last, outputs, outputCount] = [undefined, new WeakMap(), 0];
     },
     matcher(protocols, { ignoresTimerPositions = false } = {}) {
       const isSame = ignoresTimerPositions ? sameButForTimerPositions : sameInOrder;
@@ -117,8 +146,8 @@ function withFunctions<T extends object>(
 }
 
 /** Replay calls each handler twice, to detect nondeterminism. */
-function repeats(last: Call | undefined, { source, node, name, args }: Call): boolean {
-  if (last?.source !== source || last.node !== node || last.name !== name) return false;
+function repeats(last: Call, { source, node, name, args }: Call): boolean {
+  if (last.source !== source || last.node !== node || last.name !== name) return false;
   return last.args.length === args.length && last.args.every((arg, index) => arg === args[index]);
 }
 
@@ -133,15 +162,25 @@ function agrees(
       [...segment.sources].map((source) => [source, source.select(protocols)]),
     );
     if (![...others].every(([source, other]) => hasOutlineOf(source, other))) return false;
-    return segment.calls.every(({ source, node, name, args, result }) => {
-      const other = others.get(source) as Protocol;
-      const target = (node === undefined ? other : other.program(node)) as unknown as Members;
-      return isSame(result, (target[name] as AnyFunction)(...args));
+    const outputs: object[] = [];
+    // Frozen as in a replay, so that a mutant which modifies its argument throws.
+    const resolve = (arg: unknown): unknown =>
+      arg instanceof Output ? deepFreeze(outputs[arg.index]) : arg;
+    return segment.calls.every((call) => {
+      const args = call.args.map(resolve);
+      const result = resultOf(call.source.protocol as Protocol, call, args);
+      outputs.push(...outputsOf(result));
+      return isSame(result, resultOf(others.get(call.source) as Protocol, call, args));
     });
   } catch {
     // The unmutated code did not throw.
     return false;
   }
+}
+
+function resultOf(protocol: Protocol, { node, name }: Call, args: readonly unknown[]): unknown {
+  const target = (node === undefined ? protocol : protocol.program(node)) as unknown as Members;
+  return (target[name] as AnyFunction)(...args);
 }
 
 function hasOutlineOf({ protocol, nodes }: Source, other: Protocol | undefined): boolean {

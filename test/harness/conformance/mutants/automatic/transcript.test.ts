@@ -131,6 +131,53 @@ test.each([
   expect([matcher(inOrder(['a', 'b']))(0), matcher(inOrder(['b', 'a']))(0)]).toEqual([true, false]);
 });
 
+/** A node that appends each message's item to its state, and sends itself the next item. */
+const appending = (append = (items: number[], item: number) => [...items, item]): Protocols => {
+  const step = (state: number[], item: number) => ({
+    state,
+    effects: [set('a'), { kind: 'send', message: { item } }],
+  });
+  const start = () => step([], 1);
+  const receive = (items: number[], { item }: { item: number }) =>
+    step(append(items, item), item + 1);
+  return { ...copy(), replay: withProgram({ start, receive }) };
+};
+
+/** Records three steps, each twice as in a replay, and returns the matcher and the results. */
+const threeAppends = () => {
+  const { recording, matcher } = createTranscript(appending());
+  const program = recording.replay.program('server');
+  const steps = [program.start('server', [], new Map())];
+  for (let count = 0; count < 3; count++) {
+    const { state, effects } = steps[count] as (typeof steps)[number];
+    steps.push(program.receive(state, effects[1].message) as (typeof steps)[number]);
+    program.receive(state, effects[1].message);
+  }
+  return { matcher, steps };
+};
+
+test('a mutant gets the state and the message that the earlier calls returned', () => {
+  const seen: unknown[] = [];
+  const watching = appending((items, item) => {
+    seen.push([items, item]);
+    return [...items, item];
+  });
+  expect(threeAppends().matcher(watching)(0)).toBe(true);
+  expect(JSON.stringify(seen)).toBe('[[[],1],[[1],2],[[1,2],3]]');
+});
+
+test('the transcript does not keep the states and messages of its calls', () => {
+  const { matcher, steps } = threeAppends();
+  for (const { state, effects } of steps) [state.length, effects[1].message.item] = [0, 0];
+  const wrongAtLast = appending((items, item) => (items[1] === 2 ? items : [...items, item]));
+  expect([matcher(appending())(0), matcher(wrongAtLast)(0)]).toEqual([true, false]);
+});
+
+test('a mutant that modifies its state in place does not match, although its results are equal', () => {
+  const inPlace = appending((items, item) => (items.push(item) > 0 ? items : []));
+  expect(threeAppends().matcher(inPlace)(0)).toBe(false);
+});
+
 test('nothing matches a segment in which the transcript overflowed', () => {
   const { recording, nextSegment, matcher } = createTranscript(copy(), 1);
   const compact = (node: string) => recording.replay.program(node).compacted?.(node, []);

@@ -261,12 +261,23 @@ async function statusOf(
   const meter = createStepMeter(context.stepsMax);
   const protocols = await loadMutant(edit, context, meter);
   if ('status' in protocols) return protocols;
-  let result: Status = { status: 'survived' };
   // The quick check trusts the list of equivalent mutants, which saves a soak for each.
   const isTrusted = listed !== undefined && context.options.effort === 'sample';
+  const inOwnScenarios = (): { readonly own: Status } | undefined => {
+    if (isTrusted || meter.exceeded()) return undefined;
+    const own = context.inOwnScenarios(
+      { model: protocols.model, meter },
+      { model: control.model, meter: context.controlMeter },
+    );
+    return own && { own };
+  };
+  let result: Status = { status: 'survived' };
   for (const [index, checker] of context.checkers.entries()) {
     context.controlMeter.takePeak();
-    const outcome = checker(control).check(protocols);
+    const outcome = checker(control).check(protocols, () =>
+      index === 0 ? inOwnScenarios() : undefined,
+    );
+    if ('own' in outcome) return outcome.own;
     if (meter.exceeded()) {
       // The limit may have struck in a step that was only previewed, so the control gets the whole check.
       checker(control).check(control);
@@ -278,15 +289,12 @@ async function statusOf(
     result = statusFrom(outcome, listed);
     if (outcome.status === 'killed') return result;
     if (index > 0 || isTrusted) continue;
-    const own = context.inOwnScenarios(
-      { model: protocols.model, meter },
-      { model: control.model, meter: context.controlMeter },
-    );
-    if (own !== undefined) return own;
+    // The soak costs less than the full check.
+    const soaked = meter.withLongSteps(() => statusInSoak(protocols, control, context));
+    if (meter.exceeded()) return { status: 'timed out' };
+    if (soaked !== undefined) return soaked;
   }
-  if (isTrusted) return result;
-  const soaked = meter.withLongSteps(() => statusInSoak(protocols, control, context));
-  return meter.exceeded() ? { status: 'timed out' } : (soaked ?? result);
+  return result;
 }
 
 /** Undefined if the mutant survives the soak, or the model has none. */

@@ -43,6 +43,8 @@ export interface CodeMutantOptions extends NewHistoriesOptions {
 
 export interface CodeMutantChecker {
   check(protocols: MutantProtocols): MutantOutcome;
+  /** `other` is a check of the caller. It runs before the new histories, which cost the most, and a result of it is final. */
+  check<T>(protocols: MutantProtocols, other: () => T | undefined): MutantOutcome | T;
 }
 
 const noReport = { buildsReport: false } as const;
@@ -145,16 +147,16 @@ export function createCodeMutantChecker(
     return found && kill(found, 'replay');
   };
 
-  const check = (protocols: MutantProtocols): MutantOutcome => {
+  const check = <T>(protocols: MutantProtocols, other?: () => T | undefined): MutantOutcome | T => {
     const infection = infectionOf(calls, baseline, protocols);
     if (infection.kind === 'durations') {
       const why =
         'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
       // Only timed properties observe the duration of a timer, but the mutant may differ more in a variation.
       const mayShow = varies(model) || (model.timed ?? []).length > 0;
-      const found = mayShow
-        ? byHistories(model, protocols, { ignoresTimerPositions: true })
-        : undefined;
+      const found =
+        other?.() ??
+        (mayShow ? byHistories(model, protocols, { ignoresTimerPositions: true }) : undefined);
       return found ?? { status: 'durations', why };
     }
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
@@ -167,6 +169,8 @@ export function createCodeMutantChecker(
     // A scenario may check more than its recorded calls, such as recovery from a corrupt disk.
     const scripted = byScenarios(mutated);
     if (scripted?.status === 'killed') return scripted;
+    const final = other?.();
+    if (final !== undefined) return final;
     if (infection.kind === 'none') {
       const why = 'it behaves like the unmutated code on every recorded input';
       // It may still differ in a variation, at another time, or in its compaction.
@@ -177,10 +181,10 @@ export function createCodeMutantChecker(
     return byHistories(mutated, protocols) ?? found ?? scripted ?? { status: 'survived', why };
   };
   return {
-    check(protocols) {
+    check<T>(protocols: MutantProtocols, other?: () => T | undefined) {
       bind(specs.replay, model.mapping, model.replay, caches.replay);
       try {
-        return check(protocols);
+        return check(protocols, other);
       } catch (error) {
         // Some mutants fail at startup, or produce a state that makes the mapping or the workload throw.
         if (!(error instanceof Error)) throw error;

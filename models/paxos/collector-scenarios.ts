@@ -103,7 +103,8 @@ export const collectorScenarios: readonly Scenario[] = [
     .from(source)
     .expect(() => {
       const { steps } = runOf([{ at: 1, event: crash('a3') }, ...abandoned('x', 10)], 6 * period);
-      const reads = steps.filter((step) => step.node === 'a2' && sent(step, 'Prepare').length > 0);
-      return `a2 reads in period ${[...new Set(reads.map(({ at }) => Math.floor(at / period)))]}`;
-    }, 'a2 reads in period 2'),
+      const prepares = steps.flatMap((step) => (step.node === 'a2' ? sent(step, 'Prepare') : []));
+      // A read keeps its request number when it retries in a higher round.
+      return `reads by a2: ${new Set(prepares.map(({ ballot }) => ballot.number)).size}`;
+    }, 'reads by a2: 1'),
 ];

@@ -17,7 +17,7 @@ import { clientOf, type Message, numberOf, txOf } from '../../impl/newsql/messag
 import { settingsOf } from '../../impl/newsql/options.ts';
 import { type ShardState, shardMachine } from '../../impl/newsql/shard-state.ts';
 import { conflictingHolders, isOlder } from '../../impl/two-phase-locking/locks.ts';
-import { isTimer, messageReaders, outcomeIn } from '../lib/step-io.ts';
+import { isTimer, messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
 import { isServer, type Layout, layoutOf, type Server, shardStateOf } from './layout.ts';
 import { awaitedIsLogged, grantsDiffer, refusalEndsWait } from './leader-properties.ts';
 import { abstracted } from './mapping.ts';
@@ -157,6 +157,11 @@ export const localStepProperties: readonly StepProperty[] = [
     'a transaction that is executed again keeps its priority',
     ({ before, after }) => isClient(after) && Boolean(before.open && after.open),
     ({ before, after }) => after.priority === before.priority,
+  ),
+  stepProperty<Client>(
+    'a call reserves its block of transaction numbers before it sends a message',
+    ({ event, effects }) => event.type === 'call' && effects.some(({ kind }) => kind === 'persist'),
+    persistsFirst,
   ),
 ];
 

@@ -205,6 +205,12 @@ const participantDialogues: readonly Scenario[] = [
     [request({ type: 'Release', tx: alice }), 'propose prepare'],
     [read(alice)],
   ]),
+  dialogue('a late release of an earlier attempt does not revive a later one', participant, [
+    [request({ type: 'Release', tx: 'alice#2' })],
+    [request({ type: 'Release', tx: alice })],
+    [read('alice#2')],
+    [read('alice#3'), 'ReadReply alice'],
+  ]),
   dialogue(
     'a transaction that waits for its read locks again cannot prepare with the old ones',
     participant,

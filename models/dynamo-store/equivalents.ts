@@ -16,8 +16,6 @@ export const equivalents: Readonly<Record<string, string>> = {
   'entry.ts isNewer: a.actor > b.actor => (a.actor >= b.actor)':
     'no two versions have the same dot',
   'replica.ts create: 1 => 2': leavesOut,
-  'merkle.ts entryText: key, textOf(context) => textOf(context), key':
-    'all replicas hash the same pair, in whichever order',
   'entry.ts inOrder: 1 => 2': 'a sort uses only the sign of the comparison',
   'entry.ts inOrder: 1 => 2 #2': 'a sort uses only the sign of the comparison',
   'merkle.ts onceForEach: hashes.get(map) ?? hashOf(map) => hashOf(map)':

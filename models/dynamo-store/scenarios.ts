@@ -27,6 +27,7 @@ import {
 import { sentIn } from './operations.ts';
 import { optionScenarios } from './option-scenarios.ts';
 import { queryScenarios } from './query-scenarios.ts';
+import { recordScenarios } from './record-scenarios.ts';
 import { ringScenarios } from './ring-scenarios.ts';
 import { type Call, get, neighbour, put } from './workload.ts';
 
@@ -324,4 +325,5 @@ export const scenarios: readonly Scenario[] = [
   ...queryScenarios,
   ...ringScenarios,
   ...optionScenarios,
+  ...recordScenarios,
 ];

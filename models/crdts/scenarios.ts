@@ -15,6 +15,7 @@ import type { Replica } from '../../impl/crdts/replica.ts';
 import type { Operation, Output } from '../../impl/crdts/replica-program.ts';
 import type { Rga } from '../../impl/crdts/rga.ts';
 import { root } from '../../impl/crdts/rga.ts';
+import { deltaScenarios } from './delta-scenarios.ts';
 import {
   add,
   begin,
@@ -284,4 +285,5 @@ export const scenarios: readonly Scenario[] = [
     .play(syncTo('a', 'b'), read('b', 'labels'))
     .check(endsWith('a labels [], b labels []; record 6 Delta 3 deltas 4', 'a 3 0, b 3 0, c 0 0')),
   ...optionScenarios,
+  ...deltaScenarios,
 ];

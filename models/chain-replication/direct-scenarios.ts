@@ -1,20 +1,22 @@
 /** Scenarios that drive one node directly, for orders of commands and messages that random histories rarely have. */
 import { type NodeId, type Scenario, scenario } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
+import type { ClientOptions } from '../../impl/chain-replication/client.ts';
 import type { Master, MasterInput } from '../../impl/chain-replication/master.ts';
 import type { Message } from '../../impl/chain-replication/message.ts';
 import type { Server } from '../../impl/chain-replication/server.ts';
-import { DirectNode } from '../lib/direct-node.ts';
+import { DirectNode, messagesIn } from '../lib/direct-node.ts';
 
 const source = 'the README: a retirement needs a successor';
 const fencing = 'impl/chain-replication/message.ts: epochs and incarnations';
 
-const protocol = chainReplication({
+const options = {
   servers: ['a', 'b', 'c'],
   founders: ['a', 'b'],
   clients: ['alice'],
   chainLength: 3,
-});
+};
+const protocol = chainReplication(options);
 
 const retire = (server: NodeId): MasterInput => ({ type: 'Retire', server });
 const failed = (server: NodeId): MasterInput => ({ type: 'Failed', server });
@@ -54,7 +56,17 @@ const roleAfterHandOver = (epoch: number) => (): string => {
   return server.state.role;
 };
 
+const askedBy = (asks: ClientOptions['asks']) => (): string => {
+  const client = new DirectNode(chainReplication({ ...options, asks }), 'alice');
+  const requests = messagesIn<Message>(client.invoke({ type: 'get', key: 'x' }));
+  return requests.map(({ dest }) => dest).join(' ');
+};
+
 export const directScenarios: readonly Scenario[] = [
+  scenario('a client sends a query to the tail, or to all servers')
+    .from('the documentation of `asks`')
+    .expect(askedBy('chain'), 'b')
+    .expect(askedBy('everybody'), 'a b c'),
   scenario('the master retires one server at a time, and only a server of the chain')
     .from(source)
     .expect(masterAfter(retire('a'), retire('b')), 'chain a b, retiring a')

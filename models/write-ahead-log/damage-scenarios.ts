@@ -10,7 +10,14 @@ import {
   type World,
 } from 'lockstep/model';
 import { controlFile } from '../../impl/lib/control-file.ts';
-import { append, capacity, isFull, type Log, readLog } from '../../impl/write-ahead-log/log.ts';
+import {
+  append,
+  capacity,
+  incompleteSegment,
+  isFull,
+  type Log,
+  readLog,
+} from '../../impl/write-ahead-log/log.ts';
 import { encodeControl, type LogRecord } from '../../impl/write-ahead-log/record.ts';
 import { type Files, restart as recover } from '../../impl/write-ahead-log/recovery.ts';
 import { storeName } from '../../impl/write-ahead-log/store-program.ts';
@@ -122,6 +129,12 @@ export const damageScenarios: readonly Scenario[] = [
     .from('PostgreSQL: a recycled segment has valid records with old addresses')
     .expect(() => readAfterOnePass(1), '12 frames, full')
     .expect(() => readAfterOnePass(5), '8 frames'),
+  scenario('the log names a missing segment, for programs that embed it without the store')
+    .from('the documentation of `incompleteSegment`')
+    .expect(() => {
+      const ring = { segments: 2, segmentFrames: 1, frameBytes: 1 };
+      return incompleteSegment(ring, new Map([['log.1', '\0']])) ?? 'complete';
+    }, 'log.2 is missing'),
   scenario('the first sync of the directory fails, and the next start makes the files again')
     .from('Rebello et al. 2020: a later fsync does not make up for a failed one')
     .play(synced('format', 'io error'), restart, logged, hear('a'), crash(), restart)

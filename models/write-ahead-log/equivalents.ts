@@ -86,8 +86,6 @@ const noOrder = {
     'in which order nodes are listed is nothing that the store knows',
   'recovery.ts startFormatting: ...format(log), ...newFile(pageFile) => ...newFile(pageFile), ...format(log)':
     'they are empty files in one directory',
-  'recovery.ts startFormatting: ...newFile(pageFile), sync => sync, ...newFile(pageFile)':
-    'the directory is synced again, with the name of the control file, before a page is written',
   "store-program.ts due: 'sync', 'checkpoint' => 'checkpoint', 'sync'":
     'of timers that are set in one step none is the first',
   'store-program.ts retime: ...was.filter((timer) => !is.includes(timer)).map(cancelTimer) => nothing':

@@ -76,20 +76,51 @@ export function createCodeMutantChecker(
     return { status: 'killed', killedBy, events: events.length, token: { scope, events } };
   };
 
+  const difference = (mutated: Model, infected: ReadonlySet<number>) => {
+    const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
+    const { newWorlds: newWorldsMax } = options;
+    const excused = Object.keys(model.refine.unrealised ?? {});
+    return explore(calls.graph, session, { infected, newWorldsMax, excused });
+  };
+
+  const refineFailure = (mutated: Model): Failure | undefined =>
+    refine(mutated, specs.refine, { ...inRefine, failFast: true, worldsMax: options.newWorlds })
+      .failure;
+
+  /** An uncovered edge has no failing run to repeat, so the control gets the whole search, once. */
+  const confirmedBy = (passes: () => boolean): ((killedBy: string) => MutantOutcome) => {
+    let passed: boolean | undefined;
+    return (killedBy) => {
+      passed ??= passes();
+      return passed
+        ? { status: 'killed', killedBy: `refine: ${killedBy}` }
+        : { status: 'faulty', why: 'the unmutated code fails the refinement check too' };
+    };
+  };
+  const uncoveredInDifference = confirmedBy(() => {
+    const { control } = options;
+    // The baseline graph has the steps of the model's own programs.
+    if (control === undefined) return true;
+    baseline.install();
+    const infected = infectionOf(calls, baseline, control).refine;
+    baseline.install(control);
+    return difference(model, infected).kind === 'nothing';
+  });
+  const uncoveredInWorlds = confirmedBy(() => {
+    baseline.install(options.control);
+    return refineFailure(model) === undefined;
+  });
+
   const byDifference = (
     mutated: Model,
     infected: ReadonlySet<number>,
   ): MutantOutcome | undefined => {
-    const session = bind(specs.refine, refineMapping(model), mutated.refine, caches.refine);
-    const { newWorlds: newWorldsMax } = options;
-    const excused = Object.keys(model.refine.unrealised ?? {});
-    const found = explore(calls.graph, session, { infected, newWorldsMax, excused });
+    const found = difference(mutated, infected);
     switch (found.kind) {
       case 'nothing':
         return undefined;
       case 'unrealised':
-        // The baseline graph shows that the unmutated code covers it.
-        return { status: 'killed', killedBy: `refine: unrealised ${found.action}` };
+        return uncoveredInDifference(`unrealised ${found.action}`);
       case 'wrong': {
         const failure = refineEvents(mutated, specs.refine, found.events, inRefine);
         if (failure !== undefined) return kill(failure, 'refine', 'refine: ');
@@ -105,11 +136,10 @@ export function createCodeMutantChecker(
    * A full refinement check, for a mutant whose initial world differs and so shares nothing with the baseline graph.
    */
   const byWorlds = (mutated: Model): MutantOutcome | undefined => {
-    const bound = { ...inRefine, failFast: true, worldsMax: options.newWorlds };
-    const { failure } = refine(mutated, specs.refine, bound);
+    const failure = refineFailure(mutated);
     if (failure === undefined) return undefined;
     return failure.kind === 'unrealised'
-      ? { status: 'killed', killedBy: `refine: ${killerOf(failure)}` }
+      ? uncoveredInWorlds(killerOf(failure))
       : kill(failure, 'refine', 'refine: ');
   };
 
@@ -180,6 +210,15 @@ export function createCodeMutantChecker(
     const why = 'it behaves differently, but no check fails';
     return byHistories(mutated, protocols) ?? found ?? scripted ?? { status: 'survived', why };
   };
+  let controlWorks = false;
+  /** Throws if the check of the unmutated code throws too. */
+  const requireWorkingControl = (): void => {
+    if (controlWorks) return;
+    baseline.install();
+    if (options.control === undefined) histories.unmutated();
+    else check(options.control);
+    controlWorks = true;
+  };
   return {
     check<T>(protocols: MutantProtocols, other?: () => T | undefined) {
       bind(specs.replay, model.mapping, model.replay, caches.replay);
@@ -188,8 +227,7 @@ export function createCodeMutantChecker(
       } catch (error) {
         // Some mutants fail at startup, or produce a state that makes the mapping or the workload throw.
         if (!(error instanceof Error)) throw error;
-        // This throws if the unmutated code cannot run in a drawn setting either.
-        if (varies(model)) histories.unmutated();
+        requireWorkingControl();
         return { status: 'killed', killedBy: `exception ${error.name}` };
       } finally {
         baseline.install();

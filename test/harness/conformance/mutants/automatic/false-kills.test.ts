@@ -56,3 +56,47 @@ test('a failure that the reloaded, unmutated code has too is not a kill', () => 
   // The model's own programs pass, so nothing is reported about the protocol.
   expect(onFailure).not.toHaveBeenCalled();
 });
+
+test.each([
+  ['the same initial world', {}],
+  ['another initial world', { extra: true }],
+])('an uncovered edge that the reloaded code has too is not a kill, with %s', (_, extra) => {
+  const ignoring = tally(clients, {
+    server: (honest) => ({
+      receive: () => undefined,
+      start(...args) {
+        const { state, effects } = honest.start(...args);
+        return { state: { ...state, ...extra }, effects };
+      },
+    }),
+  });
+  const deaf = { refine: ignoring, replay: ignoring };
+  const worlds = model.refine.worldsMax;
+  const all = recordCalls(baseline, { worlds, histories: 0 });
+  const outcomeOf = (control: Protocols) =>
+    createCodeMutantChecker(baseline, all, { histories: 2, newWorlds: worlds, control }).check(
+      deaf,
+    );
+  expect(outcomeOf(copyWith(() => tally(clients)))).toEqual({
+    status: 'killed',
+    killedBy: 'refine: unrealised Handle',
+  });
+  expect(outcomeOf(deaf).status).toBe('faulty');
+});
+
+test('an exception that the reloaded code throws too is an error, not a kill', () => {
+  const throwing = {
+    ...protocol,
+    program() {
+      throw new RangeError('no program');
+    },
+  };
+  const broken = { ...copyWith(() => tally(clients)), refine: throwing };
+  expect(
+    statusOf(
+      broken,
+      copyWith(() => tally(clients)),
+    ),
+  ).toBe('killed');
+  expect(() => statusOf(broken, broken)).toThrow('no program');
+});

@@ -43,7 +43,7 @@ export interface CodeMutantOptions extends NewHistoriesOptions {
 
 export interface CodeMutantChecker {
   check(protocols: MutantProtocols): MutantOutcome;
-  /** `other` is a check of the caller. It runs before the new histories, which cost the most, and a result of it is final. */
+  /** `other` is a check of the caller. It runs before the scenarios and the new histories, and a result of it is final. */
   check<T>(protocols: MutantProtocols, other: () => T | undefined): MutantOutcome | T;
 }
 
@@ -195,12 +195,12 @@ export function createCodeMutantChecker(
     // Confirming a failure switches back to the unmutated code, so the mutant is installed again after each attempt.
     const found = infection.kind === 'none' ? undefined : byInfection(mutated, infection);
     if (found?.status === 'killed') return found;
+    const final = other?.();
+    if (final !== undefined) return final;
     install();
     // A scenario may check more than its recorded calls, such as recovery from a corrupt disk.
     const scripted = byScenarios(mutated);
     if (scripted?.status === 'killed') return scripted;
-    const final = other?.();
-    if (final !== undefined) return final;
     if (infection.kind === 'none') {
       const why = 'it behaves like the unmutated code on every recorded input';
       // It may still differ in a variation, at another time, or in its compaction.

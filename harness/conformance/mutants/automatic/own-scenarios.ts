@@ -23,8 +23,10 @@ export function createOwnScenarios(spec: Spec): OwnScenarios {
   const killerIn = ({ model, meter }: Copy): string | undefined => {
     try {
       const { session, checks } = stageOf(model, spec, cache);
+      // Scenarios without events call the code directly. They are the cheapest, and find what the recorded calls cannot.
+      const scenarios = model.scenarios?.toSorted((a, b) => a.events.length - b.events.length);
       // Loop iterations are counted for each scenario here, and not for each handler call.
-      const found = failingScenario(session, checks, model.scenarios, meter.reset)?.found;
+      const found = failingScenario(session, checks, scenarios, meter.reset)?.found;
       return found && `${found.kind} ${found.name}`;
     } catch (error) {
       if (!(error instanceof Error)) throw error;

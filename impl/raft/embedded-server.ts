@@ -86,7 +86,7 @@ export interface Host<Own, State, Command, Output, OwnMessage extends Envelope =
   readonly receive: Handler<Own, State, Command, OwnMessage>;
   readonly onEvent: Handler<Own, State, Command, RaftEvent<State, Command, Output>>;
   readonly timeout?: Handler<Own, State, Command, string>;
-  /** Without it, inputs go to Raft (transfer.ts). With it, only those of type `transfer` do. */
+  /** Gets all inputs but those of type `transfer`, which go to Raft (transfer.ts). */
   readonly input?: Handler<Own, State, Command, Opaque>;
 }
 
@@ -161,7 +161,7 @@ export function embeddedServer<Own, State, Command, Output, OwnMessage extends E
     },
     synced: (state, tag, outcome, now) => toRaft(state, { type: 'synced', tag, outcome }, now),
     input: (state, input, now) =>
-      host.input === undefined || input?.type === 'transfer'
+      input?.type === 'transfer'
         ? toRaft(state, input, now)
         : toHost(host.input, { state, argument: input, now }),
   };

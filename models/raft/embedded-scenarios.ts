@@ -12,9 +12,15 @@ import {
   timer,
   work,
 } from 'lockstep/model';
-import type { EmbeddedOptions } from '../../impl/raft/embedded-server.ts';
+import type { Hosted } from '../../impl/raft/embedded-server.ts';
 import { playedOrThrow } from '../lib/played-or-throw.ts';
-import { eventsIn, hostedProtocol, hostedRun, hostInput } from './hosted-run.ts';
+import {
+  eventsIn,
+  type HostedOptions,
+  hostedProtocol,
+  hostedRun,
+  hostInput,
+} from './hosted-run.ts';
 import { deliver, servers, win } from './moves.ts';
 import { sent } from './steps.ts';
 
@@ -74,18 +80,26 @@ function transferred(): string {
 
 const elected = [...win('s1', 's2'), work(...servers)];
 
-function scripted(moves: readonly (Move | Event)[], options: Partial<EmbeddedOptions> = {}) {
+function scripted(moves: readonly (Move | Event)[], options: HostedOptions = {}) {
   return playedOrThrow(createWorld(hostedProtocol(options)), [synced(...servers), ...moves]);
 }
 
-const eventsAfter =
-  (node: string, ...moves: readonly (Move | Event)[]) =>
-  (): string => {
-    const effects = scripted(moves).steps.flatMap((step) => step.effects);
+const eventsWith =
+  (options: HostedOptions, node: string, moves: readonly (Move | Event)[]) => (): string => {
+    const effects = scripted(moves, options).steps.flatMap((step) => step.effects);
     const messages = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : []));
     if (messages.some(({ source: from, dest }) => from === dest)) return 'a message to itself';
     return listed(eventsIn(messages, node));
   };
+
+const eventsAfter = (node: string, ...moves: readonly (Move | Event)[]) =>
+  eventsWith({}, node, moves);
+
+const transferredToS2 = [
+  ...elected,
+  input('s1', { type: 'transfer', target: 's2' }),
+  work(...servers),
+];
 
 /** s2 confirms a read, but the answer waits for the disk of s1, which steps down meanwhile. */
 const confirmedLate = [
@@ -130,6 +144,19 @@ function timersOfBusyLeader(): string {
   return `${[...(world.nodes.get('s1')?.timers.keys() ?? [])].sort()}`;
 }
 
+function requestNumbers(): string {
+  const { world } = scripted([...elected, input('s1', 'a'), input('s1', 'b')]);
+  const state = world.nodes.get('s1')?.state as Hosted<unknown> | undefined;
+  const log = state?.raft.server.log ?? [];
+  return `${log.map(({ command }) => (command === 'NoOp' ? command : command.number))}`;
+}
+
+function ignoresOtherInput(): string | undefined {
+  const { protocol, nodes } = scripted(elected, { isMinimal: true }).world;
+  const step = protocol.program('s1').input?.(nodes.get('s1')?.state, 'other');
+  return step === undefined ? undefined : 'an unknown input is not ignored';
+}
+
 export const embeddedScenarios: readonly Scenario[] = [
   scenario("every replica applies the host's proposals, and a follower refuses them")
     .from(source)
@@ -172,4 +199,14 @@ export const embeddedScenarios: readonly Scenario[] = [
   scenario('a timer that fires while the write queue is full is set again')
     .from(source)
     .expect(timersOfBusyLeader, 'heartbeat,quorum,tick'),
+  scenario('the request number of a proposal is its log index')
+    .from(source)
+    .expect(requestNumbers, 'NoOp,2,3'),
+  scenario('without the optional parts, proposals are applied and transfers are the only input')
+    .from(source)
+    .expect(
+      eventsWith({ isMinimal: true }, 's1', transferredToS2),
+      'startedLeading 1, a at 2 in term 1 gives 0 and a, stoppedLeading 1, a at 4 in term 2 gives 1 and aa',
+    )
+    .check(ignoresOtherInput),
 ];

@@ -50,9 +50,33 @@ const machine = {
   read: (text: string, operation: string) => text.indexOf(operation.slice(1)),
 };
 
-export function hostedProtocol(options: Partial<EmbeddedOptions> = {}): Protocol {
+/** A machine and a host without their optional parts. The host proposes one command when it starts leading. */
+const minimal = {
+  machine: { initial: machine.initial, apply: machine.apply, snapshot: machine.snapshot },
+  host: {
+    messageTypes: [],
+    start: (): ReturnType<typeof host.start> => ({ state: null, effects: [] }),
+    receive: () => undefined,
+    onEvent: (state, event, { self }) => ({
+      state,
+      effects: [report(self, event), ...(event.type === 'startedLeading' ? [propose('a')] : [])],
+    }),
+  } satisfies typeof host,
+};
+
+export interface HostedOptions extends Partial<EmbeddedOptions> {
+  readonly isMinimal?: boolean;
+}
+
+export function hostedProtocol({ isMinimal = false, ...options }: HostedOptions = {}): Protocol {
+  const parts = isMinimal ? minimal : { machine, host };
   const sizes = { segmentFrames: 32, frameBytes: 256, snapshotEntries: 4, keptEntries: 1 };
-  const server = embeddedServer(machine, host, { servers, clients: ['c1'], ...sizes, ...options });
+  const server = embeddedServer(parts.machine, parts.host, {
+    servers,
+    clients: ['c1'],
+    ...sizes,
+    ...options,
+  });
   const stateMachine = { ...machine, name: 'text', operations: json() };
   const observer = { start: () => ({ state: null, effects: [] }), receive: () => undefined };
   const programs = new Map<string, ReturnType<Protocol['program']>>([

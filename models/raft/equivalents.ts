@@ -46,6 +46,10 @@ const inRange = 'heartbeat and replicate stay between what was sent and the end 
 const oneOfThem = 'at most one of the three lists is non-empty';
 const apart = 'timers are set at once, and messages wait for the disk';
 const otherRole = 'each needs another role';
+const anyOrder = 'the order of this list has no effect';
+const readNumber = 'a read index is identified by its id, and no session records its number';
+const entriesOrChunk =
+  'a peer gets entries or a chunk, never both, and the caller and the callee each check which';
 
 /** Another way to the same result. */
 const sameResult = {
@@ -103,6 +107,47 @@ const sameResult = {
   'server.ts electionTimeoutTicks: indexOf => lastIndexOf': 'server names are distinct',
   'server.ts noLeaderState: false => true': 'a new leader sends its no-op to every peer anyway',
   "sending.ts replicate: server.role !== 'Leader' => false": 'appendEntries checks it too',
+  'checkpoint.ts endCheckpoint: ...node.stale, ...fileNames(node.saved?.manifest) => ...fileNames(node.saved?.manifest), ...node.stale':
+    anyOrder,
+  "embedded-server.ts raftTimers: 'election', 'heartbeat' => 'heartbeat', 'election'": anyOrder,
+  "embedded-server.ts raftTimers: 'heartbeat', 'quorum' => 'quorum', 'heartbeat'": anyOrder,
+  'options.ts operationRoom: ...options.servers, ...options.clients => ...options.clients, ...options.servers':
+    anyOrder,
+  "storage.ts recoverFrom: 'segments', 'segmentFrames' => 'segmentFrames', 'segments'": anyOrder,
+  "storage.ts recoverFrom: 'segmentFrames', 'frameBytes' => 'frameBytes', 'segmentFrames'":
+    anyOrder,
+  'service.ts withLimit: ...entriesFrom(server, server.applied + 1, lastIndex(server)), { term: 0, command } => { term: 0, command }, ...entriesFrom(server, server.applied + 1, lastIndex(server))':
+    anyOrder,
+  'chunks.ts layoutOf: layouts.set(machine, layout); => ;': 'the cache changes no result',
+  'embedded-server.ts raftStep: push => unshift': 'the list is still empty',
+  "embedded-server.ts leadingTerm: server.role !== 'Leader' || stable.role !== 'Leader' => server.role !== 'Leader'":
+    "the stable server leads if it has applied an entry of the leader's term",
+  'embedded-server.ts requested: 1 => 0 #2': readNumber,
+  'embedded-server.ts requested: 1 => 2 #2': readNumber,
+  'embedded-server.ts requested: server.round + 1 => server.round - 1': readNumber,
+  'fragments.ts appendRecord: push => unshift': 'each fragment has a place of its own in the file',
+  'options.ts operationRoom: 0 => 1': 'there is a server, and its name is not empty',
+  'sending.ts heartbeat: 0 => 1': entriesOrChunk,
+  'sending.ts heartbeat: ...sent, ...(sent.length > 0 ? [] : sendPiece(server, peer, { chunkBytes: 0, pieceBytes })...a16e4780 => ...(sent.length > 0 ? [] : sendPiece(server, peer, { chunkBytes: 0, pieceBytes })), ...sen...e230bc2e':
+    entriesOrChunk,
+  'sending.ts heartbeat: sent.length > 0 ? [] : sendPiece(server, peer, { chunkBytes: 0, pieceBytes }) => sendPiece(server, peer, { chunkBytes: 0, pieceBytes })':
+    entriesOrChunk,
+  'snapshots.ts nextPiece: (server.nextIndex[peer] as number) > snapshot.index => false':
+    entriesOrChunk,
+  "snapshots.ts nextPiece: role !== 'Leader' => false": 'heartbeat and replicate are for leaders',
+  'sending.ts sendNext: 1 => 2': 'any index below `next` means that there is nothing to send',
+  'sending.ts lastAllowed: sent >= lastIndex(server) => sent > lastIndex(server)':
+    'the batch is then empty, so nothing is sent either',
+  'sending.ts lastAllowed: sent >= lastIndex(server) => false':
+    'the batch is then empty, so nothing is sent either',
+  'service.ts withLimit: 0 => 1': 'the weight of an entry does not depend on its term',
+  'snapshot-files.ts difference: push => unshift': 'each key and each index occurs once',
+  'snapshot-files.ts difference: push => unshift #2': 'each key and each index occurs once',
+  'snapshot-files.ts difference: push => unshift #3': 'each key and each index occurs once',
+  'storage.ts decodeControl: toNumber(bytes.slice(0, 4)), crc32c(content) => crc32c(content), toNumber(bytes.slice(0, 4))':
+    'both comparisons are symmetric',
+  "weight.ts structureOf: typeof value !== 'object' || value === null => typeof value !== 'object'":
+    'a loop over the fields of null has no iteration',
 } as const;
 
 export const equivalents: Readonly<Record<string, string>> = {

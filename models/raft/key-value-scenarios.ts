@@ -181,6 +181,12 @@ export const keyValueScenarios: readonly Scenario[] = [
       const problem = anyJson().validateOperation?.('v'.repeat(17_000), 'c1');
       return `${problem?.replace(/\d+/, 'n')}`;
     }, 'operation is larger than the n bytes that fit into the log'),
+  scenario('a value that is too long for the log is refused with the limit of a value')
+    .from('impl/raft/replicated-state-machine.ts')
+    .check(() => {
+      const problem = raft(smallLog).validateOperation?.(put('v'.repeat(17_000)), 'c1');
+      return problem?.includes(`${longest(smallLog, put)}`) ? undefined : `it says: ${problem}`;
+    }),
   documentedDefaults(defaults(), {
     segments: 2,
     segmentFrames: 640,

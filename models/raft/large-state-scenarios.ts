@@ -168,6 +168,16 @@ function foreignControl(): string {
   );
 }
 
+/** A control file that counts only a part of the last piece. */
+function shortManifest(): string {
+  const folder = new Folder();
+  const durable = stateOf(storeOf(5), 5, [put(1, 'a')]);
+  folder.checkpoint(durable);
+  const manifest = folder.saved?.manifest;
+  const files = manifest?.files.map(([number, size]) => [number, size - 1] as const) ?? [];
+  return encodeControl({ start: 1, durable, ring }, manifest && { ...manifest, files });
+}
+
 function emptyLog(geometry: Partial<typeof ring> = {}): Recovered {
   const folder = new Folder();
   folder.checkpoint(nothingDurable);
@@ -298,6 +308,10 @@ export const largeStateScenarios: readonly Scenario[] = [
     .expect(
       () => refusal(controlFile, foreignControl),
       'the snapshot files do not belong to the control file',
+    )
+    .expect(
+      () => refusal(controlFile, shortManifest).replace(/\d+$/, 'n'),
+      'snapshot.1 is corrupt in the piece at byte n',
     ),
   scenario('a server without a control file starts only if it has no log and no snapshot')
     .from(readme)

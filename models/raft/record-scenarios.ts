@@ -95,6 +95,13 @@ function logs(role: 'Leader' | 'Follower', length: number): boolean {
   return advance(nodeOptions(small), node, { type: 'message', message }) !== undefined;
 }
 
+/** The length of an operation whose record, in `logs`, takes exactly half of the ring. */
+function halfRing(): number {
+  const command = { client: 'c1', number: 1, operation: 'v'.repeat(1_000), opened: 0 };
+  const change = { currentTerm: 1, votedFor: null, from: 1, entries: [{ term: 1, command }] };
+  return 1_000 + spanningBytesMax(nodeOptions(small).log) - encodeChange(change).length;
+}
+
 export const recordScenarios: readonly Scenario[] = [
   scenario('a record is cut into fragments only if it is longer than a frame')
     .from(source)
@@ -123,5 +130,6 @@ export const recordScenarios: readonly Scenario[] = [
     .expect(
       () => `${logs('Leader', 1_000)} ${logs('Leader', 2_000)} ${logs('Follower', 2_000)}`,
       'true false true',
-    ),
+    )
+    .expect(() => `${logs('Leader', halfRing())} ${logs('Leader', halfRing() + 1)}`, 'true false'),
 ];

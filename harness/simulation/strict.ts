@@ -4,25 +4,27 @@
  */
 import { keyOf } from './key.ts';
 
-const frozen = new WeakSet<object>();
+type Frozen = Pick<WeakSet<object>, 'has'> & { add(value: object): void };
+
+const everFrozen = new WeakSet<object>();
 
 /**
  * Deep-freezes plain data, including Maps and Sets, and returns it. Throws TypeError for anything else. An object that
- * was frozen before is not traversed again.
+ * is in `frozen` is not traversed again. For many short-lived values, a Set that is discarded with them is faster than the default.
  */
-export function deepFreeze<T>(value: T): T {
+export function deepFreeze<T>(value: T, frozen: Frozen = everFrozen): T {
   if (typeof value !== 'object' || value === null) return checked(value);
   if (frozen.has(value)) return value;
-  if (value instanceof Map) freezeEntries(value, [...value.keys(), ...value.values()]);
-  else if (value instanceof Set) freezeEntries(value, [...value]);
-  else freezeParts(value, Object.values(checked(value)));
+  if (value instanceof Map) freezeEntries(value, [...value.keys(), ...value.values()], frozen);
+  else if (value instanceof Set) freezeEntries(value, [...value], frozen);
+  else freezeParts(value, Object.values(checked(value)), frozen);
   return Object.freeze(value);
 }
 
 /** A small object of primitives is cheaper to visit again than to record in the weak set. */
 const unnotedMax = 16;
 
-function freezeParts(whole: object, parts: readonly unknown[]): void {
+function freezeParts(whole: object, parts: readonly unknown[], frozen: Frozen): void {
   let isNoted = parts.length > unnotedMax;
   if (isNoted) frozen.add(whole);
   for (const part of parts) {
@@ -30,7 +32,7 @@ function freezeParts(whole: object, parts: readonly unknown[]): void {
       frozen.add(whole);
       isNoted = true;
     }
-    deepFreeze(part);
+    deepFreeze(part, frozen);
   }
 }
 
@@ -45,9 +47,9 @@ function checked<T>(value: T): T {
 }
 
 // Object.freeze does not stop Map.prototype.set: the content of a Map is not in its properties.
-function freezeEntries(collection: object, items: readonly unknown[]): void {
+function freezeEntries(collection: object, items: readonly unknown[], frozen: Frozen): void {
   frozen.add(collection);
-  for (const item of items) deepFreeze(item);
+  for (const item of items) deepFreeze(item, frozen);
   for (const method of ['set', 'add', 'delete', 'clear'] as const) {
     if (method in collection) Object.defineProperty(collection, method, { value: refuse });
   }

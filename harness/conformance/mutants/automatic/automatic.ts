@@ -225,6 +225,7 @@ function createContext(
         seed,
         histories,
         newWorlds,
+        skipsScenarios: how === 'full',
         control,
         onFailure,
       });

@@ -37,6 +37,8 @@ export type MutantOutcome =
 export interface CodeMutantOptions extends NewHistoriesOptions {
   /** The limit on explored worlds that the baseline does not reach. It is a count, so that results are reproducible. */
   readonly newWorlds: number;
+  /** Set if each mutant has passed the scenarios in an earlier check. */
+  readonly skipsScenarios?: boolean;
   /** Called if the events of a mutant's run also fail with the model's own programs. That is a finding about the protocol. */
   readonly onFailure?: (failure: Failure) => void;
 }
@@ -158,6 +160,7 @@ export function createCodeMutantChecker(
 
   /** Scenarios are short, so they run before the histories. */
   const byScenarios = (mutated: Model): MutantOutcome | undefined => {
+    if (options.skipsScenarios === true) return undefined;
     const session = bind(specs.replay, model.mapping, strict(mutated.replay), caches.replay);
     const failing = failingScenario(session, checksOf(mutated), model.scenarios);
     if (failing === undefined) return undefined;
@@ -177,23 +180,25 @@ export function createCodeMutantChecker(
     return found && kill(found, 'replay');
   };
 
+  const byDurations = (protocols: MutantProtocols): MutantOutcome => {
+    const why =
+      'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
+    // Only timed properties observe the duration of a timer, but the mutant may differ more in a variation.
+    const mayShow = varies(model) || (model.timed ?? []).length > 0;
+    const found = mayShow
+      ? byHistories(model, protocols, { ignoresTimerPositions: true })
+      : undefined;
+    return found ?? { status: 'durations', why };
+  };
+
   const check = <T>(protocols: MutantProtocols, other?: () => T | undefined): MutantOutcome | T => {
     const infection = infectionOf(calls, baseline, protocols);
-    if (infection.kind === 'durations') {
-      const why =
-        'it changes only the duration of a timer or its position in a step, and any timer may fire at any time';
-      // Only timed properties observe the duration of a timer, but the mutant may differ more in a variation.
-      const mayShow = varies(model) || (model.timed ?? []).length > 0;
-      const found =
-        other?.() ??
-        (mayShow ? byHistories(model, protocols, { ignoresTimerPositions: true }) : undefined);
-      return found ?? { status: 'durations', why };
-    }
     const mutated = infection.kind === 'nodes' ? withProtocols(model, protocols) : model;
     const install = () => baseline.install(protocols);
     install();
     // Confirming a failure switches back to the unmutated code, so the mutant is installed again after each attempt.
-    const found = infection.kind === 'none' ? undefined : byInfection(mutated, infection);
+    const isInfected = infection.kind !== 'none' && infection.kind !== 'durations';
+    const found = isInfected ? byInfection(mutated, infection) : undefined;
     if (found?.status === 'killed') return found;
     const final = other?.();
     if (final !== undefined) return final;
@@ -201,6 +206,7 @@ export function createCodeMutantChecker(
     // A scenario may check more than its recorded calls, such as recovery from a corrupt disk.
     const scripted = byScenarios(mutated);
     if (scripted?.status === 'killed') return scripted;
+    if (infection.kind === 'durations') return byDurations(protocols);
     if (infection.kind === 'none') {
       const why = 'it behaves like the unmutated code on every recorded input';
       // It may still differ in a variation, at another time, or in its compaction.

@@ -1,12 +1,12 @@
 /**
  * The last replay check of an automatic mutant: histories that are generated from the mutant's own behaviour. Each starts
  * from the coverage that it had with the unmutated code, so the histories are independent of each other. Those in which
- * the mutant answers every call alike are skipped.
+ * the mutant answers every call alike are skipped, and so are the scenarios, which the caller has played.
  */
 import type { Model } from '../../model.ts';
 import { type BeforeHistory, Coverage } from '../../replay/coverage.ts';
 import { countOffers, neverAccepted, type Offers, untakenActions } from '../../replay/evidence.ts';
-import { defaultSeed, replay, thoroughFactor } from '../../replay/replay.ts';
+import { defaultSeed, type ReplayOptions, replay, thoroughFactor } from '../../replay/replay.ts';
 import type { Played } from '../../replay/stage.ts';
 import type { Failure, ReplayResult } from '../../result.ts';
 import type { Baseline, Protocols } from './baseline.ts';
@@ -41,6 +41,8 @@ export function createNewHistories(
 ): NewHistories {
   const histories = Math.min(wanted, thoroughFactor * Math.max(1, model.replay.histories));
   const options = { buildsReport: false, cache: caches.replay, histories, seed, shrinkTriesMax: 0 };
+  const replayOf = (checked: Model, more: ReplayOptions): ReplayResult =>
+    replay({ ...checked, scenarios: [] }, specs.replay, { ...options, ...more });
   let transcript: Transcript | undefined;
   let known: ReplayResult | undefined;
   /** For each history of the unmutated code, the coverage before it and what it counted. */
@@ -51,8 +53,7 @@ export function createNewHistories(
     transcript = control && createTranscript(control);
     [coverages, counts] = [[], []];
     install(transcript?.recording);
-    known = replay(model, specs.replay, {
-      ...options,
+    known = replayOf(model, {
       beforeHistory(coverage) {
         transcript?.nextSegment();
         coverages.push(new Coverage(coverage));
@@ -81,7 +82,7 @@ export function createNewHistories(
     // Segment 0 has the start of the nodes, which all histories of the fixed scope share.
     const skipping = isAlike?.(0) === true ? { beforeHistory } : {};
     install(protocols);
-    const result = replay(mutated, specs.replay, { ...options, ...skipping });
+    const result = replayOf(mutated, skipping);
     return { ...result, ...sumOf([result, ...skipped]) };
   };
   const missedIn = ({ offers, actions }: Counts) => [
@@ -97,7 +98,7 @@ export function createNewHistories(
       const alike = missedIn(unmutated());
       if (missedIn(result).every((text) => alike.includes(text))) return undefined;
       // A harmless mutant may only have changed these few histories, so the model's own number decides.
-      const all = replay(mutated, specs.replay, { ...options, histories: model.replay.histories });
+      const all = replayOf(mutated, { histories: model.replay.histories });
       return all.failure ?? missedIn(all).find((text) => !alike.includes(text));
     },
   };

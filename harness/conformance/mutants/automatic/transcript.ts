@@ -164,8 +164,9 @@ function agrees(
     if (![...others].every(([source, other]) => hasOutlineOf(source, other))) return false;
     const outputs: object[] = [];
     // Frozen as in a replay, so that a mutant which modifies its argument throws.
+    const frozen = new Set<object>();
     const resolve = (arg: unknown): unknown =>
-      arg instanceof Output ? deepFreeze(outputs[arg.index]) : arg;
+      arg instanceof Output ? deepFreeze(outputs[arg.index], frozen) : arg;
     return segment.calls.every((call) => {
       const args = call.args.map(resolve);
       const result = resultOf(call.source.protocol as Protocol, call, args);
@@ -215,14 +216,18 @@ function looksAlike(a: object, b: object): boolean {
 /** Unlike in `sameData`, the order of keys counts: a later step may iterate over them, and is replayed with the recorded state. */
 function sameInOrder(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
-  const [left, right] = [partsOf(a), partsOf(b)];
-  if (left === undefined || right === undefined || a?.constructor !== b?.constructor) return false;
-  return left.length === right.length && left.every((part, at) => sameInOrder(part, right[at]));
+  if (typeof a !== 'object' || a === null || a.constructor !== b?.constructor) return false;
+  if (Array.isArray(a)) return sameItems(a, b as readonly unknown[]);
+  if (a instanceof Map || a instanceof Set) return sameItems([...a], [...(b as typeof a)]);
+  return a.constructor === Object && sameMembers(a as Members, b as Members);
 }
 
-/** Undefined for anything but a collection or a plain object. */
-function partsOf(value: unknown): readonly unknown[] | undefined {
-  if (Array.isArray(value)) return value;
-  if (value instanceof Map || value instanceof Set) return [...value];
-  return value?.constructor === Object ? Object.entries(value as object) : undefined;
+function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let at = 0; at < a.length; at++) if (!sameInOrder(a[at], b[at])) return false;
+  return true;
+}
+
+function sameMembers(a: Members, b: Members): boolean {
+  return sameItems(Object.keys(a), Object.keys(b)) && sameItems(Object.values(a), Object.values(b));
 }

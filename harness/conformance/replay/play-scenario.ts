@@ -2,8 +2,10 @@
 
 import { describeEvent } from '../../simulation/describe.ts';
 import type { Event } from '../../simulation/event.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
 import { settle } from '../../simulation/settle.ts';
 import type { Finding } from '../explain/finding.ts';
+import { callModel, ModelError } from '../mapping/dictionary.ts';
 import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Scenario } from '../scenario.ts';
@@ -20,11 +22,12 @@ export function failingScenario(
 ): Failing | undefined {
   for (const scenario of scenarios) {
     const run = startRun(session, checks);
-    const impossible = play(run, scenario.events);
+    const impossible = problemIn(() => play(run, scenario.events));
     const finished = run.finish(false);
     onRun?.(finished);
     if (finished.found !== undefined) return { ...finished, found: finished.found };
-    const message = impossible ?? scenario.wrong(finished);
+    const message =
+      impossible ?? problemIn(() => callModel('its assertion', () => scenario.wrong(finished)));
     if (message === undefined) continue;
     const { name } = scenario;
     return { ...finished, found: { kind: 'scenario', name, class: `scenario|${name}`, message } };
@@ -45,6 +48,16 @@ export function* scenarioRuns(
   }
 }
 
+/** An error of the code or the model fails the scenario. Any other is a bug in the harness. */
+function problemIn(part: () => string | undefined): string | undefined {
+  try {
+    return part();
+  } catch (error) {
+    if (error instanceof ProgramError || error instanceof ModelError) return error.message;
+    throw error;
+  }
+}
+
 const settlingMax = 1_000;
 
 function play(run: OpenRun, events: Scenario['events']): string | undefined {
@@ -60,5 +73,5 @@ function play(run: OpenRun, events: Scenario['events']): string | undefined {
 
 function happening({ world }: OpenRun, event: Scenario['events'][number]): readonly Event[] {
   if (event === 'settle') return settle(world, { eventsMax: settlingMax }).events;
-  return typeof event === 'function' ? event(world) : [event];
+  return typeof event === 'function' ? callModel('a move', () => event(world)) : [event];
 }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { replay } from '../../../../harness/conformance/replay/replay.ts';
-import type { Scenario } from '../../../../harness/conformance/scenario.ts';
+import { type Scenario, scenario } from '../../../../harness/conformance/scenario.ts';
 import { isWhole } from '../../../effort.ts';
-import { tallyModel } from '../tally-model.ts';
+import { tally } from '../tally.ts';
+import { clients, tallyModel } from '../tally-model.ts';
 import { tallySpec } from '../tally-spec.ts';
 
 const call = { type: 'call', node: 'c1', operation: 'add' } as const;
@@ -29,6 +30,23 @@ describe('a scenario', () => {
     expect(wrong).toMatchObject({ kind: 'scenario', name: 'one addition', events: [call] });
     expect(wrong?.summary).toContain("in the scenario 'one addition': nobody answered");
     expect(asked([restart]).failure?.summary).toMatch(/restart.* is not enabled/);
+  });
+
+  it('fails with the error and its place if its assertion or a move throws', () => {
+    const throwing = () => JSON.parse('null').total;
+    const place = /threw TypeError at \S*play-scenario.test.ts:\d+:\d+: Cannot read/;
+    const { verdict, failure } = asked([call], throwing);
+    expect([verdict, failure?.kind, failure?.events]).toEqual(['violation', 'scenario', [call]]);
+    expect(failure?.summary).toMatch(place);
+    expect(asked([call, throwing]).failure?.summary).toMatch(place);
+  });
+
+  it('fails if the code throws while it settles', () => {
+    const protocol = tally(clients, { server: () => ({ receive: () => JSON.parse('') }) });
+    const scenarios = [scenario('one addition').from('this test').play(call).settle()];
+    const model = tallyModel({ protocol, model: { scenarios } });
+    const { failure } = replay(model, tallySpec('replay'), { only: 0 });
+    expect(failure?.summary).toContain('SyntaxError');
   });
 });
 

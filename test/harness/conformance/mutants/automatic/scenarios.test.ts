@@ -21,8 +21,9 @@ const outcomeWith = (ticks: number, options = {}) => {
   const protocol = tally(clients, {
     client: (honest) => ({
       call(...args) {
-        const step = honest.call(...args);
-        return step && { ...step, effects: step.effects.with(1, { ...step.effects[1], ticks }) };
+        const step = honest.call?.(...args);
+        const timer = { kind: 'setTimer', timer: 'retry', ticks } as const;
+        return step && { ...step, effects: step.effects.with(1, timer) };
       },
     }),
   });

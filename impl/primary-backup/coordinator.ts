@@ -36,6 +36,8 @@ export interface Coordinator {
   readonly reachable: ReadonlySet<NodeId>;
   /** The ID of each replica's first disk. */
   readonly firstDisks: ReadonlyMap<NodeId, string>;
+  /** The number of disk IDs that it has issued. */
+  readonly issued: number;
 }
 
 type CoordinatorStep = StepOf<Coordinator> | undefined;
@@ -179,8 +181,24 @@ function receivePong(
   return { state: step.state, effects: [...step.effects, ...fences, watch] };
 }
 
-/** No replica is in a later epoch than the coordinator, so the current primary's log covers all that the lost disk had confirmed. */
-function receiveRecover(
+/** Each request gets a new ID, even a retransmission: it may come from a new disk. */
+function issueId(
+  coordinator: Coordinator,
+  { source: dest }: MessageOf<'RequestId'>,
+): CoordinatorStep {
+  const count = coordinator.issued + 1;
+  const answer = { source: coordinator.self, dest, recoveryId: `issued ${count}` };
+  return {
+    state: { ...coordinator, issued: count },
+    effects: [persist({ type: 'issued', count }), send({ type: 'DiskId', ...answer })],
+  };
+}
+
+/**
+ * No replica is in a later epoch than the coordinator, so the current primary's log covers all that the lost disk had confirmed.
+ * @spec LostDisk!Forward
+ */
+export function forward(
   coordinator: Coordinator,
   { source: replica, recoveryId }: MessageOf<'Recover' | 'Register'>,
 ): CoordinatorStep {
@@ -192,8 +210,11 @@ function receiveRecover(
   };
 }
 
-/** Only the first disk of a replica has nothing to remember. Its ID is durable before the replica may take part. */
-function receiveRegister(
+/**
+ * Only the first disk of a replica has nothing to remember. Its ID is durable before the replica may take part.
+ * @spec LostDisk!Register
+ */
+export function register(
   coordinator: Coordinator,
   message: MessageOf<'Register'>,
 ): CoordinatorStep {
@@ -206,7 +227,7 @@ function receiveRegister(
     recoveryId,
   } as const);
   if (first === recoveryId) return { state: coordinator, effects: [admit] };
-  if (first !== undefined) return receiveRecover(coordinator, message);
+  if (first !== undefined) return forward(coordinator, message);
   return {
     state: { ...coordinator, firstDisks: withEntry(coordinator.firstDisks, replica, recoveryId) },
     effects: [persist({ type: 'registered', replica, recoveryId }), admit],
@@ -219,6 +240,7 @@ function liveRecords(records: readonly CoordinatorRecord[]) {
     failover: records.findLast(
       (record) => record.type === 'suspected' || record.type === 'promoted',
     ),
+    issue: records.findLast((record) => record.type === 'issued'),
     disks: records.filter((record) => record.type === 'registered'),
     change: records.findLast((record) => record.type === 'membership'),
   };
@@ -230,7 +252,7 @@ export function coordinatorProgram(
 ): Program<Coordinator, Message, CoordinatorRecord, never, Assign, PrimaryBackupEffect> {
   return {
     start(self, records) {
-      const { failover, change, disks } = liveRecords(records);
+      const { failover, change, disks, issue } = liveRecords(records);
       const promoted = failover?.type === 'promoted' ? failover.primary : null;
       const state: Coordinator = {
         self,
@@ -244,6 +266,7 @@ export function coordinatorProgram(
         firstDisks: sortedMap(
           disks.map(({ replica, recoveryId }) => [replica, recoveryId] as const),
         ),
+        issued: issue?.count ?? 0,
       };
       return { state, effects: [watch] };
     },
@@ -257,10 +280,12 @@ export function coordinatorProgram(
           return receiveStalled(coordinator, message);
         case 'Pong':
           return receivePong(coordinator, message);
+        case 'RequestId':
+          return issueId(coordinator, message);
         case 'Register':
-          return receiveRegister(coordinator, message);
+          return register(coordinator, message);
         case 'Recover':
-          return receiveRecover(coordinator, message);
+          return forward(coordinator, message);
         case 'Fenced':
           return promote(coordinator, message);
         case 'Propose':

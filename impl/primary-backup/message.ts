@@ -76,6 +76,9 @@ export type Message =
   /** The coordinator finds out whether a failover could succeed without the primary. */
   | Of<'Ping', { epoch: number }>
   | Of<'Pong', { epoch: number }>
+  /** A replica without `startId` asks the coordinator for the ID of its empty disk. No ID is sent twice. */
+  | Of<'RequestId', Record<never, never>>
+  | Of<'DiskId', { recoveryId: string }>
   /** A replica with an empty disk asks whether that is its first one. The coordinator admits it, or treats this as `Recover`. */
   | Of<'Register', { recoveryId: string }>
   | Of<'Admit', { recoveryId: string }>
@@ -112,6 +115,7 @@ export type ReplicaRecord =
 
 /** The coordinator's durable records. */
 export type CoordinatorRecord =
+  | { readonly type: 'issued'; readonly count: number }
   | { readonly type: 'registered'; readonly replica: NodeId; readonly recoveryId: string }
   | { readonly type: 'membership'; readonly epoch: number; readonly membership: Membership }
   | { readonly type: 'suspected'; readonly epoch: number }

@@ -41,19 +41,23 @@ export interface PrimaryBackupOptions {
   /** Whether a primary that cannot reach enough backups asks to be replaced, as with etcd's CheckQuorum; default: true. */
   readonly checksQuorum?: boolean;
   /**
-   * Any text that no earlier start of this replica had, such as a UUID. With it, a replica whose disk is empty asks the coordinator
-   * whether that is its first disk, and otherwise copies the primary's log before it takes part. Pass it from the cluster's first
-   * start on. Without it, an empty disk means that the cluster is new.
+   * Whether a replica with an empty disk asks the coordinator if that is its first disk, and otherwise copies the primary's log before
+   * it takes part; default: true. Without it and without `startId`, an empty disk means that the cluster is new.
+   */
+  readonly registersDisks?: boolean;
+  /**
+   * Any text that no earlier start of this replica had, such as a UUID. It becomes the ID of an empty disk. By default the coordinator
+   * issues that ID, which is unsafe if the network can deliver a duplicate of its answer after the disk was replaced.
    */
   readonly startId?: string;
-  /** Like `startId`, for a replica that is known to replace a lost one. It works in a cluster that began without `startId` too. */
+  /** Like `startId`, for a replica that is known to replace a lost one. It works in a cluster whose disks were never registered too. */
   readonly recoveryId?: string;
 }
 
 function settingOf(options: PrimaryBackupOptions): Setting {
   const { replicas, standbys = [], coordinator = 'coordinator', zones, minInSync } = options;
   const { mode = 'semi-synchronous', lagMax = Number.POSITIVE_INFINITY, logMax = 1000 } = options;
-  const { checksQuorum = true, startId, recoveryId } = options;
+  const { checksQuorum = true, registersDisks = true, startId, recoveryId } = options;
   const [founder] = replicas;
   if (founder === undefined) throw new TypeError('there must be a replica');
   if (minInSync !== undefined && !(mode === 'synchronous' && minInSync >= 1))
@@ -71,6 +75,7 @@ function settingOf(options: PrimaryBackupOptions): Setting {
     logMax,
     minInSync,
     checksQuorum,
+    registersDisks,
     startId,
     recoveryId,
   };

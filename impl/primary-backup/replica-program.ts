@@ -10,7 +10,7 @@ import {
   receiveRequest,
 } from './primary.ts';
 import { type Compacted, compact } from './records.ts';
-import { askForState, receiveAdmit, receiveState, sendState, startEmpty } from './recovery.ts';
+import { askCoordinator, nameDisk, receiveWhileEmpty, sendState } from './recovery.ts';
 import { type Replica, receiveAppend, receiveFence, receivePing, recover } from './replica.ts';
 import type { Setting } from './setting.ts';
 
@@ -20,15 +20,14 @@ export function replicaProgram(
   return {
     start(self, records) {
       const state = recover(self, setting, records);
-      if (state.recoveryId !== undefined)
-        return (records.length === 0 ? startEmpty : askForState)(state, state.recoveryId);
+      const { recoveryId } = state;
+      if (typeof recoveryId === 'string' && records.length === 0)
+        return nameDisk(state, recoveryId);
+      if (recoveryId !== undefined) return askCoordinator(state);
       return state.serving === null ? { state, effects: [] } : beat(state);
     },
     receive(replica, message) {
-      if (replica.recoveryId !== undefined) {
-        if (message.type === 'Admit') return receiveAdmit(replica, message);
-        return message.type === 'State' ? receiveState(replica, message) : undefined;
-      }
+      if (replica.recoveryId !== undefined) return receiveWhileEmpty(replica, message);
       switch (message.type) {
         case 'Request':
           return receiveRequest(replica, message.request);
@@ -53,7 +52,7 @@ export function replicaProgram(
       }
     },
     timeout: (replica) =>
-      replica.recoveryId === undefined ? beat(replica) : askForState(replica, replica.recoveryId),
+      replica.recoveryId === undefined ? beat(replica) : askCoordinator(replica),
     // A compacted record would end the recovery.
     compacted: (self, records) =>
       records.every(({ type }) => type === 'registering')

@@ -6,7 +6,7 @@
 import { send } from '../lib/effects.ts';
 import type { NodeId } from '../protocol.ts';
 import { endOf, endsOf, epochAt, joined, type Log, shortened, suffixOf } from './log.ts';
-import type { Message, MessageOf, ReplicaRecord, StepOf } from './message.ts';
+import type { Message, MessageOf, ReplicaRecord, Request, StepOf } from './message.ts';
 import { type Compacted, type Configuration, configurationIn, replayRecords } from './records.ts';
 import { type Serving, serve } from './serving.ts';
 import type { Setting } from './setting.ts';
@@ -19,8 +19,10 @@ export interface Replica extends Configuration {
   readonly log: Log;
   /** Set while the replica believes that it is the primary. */
   readonly serving: Serving | null;
-  /** Present until a replica with an empty disk is admitted, or has the primary's log: see recovery.ts. */
-  readonly recoveryId?: string;
+  /** The ID of an empty disk, or `null` while it has none. Present until the replica is admitted or has recovered: see recovery.ts. */
+  readonly recoveryId?: string | null;
+  /** The last request of each client that reached the first primary before its admission. */
+  readonly deferred?: ReadonlyMap<NodeId, Request>;
 }
 
 export type ReplicaStep = StepOf<Replica>;
@@ -39,11 +41,11 @@ export function recover(
 }
 
 function recoveryIdOf(
-  { recoveryId, startId }: Setting,
+  { recoveryId, startId, registersDisks }: Setting,
   records: readonly (ReplicaRecord | Compacted)[],
-): string | undefined {
+): Replica['recoveryId'] {
   const last = records.at(-1);
-  if (last === undefined) return recoveryId ?? startId;
+  if (last === undefined) return recoveryId ?? startId ?? (registersDisks ? null : undefined);
   return last.type === 'registering' ? last.recoveryId : undefined;
 }
 

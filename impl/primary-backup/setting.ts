@@ -22,6 +22,7 @@ export interface Setting {
   readonly logMax: number;
   readonly minInSync?: number | undefined;
   readonly checksQuorum: boolean;
+  readonly registersDisks: boolean;
   readonly recoveryId?: string | undefined;
   readonly startId?: string | undefined;
 }

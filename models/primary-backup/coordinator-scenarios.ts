@@ -21,6 +21,7 @@ const propose = (...inSync: readonly string[]): Input => ({
   inSync,
 });
 const register = (recoveryId: string): Input => ({ type: 'Register', source: 'n2', recoveryId });
+const requestId: Input = { type: 'RequestId', source: 'n2' };
 
 function fenced(source: string, epoch: number, end: LogEnd = { last: 1, length: 1 }): Input {
   return { type: 'Fenced', source, epoch, ...end };
@@ -86,4 +87,11 @@ export const coordinatorScenarios: readonly Scenario[] = [
     .expect(after(register('first')), 'Admit n2, persist registered')
     .expect(after(register('first'), 'restart', register('first')), 'Admit n2')
     .expect(after(register('first'), 'restart', register('second')), 'SendState n1'),
+  scenario('no disk ID is issued twice, also after a compaction and a restart')
+    .from('the README: a lost disk')
+    .expect(after(requestId), 'DiskId issued 1, persist issued')
+    .expect(
+      after(requestId, requestId, 'compact', 'restart', requestId),
+      'DiskId issued 3, persist issued',
+    ),
 ];

@@ -61,7 +61,7 @@ export function diskOf(world: World, replica: NodeId): ReplicaDisk {
   return disk;
 }
 
-function recordsOf({ nodes }: World, replica: NodeId): Records {
+export function recordsOf({ nodes }: World, replica: NodeId): Records {
   return (nodes.get(replica)?.records ?? []) as Records;
 }
 
@@ -112,7 +112,7 @@ export function primariesOf(world: World): readonly string[] {
   return primaries;
 }
 
-function coordinatorRecords({ nodes }: World): readonly CoordinatorRecord[] {
+export function coordinatorRecords({ nodes }: World): readonly CoordinatorRecord[] {
   return (nodes.get(coordinator)?.records ?? []) as readonly CoordinatorRecord[];
 }
 

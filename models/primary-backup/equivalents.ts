@@ -14,9 +14,9 @@ export const equivalents: Readonly<Record<string, string>> = {
     symmetric,
   'in-sync.ts propose: inSync, membership.inSync => membership.inSync, inSync': symmetric,
   'coordinator.ts receivePong: ...fences, watch => watch, ...fences': timers,
-  "recovery.ts askForState: request, setTimer('recover', retryTicks) => setTimer('recover', retryTicks), request":
+  "recovery.ts askCoordinator: request, setTimer('recover', retryTicks) => setTimer('recover', retryTicks), request":
     timers,
-  "recovery.ts receiveAdmit: persist({ type: 'admitted' }), cancelTimer('recover') => cancelTimer('recover'), persist({ type: 'admitted' })":
+  "recovery.ts admit: persist({ type: 'admitted' }), cancelTimer('recover') => cancelTimer('recover'), persist({ type: 'admitted' })":
     timers,
   'coordinator.ts sendPromote: membership.version > 0 => (membership.version >= 0)': firstVersion,
   'coordinator.ts sendPromote: membership.version > 0 ? { membership } : {} => { membership }':

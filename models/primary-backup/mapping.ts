@@ -5,7 +5,6 @@
 import {
   type ActionOf,
   defineSignature,
-  type MappedOf,
   type MappingContext,
   stutter,
   type World,
@@ -16,6 +15,7 @@ import type {
   Message,
   ReplicaRecord,
 } from '../../impl/primary-backup/message.ts';
+import { cached } from '../lib/cached.ts';
 import {
   ackedIn,
   diskOf,
@@ -26,10 +26,22 @@ import {
   proposedIn,
   replicasOf,
 } from './disk.ts';
+import type { DiskLost } from './replacement.ts';
+
+export const variables = [
+  'primary',
+  'epoch',
+  'log',
+  'written',
+  'held',
+  'acked',
+  'inSync',
+  'proposed',
+] as const;
 
 const spec = defineSignature({
   module: 'PrimaryBackup',
-  variables: ['primary', 'epoch', 'log', 'written', 'held', 'acked', 'inSync', 'proposed'],
+  variables,
   actions: {
     Suspect: [],
     Commit: [],
@@ -43,28 +55,27 @@ const spec = defineSignature({
     Acknowledge: ['n', 'length'],
   },
 });
-type Mapped = MappedOf<typeof spec>;
+
+export const abstraction = cached((world: World) => {
+  const disks = replicasOf(world).map((name) => [name, diskOf(world, name)] as const);
+  const epochs = epochsOf(world);
+  const writtenIn = (epoch: number) => disks.flatMap(([, { written }]) => written.get(epoch) ?? []);
+  const heldIn = (epoch: number) =>
+    new Map(disks.map(([name, { held }]) => [name, held.get(epoch) ?? 0]));
+  return {
+    primary: primariesOf(world),
+    epoch: new Map(disks.map(([name, { epoch }]) => [name, epoch])),
+    log: new Map(disks.map(([name, { log }]) => [name, named(world, log)])),
+    written: epochs.map((epoch) => named(world, writtenIn(epoch))),
+    held: epochs.map(heldIn),
+    inSync: epochs.map((epoch) => new Set(membershipOf(world, epoch).inSync)),
+    proposed: epochs.map((epoch) => new Set(proposedIn(world, epoch))),
+    acked: epochs.map((epoch) => ackedIn(world, epoch)),
+  };
+});
 
 export const mapping = spec.mapping({
-  abstraction(world) {
-    const disks = replicasOf(world).map((name) => [name, diskOf(world, name)] as const);
-    const epochs = epochsOf(world);
-    const writtenIn = (epoch: number) =>
-      disks.flatMap(([, { written }]) => written.get(epoch) ?? []);
-    const heldIn = (epoch: number) =>
-      new Map(disks.map(([name, { held }]) => [name, held.get(epoch) ?? 0]));
-    return {
-      primary: primariesOf(world),
-      epoch: new Map(disks.map(([name, { epoch }]) => [name, epoch])),
-      log: new Map(disks.map(([name, { log }]) => [name, named(world, log)])),
-      written: epochs.map((epoch) => named(world, writtenIn(epoch))),
-      held: epochs.map(heldIn),
-      inSync: epochs.map((epoch) => new Set(membershipOf(world, epoch).inSync)),
-      proposed: epochs.map((epoch) => new Set(proposedIn(world, epoch))),
-      acked: epochs.map((epoch) => ackedIn(world, epoch)),
-    };
-  },
-
+  abstraction,
   actions: {
     deliver: actionsIn,
     timer: actionsIn,
@@ -72,7 +83,7 @@ export const mapping = spec.mapping({
     crash: stutter,
     restart: actionsIn,
     call: stutter,
-    input: (context) => (context.node === 'coordinator' ? actionsIn(context) : proposals(context)),
+    input: actionsIn,
   },
 });
 
@@ -84,7 +95,7 @@ function named(world: World, log: readonly Entry[]) {
 }
 
 /** A step is named by its records and its replies. */
-function actionsIn(context: MappingContext): Mapped {
+export function actionsIn(context: MappingContext): readonly ActionOf<typeof spec>[] {
   const { node, before, effects } = context;
   const written = effects.flatMap((effect) =>
     effect.kind === 'persist'
@@ -114,9 +125,11 @@ function proposals({ node, effects, after }: MappingContext): readonly ActionOf<
 /** A recovery is what the lost replica could have done: it learns the epoch, and takes the primary's entries. */
 function actionsOf(
   { node, event, before, after }: MappingContext,
-  record: ReplicaRecord | CoordinatorRecord,
+  record: ReplicaRecord | CoordinatorRecord | DiskLost,
 ): readonly ActionOf<typeof spec>[] {
-  if (record.type === 'proposed' || record.type === 'adopted') return [];
+  if (record.type === 'disk lost') return [];
+  if (record.type === 'proposed' || record.type === 'adopted' || record.type === 'issued')
+    return [];
   if (record.type === 'registering' || record.type === 'registered' || record.type === 'admitted')
     return [];
   if (record.type === 'membership') {

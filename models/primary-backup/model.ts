@@ -9,6 +9,7 @@ import {
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { coordinatorScenarios } from './coordinator-scenarios.ts';
 import { equivalents } from './equivalents.ts';
+import { failureMappings } from './failure-mappings.ts';
 import { lesson } from './lesson.ts';
 import { lossWithinLag } from './loss.ts';
 import { mapping } from './mapping.ts';
@@ -28,7 +29,7 @@ import { anything, assign, load, ownNames, settled } from './workload.ts';
 
 const replicas = ['n1', 'n2', 'n3'];
 const clients = ['alice', 'bob', 'carol'];
-/** One write and one failover. Counting silent beats would multiply the worlds. */
+/** One write and one failover. Counting silent beats, or registering disks, would multiply the worlds. */
 const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> = {}) =>
   primaryBackup({
     replicas: names,
@@ -36,6 +37,7 @@ const small = (names: readonly string[], options: Partial<PrimaryBackupOptions> 
     epochMax: 2,
     asks: 'everybody',
     checksQuorum: false,
+    registersDisks: false,
     ...options,
   });
 const refined = {
@@ -65,6 +67,7 @@ export const model = defineModel({
   sources: [
     'Alsberg and Day, A principle for resilient sharing of distributed resources, ICSE 1976',
     'Oki and Liskov, Viewstamped replication, PODC 1988',
+    'Liskov and Cowling, Viewstamped Replication Revisited, 2012',
     'Kafka: KIP-101, KIP-279 and KIP-497',
   ],
   configs: [
@@ -77,6 +80,10 @@ export const model = defineModel({
     { file: 'MCPrimaryBackupInSync.cfg', expect: ok(10_127, 30_384, 20) },
     { file: 'MCPrimaryBackupReassign.cfg', expect: ok(26_540, 88_047, 20), thoroughOnly: true },
     { file: 'MCPrimaryBackupInSyncLarge.cfg', expect: ok(69_467, 176_358, 27) },
+    { file: 'MCLostDisk.cfg', expect: ok(12_122, 67_214, 22) },
+    { file: 'MCLostDiskPrimary.cfg', expect: ok(8471, 46_642, 22) },
+    { file: 'MCLostDiskTwice.cfg', expect: ok(871, 5941, 15) },
+    { file: 'MCCheckQuorum.cfg', expect: ok(2058, 20_344, 21) },
     { file: 'MCPlacementZones.cfg', expect: ok(138, 876, 5) },
     { file: 'MCPlacementZonesLiveness.cfg', expect: ok(52, 121, 4) },
     {
@@ -93,7 +100,7 @@ export const model = defineModel({
     },
   ],
   mapping,
-  mappings: [placementMapping],
+  mappings: [placementMapping, ...failureMappings],
   stepProperties: [...stepProperties, ...diskProperties],
   timed,
   fairness: { retransmits: true },
@@ -102,7 +109,15 @@ export const model = defineModel({
     config: 'MCPrimaryBackupReplay.cfg',
     protocol: withPlacer(
       withFenceCopies(
-        primaryBackup({ replicas, clients, epochMax: 8, logMax: 3, numbersAtOnce: 3 }),
+        // Scenarios and released event lists begin with a running cluster.
+        primaryBackup({
+          replicas,
+          clients,
+          epochMax: 8,
+          logMax: 3,
+          numbersAtOnce: 3,
+          registersDisks: false,
+        }),
       ),
     ),
     options: { network: 'copies' },

@@ -3,7 +3,7 @@ import { createWorld, played, type Scenario, scenario } from 'lockstep/model';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { documentedDefaults } from '../lib/documented-defaults.ts';
 import { refusedOptions } from '../lib/refused-options.ts';
-import { clusterWith, type Options, scripted } from './scripted-node.ts';
+import { clusterWith, type Options } from './scripted-node.ts';
 import { get } from './workload.ts';
 
 const zones = new Map(Object.entries({ n1: 'a', n2: 'b', n3: 'c', n4: 'a' }));
@@ -17,11 +17,15 @@ const askedFirst = (options: Options) => (): string => {
 };
 
 export const optionScenarios: readonly Scenario[] = [
-  documentedDefaults((scripted('n2', {}, []).state as Replica).setting, {
-    mode: 'semi-synchronous',
-    logMax: 1_000,
-    checksQuorum: true,
-  }),
+  documentedDefaults(
+    (clusterWith({}).program('n2').start('n2', [], new Map()).state as Replica).setting,
+    {
+      mode: 'semi-synchronous',
+      logMax: 1_000,
+      checksQuorum: true,
+      registersDisks: true,
+    },
+  ),
   refusedOptions(
     clusterWith,
     [

@@ -341,9 +341,13 @@ const ofRecovery: readonly StepProperty[] = [
       isServer(node) && event.type === 'deliver' && before.recoveryId !== undefined,
     (step) => {
       const [state, { before, after }] = [received(step, 'State'), step];
+      const issued = before.recoveryId === null ? received(step, 'DiskId') : undefined;
+      if (issued !== undefined)
+        return sameData(after, { ...before, recoveryId: issued.recoveryId });
       return (state ?? received(step, 'Admit'))?.recoveryId === before.recoveryId
         ? after.recoveryId === undefined && after.epoch === (state?.epoch ?? 1)
-        : step.effects.length === 0 && sameData(before, after);
+        : step.effects.length === 0 &&
+            sameData({ ...before, deferred: 0 }, { ...after, deferred: 0 });
     },
   ),
   stepProperty<Replica>(

@@ -22,7 +22,8 @@ export interface DiskLost {
   readonly type: 'disk lost';
 }
 
-export type Loss = 'announced' | 'unannounced';
+/** How a lost disk is detected: the operator gives `recoveryId`, each start has a `startId`, or the coordinator issues the IDs. */
+export type Loss = 'announced' | 'unannounced' | 'default';
 
 type Program = ReturnType<Protocol['program']>;
 
@@ -31,14 +32,15 @@ const isMarker = (value: unknown): boolean => (value as DiskLost)?.type === disk
 
 export const loseDisk = (replica: NodeId): Event => input(replica, diskLost);
 
-/** The protocol, with replicas that accept `loseDisk`. A loss is `announced` by `recoveryId`, or must be detected through `startId`. */
+/** The protocol, with replicas that accept `loseDisk`. */
 export function replaceable(options: PrimaryBackupOptions, loss: Loss): Protocol {
   const protocol = primaryBackup(options);
   const servers = [...options.replicas, ...(options.standbys ?? [])];
   const idsOf = (losses: number, records: readonly unknown[]) => {
     const startId = `${records.length === 0 ? 'first' : 'later'} start of disk ${losses}`;
     if (loss === 'unannounced') return { startId };
-    return losses === 0 ? {} : { recoveryId: `disk ${losses}` };
+    if (loss === 'default') return {};
+    return losses === 0 ? { registersDisks: false } : { recoveryId: `disk ${losses}` };
   };
   const currentDisk = (records: readonly unknown[]) =>
     records.slice(records.findLastIndex(isMarker) + 1);

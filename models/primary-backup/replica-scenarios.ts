@@ -186,7 +186,31 @@ const registers: Options = { startId: 'start' };
 const recovers: Options = { recoveryId: 'disk 2' };
 const [newDisk, replacement] = [lastStep('n2', registers), lastStep('n1', recovers)];
 
+const byDefault: Options = { registersDisks: true };
+const fromBob: Input = {
+  type: 'Request',
+  source: 'bob',
+  request: { ...requestOf(7), client: 'bob' },
+};
+const issued = (recoveryId: string): Input => ({ type: 'DiskId', source, recoveryId });
+
 const recoveries: readonly Scenario[] = [
+  scenario('without startId, an empty disk takes the first ID that the coordinator sends')
+    .from(lostDisk)
+    .expect(lastStep('n2', byDefault)(), 'RequestId coordinator, set recover 10')
+    .expect(
+      lastStep('n2', byDefault)(issued('a')),
+      'Register a, persist registering, set recover 10',
+    )
+    .expect(lastStep('n2', byDefault)(issued('a'), issued('b')), 'nothing')
+    .expect(newDisk(issued('a')), 'nothing'),
+  scenario("only the first primary keeps each client's last request until its admission")
+    .from(lostDisk)
+    .expect(
+      lastStep('n1', registers, 'Request')(fromBob, ...requests(2), admit('start 1')),
+      'Request 2 n1, Request 7 n1',
+    )
+    .expect(lastStep('n2', registers, 'Request')(...requests(2), admit('start 1')), 'nothing'),
   scenario('an empty disk keeps the ID of its first start until it is admitted')
     .from(lostDisk)
     .expect(newDisk(), 'Register start 1, persist registering, set recover 10')

@@ -23,8 +23,9 @@ export interface ScriptedRun {
   readonly steps: readonly (readonly string[])[];
 }
 
-/** With `startId`, each start has its own: `start 1`, `start 2` and so on. */
-export function scripted(self: NodeId, options: Options, inputs: readonly Input[]): ScriptedRun {
+/** Unless the options say otherwise, the cluster is running. With `startId`, each start has its own: `start 1`, `start 2` and so on. */
+export function scripted(self: NodeId, given: Options, inputs: readonly Input[]): ScriptedRun {
+  const options = { registersDisks: false, ...given };
   const program = clusterWith(options).program(self);
   const steps: (readonly string[])[] = [];
   let records: readonly unknown[] = [];
@@ -103,6 +104,9 @@ function messageText(message: Message): string {
       return `Alive version ${message.version ?? 0}`;
     case 'Propose':
       return `Propose ${message.inSync.join(' ')}`;
+    case 'Request':
+      return `Request ${message.request.number} ${message.dest}`;
+    case 'DiskId':
     case 'Register':
     case 'Recover':
       return `${message.type} ${message.recoveryId}`;

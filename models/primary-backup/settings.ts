@@ -6,7 +6,7 @@ import { laggingStore, safeStore } from './object.ts';
 import { loseDisk, replaceable } from './replacement.ts';
 import { anything, assign } from './workload.ts';
 
-/** One disk at a time, and only while a failover is still possible. */
+/** One disk at a time, and only while a failover is still possible. No duplicate of an issued ID outlives its disk. */
 function diskLosses(world: World): readonly Event[] {
   const replicas = replicasOf(world);
   const isRecovered = (node: string): boolean => {
@@ -14,7 +14,9 @@ function diskLosses(world: World): readonly Event[] {
     return replica !== undefined && replica.recoveryId === undefined;
   };
   if (world.time % 8 !== 0 || primariesOf(world).length >= epochMaxOf(world)) return [];
-  return replicas.every(isRecovered) ? replicas.map(loseDisk) : [];
+  const hasId = (node: string): boolean =>
+    world.network.inFlight.some(({ type, dest }) => type === 'DiskId' && dest === node);
+  return replicas.every(isRecovered) ? replicas.filter((node) => !hasId(node)).map(loseDisk) : [];
 }
 
 /** Adds, removes or replaces replicas, the primary among them. */
@@ -45,7 +47,7 @@ export const settings = defineSettings({
       logMax: fc.constantFrom(1, 2, 1000),
       asks: fc.constantFrom('one', 'everybody'),
       checksQuorum: fc.constantFrom(true, true, false),
-      loss: fc.constantFrom(null, null, 'announced', 'unannounced'),
+      loss: fc.constantFrom(null, null, 'announced', 'unannounced', 'default'),
       keys: similarNames(fc, 2),
     }),
   scope({ cluster, loss, keys, ...options }) {
@@ -88,5 +90,5 @@ export const settings = defineSettings({
       },
     };
   },
-  histories: 72,
+  histories: 90,
 });

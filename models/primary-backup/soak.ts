@@ -7,7 +7,7 @@ import type { Replica } from '../../impl/primary-backup/replica.ts';
 import type { Mode } from '../../impl/primary-backup/setting.ts';
 import { safeStore } from './object.ts';
 import { stepProperties } from './properties.ts';
-import { loseDisk, nothingIsForgotten, replaceable } from './replacement.ts';
+import { type Loss, loseDisk, nothingIsForgotten, replaceable } from './replacement.ts';
 import { beatTicks, retryTicks, timed, timeoutTicks } from './timed.ts';
 import { assign } from './workload.ts';
 
@@ -17,6 +17,7 @@ interface Setting {
   readonly mode: Mode;
   /** Whether there is a standby, which keeps replacing one replica after another. */
   readonly rotates: boolean;
+  readonly loss: Loss;
 }
 
 const clients = ['alice', 'bob', 'carol'];
@@ -65,6 +66,7 @@ export const soak = defineSoak<Setting>({
       logMax: fc.constantFrom(10, 20, 40),
       mode: fc.constantFrom<Mode>('semi-synchronous', 'synchronous', 'synchronous', 'asynchronous'),
       rotates: fc.boolean(),
+      loss: fc.constantFrom<Loss>('unannounced', 'default'),
     }),
   cluster: (setting) =>
     replaceable(
@@ -77,7 +79,7 @@ export const soak = defineSoak<Setting>({
         lagMax: 3,
         ...(setting.mode === 'synchronous' ? { minInSync: 2 } : {}),
       },
-      'unannounced',
+      setting.loss,
     ),
   servers: serversOf,
   delayTicks: (message) => (isSnapshot(message as Message) ? snapshotTicks : [0.5, 1]),

@@ -44,7 +44,7 @@ export const timed: readonly TimedProperty[] = [
   within<Replica>(`a replica with a new disk asks for the state every ${beatTicks} ticks`, {
     appliesTo: (_, node) => isServer(node),
     pending: ({ recoveryId }) => recoveryId !== undefined,
-    closes: (step) => sent(step, 'Recover', 'Register').length > 0,
+    closes: (step) => sent(step, 'Recover', 'Register', 'RequestId').length > 0,
     ticks: beatTicks,
   }),
 ];

@@ -14,6 +14,8 @@
 (*                                                                         *)
 (* Not modelled: the contents of writes; reads, which are entries too;     *)
 (* snapshots, which stand for prefixes; and why a set is proposed.         *)
+(* LostDisk.tla adds the loss of a disk, and CheckQuorum.tla the failure   *)
+(* detection under a partial partition.                                    *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -210,15 +212,17 @@ Propose(n, set) ==
     /\ UNCHANGED <<primary, epoch, log, written, held, acked, inSync>>
 
 ----------------------------------------------------------------------------
+ReplicaStep(n) ==
+    \/ Begin(n)
+    \/ \E w \in Write : AcceptWrite(n, w)
+    \/ \E e \in Epoch : Fence(n, e)
+    \/ \E length \in 1..Len(written[epoch[n]]) : Replicate(n, length)
+    \/ \E length \in 1..Len(log[n]) : Acknowledge(n, length)
+    \/ \E set \in Proposable : Propose(n, set)
+
 Next ==
     \/ Suspect \/ Commit \/ Reject
-    \/ \E n \in Replica :
-        \/ Promote(n) \/ Begin(n)
-        \/ \E w \in Write : AcceptWrite(n, w)
-        \/ \E e \in Epoch : Fence(n, e)
-        \/ \E length \in 1..Len(written[epoch[n]]) : Replicate(n, length)
-        \/ \E length \in 1..Len(log[n]) : Acknowledge(n, length)
-        \/ \E set \in Proposable : Propose(n, set)
+    \/ \E n \in Replica : Promote(n) \/ ReplicaStep(n)
 
 Spec == Init /\ [][Next]_vars
 

@@ -26,6 +26,7 @@ const storeOf = (mode: Mode) =>
     lagMax: 2,
     epochMax: 8,
     asks: 'everybody',
+    registersDisks: false,
   });
 
 /** Coarse moves. The other replicas do not learn what n1 does alone. */

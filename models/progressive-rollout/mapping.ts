@@ -5,7 +5,6 @@
 import {
   type ActionOf,
   defineSignature,
-  type MappedOf,
   type MappingContext,
   type NodeId,
   stutter,
@@ -18,11 +17,24 @@ import type {
   Phase,
   Plan,
 } from '../../impl/progressive-rollout/message.ts';
+import { cached } from '../lib/cached.ts';
 import { failsAt, fleetOf } from './scopes.ts';
+
+export const variables = [
+  'phase',
+  'wave',
+  'good',
+  'newest',
+  'fails',
+  'orders',
+  'drains',
+  'done',
+  'reports',
+] as const;
 
 const spec = defineSignature({
   module: 'Rollout',
-  variables: ['phase', 'wave', 'good', 'newest', 'fails', 'orders', 'drains', 'done', 'reports'],
+  variables,
   actions: {
     Release: ['bugs'],
     Order: ['h'],
@@ -38,27 +50,29 @@ const spec = defineSignature({
     Report: ['h'],
   },
 });
-type Mapped = MappedOf<typeof spec>;
 type Action = ActionOf<typeof spec>;
 
-export const mapping = spec.mapping({
-  abstraction: (world) => {
-    const plan = planOf(world);
-    const hosts = hostsOf(world);
-    const each = <T>(of: (host: NodeId) => T) => new Map(hosts.map((host) => [host, of(host)]));
-    return {
-      phase: plan?.phase ?? 'steady',
-      wave: plan?.wave ?? 1,
-      good: plan?.good.number ?? 0,
-      newest: plan?.newest.number ?? 0,
-      fails: new Set(failsAt(plan?.newest.build ?? '')),
-      orders: each((host) => ordersOf(world, host)),
-      drains: each((host) => drainsFor(memoryOf(world, host))),
-      done: each((host) => memoryOf(world, host)?.runs.number ?? 0),
-      reports: reportsIn(world, plan),
-    };
-  },
+export const abstraction = cached((world: World) => {
+  const plan = planOf(world);
+  const hosts = hostsOf(world);
+  const each = <T>(of: (host: NodeId) => T) => new Map(hosts.map((host) => [host, of(host)]));
+  return {
+    phase: plan?.phase ?? 'steady',
+    wave: plan?.wave ?? 1,
+    good: plan?.good.number ?? 0,
+    newest: plan?.newest.number ?? 0,
+    fails: new Set(failsAt(plan?.newest.build ?? '')),
+    orders: each((host) => ordersOf(world, host)),
+    drains: each((host) => drainsFor(memoryOf(world, host))),
+    done: each((host) => memoryOf(world, host)?.runs.number ?? 0),
+    reports: new Set(
+      currentReports(world).map((report) => [report.source, isHealthy(world, report)]),
+    ),
+  };
+});
 
+export const mapping = spec.mapping({
+  abstraction,
   actions: {
     deliver: taken,
     timer: taken,
@@ -69,7 +83,7 @@ export const mapping = spec.mapping({
   },
 });
 
-function taken(context: MappingContext): Mapped {
+export function taken(context: MappingContext): readonly Action[] {
   const { node, effects, event } = context;
   return effects.flatMap((effect): readonly Action[] => {
     if (effect.kind === 'send' && effect.message.type === 'Report') return [['Report', node]];
@@ -115,7 +129,7 @@ export function hostsOf({ protocol }: World): readonly NodeId[] {
   return protocol.nodes.filter((node) => /^h\d+$/.test(node));
 }
 
-function memoryOf(world: World, host: NodeId): HostRecord | undefined {
+export function memoryOf(world: World, host: NodeId): HostRecord | undefined {
   return recordsOf<HostRecord>(world, host).at(-1);
 }
 
@@ -135,13 +149,13 @@ function ordersOf(world: World, host: NodeId): readonly number[] {
 }
 
 /** The reports of the current phase. */
-function reportsIn(world: World, plan: Plan | undefined) {
-  if (plan === undefined || plan.phase === 'steady' || plan.phase === 'back') return new Set();
-  const reports = (world.network.everSent as readonly Message[]).filter(
+export function currentReports(world: World): readonly MessageOf<'Report'>[] {
+  const plan = planOf(world);
+  if (plan === undefined || plan.phase === 'steady' || plan.phase === 'back') return [];
+  return (world.network.everSent as readonly Message[]).filter(
     (message): message is MessageOf<'Report'> =>
       message.type === 'Report' && message.step === plan.step,
   );
-  return new Set(reports.map((report) => [report.source, isHealthy(world, report)]));
 }
 
 function isHealthy(world: World, { served, failed }: MessageOf<'Report'>): boolean {

@@ -4,6 +4,7 @@ import { canaryMapping } from './canary-mapping.ts';
 import { pageGuarantees, settled } from './condition.ts';
 import { equivalents } from './equivalents.ts';
 import { flagMapping, withOneRequest } from './flag-mapping.ts';
+import { healthMapping } from './health-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -38,6 +39,7 @@ export const model = defineModel({
     { file: 'MCRollout.cfg', expect: ok(3998, 11_527, 47) },
     { file: 'MCRolloutLiveness.cfg', expect: ok(569, 1708, 25) },
     { file: 'MCRolloutLarge.cfg', expect: ok(19_624, 53_626, 85) },
+    { file: 'MCFailingHosts.cfg', expect: ok(3020, 23_949, 28) },
     { file: 'MCFeatureFlag.cfg', expect: ok(8880, 53_913, 24) },
     { file: 'MCFeatureFlagLiveness.cfg', expect: ok(1366, 10_645, 17) },
     { file: 'MCCanaryExperiment.cfg', expect: ok(788, 5694, 5) },
@@ -46,6 +48,7 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [
+    { mapping: healthMapping, config: 'MCHostHealthReplay.cfg' },
     { mapping: canaryMapping, config: 'MCCanaryAnalysisReplay.cfg' },
     {
       mapping: flagMapping({ users: ['alice', 'bob'], shares: percentages }),

@@ -138,6 +138,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A build that crashes on every request passes all waves.',
     code: [patch(orchestrator, 'receiveReport', 'report.isCrashing === true', 'false')],
     shownBy: 'soak',
+    spec: brokenSpec('MCFailingHostsBrokenLoop.cfg', 'CrashLoopStopsProp'),
   },
   {
     name: 'a host that is down does not count against `spare`',
@@ -145,5 +146,6 @@ export const mutants: readonly Mutant[] = [
     harm: 'An upgrade during a failure leaves too few hosts to serve the users.',
     code: [patch(orchestrator, 'order', 'isOutOfService(state, other)', 'isBusy(state, other)')],
     shownBy: 'soak',
+    spec: brokenSpec('MCFailingHostsBrokenDown.cfg', 'DownHostsCountProp'),
   },
 ];

@@ -43,6 +43,7 @@ export const settings = defineSettings({
         Spare: shape.spare,
         'FeatureFlag!Host': hosts,
         'CanaryAnalysis!Host': hosts,
+        ChecksHealth: drawn.checksHealth,
         MinPages: drawn.canary.pagesMin,
         Margin: drawn.canary.marginPercent,
         Z: drawn.canary.z,

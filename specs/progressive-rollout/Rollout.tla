@@ -11,7 +11,7 @@
 (* and is retransmitted, so it may arrive at any later time or never. All  *)
 (* variables but reports are durable, so a crash changes nothing. There is *)
 (* no clock: any timeout may expire at any time. CanaryAnalysis.tla adds a *)
-(* further condition to Promote.                                           *)
+(* further condition to Promote, and HostHealth.tla adds hosts that fail.  *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 

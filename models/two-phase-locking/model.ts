@@ -2,6 +2,7 @@
 import { defineModel, ok } from 'lockstep/model';
 import { defaultIdleTicks } from '../lib/idle-timeout.ts';
 import { equivalents } from './equivalents.ts';
+import { incarnationMapping } from './incarnation-mapping.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
 import { lockTableScope } from './lock-table.ts';
@@ -46,6 +47,7 @@ const configs = [
     file: 'MCTwoPhaseLockingBrokenNoDetection.cfg',
     expect: { violation: 'NoDeadlockInv', states: 4 },
   },
+  { file: 'MCIncarnations.cfg', expect: ok(449, 2410, 12) },
   { file: 'MCWoundWait.cfg', expect: ok(2974, 27_291, 13) },
   { file: 'MCWoundWaitLiveness.cfg', expect: ok(912, 7732, 12) },
   {
@@ -71,7 +73,10 @@ export const model = defineModel({
   ],
   configs,
   mapping,
-  mappings: [{ mapping: woundWaitMapping, config: 'MCWoundWaitReplay.cfg' }],
+  mappings: [
+    { mapping: woundWaitMapping, config: 'MCWoundWaitReplay.cfg' },
+    { mapping: incarnationMapping, config: 'MCIncarnationsReplay.cfg' },
+  ],
   invariants,
   stepProperties: stepProperties(attemptsMax, 'serializable'),
   timed: timed(defaultIdleTicks),

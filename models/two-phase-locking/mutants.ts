@@ -187,6 +187,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCIncarnationsBrokenLateBegin.cfg', 'CommitsWholeProp'),
   },
   {
     name: 'requests without progress restart the idle timeout',

@@ -91,6 +91,7 @@ export const settings = defineSettings({
       constants: {
         ...keyConstants(keys),
         'TwoPhaseLocking!Tx': new Set(txsOf(similarSessions)),
+        'Incarnations!Tx': new Set(txsOf(similarSessions)),
         'WoundWait!Tx': new Set(similarSessions),
       },
       stepProperties: stepProperties(options.attemptsMax, options.isolation),

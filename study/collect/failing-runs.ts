@@ -3,6 +3,7 @@
  * counterexample from refinement checking. The mutant's `shownBy` is tried first.
  */
 import { eventListOf } from '../../harness/conformance/explain/failure.ts';
+import { summaryOf } from '../../harness/conformance/explain/finding.ts';
 import { sharedCache } from '../../harness/conformance/mapping/session.ts';
 import type { Model } from '../../harness/conformance/model.ts';
 import { historiesMax } from '../../harness/conformance/mutants/check-mutant.ts';
@@ -18,7 +19,7 @@ import type { Failure } from '../../harness/conformance/result.ts';
 import type { Scenario } from '../../harness/conformance/scenario.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
-import type { Script } from '../player/data.ts';
+import type { Ending, Script } from '../player/data.ts';
 import type { Bound } from '../player/observe.ts';
 import { boundFor } from '../player/player.ts';
 
@@ -28,6 +29,8 @@ export interface Shown {
   readonly script: Script;
   /** A `shownBy` that leads to this run. */
   readonly by: string | number;
+  /** For a scenario that calls the code directly, and so has no run to show: what it found. */
+  readonly direct?: Ending;
 }
 
 /** `model` runs the patched code. Undefined if the hint does not show the bug. */
@@ -66,7 +69,8 @@ function byScenario(
     const events = wholeScenario(bound, scenario) ?? eventListOf(run);
     const shown = { script: { events }, by: scenario.name };
     if (run.found.kind !== 'scenario') return shown;
-    unexpectedResult ??= shown;
+    const direct = { kind: 'code', name: scenario.name, summary: summaryOf(run.found) } as const;
+    unexpectedResult ??= events.length === 0 ? { ...shown, direct } : shown;
   }
   return unexpectedResult;
 }

@@ -85,7 +85,8 @@ function play(mutant: Mutant, versions: Versions): Pick<Bug, 'script' | 'ending'
     const script = harmful?.script ?? shown?.script;
     const { ending } = endingOf(mutant, harmful, () => {
       const summary = script && differentOutcome(versions, script);
-      return summary === undefined ? soakEnding(faulty) : { kind: 'outcome', name: '', summary };
+      if (summary !== undefined) return { kind: 'outcome', name: '', summary };
+      return soakEnding(faulty) ?? shown?.direct;
     });
     const better = shown?.by ?? (ending?.kind === 'soak' ? 'soak' : undefined);
     return {

@@ -78,9 +78,9 @@ export interface Script extends Variation {
 /** What a bug ends in. */
 export interface Ending {
   /**
-   * `clients`, `invariant` and `code` are findings of its run. `soak` is a bound under load, and `model checker` a
-   * property of the specification with the same bug. An `outcome` is an answer that the correct code would not give.
-   * `specification` means that no harm was found, only a refused step.
+   * `clients`, `invariant` and `code` are findings of its run, or `code` of a scenario without one. `soak` is a bound
+   * under load, and `model checker` a property of the specification with the same bug. An `outcome` is an answer that
+   * the correct code would not give. `specification` means that no harm was found, only a refused step.
    */
   readonly kind: FindingKind | 'soak' | 'model checker' | 'outcome';
   /** The property, the condition or the bound. */

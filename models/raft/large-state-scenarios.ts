@@ -74,6 +74,20 @@ function transfer(machine: Machine, sizes = { chunkBytes: 16, pieceBytes }): str
   return `pairs: ${held.pages.map(({ length }) => length).join(' ') || 'none'}`;
 }
 
+/** How often a whole transfer reads a value of the store. */
+function readsInTransfer(chunkBytes: number): number {
+  let reads = 0;
+  const value = Object.defineProperty({}, 'text', {
+    enumerable: true,
+    get() {
+      reads += 1;
+      return 'x';
+    },
+  });
+  transfer(machineOf([['key', value]]), { chunkBytes, pieceBytes });
+  return reads;
+}
+
 const options = logOptions({ segments: 2, segmentFrames: 2, frameBytes: 64 });
 const ring = { segments: 2, segmentFrames: 2, frameBytes: 64, isComplete: true };
 
@@ -246,6 +260,14 @@ export const largeStateScenarios: readonly Scenario[] = [
       'pairs: none',
       'pairs: 1 1',
     ),
+  scenario('a snapshot is encoded once, however many chunks it has')
+    .from('the cost of a chunk must not depend on the size of the snapshot')
+    .check(() => {
+      const [inOne, inMany] = [readsInTransfer(1000), readsInTransfer(8)];
+      return inOne === inMany
+        ? undefined
+        : `small chunks read a value ${inMany} times, not ${inOne}`;
+    }),
   scenario('a state stays in the control file until it weighs more than a piece')
     .from(readme)
     .expect(() => itemsWritten(stateOf(storeOf(2)), stateOf(three)), '0 3')

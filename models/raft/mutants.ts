@@ -303,4 +303,25 @@ export const mutants: readonly Mutant[] = [
     code: [patch(replication, 'handleAppendEntriesRequest', '{ ...message, round: 0 }', 'message')],
     shownBy: 'several reads are confirmed by one round',
   },
+  {
+    name: 'the snapshot is encoded again for every chunk',
+    source: 'work for each message that depends on the size of the state',
+    harm: 'A transfer takes quadratic time, during which the leader is slow to answer its clients.',
+    code: [patch('impl/raft/chunks.ts', 'layoutOf', 'layouts.set(machine, layout);', '')],
+    shownBy: 'a snapshot is encoded once, however many chunks it has',
+  },
+  {
+    name: 'an embedded server hands unknown inputs to Raft',
+    source: 'a dispatch whose default branch is the wrong one',
+    harm: 'A stray input makes the server throw, and its clients wait for a restart or an election.',
+    code: [
+      patch(
+        'impl/raft/embedded-server.ts',
+        'embeddedServer',
+        "input?.type === 'transfer'",
+        "host.input === undefined || input?.type === 'transfer'",
+      ),
+    ],
+    shownBy: 'without the optional parts, proposals are applied and transfers are the only input',
+  },
 ];

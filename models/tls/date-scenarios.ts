@@ -58,6 +58,10 @@ export const dates: readonly Scenario[] = [
       ),
     )
     .expect(summary, connected, connected, ...Array<string>(2).fill('bob: certificate_expired')),
+  scenario('a certificate that expired three hours ago is refused')
+    .from('RFC 5280, section 4.1.2.5: validity is given to the second')
+    .play(calls(today('bob', 20.125), connect('bob')))
+    .expect(summary, 'bob: certificate_expired'),
   scenario('the ticket of Alice expires with the certificate of the shop')
     .from('a ticket stands for a certificate: without an end it would outlive a stolen key')
     .play(

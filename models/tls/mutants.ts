@@ -56,6 +56,20 @@ export const mutants: readonly Mutant[] = [
     spec: brokenSpec('MCTlsHandshakeBrokenExpired.cfg', 'ServerAuthInv'),
   },
   {
+    name: 'the client accepts an expired certificate until midnight',
+    source: 'RFC 5280, section 4.1.2.5',
+    harm: 'A stolen old key impersonates the server for up to a day longer.',
+    code: [
+      patch(
+        client,
+        'trustedUntil',
+        'today > certified.until',
+        'Math.floor(today) > certified.until',
+      ),
+    ],
+    shownBy: 'a certificate that expired three hours ago is refused',
+  },
+  {
     name: 'the server does not verify the PSK binder',
     source: 'RFC 8446, section 4.2.11.2',
     harm: 'An attacker modifies the ClientHello of a resumed session, and uses up its ticket.',

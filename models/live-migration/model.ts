@@ -39,6 +39,8 @@ export const model = defineModel({
     { file: 'MCOrderedMigrationBackLarge.cfg', expect: ok(40_784, 218_493, 32) },
     { file: 'MCOrderedMigrationKeysLarge.cfg', expect: ok(78_328, 638_257, 29) },
     { file: 'MCOrderedMigrationLiveness.cfg', expect: ok(1528, 5983, 23) },
+    { file: 'MCOrderedMigrationLag.cfg', expect: ok(1504, 5887, 23) },
+    { file: 'MCOrderedMigrationLagBack.cfg', expect: ok(5532, 27_333, 30) },
     { file: 'MCOrderedMigrationCompare.cfg', expect: ok(616, 2083, 18) },
     {
       file: 'MCOrderedMigrationDebugMismatch.cfg',

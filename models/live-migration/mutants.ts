@@ -201,6 +201,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCOrderedMigrationBrokenAnyLag.cfg', 'SwitchIsShortInv'),
   },
   {
     name: 'the log is truncated only in memory',

@@ -44,6 +44,7 @@ export const settings = defineSettings({
         instances: nodeNames('i', instances),
         ...withoutDefaults<typeof defaults>(options, defaults),
       }),
+      constants: { MaxLag: options.lagMax },
       invariants: [
         ...invariants,
         nodeInvariant<Store>(

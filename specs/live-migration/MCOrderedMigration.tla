@@ -90,6 +90,9 @@ DiffersInPresence(copy) ==
 \* The cutover does not wait for the rest of the log.
 HasSomeLog(closing) == known[closing] = Last
 
+\* A store closes however far the follower lags.
+AlwaysMayClose(s, n) == TRUE
+
 \* The cutover does not wait until X has closed.
 HasOpenLog(closing) == taken = Len(LogAt(closing))
 

@@ -20,6 +20,7 @@ CONSTANTS
     X, Y,        \* the old store and the new one
     Key, Value,
     None,        \* the value of a row that does not exist
+    MaxLag,      \* the changes that a follower may lack when a store closes
     MaxPhases,   \* a bound on the phases
     MaxChanges   \* a bound on the changes in a log
 
@@ -121,9 +122,17 @@ Back ==
 (* The stores.                                                             *)
 (***************************************************************************)
 
+Switching == {"cutover", "rollback"}
+
+\* Nobody serves until the follower has the whole log, so a store goes on
+\* serving while the follower is far behind.  A later copy has another log.
+MayClose(s, n) ==
+    plan[n].copy = plan[Last].copy => Len(LogAt(s)) - taken <= MaxLag
+
 \* A store's own newest phase decides whether it serves.
 Hear(s, n) ==
     /\ n > known[s]
+    /\ Serves(s) /\ plan[n].name \in Switching => MayClose(s, n)
     /\ known' = [known EXCEPT ![s] = n]
     /\ taken' = IF s = Y /\ plan[n].name = "copy" THEN 0 ELSE taken
     /\ copies' = IF s = Y THEN {} ELSE copies

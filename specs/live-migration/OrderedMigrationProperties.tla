@@ -46,6 +46,11 @@ ReversibleUntilDoneInv ==
     Phase \in {"reverse", "rollback"} =>
         \A key \in Key : CaughtUp(key) = data[Y][key]
 
+\* While instances wait for a switch, the follower lacks at most MaxLag changes.
+SwitchIsShortInv ==
+    Phase \in Switching /\ known[Owner] = Last =>
+        Len(LogAt(Owner)) - taken <= MaxLag
+
 \* A store never goes back to an older phase.
 PhasesMonotoneProp == [][\A s \in {X, Y} : known'[s] >= known[s]]_vars
 

@@ -73,6 +73,12 @@ export function assignBlame(
         reason: 'every step was allowed, but the code did not make the required progress',
       };
     case 'scenario':
+      if (found.hasThrown)
+        return {
+          party: 'undecided',
+          reason:
+            'the scenario threw, either by its own mistake or on an unexpected state of the code',
+        };
       return {
         party: 'implementation',
         reason: 'every step was allowed, but the result is not the one that the scenario expects',

@@ -82,6 +82,8 @@ type AnyFinding =
       readonly name: string;
       readonly class: string;
       readonly message: string;
+      /** A move or the assertion threw, because of a bug in it or in code that it calls. */
+      readonly hasThrown?: true;
     }
   /** `thrower` is the side whose code threw. */
   | {

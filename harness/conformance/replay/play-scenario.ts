@@ -26,11 +26,14 @@ export function failingScenario(
     const finished = run.finish(false);
     onRun?.(finished);
     if (finished.found !== undefined) return { ...finished, found: finished.found };
-    const message =
+    const problem =
       impossible ?? problemIn(() => callModel('its assertion', () => scenario.wrong(finished)));
-    if (message === undefined) continue;
+    if (problem === undefined) continue;
     const { name } = scenario;
-    return { ...finished, found: { kind: 'scenario', name, class: `scenario|${name}`, message } };
+    return {
+      ...finished,
+      found: { kind: 'scenario', name, class: `scenario|${name}`, ...problem },
+    };
   }
   return undefined;
 }
@@ -49,11 +52,15 @@ export function* scenarioRuns(
 }
 
 /** An error of the code or the model fails the scenario. Any other is a bug in the harness. */
-function problemIn(part: () => string | undefined): string | undefined {
+function problemIn(
+  part: () => string | undefined,
+): { readonly message: string; readonly hasThrown?: true } | undefined {
   try {
-    return part();
+    const message = part();
+    return message === undefined ? undefined : { message };
   } catch (error) {
-    if (error instanceof ProgramError || error instanceof ModelError) return error.message;
+    if (error instanceof ProgramError) return { message: error.message };
+    if (error instanceof ModelError) return { message: error.message, hasThrown: true };
     throw error;
   }
 }

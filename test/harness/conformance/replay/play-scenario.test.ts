@@ -38,6 +38,8 @@ describe('a scenario', () => {
     const { verdict, failure } = asked([call], throwing);
     expect([verdict, failure?.kind, failure?.events]).toEqual(['violation', 'scenario', [call]]);
     expect(failure?.summary).toMatch(place);
+    expect(failure?.guilty?.party).toBe('undecided');
+    expect(asked([call], () => 'nobody answered').failure?.guilty?.party).toBe('implementation');
     expect(asked([call, throwing]).failure?.summary).toMatch(place);
   });
 

@@ -16,7 +16,7 @@ import type {
 } from '../../impl/primary-backup/message.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { cached } from '../lib/cached.ts';
-import { coordinator, coordinatorRecords, recordsOf, replicasOf, sent } from './disk.ts';
+import { coordinator, coordinatorRecords, isServer, recordsOf, replicasOf, sent } from './disk.ts';
 import { abstraction, actionsIn, variables } from './mapping.ts';
 import type { DiskLost } from './replacement.ts';
 
@@ -63,7 +63,7 @@ const lostDisk = defineSignature({
 
 /** A cluster that does not register its first disks is mapped to one that has done so. */
 const registers = cached((protocol: Protocol): boolean => {
-  const [founder = ''] = protocol.nodes;
+  const [founder = ''] = protocol.nodes.filter(isServer);
   const { state } = protocol.program(founder).start(founder, [], new Map());
   return (state as Replica).recoveryId !== undefined;
 });

@@ -98,9 +98,10 @@ export function dictionaryOf(spec: Spec, mapping: Mapping): Dictionary {
     const { event, before, after, node, effects } = step;
     const rule = mapping.actions[event.type];
     if (rule === undefined) {
-      throw new MappingError(
-        `${nameOf(mapping)} has no rule for '${event.type}', but such an event changed the abstract state`,
-      );
+      const why = mapping.hidden?.length
+        ? 'such an event may change a hidden variable'
+        : 'such an event changed the abstract state';
+      throw new MappingError(`${nameOf(mapping)} has no rule for '${event.type}', but ${why}`);
     }
     if (rule === 'stutter') return [];
     const mapped = callMapping(ruleOf(mapping, event), () =>

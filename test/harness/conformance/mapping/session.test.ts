@@ -207,4 +207,20 @@ describe('binding', () => {
     const [call] = stepsOf(session, [callOf('c1')]) as [Applied];
     expect(() => session.explains(call)).toThrow("has no rule for 'call'");
   });
+
+  it('names the hidden variables as the reason why every event needs a rule', () => {
+    const [call] = stepsOf(bind(spec, tallyMapping, scope), [callOf('c1')]) as [Applied];
+    const mapping: Mapping = {
+      ...tallyMapping,
+      hidden: ['last'],
+      abstraction(world) {
+        const { last: _, ...visible } = tallyMapping.abstraction(world);
+        return visible;
+      },
+      actions: {},
+    };
+    expect(() => bind(spec, mapping, scope).readingsOf(call)).toThrow(
+      'may change a hidden variable',
+    );
+  });
 });

@@ -3,6 +3,7 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import { withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
+import { chainMapping } from './chain-mapping.ts';
 import { equivalents } from './equivalents.ts';
 import { lookupMapping, transferMapping, typesMapping } from './further-mappings.ts';
 import { lesson } from './lesson.ts';
@@ -40,12 +41,14 @@ export const model = defineModel({
     { file: 'MCZoneTransfer.cfg', expect: ok(428, 2380, 13) },
     { file: 'MCZoneTransferLiveness.cfg', expect: ok(428, 1952, 13) },
     { file: 'MCRecordTypes.cfg', expect: ok(108, 1189, 6) },
+    { file: 'MCCnameChain.cfg', expect: ok(43, 215, 3) },
   ],
   mapping,
   mappings: [
     { mapping: lookupMapping, config: 'MCDnsLookupReplay.cfg' },
     { mapping: transferMapping, config: 'MCZoneTransferReplay.cfg' },
     { mapping: typesMapping, config: 'MCRecordTypes.cfg' },
+    { mapping: chainMapping, config: 'MCCnameChainReplay.cfg' },
   ],
   replay: {
     config: 'MCDnsResolutionReplay.cfg',

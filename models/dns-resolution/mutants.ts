@@ -252,6 +252,7 @@ export const mutants: readonly Mutant[] = [
       patch(resolver, 'reply', 'until - state.now', 'left ?? until - state.now'),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCCnameChainBrokenFrozen.cfg', 'ChainExpiresInv'),
   },
   {
     name: 'a referral is read back from the cache',

@@ -6,6 +6,7 @@ import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { checksOf } from './properties.ts';
+import { samplingMapping } from './sampling-mapping.ts';
 import { scenarios } from './scenarios.ts';
 import { dropping, marking, replayed, running, setting } from './scopes.ts';
 import { settings } from './settings.ts';
@@ -46,8 +47,10 @@ export const model = defineModel({
     },
     { file: 'MCFairShare.cfg', expect: ok(729, 1_458, 1) },
     { file: 'MCFairShareBrokenSubtract.cfg', expect: { violation: 'FairInTheLimitProp' } },
+    { file: 'MCRttSampling.cfg', expect: ok(107, 764, 7) },
   ],
   mapping,
+  mappings: [{ mapping: samplingMapping, config: 'MCRttSamplingReplay.cfg' }],
   invariants: fixed.invariants,
   // The scopes of refine have one client, and other options.
   stepProperties: fixed.stepProperties.map((property) => ({

@@ -134,6 +134,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The RTO becomes far too short, and spurious timeouts slow the transfer down.',
     code: [patch(sender, 'send', ' && last > flow.recover', '')],
     shownBy: 'duplicate ACKs after a spurious timeout show no loss',
+    spec: brokenSpec('MCRttSamplingBrokenAnyPacket.cfg', 'KarnInv'),
   },
   {
     name: 'an idle sender keeps its window',

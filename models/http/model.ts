@@ -8,6 +8,7 @@ import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
+import { preconditionMapping } from './precondition-mapping.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { resourcesOfEitherKind } from './resources.ts';
 import { scenarios } from './scenarios.ts';
@@ -54,8 +55,11 @@ export const model = defineModel({
       file: 'MCHttpConnectionDebugUnknownButDone.cfg',
       expect: { violation: 'DebugUnknownButDone', states: 5 },
     },
+    { file: 'MCPreconditions.cfg', expect: ok(16, 19_320, 6) },
+    { file: 'MCPreconditionsBrokenWeak.cfg', expect: { violation: 'MatchProtectsInv' } },
   ],
   mapping,
+  mappings: [{ mapping: preconditionMapping, config: 'MCPreconditionsReplay.cfg' }],
   invariants,
   stepProperties,
   timed: timedOf(documented),

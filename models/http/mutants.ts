@@ -102,6 +102,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCPreconditionsBrokenText.cfg', 'MatchSufficesInv'),
   },
   {
     name: 'HEAD is not implemented',
@@ -161,6 +162,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCPreconditionsBrokenDateFirst.cfg', 'NotModifiedIsTrueInv'),
   },
   {
     name: 'the origin prefers Transfer-Encoding, and the proxy Content-Length',

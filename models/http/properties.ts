@@ -38,7 +38,10 @@ function registerOf(resource: Resource | undefined, hasLifecycle: boolean): Regi
 }
 
 /** The response of the handler, sent or queued; undefined if it was discarded. */
-function responseTo(step: NodeStep<Server>, { client, connection, place }: Work) {
+export function responseTo(
+  step: Pick<NodeStep<Server>, 'event' | 'effects' | 'before' | 'after'>,
+  { client, connection, place }: Work,
+) {
   const end = step.before.connections.get(client);
   if (end?.number !== connection || end.queue[place - 1 - end.answered] !== 'pending') return;
   const queued = step.after.connections.get(client)?.queue ?? [];

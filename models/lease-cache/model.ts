@@ -13,6 +13,7 @@ import { scenarios } from './scenarios.ts';
 import { keysOf, settings } from './settings.ts';
 import { soak } from './soak.ts';
 import { delayTicks, documented, timedOf } from './timed.ts';
+import { timerMapping } from './timer-mapping.ts';
 import { anything, each, get, put, settled } from './workload.ts';
 
 const pair = { cache, database, clients: ['alice', 'bob'], capacity: 1 };
@@ -37,9 +38,13 @@ export const model = defineModel({
     { file: 'MCLeaseCacheDebugBehind.cfg', expect: { violation: 'DebugBehind', states: 5 } },
     { file: 'MCLeaseCacheDebugTooLate.cfg', expect: { violation: 'DebugTooLate', states: 5 } },
     { file: 'MCInvalidationDaemon.cfg', expect: ok(144, 697, 11) },
+    { file: 'MCDaemonTimer.cfg', expect: ok(54, 300, 9) },
   ],
   mapping,
-  mappings: [{ mapping: daemonMapping(keysOf), config: 'MCInvalidationDaemonReplay.cfg' }],
+  mappings: [
+    { mapping: daemonMapping(keysOf), config: 'MCInvalidationDaemonReplay.cfg' },
+    { mapping: timerMapping, config: 'MCDaemonTimerReplay.cfg' },
+  ],
   invariants,
   stepProperties,
   timed: timedOf(documented),

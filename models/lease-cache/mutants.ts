@@ -143,6 +143,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'Under steady writes, the key of a crashed writer stays stale.',
     code: [patch(database, 'write', 'state.due.size === 0', 'true')],
     shownBy: 'soak',
+    spec: brokenSpec('MCDaemonTimerBrokenRestart.cfg', 'SentEveryPeriodInv'),
   },
   {
     name: 'the confirmation of an earlier write counts for the last one',

@@ -11,6 +11,7 @@ import { optionScenarios } from './option-scenarios.ts';
 import { invariants, stepProperties } from './properties.ts';
 import { removalMapping } from './removal-mapping.ts';
 import { removalScenarios } from './removal-scenarios.ts';
+import { retryMapping } from './retry-mapping.ts';
 import { retryScenarios } from './retry-scenarios.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
@@ -53,11 +54,15 @@ export const model = defineModel({
     { file: 'MCCasPaxosBrokenWaitFree.cfg', expect: { violation: 'WaitFreeProp' } },
     { file: 'MCRemoval.cfg', expect: ok(982, 5_598, 13) },
     { file: 'MCRemovalDebugAbsent.cfg', expect: { violation: 'DebugNeverAbsent', states: 6 } },
+    { file: 'MCContention.cfg', expect: ok(740, 841, 166) },
+    { file: 'MCContentionSlow.cfg', expect: ok(19_532, 30_807, 172) },
+    { file: 'MCContentionThreeLarge.cfg', expect: ok(75_549, 97_650, 361) },
   ],
   mapping,
   mappings: [
     { mapping: removalMapping, config: 'MCRemovalReplay.cfg' },
     { mapping: singleDecreeMapping, config: 'MCPaxosReplay.cfg' },
+    { mapping: retryMapping, config: 'MCProposerRetriesReplay.cfg' },
   ],
   fairness: { retransmits: true },
   invariants: [...invariants, ...collectorInvariants],

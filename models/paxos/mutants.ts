@@ -197,6 +197,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The proposer that loses a duel starves, and its client gets no answer.',
     code: [patch(client, 'receiveRefused', `cause !== 'refusal'`, `cause === 'call'`)],
     shownBy: 'Bob has written since, and Alice still learns that her compare-and-set has succeeded',
+    spec: brokenSpec('MCContentionBrokenStaleRound.cfg', 'NoStarvationInv'),
   },
   {
     name: 'a request gives way to a ballot with priority only until its own timeout',

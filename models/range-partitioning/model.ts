@@ -1,6 +1,7 @@
 /** Range partitioning: the configurations, mappings, scopes and minimum evidence of its verification. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { rangePartitioning } from '../../impl/range-partitioning/range-partitioning.ts';
+import { catchUpMapping } from './catch-up-mapping.ts';
 import { compaction } from './compaction.ts';
 import { condition } from './condition.ts';
 import { equivalents } from './equivalents.ts';
@@ -40,11 +41,13 @@ export const model = defineModel({
     },
     { file: 'MCRangeMoveDebugOrphan.cfg', expect: { violation: 'DebugNoOrphan', states: 7 } },
     { file: 'MCSplitMergeDebugOld.cfg', expect: { violation: 'DebugNewestRanges', states: 2 } },
+    { file: 'MCCatchUp.cfg', expect: ok(265, 2_064, 8) },
   ],
   mapping,
   mappings: [
     { mapping: splitMergeMapping(keysOf), config: 'MCSplitMergeReplay.cfg' },
     { mapping: scanMapping, config: 'MCRangeScanReplay.cfg' },
+    { mapping: catchUpMapping, config: 'MCCatchUpReplay.cfg' },
   ],
   invariants,
   stepProperties,

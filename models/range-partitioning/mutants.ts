@@ -167,6 +167,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The busiest range cannot be moved off its overloaded server.',
     code: [patch(backlog, 'acknowledged', 'isStalled || 2 * written.size > pass.length', 'false')],
     shownBy: 'soak',
+    spec: brokenSpec('MCCatchUpBrokenNeverStalled.cfg', 'BusyRangeMovesProp'),
   },
   {
     name: 'the former owner serves a page after it has deleted the range',

@@ -52,7 +52,7 @@ export const settings = defineSettings({
         ranges: layout.cut === 1 ? [upper] : [['', 's2'], upper],
         ...withoutDefaults(options, { batch: 100, giveUpAfter: 1000, lookAfter: 20 }),
       }),
-      constants: { Server: new Set(servers), Cut: layout.cut },
+      constants: { Server: new Set(servers), Cut: layout.cut, Batch: options.batch },
       timed: timed(options.lookAfter),
       invariants: [
         ...invariants,

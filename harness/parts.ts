@@ -6,6 +6,7 @@ import { unknownTags } from './conformance/explain/spec-tags.ts';
 import type { Model, ModelConfig, RefineScope } from './conformance/model.ts';
 import {
   type AutomaticOptions,
+  type MutantCheckpoint,
   mutateAutomatically,
 } from './conformance/mutants/automatic/automatic.ts';
 import { branchesTaken } from './conformance/mutants/branch-coverage.ts';
@@ -65,6 +66,8 @@ export interface MutateModelOptions extends RandomOptions {
   readonly sample?: boolean | undefined;
   /** Check only this share of the mutants. Its verdict is not that of the model. */
   readonly share?: Share | undefined;
+  /** Resumes the automatic mutants of an earlier run. */
+  readonly checkpoint?: MutantCheckpoint | undefined;
 }
 
 export interface CheckModelOptions {
@@ -269,10 +272,10 @@ export async function mutateModel(
   const named = await mutateByName(model, home, { ...options, ...specs });
   // Automatic mutants need `equivalents`, because a survivor that is not a bug must be listed there.
   if (home.model === undefined || model.equivalents === undefined) return named;
-  const { seed, thorough, sample, share, onProgress } = options;
+  const { seed, thorough, sample, share, checkpoint, onProgress } = options;
   const living = sample === true ? sampled : 0;
   const automatic = await mutateModelAutomatically(model, home, {
-    ...(thorough === true ? {} : { effort: 'sample', living, side: 'code' }),
+    ...(thorough === true ? { checkpoint } : { effort: 'sample', living, side: 'code' }),
     seed,
     share,
     onProgress,
@@ -313,7 +316,7 @@ export type AutomaticBudget = PartOptions &
 export async function mutateModelAutomatically(
   model: Model,
   home: Home,
-  options: AutomaticBudget & Partial<LoadedSpecs> = {},
+  options: AutomaticBudget & Partial<LoadedSpecs> & Pick<AutomaticOptions, 'checkpoint'> = {},
 ): Promise<AutomaticResult> {
   if (home.model === undefined)
     throw new HomeError('automatic mutants need `home.model`, the file that exports `model`');

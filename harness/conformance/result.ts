@@ -390,6 +390,8 @@ export interface AutomaticResult {
   readonly mutants: readonly AutomaticMutant[];
   /** Entries of the model's `equivalents` that name no mutant, or a mutant that is killed. */
   readonly misjudged: readonly string[];
+  /** How many of `mutants` an earlier run checked. `seconds` includes their time. */
+  readonly cached?: number;
   /** A history that was found with a mutant, and that the unmutated code fails too. It decides the verdict. */
   readonly failure?: Failure;
 }

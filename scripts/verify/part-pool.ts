@@ -54,7 +54,7 @@ export interface PartJob {
   readonly options: Pick<
     VerifyPartOptions,
     'thorough' | 'twice' | 'sample' | 'seed' | 'coverage' | 'details' | 'share'
-  >;
+  > & { readonly fresh?: boolean };
   /** Replaces `options` if the part runs as its own command. */
   readonly alone?: AloneOptions;
 }

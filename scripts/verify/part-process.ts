@@ -11,6 +11,7 @@ import { commandErrorOf } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { type LocatedModel, locateModel } from '../models/located-model.ts';
 import { blamed } from '../models/model-error.ts';
+import { checkpointOf } from './mutant-checkpoint.ts';
 import type { AloneOptions, Message, PartJob } from './part-pool.ts';
 import {
   runAnalyses,
@@ -75,6 +76,7 @@ async function perform(
       { ...model, home },
       {
         ...options,
+        checkpoint: checkpointOf({ protocol, part, options }, model, asked),
         onProgress: (_, name, now) => onProgress(name, now),
       },
     );

@@ -66,12 +66,14 @@ export function protocolLines(result: ProtocolResult, showsAll: boolean): readon
   ];
 }
 
-function cachedNote({ kept = {} }: ProtocolResult): string {
-  const [first] = Object.values(kept).sort();
-  if (first === undefined) return '';
-  return colors.dim(
-    `  cached: ${Object.keys(kept).join(', ')} (${first.slice(0, 16).replace('T', ' ')} UTC)`,
-  );
+function cachedNote({ kept = {}, mutants }: ProtocolResult): string {
+  const first = Object.values(kept).sort()[0]?.slice(0, 16).replace('T', ' ');
+  const automatic = mutants.automatic?.cached;
+  const notes = [
+    ...(first === undefined ? [] : [`${Object.keys(kept).join(', ')} (${first} UTC)`]),
+    ...(automatic === undefined ? [] : [plural(automatic, 'automatic mutant')]),
+  ];
+  return notes.length === 0 ? '' : colors.dim(`  cached: ${notes.join(', ')}`);
 }
 
 function isNotable(part: Part, result: ProtocolResult): boolean {

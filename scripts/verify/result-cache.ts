@@ -40,7 +40,7 @@ export interface ProgramSources {
 declare const __dirname: string;
 
 /** Read from the file that bin/bundle.js writes. Without that file nothing is cached. */
-const ownSources = ((): ProgramSources => {
+export const ownSources = ((): ProgramSources => {
   const file = typeof __dirname === 'string' ? join(__dirname, 'sources.json') : '';
   return { root, files: JSON.parse(textOf(file) ?? '{}') };
 })();
@@ -70,13 +70,18 @@ export function cachedResults(sources = ownSources): (job: PartJob) => CachedRes
 export function resultCacher(sources = ownSources): (job: PartJob) => (result: PartResult) => void {
   let hashes = new Map<string, string>();
   return (job) => {
-    const key = keyOf(job, sources, hashes);
+    const key = isCheckpointed(job) ? undefined : keyOf(job, sources, hashes);
     return (result) => {
       hashes = new Map();
       if (key === undefined || keyOf(job, sources, hashes) !== key) return;
       if (isOk(result)) store(job, { key, at: new Date().toISOString(), result }, sources);
     };
   };
+}
+
+/** Workers divide this part, so it is cached by mutant instead (mutant-checkpoint.ts). */
+export function isCheckpointed({ part, options }: PartJob): boolean {
+  return part === 'mutants' && options.thorough === true;
 }
 
 /** The list of what is not checked has no verdict. */
@@ -96,30 +101,32 @@ function store(job: PartJob, cached: CachedResult, sources: ProgramSources): voi
   }
 }
 
-const folderOf = (sources: ProgramSources): string =>
+export const folderOf = (sources: ProgramSources): string =>
   join(sources.root, 'node_modules', '.cache', 'lockstep-results');
 
-function fileOf({ protocol, part }: PartJob, sources: ProgramSources): string {
-  return join(folderOf(sources), `${protocol}.${part}.json`);
+function fileOf({ protocol, part, options }: PartJob, sources: ProgramSources): string {
+  const effort = options.thorough === true ? '.thorough' : '';
+  return join(folderOf(sources), `${protocol}.${part}${effort}.json`);
 }
 
 /**
  * The cache key. Undefined if the job's inputs are unknown, or if a source has changed since it was
- * bundled.
+ * bundled. The file `ignored` is left out.
  */
-function keyOf(
+export function keyOf(
   { protocol, part, options }: PartJob,
   sources: ProgramSources,
   hashes: Map<string, string>,
+  ignored?: string,
 ): string | undefined {
   const program = programOf(protocol, sources);
-  // A thorough run takes another seed each time.
-  if (program === undefined || options.thorough === true) return undefined;
+  if (program === undefined) return undefined;
   const hash = createHash('sha256');
-  const { twice, sample, seed, coverage } = options;
-  const asked = [part, twice, sample, seed, coverage];
+  const { twice, sample, seed, coverage, thorough } = options;
+  const asked = [part, twice, sample, seed, coverage, thorough];
   hash.update(JSON.stringify([process.version, process.arch, workerFlags, asked]));
   for (const path of [...program, ...textsOf(protocol, sources.root)]) {
+    if (path === ignored) continue;
     const now = hashOf(join(sources.root, path), hashes);
     if (now !== (sources.files[path]?.hash ?? now)) return undefined;
     hash.update(`${path} ${now}\n`);

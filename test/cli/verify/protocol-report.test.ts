@@ -35,6 +35,14 @@ test('a protocol is one line, under it what went wrong or is remarked, or all of
   expect(told({ ...lamp, check: [], mutants, verdict: 'vacuous' })).toEqual(['check', 'mutants']);
 });
 
+test('the summary line names the cached parts and counts the cached mutants', () => {
+  const kept = { check: '2030-01-02T03:04:05Z', replay: '2030-01-01T10:20:30Z' };
+  const mutants = { ...lamp.mutants, automatic: { cached: 1_200 } } as typeof lamp.mutants;
+  expect(protocolLines({ ...lamp, kept, mutants }, false)).toEqual([
+    '[ok] lamp  7.10 s  cached: check, replay (2030-01-01 10:20 UTC), 1,200 automatic mutants',
+  ]);
+});
+
 test('a result other than the recorded one is reported with every difference and its trace', () => {
   const differences = ['depth 8, expected 9'];
   const text = partLines('check', [{ ...passing, differences, story: 'State 1\nState 2' }]);

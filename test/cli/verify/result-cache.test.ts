@@ -1,8 +1,10 @@
 /** A result is given again only while all that it depends on is the same: each kind of edit once. */
 import { createHash } from 'node:crypto';
 import fs, {
+  appendFileSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   utimesSync,
@@ -12,13 +14,15 @@ import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Model } from '../../../harness/conformance/model.ts';
-import type { RefineResult } from '../../../harness/conformance/result.ts';
+import type { AutomaticMutant, RefineResult } from '../../../harness/conformance/result.ts';
+import { filesBelow } from '../../../harness/files.ts';
 import { loadFor } from '../../../harness/home.ts';
 import { verifyPart } from '../../../harness/verify.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
 import { root as repository } from '../../../scripts/repository.ts';
+import { checkpointOf } from '../../../scripts/verify/mutant-checkpoint.ts';
 import type { PartJob } from '../../../scripts/verify/part-pool.ts';
 import {
   cachedResults,
@@ -32,6 +36,7 @@ const texts: Readonly<Record<string, string>> = {
   'harness/verify.ts': 'harness',
   'harness/judge.ts': 'another verb',
   'models/lamp/model.ts': 'model',
+  'models/lamp/equivalents.ts': 'equivalents',
   'models/other/model.ts': 'other model',
   'impl/lamp/lamp.ts': 'code',
   'impl/lamp/notes.ts': 'code that nobody imports',
@@ -46,7 +51,7 @@ const texts: Readonly<Record<string, string>> = {
 
 const imports: Readonly<Record<string, readonly string[]>> = {
   'scripts/verify/part-process.ts': ['harness/verify.ts', 'node_modules/a/index.js'],
-  'models/lamp/model.ts': ['impl/lamp/lamp.ts'],
+  'models/lamp/model.ts': ['impl/lamp/lamp.ts', 'models/lamp/equivalents.ts'],
   'impl/lamp/lamp.ts': ['impl/shared.ts'],
 };
 
@@ -92,6 +97,7 @@ test.each([
   'scripts/verify/part-process.ts',
   'harness/verify.ts',
   'models/lamp/model.ts',
+  'models/lamp/equivalents.ts',
   'impl/lamp/lamp.ts',
   'impl/lamp/notes.ts',
   'impl/shared.ts',
@@ -146,6 +152,103 @@ test('other options are another question', () => {
   for (const options of [{ seed: 7 }, { twice: true }, { sample: true }, { thorough: true }])
     expect(found({ ...job, options })).toBeUndefined();
   expect(found({ ...job, part: 'replay' })).toBeUndefined();
+});
+
+test('a thorough result is cached for its seed, beside the default one', () => {
+  const thorough = { ...job, options: { thorough: true, seed: 7 } };
+  const larger = { ...good, worlds: 30 };
+  resultCacher(bundled())(job)(good);
+  resultCacher(bundled())(thorough)(larger);
+  expect([found(), found(thorough)]).toEqual([good, larger]);
+  expect(found({ ...job, options: { thorough: true, seed: 8 } })).toBeUndefined();
+});
+
+describe('the mutants of a thorough run', () => {
+  const thorough: PartJob = { ...job, part: 'mutants', options: { thorough: true, seed: 7 } };
+  const survivor = { key: 'a', status: 'survived' } as AutomaticMutant;
+  const killed = { key: 'b', status: 'killed' } as AutomaticMutant;
+  const open = (options = {}, equivalents = {}, hasOtherInputs = false) =>
+    checkpointOf(
+      { ...thorough, options: { ...thorough.options, ...options } },
+      { equivalents },
+      () => hasOtherInputs,
+      bundled(),
+    );
+
+  test('are not cached by share', () => {
+    const share = { index: 0, count: 2 };
+    resultCacher(bundled())({ ...thorough, options: { ...thorough.options, share } })(good);
+    expect(found(thorough)).toBeUndefined();
+  });
+
+  test('are resumed by any number of workers', () => {
+    open({ share: { index: 0, count: 2 } })?.add(survivor);
+    open({ share: { index: 1, count: 2 } })?.add(killed);
+    expect(['a', 'b', 'c'].map((key) => open()?.get(key))).toEqual([survivor, killed, undefined]);
+  });
+
+  test.each([{ seed: 8 }, { fresh: true }, { thorough: false }])(
+    'are not resumed with %j, and are kept',
+    (options) => {
+      open()?.add(survivor);
+      expect(open(options)?.get('a')).toBeUndefined();
+      open(options)?.add(killed);
+      expect(open()?.get('a')).toEqual(survivor);
+    },
+  );
+
+  test.each(['harness/verify.ts', 'models/lamp/model.ts', 'impl/shared.ts', 'specs/lamp/Lamp.cfg'])(
+    'are not resumed after an edit of %s',
+    (path) => {
+      open()?.add(killed);
+      write(path, 'edited');
+      expect(open()?.get('b')).toBeUndefined();
+    },
+  );
+
+  test('are checked again only if their entry in equivalents.ts changes', () => {
+    open()?.add(survivor);
+    open()?.add(killed);
+    write('models/lamp/equivalents.ts', 'edited');
+    const resumed = open({}, { a: 'why' });
+    expect([resumed?.get('a'), resumed?.get('b')]).toEqual([undefined, killed]);
+    resumed?.add({ ...survivor, status: 'equivalent' });
+    expect(open({}, { a: 'why' })?.get('a')?.status).toBe('equivalent');
+    expect(open()?.get('a')).toEqual(survivor);
+  });
+
+  test.each(['specs/lamp/Lamp.tla', 'models/lamp/equivalents.ts'])(
+    'are not stored once %s has changed during the run',
+    (path) => {
+      const running = open();
+      write(path, 'edited');
+      running?.add(survivor);
+      write(path, texts[path] as string);
+      running?.add(killed);
+      expect([open()?.get('a'), open()?.get('b')]).toEqual([undefined, undefined]);
+    },
+  );
+
+  test('are not stored if a specification has read a file', () => {
+    open({}, {}, true)?.add(killed);
+    expect(open()?.get('b')).toBeUndefined();
+  });
+
+  test.each(['{"mutant":{"ke', 'null', '{}'])('are resumed in spite of the line %s', (line) => {
+    open()?.add(survivor);
+    const folder = join(root, 'node_modules/.cache/lockstep-results');
+    appendFileSync(join(folder, readdirSync(folder)[0] as string), `\n${line}`);
+    open()?.add(killed);
+    expect([open()?.get('a'), open()?.get('b')]).toEqual([survivor, killed]);
+  });
+
+  test('may ignore equivalents.ts, because it exports nothing else', async () => {
+    const files = filesBelow(join(repository, 'models'), 'equivalents.ts').filter(
+      (path) => !path.includes(join('models', 'lib')),
+    );
+    const exported = await Promise.all(files.map(async (path) => Object.keys(await import(path))));
+    expect(new Set(exported.flat())).toEqual(new Set(['equivalents']));
+  });
 });
 
 test('a failure is not cached', () => {

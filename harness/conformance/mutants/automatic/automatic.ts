@@ -36,7 +36,13 @@ import {
   usualStepsMax,
 } from './step-limit.ts';
 import { typeErrors } from './type-check.ts';
-import { withVerdict } from './verdict.ts';
+import { cachedOf, withVerdict } from './verdict.ts';
+
+/** Stores the result of each mutant, so that a later run with the same inputs need not check it again. */
+export interface MutantCheckpoint {
+  get(key: string): AutomaticMutant | undefined;
+  add(mutant: AutomaticMutant): void;
+}
 
 export interface AutomaticOptions {
   readonly host: ModuleHost;
@@ -64,6 +70,7 @@ export interface AutomaticOptions {
   readonly onProgress?: OnProgress | undefined;
   /** Called with each result as soon as it is known, because a full run takes minutes. */
   readonly onMutant?: ((mutant: AutomaticMutant) => void) | undefined;
+  readonly checkpoint?: MutantCheckpoint | undefined;
   /** Milliseconds, from any origin. */
   readonly clock?: () => number;
 }
@@ -94,7 +101,7 @@ export async function mutateAutomatically(
   model: Model,
   options: AutomaticOptions,
 ): Promise<AutomaticResult> {
-  const { clock = () => performance.now(), seed = defaultSeed } = options;
+  const { clock = () => performance.now(), seed = defaultSeed, checkpoint } = options;
   const begun = clock();
   const elapsed = () => (clock() - begun) / 1000;
   const compiler = await loadCompiler();
@@ -107,28 +114,38 @@ export async function mutateAutomatically(
   const { seconds: secondsMax = Number.POSITIVE_INFINITY, living = sample.length } = options;
   const checkedCount = () => mutants.filter(({ status }) => status !== 'stillborn').length;
   const isOver = () => elapsed() > secondsMax || checkedCount() >= living;
+  const check = async (edit: Sided, typeError: string | undefined): Promise<AutomaticMutant> => {
+    const start = clock();
+    const failuresBefore = failures.length;
+    const result = await statusOf(edit, typeError, context);
+    const { file, line, key, side, operator } = edit;
+    const at = { file, line, column: 1 };
+    const mutant = { key, side, operator, at, ...result, seconds: (clock() - start) / 1000 };
+    // A checkpoint holds no failure of the unmutated code, so a resumed run must find it again.
+    if (failures.length === failuresBefore) checkpoint?.add(mutant);
+    return mutant;
+  };
+  const resumed: AutomaticMutant[] = [];
   // Mutants are type-checked in batches.
   for (const batch of batches(sample, Math.min(batchSize, 2 * living))) {
     if (isOver()) break;
-    const errors = await typeErrors(typeInput(batch, options));
+    const unchecked = batch.filter(({ key }) => checkpoint?.get(key) === undefined);
+    const errors = await typeErrors(typeInput(unchecked, options));
     for (const edit of batch) {
       if (isOver()) break;
-      const detail = edit.key;
       const done = options.living === undefined ? mutants.length : checkedCount();
-      options.onProgress?.({ done, total: living, unit: 'mutants', detail });
-      const start = clock();
-      const result = await statusOf(edit, errors.get(edit.key), context);
-      const { file, line, key, operator } = edit;
-      const at = { file, line, column: 1 };
-      const seconds = (clock() - start) / 1000;
-      const mutant = { key, side: edit.side, operator, at, ...result, seconds };
+      options.onProgress?.({ done, total: living, unit: 'mutants', detail: edit.key });
+      const stored = checkpoint?.get(edit.key);
+      if (stored !== undefined) resumed.push(stored);
+      const mutant = stored ?? (await check(edit, errors.get(edit.key)));
       mutants.push(mutant);
       options.onMutant?.(mutant);
     }
   }
   const misjudged = misjudgedOf(model, all, mutants, options.side);
   const generated = { code: countOf(all, 'code'), spec: countOf(all, 'spec') };
-  const findings = { seconds: elapsed(), seed, generated, mutants, misjudged };
+  const seconds = resumed.reduce((sum, mutant) => sum + mutant.seconds, elapsed());
+  const findings = { seconds, seed, generated, mutants, misjudged, ...cachedOf(resumed.length) };
   return withVerdict(findings, failures, options.effort ?? 'full');
 }
 

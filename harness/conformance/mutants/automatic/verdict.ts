@@ -25,6 +25,11 @@ export function withVerdict(
     : { verdict: verdictOfFailure(failure), ...findings, failure };
 }
 
+/** The field `cached`, which is absent if it is 0. */
+export function cachedOf(cached: number): Pick<AutomaticResult, 'cached'> {
+  return cached === 0 ? {} : { cached };
+}
+
 function verdictOf({ mutants, misjudged }: Findings, scoreMin: number): Verdict {
   const code = mutants.filter(({ side }) => side === 'code');
   const { noticed, of } = scoreOf(code);
@@ -43,6 +48,7 @@ export function combineAutomatic(shares: readonly AutomaticResult[]): AutomaticR
     generated,
     mutants: interleaved(shares.map(({ mutants }) => mutants)),
     misjudged: [...new Set(shares.flatMap(({ misjudged }) => misjudged))].sort(),
+    ...cachedOf(shares.reduce((sum, { cached = 0 }) => sum + cached, 0)),
   };
   return withVerdict(
     findings,

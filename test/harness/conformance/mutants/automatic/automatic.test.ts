@@ -12,6 +12,7 @@ import {
   metered,
 } from '../../../../../harness/conformance/mutants/automatic/step-limit.ts';
 import type { ModuleHost } from '../../../../../harness/conformance/mutants/module-graph.ts';
+import type { AutomaticMutant } from '../../../../../harness/conformance/result.ts';
 import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
 import { cases, isWhole } from '../../../../effort.ts';
 import { model } from '../../tally-mutants.ts';
@@ -50,7 +51,30 @@ const planted = (find: string, replace: string): ModuleHost => ({
   },
 });
 
+function checkpointOf(...mutants: AutomaticMutant[]) {
+  const stored = new Map(mutants.map((mutant) => [mutant.key, mutant]));
+  const added: AutomaticMutant[] = [];
+  const add = (mutant: AutomaticMutant) => added.push(mutant);
+  return { get: (key: string) => stored.get(key), add, added };
+}
+
 describe('automatic mutants', () => {
+  it('resume from a checkpoint, with the result of an uninterrupted run', async () => {
+    const asked = { only: 'finish:', effort: 'sample' } as const;
+    const first = checkpointOf();
+    const whole = await run({ ...asked, checkpoint: first });
+    expect(first.added).toEqual(whole.mutants);
+    expect(whole).not.toHaveProperty('cached');
+    const [done, ...rest] = first.added as [AutomaticMutant, ...AutomaticMutant[]];
+    const checkpoint = checkpointOf({ ...done, seconds: 3_600 });
+    const resumed = await run({ ...asked, checkpoint });
+    expect(rest.length).toBeGreaterThan(0);
+    expect(checkpoint.added.map(({ key }) => key)).toEqual(rest.map(({ key }) => key));
+    expect(fates(resumed)).toEqual(fates(whole));
+    expect(resumed).toMatchObject({ verdict: whole.verdict, cached: 1 });
+    expect(resumed.seconds).toBeGreaterThan(3_600);
+  });
+
   it('are killed, each by the expected check', async () => {
     const swapped = await run({ only: 'handle: log, answer => answer, log' });
     expect(fates(swapped)).toEqual([
@@ -88,19 +112,21 @@ describe('automatic mutants', () => {
     ]);
   });
 
-  it('report a history that the unmutated code fails too as a violation', async () => {
+  it('report a history that the unmutated code fails too as a violation, also when resumed', async () => {
     const never = stepProperty(
       'no message is delivered',
       () => true,
       ({ event }) => event.type !== 'deliver',
     );
     const wrong = { ...model, stepProperties: [never] };
-    const result = await mutateAutomatically(wrong, {
-      ...options,
-      only: 'finish:',
-      effort: 'sample',
-    });
-    expect(result).toMatchObject({ verdict: 'violation', failure: { name: never.name } });
+    const first = checkpointOf();
+    const asked = { ...options, only: 'finish:', effort: 'sample' } as const;
+    const violation = { verdict: 'violation', failure: { name: never.name } };
+    expect(await mutateAutomatically(wrong, { ...asked, checkpoint: first })).toMatchObject(
+      violation,
+    );
+    const checkpoint = checkpointOf(...first.added);
+    expect(await mutateAutomatically(wrong, { ...asked, checkpoint })).toMatchObject(violation);
   });
 
   it('meet the soak before they count as survivors', async () => {

@@ -29,6 +29,13 @@ test('a wrong entry of equivalents that every share reports is listed once', () 
   });
 });
 
+test('the cached mutants of all shares are counted', () => {
+  const fresh = share('ok', 20, 0);
+  const resumed = share('ok', 20, 0, { cached: 3 });
+  expect(combineAutomatic([resumed, fresh, resumed]).cached).toBe(6);
+  expect(combineAutomatic([fresh, fresh])).not.toHaveProperty('cached');
+});
+
 test('the shortest failure of the unmutated code decides the verdict', () => {
   const failing = (length: number) =>
     share('violation', 20, 0, { failure: { kind: 'invariant', events: Array(length).fill(0) } });

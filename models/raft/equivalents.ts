@@ -118,7 +118,6 @@ const sameResult = {
     anyOrder,
   'service.ts withLimit: ...entriesFrom(server, server.applied + 1, lastIndex(server)), { term: 0, command } => { term: 0, command }, ...entriesFrom(server, server.applied + 1, lastIndex(server))':
     anyOrder,
-  'chunks.ts layoutOf: layouts.set(machine, layout); => ;': 'the cache changes no result',
   'embedded-server.ts raftStep: push => unshift': 'the list is still empty',
   "embedded-server.ts leadingTerm: server.role !== 'Leader' || stable.role !== 'Leader' => server.role !== 'Leader'":
     "the stable server leads if it has applied an entry of the leader's term",

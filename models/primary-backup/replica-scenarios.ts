@@ -119,6 +119,17 @@ const proposals: readonly Scenario[] = [
   scenario('a silent backup does not rejoin the in-sync set, although it has every entry')
     .from(inSyncSet)
     .expect(lastStep('n1', twoInSync, 'Propose')(...shrunk, ...beats(4)), 'nothing'),
+  scenario('a replica that is no longer assigned does not replace a silent backup')
+    .from(inSyncSet)
+    .expect(
+      lastStep('n1', twoInSync, 'Propose')(
+        membership(1, four, four),
+        have('n4'),
+        membership(2, three, three),
+        ...times(3, () => [have('n2'), 'beat']),
+      ),
+      'Propose n1 n2',
+    ),
 ];
 
 const lacksAll = parted(1, [[1, 1]]);

@@ -38,6 +38,7 @@ const after = (operations: readonly unknown[], valueBytesMax?: number) => (): st
 
 const append = (value: unknown) => ({ type: 'append', key: 'x', value }) as Operation;
 const put = (value: unknown, key: unknown = 'x') => ({ type: 'put', key, value }) as Operation;
+const shortPuts = ['u', 'v', 'w', 'y', 'z'].map((key) => put('a', key));
 const entryOf = (operation: Operation, limit = {}): Entry => ({
   term: 1,
   command: { client: 'c1', number: 1, opened: 0, operation, ...limit },
@@ -54,8 +55,8 @@ function loggedLimit(stored: string, ...pending: readonly Operation[]): string {
 }
 
 /** The limit that a leader logs with an append of `value`, after these operations that are logged but not applied. */
-function limitAfter(pending: readonly Operation[], value: string): string {
-  const options = { ...nodeOptions(cluster), stateMachine: keyValueMachine(300) };
+function limitAfter(pending: readonly Operation[], value: string, valueBytesMax = 300): string {
+  const options = { ...nodeOptions(cluster), stateMachine: keyValueMachine(valueBytesMax) };
   const log = pending.map((operation) => entryOf(operation));
   const before = follower({ self: 's1', ...cluster }, { ...nothingDurable, currentTerm: 1, log });
   const leader: Server = { ...before, role: 'Leader' };
@@ -132,6 +133,10 @@ export const keyValueScenarios: readonly Scenario[] = [
   scenario('a long append is logged with the limit, even for an empty store')
     .from(source)
     .expect(() => limitAfter([], '€'.repeat(100)), '300'),
+  scenario('the oldest of many unapplied entries counts towards the limit of an append')
+    .from('impl/raft/service.ts')
+    .expect(() => limitAfter(shortPuts, 'b', 3_000), 'undefined')
+    .expect(() => limitAfter([put('€'.repeat(1_000)), ...shortPuts], 'b', 3_000), '3000'),
   scenario('malformed operations in an old log keep their meaning, or change nothing')
     .from(source)
     .expect(after([put('a', 5), { type: 'append', key: 5, value: 1 }]), '[null,null] [["5","a1"]]')

@@ -240,6 +240,12 @@ function blameEvaluationError(
   run: Run,
   own: LazySpecCheck,
 ): Blame {
+  // With hidden variables, a world does not determine the state from which the spec's own steps could be tried.
+  if (session.infers)
+    return specOrUndecided(
+      'the specification cannot be evaluated in a state that matches the run',
+      own,
+    );
   const before = run.steps.at(-1)?.before ?? session.initial;
   if (ifDefined(() => session.spec.successors(session.stateOf(before), statesMax)) === undefined) {
     const reason =
@@ -255,6 +261,10 @@ function blameEvaluationError(
       reason: `${reason}; ${describeConsequence(consequence)}`,
       consequence,
     };
+  return specOrUndecided(reason, own);
+}
+
+function specOrUndecided(reason: string, own: LazySpecCheck): Blame {
   const fault = own();
   return fault?.broken === true
     ? { party: 'specification', reason: fault.reason }

@@ -23,6 +23,7 @@ Show == shown' = shown \cup {secret} /\ UNCHANGED secret
 
 Next == (\E c \in Card : Draw(c)) \/ Show
 FewInv == shown # {1, 2, 3}
+UndefinedInv == shown = {} \/ <<>>[secret]
 ====
 `;
 

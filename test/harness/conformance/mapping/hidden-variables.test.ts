@@ -49,6 +49,12 @@ describe('a mapping that hides a variable', () => {
     expect(failure).toMatchObject({ kind: 'invariant', name: 'FewInv' });
   });
 
+  it('reports an evaluation error with the events that lead to it', () => {
+    const { failure } = replay(honest, dealerSpec('INVARIANT UndefinedInv'));
+    expect(failure).toMatchObject({ kind: 'exception', events: [{ input: 'show' }] });
+    expect(failure?.story).toContain('specification threw EvaluationError');
+  });
+
   it('is rejected for a mapped or unknown variable, and by checks that need the whole state', () => {
     const hiding =
       (...hidden: string[]) =>

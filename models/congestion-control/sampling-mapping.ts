@@ -9,6 +9,7 @@ import {
 import type { Client } from '../../impl/congestion-control/client.ts';
 import type { Message } from '../../impl/congestion-control/message.ts';
 import type { Flow } from '../../impl/congestion-control/sender.ts';
+import { environmentStutters } from '../lib/environment-stutters.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
 
 const spec = defineSignature({
@@ -58,14 +59,6 @@ export const samplingMapping = spec.mapping({
     timer: steps,
     input: ({ node }) => (node === watched ? ['Close'] : stutter),
     crash: ({ node }) => (node === watched ? ['Close'] : stutter),
-    restart: stutter,
-    drop: stutter,
-    duplicate: stutter,
-    partition: stutter,
-    heal: stutter,
-    startClock: stutter,
-    elapse: stutter,
-    drift: stutter,
-    pause: stutter,
+    ...environmentStutters,
   },
 });

@@ -10,6 +10,7 @@ import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { nearbySegments } from './nearby-segments.ts';
 import { invariants, stepProperties, timersMatch } from './properties.ts';
+import { retransmissionMapping } from './retransmission-mapping.ts';
 import { run } from './run.ts';
 import { scenarios } from './scenarios.ts';
 import { pair, three } from './scopes.ts';
@@ -35,6 +36,7 @@ export const model = defineModel({
     { file: 'MCTcpConnectionAbort.cfg', expect: ok(2_290, 24_505, 21) },
     { file: 'MCTcpConnectionLiveness.cfg', expect: ok(851, 8_384, 18) },
     { file: 'MCTcpCongestion.cfg', expect: ok(578, 5_580, 11) },
+    { file: 'MCTcpRetransmission.cfg', expect: ok(165, 2_791, 8) },
     { file: 'MCTcpStates.cfg', expect: ok(19, 2_079, 6) },
     { file: 'MCTcpStream.cfg', expect: ok(3_294, 16_115, 24) },
     { file: 'MCTcpStreamLiveness.cfg', expect: ok(1_852, 13_217, 21) },
@@ -52,6 +54,7 @@ export const model = defineModel({
   mappings: [
     { mapping: statesMapping, config: 'MCTcpStatesReplay.cfg' },
     { mapping: congestionMapping, config: 'MCTcpCongestionReplay.cfg' },
+    { mapping: retransmissionMapping, config: 'MCTcpRetransmissionReplay.cfg' },
   ],
   invariants,
   stepProperties: [...stepProperties, timersMatch, nearbySegments],

@@ -110,6 +110,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'a retransmitted segment gives no RTT sample',
+    spec: brokenSpec('MCTcpRetransmissionBrokenKarn.cfg', 'KarnInv'),
   },
   {
     name: 'a partial ACK retransmits nothing',
@@ -117,6 +118,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'Each lost segment costs a timeout of its own, so a short outage stalls a transfer for minutes.',
     code: [patch(sender, 'learn', 'isReopened || isPartial', 'isReopened')],
     shownBy: 'one timeout repairs two losses',
+    spec: brokenSpec('MCTcpRetransmissionBrokenPartialAck.cfg', 'RecoveryContinuesInv'),
   },
   {
     name: 'the RTO is not reinitialized after a lost SYN',
@@ -124,6 +126,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'On a slow path, the first data is retransmitted although it was not lost.',
     code: [patch(handshake, 'establish', 'Math.min(most, 3 * least)', 'least')],
     shownBy: 'a SYN discovers a half-open connection',
+    spec: brokenSpec('MCTcpRetransmissionBrokenLostSyn.cfg', 'SlowPathProp'),
   },
   {
     name: 'any data from the peer restarts the retransmission timer',

@@ -67,6 +67,8 @@ export const settings = defineSettings({
         Mss: limits.segmentBytes,
         InitialWindow: initialWindow,
         Threshold: duplicateThreshold,
+        MinRto: rest.timeout.least,
+        MaxRto: rest.timeout.most,
       },
     };
   },

@@ -50,7 +50,7 @@ export const invariants: readonly NodeInvariant[] = [
   ),
 ];
 
-function variantFor({ pages }: Cache, request: Request): Stored | undefined {
+export function variantFor({ pages }: Cache, request: Request): Stored | undefined {
   const variants = isPlainGet(request) ? pages.get(request.uri) : [];
   return variants?.find((one) => isSameVariant(one.response, one.request, request));
 }
@@ -92,7 +92,7 @@ const endedIn = cached((step: Step): Ended | undefined => {
   return { open, response, hasFailed: given.status >= 500 };
 });
 
-function arrivedIn(step: Step): Asker | undefined {
+export function arrivedIn(step: Pick<Step, 'node' | 'event' | 'effects'>): Asker | undefined {
   if (step.event.type === 'call')
     return { node: step.node, id: '', request: step.event.operation as Request };
   const message = received(step, 'Request');

@@ -56,6 +56,12 @@ const varies: readonly Fields[] = [
   [['Vary', 'Cookie, *']],
 ];
 
+const hopFields: Fields = [
+  ...hopByHop.map((name): Field => [name, name === 'connection' ? 'close, X-Hop' : 'x']),
+  ['x-hop', 'gateway'],
+  ['Upgraded', 'is end-to-end'],
+];
+
 const alterations: readonly Alteration[] = [
   { status: 500 },
   { status: 503, set: [['Cache-Control', 'max-age=2']] },
@@ -72,13 +78,7 @@ const alterations: readonly Alteration[] = [
   { set: [['ETag', 'W/"weak"']] },
   { remove: ['date'] },
   { remove: ['etag'] },
-  {
-    set: [
-      ...hopByHop.map((name): Field => [name, name === 'connection' ? 'close, X-Hop' : 'x']),
-      ['x-hop', 'gateway'],
-      ['Upgraded', 'is end-to-end'],
-    ],
-  },
+  { set: hopFields },
 ];
 
 const ranges = [
@@ -158,6 +158,24 @@ export interface RequestContext {
   /** A text that no other write has. */
   readonly text: string;
   readonly origin: Origin | undefined;
+}
+
+/** Reads of a page that is always storable. They hit, or collapse while `stale-if-error` covers them, which is otherwise rare. */
+export function hotRequest(pick: Picker, { uri, text, origin }: RequestContext): Request {
+  if (!origin?.pages.has(uri)) {
+    const control = `max-age=${pick([0, 0, 2])}, stale-if-error=4`;
+    const fields: Fields = [
+      ['Cache-Control', control],
+      ['Last-Modified', httpDate(1)],
+    ];
+    return { method: 'PUT', uri, fields, body: text };
+  }
+  const read: Request = { method: 'GET', uri, fields: [] };
+  // Half of the alterations are errors, and any may come with hop-by-hop fields.
+  const { set = [], ...rest } = pick(pick([alterations.slice(0, 2), alterations]));
+  const alteration = { ...rest, set: [...set, ...pick([[], hopFields])] };
+  const altered = sometimes(pick, 3, () => [altering(alteration)]);
+  return { ...read, fields: [...preconditions(pick, origin, read), ...altered] };
 }
 
 export function generatedRequest(pick: Picker, { uri, text, origin }: RequestContext): Request {

@@ -3,9 +3,12 @@ import { defineModel, type LinkAssumption, ok, type Protocol } from 'lockstep/mo
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
 import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { invariants } from './cache-properties.ts';
+import { collapsingMapping } from './collapsing-mapping.ts';
 import { boundedStaleness } from './condition.ts';
+import { conditionalMapping } from './conditional-mapping.ts';
 import { stepPropertiesOf } from './configured.ts';
 import { equivalents } from './equivalents.ts';
+import { fieldsMapping } from './fields-mapping.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
@@ -61,8 +64,16 @@ export const model = defineModel({
     { file: 'MCHttpCacheLiveness.cfg', expect: ok(5_665, 13_993, 11) },
     { file: 'MCHttpCacheDebugServesOld.cfg', expect: { violation: 'DebugServesOld', states: 5 } },
     { file: 'MCHttpCacheDebugTooOld.cfg', expect: { violation: 'DebugTooOld', states: 7 } },
+    { file: 'MCCollapsedRequests.cfg', expect: ok(405, 5166, 7) },
+    { file: 'MCConditionalRequests.cfg', expect: ok(12, 9277, 3) },
+    { file: 'MCStoredFields.cfg', expect: ok(16, 9298, 5) },
   ],
   mapping,
+  mappings: [
+    { mapping: collapsingMapping, config: 'MCCollapsedRequestsReplay.cfg' },
+    { mapping: conditionalMapping, config: 'MCConditionalRequestsReplay.cfg' },
+    { mapping: fieldsMapping, config: 'MCStoredFieldsReplay.cfg' },
+  ],
   replay: {
     config: 'MCHttpCacheReplay.cfg',
     protocol: httpCache(chain),

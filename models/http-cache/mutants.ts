@@ -111,6 +111,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCCollapsedRequestsBrokenTimeout.cfg', 'AnsweredInTimeInv'),
   },
   {
     name: 'after a failure the waiting requests are collapsed again',
@@ -118,6 +119,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The last of n users waits for n timeouts.',
     code: [patch(cache, 'giveUp', 'forward(then, asker)', 'serveOrAsk(then, asker)')],
     shownBy: 'a collapsed request times out, and each waiting user is forwarded',
+    spec: brokenSpec('MCCollapsedRequestsBrokenAgain.cfg', 'AnsweredInTimeInv'),
   },
   {
     name: 'stale-if-error serves only the first waiting request',
@@ -125,6 +127,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'The other users wait for another timeout, although the cache could serve them.',
     code: [patch(cache, 'giveUp', 'serveIfError(then, asker)', 'undefined')],
     shownBy: 'stale-if-error serves all waiting users while the origin is down',
+    spec: brokenSpec('MCCollapsedRequestsBrokenFirstOnly.cfg', 'StaleIfErrorProp'),
   },
   {
     name: 'the origin ignores preconditions',
@@ -132,6 +135,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A conditional write overwrites a change that its client has never seen.',
     code: [patch('impl/http-cache/origin.ts', 'handle', 'preconditionsOf(request)', 'request')],
     shownBy: conditional,
+    spec: brokenSpec('MCConditionalRequestsBrokenOrigin.cfg', 'MatchIsCurrentInv'),
   },
   {
     name: 'a cache answers a GET with If-Match itself',
@@ -139,6 +143,15 @@ export const mutants: readonly Mutant[] = [
     harm: 'A client that resumes a download gets a part of another version instead of a 412.',
     code: [patch(policy, 'isCacheable', 'ifMatch ?? ifUnmodifiedSince', 'ifUnmodifiedSince')],
     shownBy: conditional,
+    spec: brokenSpec('MCConditionalRequestsBrokenMatch.cfg', 'MatchIsCurrentInv'),
+  },
+  {
+    name: 'a cache answers a GET with If-Unmodified-Since itself',
+    source: 'RFC 9111, section 4.3.2',
+    harm: 'A client gets a page that has changed since its date, instead of a 412.',
+    code: [patch(policy, 'isCacheable', 'ifMatch ?? ifUnmodifiedSince', 'ifMatch')],
+    shownBy: 40,
+    spec: brokenSpec('MCConditionalRequestsBrokenUnmodified.cfg', 'TransparentInv'),
   },
   {
     name: 'an Age with several members is read as 0',
@@ -162,6 +175,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCStoredFieldsBrokenConnection.cfg', 'EndToEndInv'),
   },
   {
     name: 'If-Modified-Since is ignored',
@@ -169,6 +183,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A client that has the page downloads it again.',
     code: [patch(policy, 'preconditionsOf', "fieldOf(fields, 'if-modified-since')", 'undefined')],
     shownBy: conditional,
+    spec: brokenSpec('MCConditionalRequestsBrokenDate.cfg', 'NoNeedlessTransferInv'),
   },
   {
     name: 'the obsolete date formats are not parsed',

@@ -15,7 +15,7 @@ export function header({ fields }: HasFields, name: string): string | undefined 
   return lines.length === 0 ? undefined : lines.map(([, value]) => value).join(', ');
 }
 
-const members = (of: HasFields, name: string): readonly string[] =>
+export const members = (of: HasFields, name: string): readonly string[] =>
   header(of, name)?.split(/ *, */) ?? [];
 
 export const namesIn = (of: HasFields, name: string): readonly string[] =>

@@ -18,6 +18,13 @@ import { get, put } from './workload.ts';
 const rfc = 'RFC 9111, section';
 const modified = 'Wed, 05 Mar 2003 10:20:30 GMT';
 
+/** Carol's request passes a response that is still on its way to the proxy. */
+const overtakingMiss = [
+  ...arrive('Request carol', 'Request proxy origin'),
+  overtake('Response'),
+  ...arrive('Response proxy carol'),
+];
+
 const getWith = (user: string, ...fields: Fields) => [
   call(user, { method: 'GET', uri: 'y', fields }),
   deliverAll,
@@ -88,10 +95,15 @@ export const scenarios: readonly Scenario[] = [
   scenario('a response that is overtaken by a write is not stored')
     .from(`${rfc} 4.4, says nothing about responses in flight`)
     .play(get('alice'), arrive('Request alice', 'Request proxy origin'))
-    .play(put('carol', 'open', 'new'), arrive('Request carol', 'Request proxy origin'))
-    .play(overtake('Response'), arrive('Response proxy carol'))
+    .play(put('carol', 'open', 'new'), overtakingMiss)
     .play(arrive('Response origin proxy', 'Response proxy alice'), get('carol'), deliverAll)
     .expect(summary, 'alice: first, carol: 204, carol: new; 2 GET'),
+  scenario('a delayed 304 applies to the copy that it validates, not to a newer one')
+    .from(`${rfc} 4.3.4`)
+    .play(get('alice'), miss('alice'), second('proxy'), second('proxy'))
+    .play(get('bob'), arrive('Request bob', 'Request proxy origin'))
+    .play(put('carol', 'open', 'new'), overtakingMiss, get('carol'), overtakingMiss, deliverAll)
+    .expect(summary, 'alice: first, bob: first, carol: 204, carol: new; 3 GET'),
   scenario('stale-if-error serves all waiting users while the origin is down')
     .from('RFC 5861, section 4')
     .play(write('y', 'max-age=1, stale-if-error=1', 'old'), deliverAll)

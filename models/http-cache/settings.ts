@@ -5,7 +5,7 @@ import { stepPropertiesOf } from './configured.ts';
 import { withGateway } from './gateway.ts';
 import { generated } from './generated-requests.ts';
 import { site, userNames } from './pages.ts';
-import { defaultTimeoutTicks, timedOf } from './timed.ts';
+import { browserTimeoutOf, defaultTimeoutTicks, timedOf } from './timed.ts';
 
 /** The origin's clock must stop, or no run would settle. */
 export const chain = {
@@ -25,20 +25,28 @@ export const siteWith = (uri: string): typeof site => [
 
 export const settings = defineSettings({
   draw: (fc) =>
-    fc.record({
-      capacity: fc.constantFrom(3, 1, 2, 8),
-      timeoutTicks: fc.constantFrom(defaultTimeoutTicks, 30, 130),
-      answersHead: fc.boolean(),
-      datesPages: fc.boolean(),
-      uris: similarNames(fc, 3, { stem: 'page', separators: '/? ' }).map((names) =>
-        names.map((name) => generated + name),
-      ),
-      salt: fc.nat(999),
-    }),
-  histories: 50,
-  scope: ({ uris, salt: _, ...options }) => ({
+    fc
+      .record({
+        capacity: fc.constantFrom(3, 1, 2, 8),
+        timeoutTicks: fc.constantFrom(defaultTimeoutTicks, 30, 130),
+        answersHead: fc.boolean(),
+        datesPages: fc.boolean(),
+        uris: similarNames(fc, 3, { stem: 'page', separators: '/? ' }).map((names) =>
+          names.map((name) => generated + name),
+        ),
+        salt: fc.nat(999),
+        // All generated requests are for one page. Stored settings may lack the field.
+        isHot: fc.constantFrom(false, false, true),
+      })
+      .map(({ isHot, ...drawn }) => ({ ...drawn, ...(isHot && { isHot }) })),
+  histories: 75,
+  scope: ({ uris, salt: _, isHot: __, ...options }) => ({
     protocol: withGateway(httpCache({ ...chain, ...options, site: siteWith(uris[0] as string) })),
     timed: timedOf(options.timeoutTicks),
     stepProperties: stepPropertiesOf(options),
+    constants: {
+      Timeout: options.timeoutTicks,
+      ClientTimeout: browserTimeoutOf(options.timeoutTicks),
+    },
   }),
 });

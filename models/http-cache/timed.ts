@@ -6,6 +6,9 @@ import { mayServe } from './cache-properties.ts';
 
 export const [secondTicks, defaultTimeoutTicks] = [90, 1000];
 
+/** A browser outwaits the proxy, which may have a stale page after its second timeout. */
+export const browserTimeoutOf = (timeoutTicks: number): number => 2 * timeoutTicks + secondTicks;
+
 const isCache = (_: unknown, node: string): boolean => node !== 'origin';
 const clockOf = (state?: Cache | Origin) => state && ('date' in state ? state.date : state.now);
 
@@ -22,8 +25,7 @@ export function timedOf(timeoutTicks: number): readonly TimedProperty[] {
   const request = {
     appliesTo: isCache,
     pending: ({ open }: Cache) => open.keys(),
-    // A browser outwaits the proxy, which may have a stale page after its second timeout.
-    ticks: ({ self }: Cache) => (self === 'proxy' ? timeoutTicks : 2 * timeoutTicks + secondTicks),
+    ticks: ({ self }: Cache) => (self === 'proxy' ? timeoutTicks : browserTimeoutOf(timeoutTicks)),
   };
   return [
     within<Cache>('an upstream request ends within its timeout', request),

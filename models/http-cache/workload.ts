@@ -10,7 +10,7 @@ import {
 } from 'lockstep/model';
 import type { Origin } from '../../impl/http-cache/origin.ts';
 import { pickerOf } from '../lib/picker.ts';
-import { generatedRequest } from './generated-requests.ts';
+import { generatedRequest, hotRequest } from './generated-requests.ts';
 import { getRequest, type Kind, kinds, type PageOptions, putRequest, watched } from './pages.ts';
 import { isStored, sharedBrowser } from './projection.ts';
 import { settings } from './settings.ts';
@@ -46,11 +46,12 @@ function callsFor(world: World, user: string): readonly Event[] {
 
 /** With a setting, most requests are generated ones, for pages with similar names. */
 function generatedCalls(world: World, user: string): readonly Event[] {
-  const { uris, salt } = settings.of(world) ?? {};
+  const { uris, salt, isHot } = settings.of(world) ?? {};
   if (uris === undefined) return [];
   const pick = pickerOf(world, salt);
   const origin = world.nodes.get('origin')?.state as Origin | undefined;
   const text = `${user} ${callsOf(world, user)}`;
+  if (isHot) return [call(user, hotRequest(pick, { uri: uris[1] as string, text, origin }))];
   const uri = pick([...uris, uris[1] as string, uris[1] as string]);
   return pick([0, 1, 2, 3]) === 0
     ? []

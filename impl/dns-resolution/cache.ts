@@ -42,14 +42,14 @@ export function ifFresh(entry: Entry | undefined, now: number): Entry | undefine
   return entry !== undefined && now < entry.until ? entry : undefined;
 }
 
-/** A record with a TTL of 0 is not stored, not even as a stale answer (RFC 8767, section 7). */
+/** A record with a TTL of 0 is not stored, not even as a stale answer, but it supersedes the old one (RFC 8767, sections 4 and 7). */
 export function store(
   cache: Cache,
   [key, entry]: readonly [string, Entry],
   capacity: number,
 ): Cache {
-  if (entry.record.ttl === 0) return cache;
   const others = remove(cache, key);
+  if (entry.record.ttl === 0) return others;
   const rest = others.entries.size < capacity ? others : evict(others);
   const position = cache.stored + 1;
   return {

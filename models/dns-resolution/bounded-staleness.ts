@@ -25,9 +25,9 @@ import { messageReaders } from '../lib/step-io.ts';
 import { resolverOf } from './setup.ts';
 
 export type Limits = Pick<Setting, 'ttl' | 'negativeTtl' | 'staleMax' | 'secondTicks'> &
-  Partial<Pick<Setting, 'hostnames'>>;
+  Partial<Pick<Setting, 'hostnames' | 'timeout'>>;
 
-const { sent } = messageReaders<Message>();
+const { received, sent } = messageReaders<Message>();
 
 /** The resolver's clock may be a tenth slow. No other timer measures time. */
 const clocks: Clocks = {
@@ -79,7 +79,7 @@ function wrongWith(record: DnsRecord, context: Context): string | undefined {
   const copied = steps.slice(0, read.return).findLastIndex((step) => isCopyOf(record, step));
   if (copied >= read.invoke) return undefined;
   const since = steps.slice(Math.max(replaced, copied), read.invoke + 1);
-  const { ttl, negativeTtl, staleMax, secondTicks } = limits;
+  const { ttl, negativeTtl, staleMax, secondTicks, timeout = 0 } = limits;
   const fullTtl = ['none', 'nodata'].includes(record.content.type) ? negativeTtl : ttl;
   const couldTake = (seconds: number): boolean => {
     // The resolver counts whole seconds.
@@ -89,8 +89,20 @@ function wrongWith(record: DnsRecord, context: Context): string | undefined {
   if (couldTake(fullTtl + staleMax)) return 'no limit allows an answer that old';
   // The remaining TTL counts as used, since the caller may cache the answer for so long.
   if (!couldTake(fullTtl - record.ttl)) return undefined;
+  // The stub may have joined a lookup whose response took longer than its TTL, but less than the timeout.
+  if (timeout > fullTtl && hasExpiredInTransit(record, context) && !couldTake(timeout - 1))
+    return undefined;
   if (hasTimedOut(read, steps) || hasSpentBudget(read, steps)) return undefined;
   return 'it was stale, though no query had timed out';
+}
+
+/** Whether the record reached the resolver during the call, and the stub was told not to cache it. */
+function hasExpiredInTransit(record: DnsRecord, { read, steps }: Context): boolean {
+  return steps
+    .slice(read.invoke, read.return)
+    .some((step) =>
+      received(step, 'Answer')?.records.some((one) => sameData({ ...one, ttl: 0 }, record)),
+    );
 }
 
 /** Whether a secondary sends the record in this step. Their names end in a digit. */

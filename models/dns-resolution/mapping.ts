@@ -21,7 +21,7 @@ import {
 import type { Resolver } from '../../impl/dns-resolution/resolver.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { messageReaders } from '../lib/step-io.ts';
-import { attacker, victim, victimsZone } from './attacker.ts';
+import { victim, victimsZone } from './attacker.ts';
 import { resolverOf } from './setup.ts';
 
 const spec = defineSignature({
@@ -124,7 +124,8 @@ function ticked(context: MappingContext): Mapped {
 function learned({ before, after }: MappingContext): readonly Action[] {
   const entry = delegationIn(resolverOf(after));
   if (entry === undefined || entry.until === delegationIn(resolverOf(before))?.until) return [];
-  return [['Learn', secondsLeft(resolverOf(after), entry)]];
+  const seconds = secondsLeft(resolverOf(after), entry);
+  return [seconds > 0 ? ['Learn', seconds] : ['EvictServer']];
 }
 
 function evicted({ before, after }: MappingContext): readonly Action[] {
@@ -176,8 +177,8 @@ const trafficOf = foldSent<Traffic, Message>({ queries: [], responses: [] }, (al
   if (message.type === 'Question' && isWatched(message))
     return { ...all, queries: [...all.queries, message] };
   if (message.type !== 'Answer' || !isWatched(message) || message.records.length === 0) return all;
-  if (message.source === attacker || message.source.startsWith('root')) return all;
-  if (numberOf(all.queries, message) === 0) return all;
+  if (message.source.startsWith('root')) return all;
+  if (all.queries[numberOf(all.queries, message) - 1]?.dest !== message.source) return all;
   return { ...all, responses: [...all.responses, message] };
 });
 

@@ -11,10 +11,20 @@ import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties } from './properties.ts';
+import { queryProperties } from './query-properties.ts';
+import { responseMapping } from './response-mapping.ts';
 import { scenarios } from './scenarios.ts';
-import { refine, refineCrash, refineCrashLarge, refineTransfer, settings } from './scopes.ts';
+import {
+  refine,
+  refineCrash,
+  refineCrashLarge,
+  refineTransfer,
+  refineZeroTtl,
+  settings,
+} from './scopes.ts';
 import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
+import { staleProperties } from './stale-properties.ts';
 import { timedOf } from './timed.ts';
 import { anything, settled, withStoredEvents } from './workload.ts';
 
@@ -42,6 +52,10 @@ export const model = defineModel({
     { file: 'MCZoneTransferLiveness.cfg', expect: ok(428, 1952, 13) },
     { file: 'MCRecordTypes.cfg', expect: ok(108, 1189, 6) },
     { file: 'MCCnameChain.cfg', expect: ok(43, 215, 3) },
+    { file: 'MCDnsAgesShortTtl.cfg', expect: ok(1427, 8539, 15) },
+    { file: 'MCDnsResolutionShortTtl.cfg', expect: ok(2622, 9282, 18) },
+    { file: 'MCDnsResolutionZeroTtl.cfg', expect: ok(745, 2683, 15) },
+    { file: 'MCDnsResponses.cfg', expect: ok(18, 101, 4) },
   ],
   mapping,
   mappings: [
@@ -49,6 +63,7 @@ export const model = defineModel({
     { mapping: transferMapping, config: 'MCZoneTransferReplay.cfg' },
     { mapping: typesMapping, config: 'MCRecordTypes.cfg' },
     { mapping: chainMapping, config: 'MCCnameChainReplay.cfg' },
+    { mapping: responseMapping, config: 'MCDnsResponsesReplay.cfg' },
   ],
   replay: {
     config: 'MCDnsResolutionReplay.cfg',
@@ -71,10 +86,10 @@ export const model = defineModel({
     workload: anything(Number.POSITIVE_INFINITY),
   },
   refine,
-  refineAlso: [refineTransfer, refineCrash, refineCrashLarge],
+  refineAlso: [refineTransfer, refineZeroTtl, refineCrash, refineCrashLarge],
   condition: boundedStaleness(fixed),
   invariants,
-  stepProperties,
+  stepProperties: [...stepProperties, ...queryProperties, ...staleProperties],
   timed: timedOf(fixed),
   fairness: {},
   soak,

@@ -60,6 +60,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'An attacker poisons the cache by guessing only 16 bits.',
     code: [patch(resolver, 'receive', 'response.port !== port', 'false')],
     shownBy: spoofed,
+    spec: brokenSpec('MCDnsResponsesBrokenPort.cfg', 'NotPoisonedInv'),
   },
   {
     name: 'the source address of a response is not checked',
@@ -67,6 +68,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'An attacker poisons the cache without spoofing its address.',
     code: [patch(resolver, 'receive', 'response.source !== address', 'false')],
     shownBy: spoofed,
+    spec: brokenSpec('MCDnsResponsesBrokenAddress.cfg', 'NotPoisonedInv'),
   },
   {
     name: 'every cache hit restarts the TTL',
@@ -191,7 +193,7 @@ export const mutants: readonly Mutant[] = [
       patch(resolver, 'lookUpAddress', 'queries: lookup.queries', 'queries: 0'),
       patch(resolver, 'finish', 'task.depth > 0', 'false'),
     ],
-    shownBy: 34,
+    shownBy: 'a tree of delegations without glue costs one budget of queries',
     spec: brokenSpec('MCDnsLookupBrokenOwnBudget.cfg', 'BoundedQueriesInv'),
   },
   {
@@ -267,6 +269,7 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     shownBy: 'soak',
+    spec: brokenSpec('MCDnsResolutionBrokenReferral.cfg', 'ResolvesProp'),
   },
   {
     name: 'an answer is read back from the cache',
@@ -274,6 +277,7 @@ export const mutants: readonly Mutant[] = [
     harm: 'A lookup fails if the cache does not keep its answer.',
     code: [patch(resolver, 'receive', 'lookup, answer)', 'lookup, cache.entries.get(key))')],
     shownBy: 'soak',
+    spec: brokenSpec('MCDnsResponsesBrokenReadBack.cfg', 'AnswerIsServedProp'),
   },
   {
     name: 'a record with a TTL of 0 is kept as a stale answer',
@@ -281,5 +285,14 @@ export const mutants: readonly Mutant[] = [
     harm: 'A client gets an old record whose owner forbade caching.',
     code: [patch(file('cache'), 'store', 'entry.record.ttl === 0', 'false')],
     shownBy: 'soak',
+    spec: brokenSpec('MCDnsResolutionBrokenZeroTtl.cfg', 'ZeroTtlInv'),
+  },
+  {
+    name: 'a record with a TTL of 0 leaves the stale answer in the cache',
+    source: 'RFC 8767, section 4',
+    harm: 'A client that was told that a name is deleted gets its old address again in an outage.',
+    code: [patch(file('cache'), 'store', 'return others', 'return cache')],
+    shownBy: 'a negative answer with a TTL of 0 supersedes the stale address',
+    spec: brokenSpec('MCDnsResolutionBrokenSuperseded.cfg', 'SupersedesProp'),
   },
 ];

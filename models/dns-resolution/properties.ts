@@ -1,7 +1,7 @@
 /** Properties of the resolver and the secondaries for all names. Each specification follows only one. */
 import { type NodeStep, nodeInvariant, sameData, stepProperty } from 'lockstep/model';
 import type { Primary } from '../../impl/dns-resolution/authority.ts';
-import { keyOfQuestion, type Message } from '../../impl/dns-resolution/message.ts';
+import { isDelegation, keyOfQuestion, type Message } from '../../impl/dns-resolution/message.ts';
 import type { Lookup, Resolver } from '../../impl/dns-resolution/resolver.ts';
 import type { Secondary } from '../../impl/dns-resolution/secondary.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
@@ -21,6 +21,21 @@ function chainOf(state: Resolver, lookup: Lookup | undefined, left = 40): readon
   const next = state.lookups.get(`A ${lookup.server.name}`);
   const isRegistered = next?.dependents.includes(keyOf(lookup));
   return [lookup, ...chainOf(state, isRegistered ? next : undefined, left - 1)];
+}
+
+/** Whether the lookup has ended, and a loop of expired CNAME records has led its stubs to the same question again. */
+function isRestarted(was: Lookup, is: Lookup): boolean {
+  return [...was.waiters].some(
+    ([stub, { aliases }]) => aliases.length < (is.waiters.get(stub)?.aliases.length ?? 0),
+  );
+}
+
+/** The key of the lookup that this step answers with a TTL of 0. */
+function supersededIn(step: NodeStep<Resolver>): string | undefined {
+  const response = received(step, 'Answer');
+  if (response === undefined || step.after === step.before) return undefined;
+  const isUncacheable = response.records.some((one) => one.ttl === 0 && !isDelegation(one));
+  return isUncacheable ? keyOfQuestion(response) : undefined;
 }
 
 /** Whether the lookup comes back to itself through the lookups of server addresses. */
@@ -190,13 +205,16 @@ export const stepProperties = [
     },
   ),
   stepProperty<Resolver>(
-    'an entry leaves when it is too stale, or as the oldest of a full cache',
+    'an entry leaves when it is too stale, superseded, or the oldest of a full cache',
     atResolver,
-    ({ before, after }) => {
+    (step) => {
+      const { before, after } = step;
+      const superseded = supersededIn(step);
       const { staleMax, capacity } = after.setting;
       const { entries } = after.cache;
       return [...before.cache.entries].every(([key, { until, position }]) => {
         if (after.now > before.now) return entries.has(key) === after.now < until + staleMax;
+        if (key === superseded) return !entries.has(key);
         const isOldest = [...entries.values()].every((other) => other.position > position);
         return entries.has(key) || (entries.size === capacity && isOldest);
       });
@@ -227,7 +245,10 @@ export const stepProperties = [
         (step.before.failures !== failures && step.before.lookups.size > 1)
       )
         return true;
-      const hasFailed = was?.zone === lookup.zone && was.query?.id !== lookup.query?.id;
+      const hasFailed =
+        was?.zone === lookup.zone &&
+        !isRestarted(was, lookup) &&
+        was.query?.id !== lookup.query?.id;
       if (hasFailed && !failures.includes(was.server.name)) return false;
       if (hasFailed && was.untried.length > 0 && lookup.untried.length >= was.untried.length)
         return false;

@@ -10,8 +10,17 @@ import {
 } from 'lockstep/model';
 import { type Failures, withFailure } from '../../impl/dns-resolution/name-servers.ts';
 import type { Setting } from '../../impl/dns-resolution/options.ts';
-import { calls, deliver, queries, results, runWith, serversAsked, timeOut } from './moves.ts';
-import { address, publish, resolve } from './workload.ts';
+import {
+  calls,
+  deliver,
+  queries,
+  results,
+  runWith,
+  seconds,
+  serversAsked,
+  timeOut,
+} from './moves.ts';
+import { address, none, publish, resolve } from './workload.ts';
 
 /** Only the referral to `example` has glue. The zones are listed with the deepest first, which must not matter. */
 const glueless: Partial<Setting> = {
@@ -90,6 +99,14 @@ export const resolverScenarios: readonly Scenario[] = [
       const twice = calls(publish(address('old')), resolve('alice'), resolve('bob'));
       return serversAsked(runWith({ ttl: 1 }, twice));
     }, 'root ns'),
+  scenario('a negative answer with a TTL of 0 supersedes the stale address')
+    .from('RFC 8767, section 4')
+    .expect(() => {
+      const stale = [...calls(publish(address('old')), resolve('alice')), ...seconds(4)];
+      const deleted = calls(publish(none), resolve('alice'));
+      const unanswered = [resolve('alice'), ...arrive('Resolve'), ...timeOut, ...timeOut];
+      return results(runWith({ negativeTtl: 0 }, stale, deleted, unanswered, deliver));
+    }, 'alice: old for 4 s, alice: none for 0 s, alice: fail'),
   scenario('a record at the apex of a zone resolves')
     .from("RFC 1034, section 4.2.1: only the apex's NS records belong to the parent too")
     .play(calls(publish(address('apex'), 'shop'), resolve('alice', 'shop')))

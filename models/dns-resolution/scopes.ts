@@ -7,7 +7,7 @@ import { boundedStaleness } from './bounded-staleness.ts';
 import { transferMapping } from './further-mappings.ts';
 import { fixed, hostnames, withAttackersZone, zonesOf } from './setup.ts';
 import { timedOf } from './timed.ts';
-import { address, anything, each, none, publish, resolve, withCycle } from './workload.ts';
+import { address, anything, each, none, oneName, publish, resolve, withCycle } from './workload.ts';
 
 export const settings = defineSettings({
   draw: (fc) =>
@@ -18,10 +18,21 @@ export const settings = defineSettings({
         { roots: ['root'], zone: ['ns'], isNamed: true },
         { roots: ['root', 'root2'], zone: ['ns', 'ns2', 'ns10'], isNamed: true },
       ),
-      seconds: fc.constantFrom(
-        { ttl: 3, negativeTtl: 2, staleMax: 4, timeout: 1, triesMax: 1 },
-        { ttl: 6, negativeTtl: 4, staleMax: 1, timeout: 3, triesMax: 2 },
-        { ttl: 5, negativeTtl: 3, staleMax: 8, timeout: 2, triesMax: 3 },
+      seconds: fc.oneof(
+        {
+          weight: 3,
+          arbitrary: fc.constantFrom(
+            { ttl: 3, negativeTtl: 2, staleMax: 4, timeout: 1, triesMax: 1 },
+            { ttl: 6, negativeTtl: 4, staleMax: 1, timeout: 3, triesMax: 2 },
+            { ttl: 5, negativeTtl: 3, staleMax: 8, timeout: 2, triesMax: 3 },
+          ),
+        },
+        // Records that expire in transit, or may not be cached at all.
+        fc.constantFrom(
+          { ttl: 2, negativeTtl: 0, staleMax: 6, timeout: 3, triesMax: 1 },
+          { ttl: 1, negativeTtl: 0, staleMax: 8, timeout: 3, triesMax: 2 },
+          { ttl: 0, negativeTtl: 0, staleMax: 4, timeout: 2, triesMax: 2 },
+        ),
       ),
       soa: fc.constantFrom(
         { refresh: 4, retry: 1, expire: 7 },
@@ -59,7 +70,10 @@ export const settings = defineSettings({
     const names = zone.map((server) => setting.hostnames.get(server) ?? server);
     return {
       protocol: withAttacker(dnsResolution(setting)),
-      workload: withCycle(cycle, anything(12, 'ns.example', labels)),
+      workload:
+        seconds.negativeTtl === 0 && cycle.length === 0
+          ? oneName(12)
+          : withCycle(cycle, anything(12, 'ns.example', labels)),
       condition: boundedStaleness(setting),
       timed: timedOf(setting),
       constants: {
@@ -77,7 +91,7 @@ export const settings = defineSettings({
       },
     };
   },
-  histories: 96,
+  histories: 128,
 });
 
 const small: Setting = {
@@ -90,15 +104,24 @@ const small: Setting = {
   timeout: 1,
 };
 
+const retrying: Setting = { ...small, triesMax: Number.POSITIVE_INFINITY, questionsMax: 3 };
+
 /** A record changes while it is looked up, cached, and served stale. */
 export const refine: RefineScopeDefinition = {
   config: 'MCDnsResolutionRefine.cfg',
-  protocol: dnsResolution({ ...small, triesMax: Number.POSITIVE_INFINITY, questionsMax: 3 }),
+  protocol: dnsResolution(retrying),
   options: { network: 'set' },
   workload: each(resolve('alice'), publish(address('new')), publish(none)),
   faults: [],
   crashesMax: 0,
   worldsMax: 60_000,
+};
+
+/** Nothing may be cached. Replay would take an ignored referral for a lost one; here the code must take every step. */
+export const refineZeroTtl: RefineScopeDefinition = {
+  ...refine,
+  config: 'MCDnsResolutionRefineZeroTtl.cfg',
+  protocol: dnsResolution({ ...retrying, ttl: 0, negativeTtl: 0 }),
 };
 
 /** The resolver crashes at any time, and responses from before the crash reach its new queries. A constraint bounds the queries. */

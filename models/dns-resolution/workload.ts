@@ -54,8 +54,22 @@ export function anything(callsMax: number, host = 'web', labels: readonly string
     }),
     ...giveUpAfter(world, giveUpEvents),
     // One guess in three worlds leaves room for the other events.
-    ...(world.time % 3 === 0 ? guesses(world) : []),
+    ...(world.time % 3 === 0 ? [...guesses(world), ...fromOtherServer(world)] : []),
   ];
+}
+
+/** Stubs resolve one name, which the primary creates and deletes in turn: once at first, and then after each lookup that has ended. */
+export function oneName(callsMax: number): (world: World) => readonly Event[] {
+  return (world) => {
+    const made = callsOf(world, 'ns');
+    const ended = world.history.filter(({ process, outcome }) => process !== 'ns' && outcome);
+    const change = publish(made % 2 === 0 ? address(`${made + 1}`) : none);
+    const calls = [
+      ...(made <= ended.length ? [change] : []),
+      ...(made > 0 ? fixed.stubs.map((stub) => resolve(stub)) : []),
+    ];
+    return calls.filter(({ node }) => freeClients(world, callsMax).includes(node));
+  };
 }
 
 /** The first two lookups of a stub may enter a cycle of delegations: at any of its hosts, or at another name. */
@@ -114,6 +128,16 @@ export function guesses(world: World): readonly Event[] {
   return [{ port: '0000' }, { id: '0000' }, { source: attacker }].map((wrong) =>
     input(attacker, { ...right, ...wrong }),
   );
+}
+
+/** The right ID and port, from a server of the root or of the zone that was not asked. */
+function fromOtherServer(world: World): readonly Event[] {
+  const query = resolverOf(world)?.lookups.get(keyOfQuestion({ name: victim }))?.query;
+  const { nodes } = world.protocol;
+  if (query === undefined || !nodes.includes(attacker)) return [];
+  const others = nodes.filter((node) => /^(ns|root)/.test(node) && node !== query.address);
+  const source = pick(others, Math.floor(world.time / 3));
+  return [input(attacker, { type: 'forge', id: query.id, port: query.port, source })];
 }
 
 /** Each client makes one of its calls, at any time. */

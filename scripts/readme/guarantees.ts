@@ -11,7 +11,7 @@ export const guarantees: ReadonlyMap<string, string> = new Map(
       'Each stream is read in order, a gap in one never blocks another, and data goes only to validated addresses.',
     tls: 'The client authenticates the server, and session keys stay secret even if long-term keys leak later.',
     'dns-resolution':
-      'An answer was published by its zone, and is stale by at most its TTL and the lag of a secondary, or a fixed bound in an outage.',
+      'An answer was published by its zone, and is stale by at most its TTL (or a query timeout, if longer) and the lag of a secondary, or a fixed bound in an outage.',
     http: 'A request changes a resource at most once, and conditional requests prevent lost updates.',
     'schema-evolution':
       'Queries stay correct while servers run adjacent schema versions, and an unfinished change can be rolled back.',

@@ -11,7 +11,8 @@
 (* servers that are down.                                                  *)
 (*                                                                         *)
 (* Not modelled: stubs and CNAME chains. DnsLookup.tla chooses among a     *)
-(* zone's servers, and ZoneTransfer.tla updates the secondaries.           *)
+(* zone's servers, DnsResponses.tla matches a response to its query, and   *)
+(* ZoneTransfer.tla updates the secondaries.                               *)
 (***************************************************************************)
 EXTENDS Integers, Sequences
 
@@ -27,7 +28,10 @@ CONSTANTS
     Forged,        \* the record of a spoofed response
     Outside        \* a record from outside the sender's bailiwick
 
-ASSUME Timeout < NegativeTtl /\ NegativeTtl <= Ttl
+ASSUME NegativeTtl <= Ttl
+
+\* A record may be stale when it arrives, but not yet too old to be cached.
+ASSUME \A ttl \in {Ttl, NegativeTtl} \ {0} : Timeout < ttl + StaleMax
 
 VARIABLES
     zone,      \* zone[version]: does the record exist?
@@ -104,12 +108,13 @@ Ask ==
     /\ Send(IF server > 0 THEN "zone" ELSE "root")
     /\ UNCHANGED <<zone, server, cached, left, answers>>
 
-\* The resolver follows the root's referral. A TTL counts from the query,
-\* since the delay of the response is unknown.
+\* The resolver follows the root's referral, even one that has expired (RFC
+\* 1035, section 3.2.1). A TTL counts from the query, since the delay of the
+\* response is unknown.
 Refer ==
     /\ open # 0
     /\ asked[open] = "root"
-    /\ server' = Ttl - waited
+    /\ server' = IF Ttl > waited THEN Ttl - waited ELSE 0
     /\ Send("zone")
     /\ UNCHANGED <<zone, cached, left, answers>>
 
@@ -137,11 +142,16 @@ IsInZone(question) == question # 0
 TtlOf(version) ==
     IF version \in Version /\ ~zone[version] THEN NegativeTtl ELSE Ttl
 
+\* A record with a TTL of 0 is not cached, but it supersedes the stale answer
+\* (RFC 8767, sections 4 and 7).
+Store(version) ==
+    IF TtlOf(version) = 0 THEN cached' = Nothing /\ left' = 0
+    ELSE cached' = version /\ left' = TtlOf(version) - waited
+
 Receive(answer) ==
     /\ IsOpen(answer.question)
     /\ IsInZone(answer.question)
-    /\ cached' = answer.version
-    /\ left' = TtlOf(answer.version) - waited
+    /\ Store(answer.version)
     /\ open' = 0
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, asked, answers>>
@@ -213,7 +223,18 @@ BailiwickOnlyInv == cached # Outside
 
 \* A failed query does not remove the cached answer.
 FailureKeepsAnswerProp ==
-    [][open' # open /\ cached' = Nothing => cached = Nothing]_vars
+    [][open' # open /\ cached' = Nothing =>
+         \/ cached = Nothing
+         \/ \E answer \in answers :
+              TtlOf(answer.version) = 0 /\ Receive(answer)]_vars
+
+\* A record with a TTL of 0 serves only the lookup in progress.
+ZeroTtlInv == cached \in Version => TtlOf(cached) > 0
+
+\* After a response, no other version is left to be served in an outage.
+SupersedesProp ==
+    [][\A answer \in answers :
+         Receive(answer) => cached' \in {answer.version, Nothing}]_vars
 
 FairSpec == Spec /\ WF_vars(Tick) /\ WF_vars(GiveUp)
 

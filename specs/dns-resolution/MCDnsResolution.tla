@@ -32,6 +32,20 @@ GiveUpAtLast ==
     /\ waited' = 0
     /\ UNCHANGED <<zone, server, cached, left, asked, answers>>
 
+\* Every server responds before the timeout, so only an answer ends a lookup.
+Progress ==
+    \/ Refer
+    \/ \E question \in DOMAIN asked : Answer(question)
+    \/ \E answer \in answers : Receive(answer)
+
+HealthyNext ==
+    \/ Progress
+    \/ Len(asked) + 2 <= MaxQuestion /\ Ask
+    \/ Tick /\ waited' < Timeout
+    \/ \E exists \in BOOLEAN : Publish(exists)
+
+HealthySpec == Init /\ [][HealthyNext]_vars /\ WF_vars(Progress)
+
 ----------------------------------------------------------------------------
 \* A response is accepted whatever its ID and port.
 IsOpenAlways(question) == TRUE
@@ -48,6 +62,23 @@ GiveUpAndForget ==
     /\ cached' = Nothing
     /\ left' = 0
     /\ UNCHANGED <<zone, server, asked, answers>>
+
+\* The referral is read back from the cache, where it may have expired.
+ReferIfCached ==
+    /\ open # 0
+    /\ asked[open] = "root"
+    /\ Ttl > waited
+    /\ server' = Ttl - waited
+    /\ Send("zone")
+    /\ UNCHANGED <<zone, cached, left, answers>>
+
+\* A record with a TTL of 0 is cached as a stale answer.
+StoreAlways(version) == cached' = version /\ left' = TtlOf(version) - waited
+
+\* A record with a TTL of 0 leaves the cache as it is.
+StoreOrKeep(version) ==
+    IF TtlOf(version) = 0 THEN UNCHANGED <<cached, left>>
+    ELSE StoreAlways(version)
 
 \* Stale answers have no limit.
 TickWithoutLimit ==

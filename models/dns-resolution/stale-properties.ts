@@ -25,8 +25,9 @@ function wouldServeStale(
       ? program.receive(state, event.message, time)
       : program.timeout?.(state, 'clock', time);
   if (repeated === undefined) return false;
-  // The step itself may replace, evict or purge the record.
-  if ((repeated.state as Resolver).cache.entries.get(key)?.record !== record) return true;
+  // The step may replace, evict or purge the record. Or the record displaces a delegation, and the lookup goes on.
+  const next = repeated.state as Resolver;
+  if (next.cache.entries.get(key)?.record !== record || next.lookups.has(key)) return true;
   const replies = sent({ event, effects: repeated.effects }, 'Resolved');
   return [...waiters.keys()].every((stub) =>
     replies.some(({ dest, records }) => dest === stub && records.at(-1)?.serial === record.serial),

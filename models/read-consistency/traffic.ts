@@ -3,6 +3,7 @@ import { type MappingContext, type NodeId, stutter, type World } from 'lockstep/
 import type { ServerMessage } from '../../impl/raft/message.ts';
 import type { Level, Message, ReadReply } from '../../impl/read-consistency/message.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
+import { environmentStutters } from '../lib/environment-stutters.ts';
 
 type AnyMessage = Message | ServerMessage;
 
@@ -30,16 +31,8 @@ const silence: Traffic = {
 /** A mapping with hidden variables needs a rule for every type of event that occurs. */
 export const unseenEvents = {
   call: stutter,
-  restart: stutter,
-  drop: stutter,
-  duplicate: stutter,
-  partition: stutter,
-  heal: stutter,
-  startClock: stutter,
-  elapse: stutter,
-  drift: stutter,
+  ...environmentStutters,
   jump: stutter,
-  pause: stutter,
 } as const;
 
 const byMessages = new WeakMap<object, Traffic>();

@@ -2,17 +2,12 @@
  * The mapping to TlsRecord.tla, for the first three sessions that clients complete. Records come from the network, and keys and
  * sequence numbers from the two ends. What applications are given is hidden; streams.ts checks that.
  */
-import {
-  type ActionOf,
-  defineSignature,
-  type MappingContext,
-  stutter,
-  type World,
-} from 'lockstep/model';
+import { type ActionOf, defineSignature, type MappingContext, type World } from 'lockstep/model';
 import type { Connection, TrafficState } from '../../impl/tls/connection.ts';
 import type { Host } from '../../impl/tls/host.ts';
 import type { Content, Message } from '../../impl/tls/message.ts';
 import { cached } from '../lib/cached.ts';
+import { environmentStutters } from '../lib/environment-stutters.ts';
 import { foldSent } from '../lib/fold-sent.ts';
 import { isGenuine } from './attacker.ts';
 import { sessionOf } from './handshakes.ts';
@@ -153,13 +148,7 @@ export const recordMapping = spec.mapping({
     timer: rest,
     input: rest,
     crash: cuts,
-    restart: stutter,
-    drop: stutter,
-    duplicate: stutter,
-    partition: stutter,
-    heal: stutter,
-    startClock: stutter,
-    elapse: stutter,
+    ...environmentStutters,
   },
 });
 

@@ -2,6 +2,7 @@
  * `lockstep mutants`: applies each named mutant to the code and the specification, and checks that
  * it is killed.
  */
+import { strictly } from '../harness/conformance/mutants/outdated.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
 import { bracket, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
@@ -14,11 +15,11 @@ export interface MutantsCommandOptions {
   readonly json?: boolean;
 }
 
-/** Returns the exit code; a mutant that survives makes the run vacuous. */
+/** Returns the exit code; a mutant that survives makes the run vacuous, and an outdated one unknown. */
 export async function mutants(name: string, options: MutantsCommandOptions): Promise<number> {
   const { seed, json } = options;
   const line = progressUnless(json, `mutants ${name}`);
-  const result = await runAlone('mutants', name, { seed }, line);
+  const result = strictly(await runAlone('mutants', name, { seed }, line));
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
     printJson({ ...result, exitCode });

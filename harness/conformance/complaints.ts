@@ -1,6 +1,7 @@
 /** Summarises a failed verification as one text, for use as an assertion message in a test. */
 import { describeFinding, isAsExpected } from './expectation.ts';
-import type { AutomaticResult } from './result.ts';
+import type { AutomaticResult } from './mutants/mutants-result.ts';
+import { survives } from './mutants/outdated.ts';
 import type { ProtocolResult } from './verify-result.ts';
 
 /**
@@ -29,12 +30,10 @@ export function complaintsOf({
   const failures = [replay.failure, refine.failure, drive?.failure].flatMap(
     (failure) => failure?.story ?? [],
   );
-  const survivors = mutants.mutants
-    .filter(({ code, spec }) => code?.killed === false || spec?.killed === false)
-    .map(({ name, code, spec }) => {
-      const why = code?.error ?? spec?.error;
-      return `survived: ${name}${why === undefined ? '' : `: ${why}`}`;
-    });
+  const survivors = mutants.mutants.filter(survives).map(({ name, code, spec }) => {
+    const why = code?.error ?? spec?.error;
+    return `survived: ${name}${why === undefined ? '' : `: ${why}`}`;
+  });
   const none =
     mutants.total === 0
       ? ['the model has no mutants, so nothing shows that its checks can find a bug']
@@ -55,12 +54,11 @@ export function complaintsOf({
   ].join('\n\n');
 }
 
-function ofAutomatic({ verdict, mutants, misjudged, failure }: AutomaticResult): readonly string[] {
+function ofAutomatic({ verdict, mutants, failure }: AutomaticResult): readonly string[] {
   if (verdict === 'ok') return [];
   if (failure !== undefined) return [`the unmutated code fails: ${failure.summary}`];
-  const problems = mutants.flatMap(({ key, status, reason = '' }) => {
+  return mutants.flatMap(({ key, status, reason = '' }) => {
     if (status === 'survived') return [`survived: ${key}: ${reason}`];
     return status === 'stillborn' ? [`does not compile: ${key}: ${reason}`] : [];
   });
-  return [...misjudged, ...problems];
 }

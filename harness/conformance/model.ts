@@ -227,9 +227,11 @@ export interface Model {
   readonly scenarios?: readonly Scenario[];
   readonly mutants: readonly Mutant[];
   /**
-   * Equivalent automatic mutants, by key, each with the reason. A key that matches no mutant is an error. If this field is
-   * given, even empty, `verify` tries a sample of automatic mutants.
+   * Whether the score of the automatic mutants must reach its minimum, or is only reported. Default: `required`. `verify`
+   * tries automatic mutants only if the model has this field or `equivalents`.
    */
+  readonly mutationScore?: 'required' | 'reported';
+  /** Equivalent automatic mutants, by key, each with the reason. They do not count for the score. */
   readonly equivalents?: Readonly<Record<string, string>>;
   /** A picture of the state, and charts, for the study site. */
   readonly lesson?: Lesson;

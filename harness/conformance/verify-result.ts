@@ -1,12 +1,7 @@
 /** The results of a whole verification: the parts of result.ts together, as `--json` prints them. */
-import type {
-  CheckResult,
-  DriveResult,
-  MutantsResult,
-  RefineResult,
-  ReplayResult,
-  Verdict,
-} from './result.ts';
+
+import type { MutantsResult } from './mutants/mutants-result.ts';
+import type { CheckResult, DriveResult, RefineResult, ReplayResult, Verdict } from './result.ts';
 import type { SoakResult } from './soak/soak-result.ts';
 import type { UncheckedResult } from './unchecked/unchecked-result.ts';
 

@@ -6,7 +6,6 @@ import type { Instance } from '../../impl/api-gateway/service.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
 import { clusterOf, registered, replayed, skewMax } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
@@ -116,5 +115,5 @@ export const model = defineModel({
   lesson,
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -3,7 +3,6 @@ import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import { blobMap } from './blob-map.ts';
 import { clients, fixed, protocolFor } from './cluster.ts';
-import { equivalents } from './equivalents.ts';
 import { indexMapping } from './index-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
@@ -80,5 +79,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

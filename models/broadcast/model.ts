@@ -1,7 +1,6 @@
 /** The model of broadcast: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { causalBroadcast, settled } from './deliveries.ts';
-import { equivalents } from './equivalents.ts';
 import { inbox } from './inbox-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping, removal } from './mapping.ts';
@@ -104,5 +103,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -10,7 +10,6 @@ import {
 import { calmCart } from '../../impl/calm-cart/calm-cart.ts';
 import type { Message } from '../../impl/calm-cart/message.ts';
 import { linearizableWithout } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -116,5 +115,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

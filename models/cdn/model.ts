@@ -4,7 +4,6 @@ import { cdn } from '../../impl/cdn/cdn.ts';
 import { defaultTuning } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
 import { purgeBarrier } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
 import { mapping } from './mapping.ts';
@@ -101,5 +100,5 @@ export const model = defineModel({
   lesson,
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
 });

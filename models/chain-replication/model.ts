@@ -2,7 +2,6 @@
 import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
 import { directScenarios } from './direct-scenarios.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { links } from './links.ts';
 import { mapping } from './mapping.ts';
@@ -221,5 +220,5 @@ export const model = defineModel({
   soak,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

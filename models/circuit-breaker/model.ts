@@ -2,7 +2,6 @@
 import { defineModel, type Event, type NodeId, ok, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
 import { accurateResults } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -116,6 +115,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

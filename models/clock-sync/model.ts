@@ -110,8 +110,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {
-    'marzullo.ts coveredBy: { at: earliest, change: 1 }, { at: latest, change: -1 } => { at: latest, change: -1 }, { at: earliest, change: 1 }':
-      'the ends are sorted afterwards',
-  },
+  mutationScore: 'reported',
 });

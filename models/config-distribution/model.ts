@@ -5,7 +5,6 @@ import type { ControlPlane } from '../../impl/config-distribution/control-plane.
 import type { ProxyState } from '../../impl/config-distribution/proxy.ts';
 import type { Store } from '../../impl/config-distribution/store.ts';
 import { effectiveConfigs } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -112,5 +111,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

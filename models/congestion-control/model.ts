@@ -1,7 +1,6 @@
 /** Congestion control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults, type WorldOptions } from 'lockstep/model';
 import { intactTransfers } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -111,6 +110,6 @@ export const model = defineModel({
     },
   },
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

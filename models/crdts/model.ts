@@ -2,7 +2,6 @@
 import { defineModel, ok, type RefineScopeDefinition, usualFaults } from 'lockstep/model';
 import { crdts } from '../../impl/crdts/crdts.ts';
 import { strongEventualConsistency } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -140,5 +139,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -153,5 +153,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {},
+  mutationScore: 'reported',
 });

@@ -4,7 +4,6 @@ import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import { withAttacker } from './attacker.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { chainMapping } from './chain-mapping.ts';
-import { equivalents } from './equivalents.ts';
 import { lookupMapping, transferMapping, typesMapping } from './further-mappings.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -107,6 +106,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

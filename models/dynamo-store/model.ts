@@ -2,7 +2,6 @@
 import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { merkleSync } from './merkle-mapping.ts';
@@ -162,5 +161,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

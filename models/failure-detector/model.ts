@@ -2,7 +2,6 @@
 import { defineModel, nodeNames, ok } from 'lockstep/model';
 import { failureDetector } from '../../impl/failure-detector/failure-detector.ts';
 import { detectorGuarantees } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { heartbeatMapping } from './heartbeat-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -143,5 +142,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

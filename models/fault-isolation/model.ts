@@ -3,7 +3,6 @@ import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
 import type { Controller } from '../../impl/fault-isolation/controller.ts';
 import { cellsMapping } from './cells-mapping.ts';
 import { type Cluster, crashableIn, documented, fixed, protocolFor } from './cluster.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mutants } from './mutants.ts';
 import { invariants, stepProperties, timedFor } from './properties.ts';
@@ -90,5 +89,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

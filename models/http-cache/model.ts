@@ -7,7 +7,6 @@ import { collapsingMapping } from './collapsing-mapping.ts';
 import { boundedStaleness } from './condition.ts';
 import { conditionalMapping } from './conditional-mapping.ts';
 import { stepPropertiesOf } from './configured.ts';
-import { equivalents } from './equivalents.ts';
 import { fieldsMapping } from './fields-mapping.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -151,6 +150,6 @@ export const model = defineModel({
   },
   scenarios: [...scenarios, ...ruleScenarios, ...proxyScenarios, ...originScenarios],
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -12,7 +12,6 @@ import {
 import { type Settings, settingsOf } from '../../impl/l4-load-balancer/options.ts';
 import { withManualTimers } from '../lib/manual-timers.ts';
 import { withoutEffects } from '../lib/rewritten-effects.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -161,5 +160,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

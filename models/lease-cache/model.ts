@@ -2,7 +2,6 @@
 import { defineModel, freeClients, ok, usualFaults } from 'lockstep/model';
 import { leaseCache } from '../../impl/lease-cache/lease-cache.ts';
 import { daemonMapping } from './daemon-mapping.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -124,6 +123,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -1,7 +1,6 @@
 /** Links: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { perfectLinks, settled } from './deliveries.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -72,6 +71,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

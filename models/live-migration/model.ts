@@ -3,7 +3,6 @@ import { defineModel, kv, ok, usualFaults } from 'lockstep/model';
 import { liveMigration } from '../../impl/live-migration/live-migration.ts';
 import type { Store } from '../../impl/live-migration/store.ts';
 import { comparisonScenarios } from './comparison-scenarios.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { ignoresEarlierPhases, migratorProperties } from './migrator-properties.ts';
@@ -97,6 +96,6 @@ export const model = defineModel({
   },
   scenarios: [...scenarios, ...comparisonScenarios, ...storageScenarios, ...optionScenarios],
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -2,7 +2,6 @@
 import { defineModel, type LinkAssumption, ok, usualFaults } from 'lockstep/model';
 import { served } from './condition.ts';
 import { deregistering, deregistrationMapping } from './deregistration-mapping.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { listen } from './listen.ts';
 import { mapping } from './mapping.ts';
@@ -156,6 +155,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -1,7 +1,6 @@
 /** The model of Lamport's lock: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { lockByTickets } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { linkMapping } from './link-mapping.ts';
 import { mapping } from './mapping.ts';
@@ -104,5 +103,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -69,14 +69,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {
-    'builds.ts startRun: indexOf => lastIndexOf': 'the candidates are distinct',
-    'commit.ts commitOn: path, to => to, path': 'the hash covers the same data in another order',
-    'commit.ts commitOn: ticket, edits.map(({ path, to }) => [path, to]) => edits.map(({ path, to }) => [path, to]), ticket':
-      'the hash covers the same data in another order',
-    'commit.ts commitOn: parent.id, content => content, parent.id':
-      'the hash covers the same data in another order',
-    'repository.ts directPush: send(webhook), send(replyTo(request, outcome)) => send(replyTo(request, outcome)), send(webhook)':
-      'the two messages go to different nodes, and either may be lost',
-  },
+  mutationScore: 'reported',
 });

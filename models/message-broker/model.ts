@@ -1,7 +1,6 @@
 /** The message broker: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { atLeastOnce, settled } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { fairMapping } from './fair-mapping.ts';
 import { groupMapping } from './group-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -160,6 +159,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -9,7 +9,6 @@ import {
   usualFaults,
 } from 'lockstep/model';
 import { type MultiPaxosOptions, multiPaxos } from '../../impl/multi-paxos/multi-paxos.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -122,5 +121,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -2,7 +2,6 @@
 import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
 import { settled, strictlySerializable } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { isServer, type Layout, observed, registered, replayed, shardsOf } from './layout.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -81,5 +80,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

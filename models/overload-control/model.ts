@@ -2,7 +2,6 @@
 import { defineModel, ok } from 'lockstep/model';
 import { backpressureMapping } from './backpressure-mapping.ts';
 import { timelyAndAccurate } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -82,6 +81,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

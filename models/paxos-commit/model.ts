@@ -3,7 +3,6 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import type { Transaction } from '../../impl/paxos-commit/message.ts';
 import { paxosCommit } from '../../impl/paxos-commit/paxos-commit.ts';
 import { decision } from '../two-phase-commit/workload.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mappingFor } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -136,5 +135,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -3,7 +3,6 @@ import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { paxos } from '../../impl/paxos/paxos.ts';
 import { collectorInvariants, collectorSteps, collectorTimed } from './collector-properties.ts';
 import { collectorScenarios } from './collector-scenarios.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -138,5 +137,5 @@ export const model = defineModel({
   ],
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

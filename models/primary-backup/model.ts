@@ -8,7 +8,6 @@ import {
 } from '../../impl/primary-backup/primary-backup.ts';
 import type { Replica } from '../../impl/primary-backup/replica.ts';
 import { coordinatorScenarios } from './coordinator-scenarios.ts';
-import { equivalents } from './equivalents.ts';
 import { failureMappings } from './failure-mappings.ts';
 import { lesson } from './lesson.ts';
 import { lossWithinLag } from './loss.ts';
@@ -212,5 +211,5 @@ export const model = defineModel({
   },
   soak,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -2,7 +2,6 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { canaryMapping } from './canary-mapping.ts';
 import { pageGuarantees, settled } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { flagMapping, withOneRequest } from './flag-mapping.ts';
 import { healthMapping } from './health-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -118,5 +117,5 @@ export const model = defineModel({
   scenarios,
   soak,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -1,6 +1,5 @@
 /** Raft with membership changes: what is checked, TLC's counts, and how much must have happened to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -81,5 +80,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -1,6 +1,5 @@
 /** The model of Raft: its checks, TLC's counts, and the minimum of evidence. */
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -166,5 +165,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

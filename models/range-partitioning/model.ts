@@ -4,7 +4,6 @@ import { rangePartitioning } from '../../impl/range-partitioning/range-partition
 import { catchUpMapping } from './catch-up-mapping.ts';
 import { compaction } from './compaction.ts';
 import { condition } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -96,6 +95,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -1,7 +1,6 @@
 /** Rate limits: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { withinBound } from './bound.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { listenWith } from './listen.ts';
 import { mapping } from './mapping.ts';
@@ -79,6 +78,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -6,7 +6,6 @@ import { readConsistency } from '../../impl/read-consistency/read-consistency.ts
 import { revisionOf } from '../../impl/read-consistency/store.ts';
 import { clocksMapping } from './clocks-mapping.ts';
 import { eachLevel } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -124,7 +123,7 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });
 
 function statusOf({ raft: { stable } }: Replica): string {

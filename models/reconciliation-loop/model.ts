@@ -3,7 +3,6 @@ import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Informer } from '../../impl/reconciliation-loop/informer.ts';
 import { autoscalerMapping } from './autoscaler-mapping.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -143,5 +142,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

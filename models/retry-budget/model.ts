@@ -1,7 +1,6 @@
 /** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
 import { accurateWithinBudget } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { hedgingMapping } from './hedging-mapping.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -91,6 +90,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -4,7 +4,6 @@ import type { Runner } from '../../impl/schema-evolution/runner.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
 import type { Table } from '../../impl/schema-evolution/table.ts';
-import { equivalents } from './equivalents.ts';
 import { indexedTable } from './indexed-table.ts';
 import { leasesKept } from './leases.ts';
 import { lesson } from './lesson.ts';
@@ -128,5 +127,5 @@ export const model = defineModel({
   scenarios,
   soak,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
 });

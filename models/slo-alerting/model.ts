@@ -3,7 +3,6 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { byCluster } from '../lib/by-cluster.ts';
 import { alertAlone, alertMapping } from './alert-mapping.ts';
 import { countedWithin } from './condition.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -104,5 +103,5 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -2,7 +2,6 @@
 import { defineModel, ok } from 'lockstep/model';
 import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
 import { sessionProperties } from '../lib/transactions/properties.ts';
-import { equivalents } from './equivalents.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -125,5 +124,5 @@ export const model = defineModel({
   soak,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

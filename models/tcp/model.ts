@@ -4,7 +4,6 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { byteStreams } from './condition.ts';
 import { congestionMapping } from './congestion-mapping.ts';
 import { connectionScopes } from './connection-mapping.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -109,6 +108,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -1,7 +1,6 @@
 /** TLS: what is checked, the expected results, and how much must happen to count as evidence. */
 
 import { defineModel, ok, usualFaults } from 'lockstep/model';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -80,6 +79,6 @@ export const model = defineModel({
   },
   scenarios,
   mutants,
-  equivalents,
+  mutationScore: 'reported',
   lesson,
 });

@@ -89,5 +89,5 @@ export const model = defineModel({
   scenarios,
   mutants,
   lesson,
-  equivalents: {},
+  mutationScore: 'reported',
 });

@@ -1,7 +1,6 @@
 /** Two-phase locking: the configurations with TLC's answers, the scopes, and the minimum evidence. */
 import { defineModel, ok } from 'lockstep/model';
 import { defaultIdleTicks } from '../lib/idle-timeout.ts';
-import { equivalents } from './equivalents.ts';
 import { incarnationMapping } from './incarnation-mapping.ts';
 import { isolation } from './isolation.ts';
 import { lesson } from './lesson.ts';
@@ -137,5 +136,5 @@ export const model = defineModel({
   soak,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -1,7 +1,6 @@
 /** The write-ahead log: the configurations with TLC's answers, the scopes, and the minimum evidence. */
 import { defineModel, ok } from 'lockstep/model';
 import { defaultIdleTicks, isIdleTimer } from '../lib/idle-timeout.ts';
-import { equivalents } from './equivalents.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -124,5 +123,5 @@ export const model = defineModel({
   soak,
   mutants,
   lesson,
-  equivalents,
+  mutationScore: 'reported',
 });

@@ -59,6 +59,7 @@ const modelShape = {
   },
   evidence: { operations: 'number', bitten: {} },
   mutants: 'list',
+  'mutationScore?': 'text',
 } as const;
 
 /** What is wrong, as the end of a sentence that begins with the file; undefined if nothing is. */

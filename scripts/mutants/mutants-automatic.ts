@@ -4,7 +4,8 @@
  */
 import { availableParallelism } from 'node:os';
 import { combineAutomatic } from '../../harness/conformance/mutants/automatic/verdict.ts';
-import type { AutomaticMutant } from '../../harness/conformance/result.ts';
+import type { AutomaticMutant } from '../../harness/conformance/mutants/mutants-result.ts';
+import { worst } from '../../harness/conformance/result.ts';
 import { exitCodeOf } from '../command/exit-codes.ts';
 import { bracket, print, printJson } from '../command/output.ts';
 import { progressUnless } from '../command/progress.ts';
@@ -23,7 +24,7 @@ export interface AutomaticCommandOptions {
   readonly json?: boolean;
 }
 
-/** Returns the exit code; too many survivors make the run vacuous. */
+/** Returns the exit code; too many survivors, or a wrong entry of `equivalents`, make the run vacuous. */
 export async function automaticMutants(
   name: string,
   options: AutomaticCommandOptions,
@@ -41,7 +42,9 @@ export async function automaticMutants(
   };
   const shares = await runInParallel('automatic', name, asked, line, printMutant);
   const longest = Math.max(...shares.map((share) => share.seconds));
-  const result = { ...combineAutomatic(shares), seconds: longest };
+  const combined = combineAutomatic(shares);
+  const verdict = worst([combined.verdict, combined.misjudged.length > 0 ? 'vacuous' : 'ok']);
+  const result = { ...combined, verdict, seconds: longest };
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
     printJson({ ...result, exitCode });

@@ -2,7 +2,9 @@
  * Runs one part as its own command. The work is done in child processes, so that this one can
  * handle Ctrl-C and show progress.
  */
-import type { AutomaticMutant, Progress } from '../../harness/conformance/result.ts';
+
+import type { AutomaticMutant } from '../../harness/conformance/mutants/mutants-result.ts';
+import type { Progress } from '../../harness/conformance/result.ts';
 import { count } from '../command/output.ts';
 import type { ProgressLine } from '../command/progress.ts';
 import { untilInterrupted } from './interruption.ts';

@@ -5,6 +5,10 @@ import {
   analyze,
 } from '../../harness/conformance/analysis/analyze.ts';
 import type { ModelConfig } from '../../harness/conformance/model.ts';
+import type {
+  AutomaticResult,
+  MutantsResult,
+} from '../../harness/conformance/mutants/mutants-result.ts';
 import {
   checkRecorded,
   defaultSeed,
@@ -14,11 +18,9 @@ import {
 } from '../../harness/conformance/replay/replay.ts';
 import type { Scene } from '../../harness/conformance/report/scene.ts';
 import type {
-  AutomaticResult,
   CheckResult,
   DriveResult,
   Failure,
-  MutantsResult,
   RefineResult,
   ReplayResult,
 } from '../../harness/conformance/result.ts';

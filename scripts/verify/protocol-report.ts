@@ -7,6 +7,11 @@ import {
   isAsExpected,
   verdictOfChecks,
 } from '../../harness/conformance/expectation.ts';
+import type {
+  MutantResult,
+  MutantsResult,
+} from '../../harness/conformance/mutants/mutants-result.ts';
+import { outdatedPatches, strictly, survives } from '../../harness/conformance/mutants/outdated.ts';
 import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
 import { depthLines } from '../../harness/conformance/replay/depth.ts';
 import type {
@@ -14,8 +19,6 @@ import type {
   DriveResult,
   Failure,
   MissingEdge,
-  MutantResult,
-  MutantsResult,
   RefineResult,
   ReplayResult,
   UntakenEdge,
@@ -81,6 +84,8 @@ function isNotable(part: Part, result: ProtocolResult): boolean {
   if (part === 'unchecked') return false;
   if (part === 'replay' && result.replay.depth?.warnings !== undefined) return true;
   if (part === 'refine' && result.refine.remarks !== undefined) return true;
+  if (part === 'mutants' && result.mutants.skipped) return false;
+  if (part === 'mutants' && strictly(result.mutants).verdict !== 'ok') return true;
   return (result[part]?.verdict ?? 'ok') !== 'ok';
 }
 
@@ -282,18 +287,15 @@ export function driveTable({ walks: { actions } }: DriveResult): string {
 }
 
 function mutantLines(result: MutantsResult): readonly string[] {
+  if (result.skipped) return ['skipped, because of the violation'];
   const killed = `${fraction(result.killed, result.total)} killed  ${duration(result.seconds)}`;
   const { automatic } = result;
   return [
     killed,
     ...result.mutants.filter(survives).map((mutant) => survivorLine(mutant)),
+    ...outdatedPatches(result.mutants).map((text) => colors.yellow(plain(`warning: ${text}`))),
     ...(automatic === undefined ? [] : automaticLines(automatic)),
   ];
-}
-
-/** Whether the mutant survives in the code or in the specification. */
-export function survives({ code, spec }: MutantResult): boolean {
-  return code?.killed === false || spec?.killed === false;
 }
 
 function survivorLine({ name, code, spec }: MutantResult): string {
@@ -323,7 +325,7 @@ export function mutantTable(mutants: readonly MutantResult[]): string {
     ],
     mutants.map(({ name, code, spec }) => [
       plain(name),
-      code === undefined ? '-' : killer(code),
+      code === undefined ? '-' : code.outdated ? colors.yellow('outdated') : killer(code),
       code === undefined ? '' : count(code.histories),
       code?.events === undefined ? '' : count(code.events),
       spec === undefined ? '-' : killer(spec),

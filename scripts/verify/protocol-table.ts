@@ -43,7 +43,7 @@ function rowOf(result: ProtocolResult): readonly string[] {
     part(result.refine.explained, result.refine.steps),
     part(result.refine.realised + result.refine.excused, result.refine.edges),
     boundsOf(result),
-    fraction(result.mutants.killed, result.mutants.total),
+    result.mutants.skipped ? '-' : fraction(result.mutants.killed, result.mutants.total),
     seconds < 100 ? duration(seconds) : `${count(seconds)} s`,
     bracket(result.verdict),
   ];

@@ -3,11 +3,11 @@
  * and in tests.
  */
 import { isAsExpected } from '../../harness/conformance/expectation.ts';
+import type { MutantsResult } from '../../harness/conformance/mutants/mutants-result.ts';
 import type {
   CheckResult,
   DriveResult,
   Failure,
-  MutantsResult,
   RefineResult,
   ReplayResult,
 } from '../../harness/conformance/result.ts';
@@ -91,7 +91,7 @@ export function reproduceMutants(
   result: MutantsResult,
   seed?: number,
 ): string | undefined {
-  if (result.verdict === 'ok') return undefined;
+  if (result.verdict === 'ok' || result.skipped) return undefined;
   const { automatic, killed, total } = result;
   if (automatic?.failure !== undefined) return reproduceFailure(name, automatic.failure);
   if (killed === total && automatic !== undefined && automatic.verdict !== 'ok')

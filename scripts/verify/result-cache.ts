@@ -111,13 +111,12 @@ function fileOf({ protocol, part, options }: PartJob, sources: ProgramSources): 
 
 /**
  * The cache key. Undefined if the job's inputs are unknown, or if a source has changed since it was
- * bundled. The file `ignored` is left out.
+ * bundled.
  */
 export function keyOf(
   { protocol, part, options }: PartJob,
   sources: ProgramSources,
   hashes: Map<string, string>,
-  ignored?: string,
 ): string | undefined {
   const program = programOf(protocol, sources);
   if (program === undefined) return undefined;
@@ -126,7 +125,6 @@ export function keyOf(
   const asked = [part, twice, sample, seed, coverage, thorough];
   hash.update(JSON.stringify([process.version, process.arch, workerFlags, asked]));
   for (const path of [...program, ...textsOf(protocol, sources.root)]) {
-    if (path === ignored) continue;
     const now = hashOf(join(sources.root, path), hashes);
     if (now !== (sources.files[path]?.hash ?? now)) return undefined;
     hash.update(`${path} ${now}\n`);

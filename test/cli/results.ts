@@ -1,8 +1,9 @@
 /** Made-up results of a made-up protocol, for what only draws them. */
+
+import type { MutantsResult } from '../../harness/conformance/mutants/mutants-result.ts';
 import type {
   CheckResult,
   DriveResult,
-  MutantsResult,
   RefineResult,
   ReplayResult,
 } from '../../harness/conformance/result.ts';

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { typeErrors } from '../../harness/conformance/mutants/automatic/type-check.ts';
 import { withImports } from '../../harness/conformance/mutants/imported-file.ts';
+import { strictly } from '../../harness/conformance/mutants/outdated.ts';
 import { applyPatches, loadCompiler } from '../../harness/conformance/mutants/patch.ts';
 import { readText, root } from '../../scripts/repository.ts';
 import { runMutants } from '../../scripts/verify/parts.ts';
@@ -12,7 +13,7 @@ import { expectNothingToReproduce, models } from './models.ts';
 const read = (file: string) => readText(join(root, file));
 
 test.runIf(isWhole).each(models)('$name: every planted bug is noticed', async (model) => {
-  const result = await runMutants(model, { sample: true });
+  const result = strictly(await runMutants(model, {}));
   expectNothingToReproduce('mutants', result, reproduceMutants(model.name, result));
   expect(result.killed).toBe(result.total);
   expect(result.total).toBe(model.mutants.length);

@@ -31,7 +31,7 @@ export interface Mutant {
 }
 
 /**
- * The code's side of a mutant. The patch is applied in memory; if it does not apply, the mutant is reported as an error.
+ * The code's side of a mutant. The patch is applied in memory; if it no longer applies, `verify` warns and `lockstep mutants` fails.
  *
  * @param file The source file, relative to the project's root.
  * @param name The function or method to change.

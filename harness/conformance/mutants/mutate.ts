@@ -5,14 +5,7 @@
 import type { Spec } from '../../tla/spec.ts';
 import { defineModel } from '../define-model.ts';
 import type { Model } from '../model.ts';
-import {
-  type AutomaticResult,
-  type MutantResult,
-  type MutantsResult,
-  type OnProgress,
-  type Verdict,
-  worst,
-} from '../result.ts';
+import { type OnProgress, type Verdict, worst } from '../result.ts';
 import { combineAutomatic } from './automatic/verdict.ts';
 import {
   createMutantChecker,
@@ -22,6 +15,8 @@ import {
 } from './check-mutant.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from './module-graph.ts';
 import type { CodePatch, Mutant } from './mutant.ts';
+import type { AutomaticResult, MutantResult, MutantsResult } from './mutants-result.ts';
+import { survives } from './outdated.ts';
 import { applyPatches, type Compiler, loadCompiler, PatchError } from './patch.ts';
 import { inShare, interleaved, type Share } from './share.ts';
 
@@ -123,10 +118,15 @@ async function runCode(
   const begun = clock();
   const mutated = await loadMutant(patches, setting);
   const outcome =
-    typeof mutated === 'string'
-      ? { killed: false, histories: 0, error: mutated }
+    mutated instanceof Error
+      ? unplanted(mutated)
       : await inFurtherScopes(setting.checker.check(mutated, shownBy), mutated, setting);
   return { ...outcome, seconds: (clock() - begun) / 1000 };
+}
+
+function unplanted(error: Error): Omit<CodeResult, 'seconds'> {
+  const outcome = { killed: false, histories: 0, error: error.message };
+  return error instanceof PatchError ? { ...outcome, outdated: true } : outcome;
 }
 
 /** Tries a survivor in each scope of `refineAlso`. Few mutants get here, so the scopes are loaded only now. */
@@ -147,17 +147,14 @@ async function inFurtherScopes(
   return outcome;
 }
 
-/** Loads the model with the patched code. Returns an error message if that fails, which does not count as a kill. */
-async function loadMutant(
-  patches: readonly CodePatch[],
-  setting: Setting,
-): Promise<Model | string> {
+/** Loads the model with the patched code. Returns the error if that fails, which does not count as a kill. */
+async function loadMutant(patches: readonly CodePatch[], setting: Setting): Promise<Model | Error> {
   const { options, compiler, graph } = setting;
   try {
     const patched = applyPatches(patches, (file) => options.host.read(file), compiler);
     return modelOf(await graph.load(options.modelFile, patched), options.modelFile);
   } catch (error) {
-    if (error instanceof PatchError || error instanceof SyntaxError) return error.message;
+    if (error instanceof PatchError || error instanceof SyntaxError) return error;
     throw error;
   }
 }
@@ -189,7 +186,9 @@ function isKilled({ code, spec }: MutantResult): boolean {
 }
 
 function verdictOf(mutants: readonly MutantResult[]): Verdict {
-  if (mutants.some(({ code, spec }) => code?.error !== undefined || spec?.error !== undefined))
-    return 'unknown';
-  return mutants.length > 0 && mutants.every(isKilled) ? 'ok' : 'vacuous';
+  const hasError = ({ code, spec }: MutantResult): boolean =>
+    (code?.error !== undefined && code.outdated !== true) || spec?.error !== undefined;
+  if (mutants.some(hasError)) return 'unknown';
+  const isEmpty = ({ code, spec }: MutantResult): boolean => (code ?? spec) === undefined;
+  return mutants.length === 0 || mutants.some(isEmpty) || mutants.some(survives) ? 'vacuous' : 'ok';
 }

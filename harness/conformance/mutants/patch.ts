@@ -1,5 +1,5 @@
 /**
- * Applies a named mutant's patches to source text, in memory. A patch that no longer matches is an error, never a
+ * Applies a named mutant's patches to source text, in memory. A patch that no longer matches is reported, never a
  * silent no-op: an unchanged mutant would survive for the wrong reason, or be counted as killed.
  */
 import type { ts } from 'ts-morph';

@@ -3,14 +3,9 @@
  * vacuous part is a failure too, because it would go unnoticed in a passing build.
  */
 import { isAsExpected } from '../expectation.ts';
-import type {
-  AutomaticResult,
-  CheckResult,
-  DriveResult,
-  Failure,
-  MutantResult,
-  Verdict,
-} from '../result.ts';
+import type { AutomaticResult, MutantResult, MutantsResult } from '../mutants/mutants-result.ts';
+import { survives } from '../mutants/outdated.ts';
+import type { CheckResult, DriveResult, Failure, Verdict } from '../result.ts';
 import type { SoakResult } from '../soak/soak-result.ts';
 import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
 import { type Markup, markup } from './markup.ts';
@@ -18,6 +13,8 @@ import { type Markup, markup } from './markup.ts';
 interface Case {
   readonly name: string;
   readonly seconds: number;
+  /** Set if the case did not run: the reason. */
+  readonly skipped?: string | undefined;
   /** Set if the case failed. */
   readonly wrong?: { readonly kind: string; readonly summary: string; readonly text: string };
 }
@@ -50,8 +47,10 @@ function countsOf(cases: readonly Case[]): Markup {
   return markup`tests="${cases.length}" failures="${failures}" errors="0" time="${seconds.toFixed(3)}"`;
 }
 
-function caseOf(suite: string, { name, seconds, wrong }: Case): Markup {
+function caseOf(suite: string, { name, seconds, skipped, wrong }: Case): Markup {
   const attributes = markup`name="${name}" classname="${suite}" time="${seconds.toFixed(3)}"`;
+  if (skipped !== undefined)
+    return markup`<testcase ${attributes}><skipped message="${skipped}"/></testcase>\n`;
   if (wrong === undefined) return markup`<testcase ${attributes}/>\n`;
   return markup`<testcase ${attributes}><failure type="${wrong.kind}" message="${wrong.summary}">${wrong.text}</failure></testcase>
 `;
@@ -68,7 +67,7 @@ function casesOf({ check, replay, refine, drive, soak, mutants }: ProtocolResult
     ),
     ...(drive === undefined ? [] : [ofPart('drive', drive, untakenOf(drive))]),
     ...(soak === undefined ? [] : [ofSoak(soak)]),
-    ...(mutants.total === 0 ? [nothingIn('mutants')] : mutants.mutants.map(ofMutant)),
+    ...ofMutants(mutants),
     ...(mutants.automatic === undefined
       ? []
       : [ofPart('automatic mutants', mutants.automatic, aliveIn(mutants.automatic))]),
@@ -118,15 +117,21 @@ function ofSoak(soak: SoakResult): Case {
   return { name: 'soak', seconds, wrong: { kind: first.name, summary: first.summary, text } };
 }
 
-function ofMutant({ name, source, code, spec }: MutantResult): Case {
+function ofMutants({ skipped, total, mutants }: MutantsResult): readonly Case[] {
+  if (skipped) return [{ name: 'mutants', seconds: 0, skipped: 'another part found a violation' }];
+  return total === 0 ? [nothingIn('mutants')] : mutants.map(ofMutant);
+}
+
+function ofMutant(mutant: MutantResult): Case {
+  const { name, source, code, spec } = mutant;
   const seconds = code?.seconds ?? 0;
+  if (!survives(mutant)) return { name: `mutant ${name}`, seconds, skipped: code?.error };
   const alive = [
     ...(code?.killed === false ? [`code${code.error === undefined ? '' : `: ${code.error}`}`] : []),
     ...(spec?.killed === false
       ? [`${spec.config}${spec.error === undefined ? '' : `: ${spec.error}`}`]
       : []),
   ];
-  if (alive.length === 0) return { name: `mutant ${name}`, seconds };
   const summary = `survived: ${name}`;
   return {
     name: `mutant ${name}`,

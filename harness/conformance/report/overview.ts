@@ -35,7 +35,7 @@ function row(protocol: ProtocolResult): Markup {
   const bitten = Object.values(replay.faults).reduce((sum, fault) => sum + fault.bitten, 0);
   return markup`<tr ${filtered(protocol)}><td>${badge(verdict)}<td><a href="#${name}">${name}</a><td>${topic}<td class="number">${count(states)}<td class="number">${count(replay.histories)}
 <td class="number">${count(replay.operations)}<td class="number">${count(bitten)}<td class="number">${share(refine.explained, refine.steps)}
-<td class="number">${edgesOf(refine)}<td>${soak === undefined ? 'none' : badge(soak.verdict)}<td class="number">${mutants.killed}/${mutants.total}</tr>`;
+<td class="number">${edgesOf(refine)}<td>${soak === undefined ? 'none' : badge(soak.verdict)}<td class="number">${mutants.skipped ? 'skipped' : `${mutants.killed}/${mutants.total}`}</tr>`;
 }
 
 export function badge(verdict: Verdict): Markup {

@@ -1,16 +1,10 @@
 /** Renders the parts of a protocol's section on the report page, as tables or bars, from the plain result. */
 import { isAsExpected } from '../expectation.ts';
 import { scoreOf } from '../mutants/automatic/score.ts';
+import type { AutomaticResult, MutantResult, MutantsResult } from '../mutants/mutants-result.ts';
+import { survives } from '../mutants/outdated.ts';
 import { scopeWords } from '../refine/scope-words.ts';
-import type {
-  AutomaticResult,
-  CheckResult,
-  DriveResult,
-  MutantResult,
-  MutantsResult,
-  RefineResult,
-  ReplayResult,
-} from '../result.ts';
+import type { CheckResult, DriveResult, RefineResult, ReplayResult } from '../result.ts';
 import type { SoakResult } from '../soak/soak-result.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
@@ -199,9 +193,10 @@ ${missing.map(({ action, args, why, instead, state }) => markup`<p class="short"
 }
 
 export function mutantsPart(
-  { mutants, killed, total, automatic }: MutantsResult,
+  { mutants, killed, total, automatic, skipped }: MutantsResult,
   isOpen: boolean,
 ): Markup {
+  if (skipped) return markup`<p>The mutants were skipped, because of the violation.</p>`;
   const words = `${killed} of ${total} mutants killed`;
   return part(
     { name: 'mutants', words, isOpen },
@@ -235,14 +230,14 @@ ${bars(rows)}${problems.map((text) => markup`<p class="short">${text}</p>`)}${
 }`;
 }
 
-function mutantRow({ name, source, code, spec }: MutantResult): Markup {
-  const alive = code?.killed === false || spec?.killed === false;
+function mutantRow(mutant: MutantResult): Markup {
+  const { name, source, code, spec } = mutant;
   const side = (killed: boolean, by: string | undefined, error: string | undefined) =>
     killed
       ? (by?.replace('refine: unrealised', 'refine: uncovered') ?? 'killed')
       : markup`<strong>survived${error === undefined ? '' : `: ${error}`}</strong>`;
-  return markup`<tr class="${alive ? 'bad' : 'good'}"><td>${name}<td class="names">${source}
-<td>${code === undefined ? '-' : side(code.killed, code.killedBy, code.error)}<td class="number">${code?.histories}<td class="number">${code?.events}
+  return markup`<tr class="${survives(mutant) ? 'bad' : 'good'}"><td>${name}<td class="names">${source}
+<td>${code === undefined ? '-' : code.outdated ? `outdated: ${code.error}` : side(code.killed, code.killedBy, code.error)}<td class="number">${code?.histories}<td class="number">${code?.events}
 <td>${spec === undefined ? '-' : side(spec.killed, spec.killedBy, spec.error)}</tr>`;
 }
 

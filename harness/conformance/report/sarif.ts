@@ -5,7 +5,8 @@
  */
 import type { Location, Log, Message, Result } from 'sarif';
 import { isAsExpected } from '../expectation.ts';
-import type { CheckResult, Failure, MutantResult } from '../result.ts';
+import { outdatedPatches, survives } from '../mutants/outdated.ts';
+import type { CheckResult, Failure } from '../result.ts';
 import type { SoakFailure } from '../soak/soak-result.ts';
 import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
 import type { Place, SceneStep } from './scene.ts';
@@ -67,8 +68,13 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
     ...(soak?.failures ?? []).map((failure) => ofSoak(name, failure, placeOf)),
     ...(soak?.shortfalls ?? []).map((text) => warning('soak', text, placeOf(name, 'defineSoak('))),
     ...mutants.mutants
-      .filter(isAlive)
+      .filter(survives)
       .map((one) => warning('mutants', `survived: ${one.name}`, placeOf(name, quoted(one.name)))),
+    ...mutants.mutants.flatMap((one) =>
+      outdatedPatches([one]).map((text) =>
+        warning('mutants', text, placeOf(name, quoted(one.name))),
+      ),
+    ),
     ...automatic
       .filter(({ status }) => status === 'survived')
       .map(({ key, at }) => warning('mutants', `survived: ${key}`, at)),
@@ -77,10 +83,6 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
 }
 
 const quoted = (name: string) => `'${name}'`;
-
-function isAlive({ code, spec }: MutantResult): boolean {
-  return code?.killed === false || spec?.killed === false;
-}
 
 function ofCheck(name: string, result: CheckResult): Result {
   const { config, differences, violated, at, flow = [], story, error } = result;

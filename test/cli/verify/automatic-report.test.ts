@@ -1,6 +1,9 @@
 /** A verdict that automatic mutants caused names its cause, and a command that shows it. */
 import { expect, test } from 'vitest';
-import type { AutomaticMutant, AutomaticResult } from '../../../harness/conformance/result.ts';
+import type {
+  AutomaticMutant,
+  AutomaticResult,
+} from '../../../harness/conformance/mutants/mutants-result.ts';
 import { automaticLines } from '../../../scripts/mutants/automatic-report.ts';
 import { reproduceMutants } from '../../../scripts/verify/reproduce.ts';
 
@@ -24,7 +27,7 @@ test('a low score is reported for the code alone', () => {
   const cause = 'too few mutants of the code were detected: 1 of 2';
   expect(automaticLines(automatic).join('\n')).toContain(cause);
   expect(automaticLines({ ...automatic, verdict: 'ok' }).join('\n')).not.toContain(cause);
-  expect(automaticLines(misjudged).join('\n')).not.toContain(cause);
+  expect(automaticLines(misjudged).join('\n')).toContain('warning: listed as equivalent');
 });
 
 test('a failure of the unmutated code is reported in place of the score', () => {
@@ -42,7 +45,6 @@ test('a failure of the unmutated code is reported in place of the score', () => 
 
 test.each([
   ['a survivor in the code', 3, automatic, '--automatic --seed 7 --only retry'],
-  ['a wrong entry of equivalents', 3, misjudged, '--automatic --seed 7'],
   ['a named survivor', 2, automatic, '--seed 7'],
 ])('the command reproduces %s', (_, killed, automatic, flags) => {
   const result = {

@@ -33,6 +33,15 @@ test('a command that cannot be carried out there is one that cannot be carried o
   }
 });
 
+test('cancelled jobs end without a result, and the others still run', async () => {
+  pool = partPool(1);
+  const cancelled = [pool.run(refine('raft'), deaf), pool.run(refine('raft'), deaf)];
+  const other = pool.run(refine('nowhere'), deaf).catch((error: unknown) => error);
+  pool.cancel('raft', 'refine');
+  expect(await Promise.allSettled(cancelled)).toMatchObject(Array(2).fill({ status: 'rejected' }));
+  expect(await other).toBeInstanceOf(CommandError);
+});
+
 test('a process that ends in the middle of a part is no result', async () => {
   pool = partPool(1);
   const cut = pool.run(refine('raft'), deaf);

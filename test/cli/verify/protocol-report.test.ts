@@ -37,7 +37,10 @@ test('a protocol is one line, under it what went wrong or is remarked, or all of
 
 test('the summary line names the cached parts and counts the cached mutants', () => {
   const kept = { check: '2030-01-02T03:04:05Z', replay: '2030-01-01T10:20:30Z' };
-  const mutants = { ...lamp.mutants, automatic: { cached: 1_200 } } as typeof lamp.mutants;
+  const mutants = {
+    ...lamp.mutants,
+    automatic: { cached: 1_200, misjudged: [] },
+  } as typeof lamp.mutants;
   expect(protocolLines({ ...lamp, kept, mutants }, false)).toEqual([
     '[ok] lamp  7.10 s  cached: check, replay (2030-01-01 10:20 UTC), 1,200 automatic mutants',
   ]);

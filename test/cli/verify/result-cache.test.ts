@@ -16,8 +16,8 @@ import { dirname, join, relative } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Model } from '../../../harness/conformance/model.ts';
-import type { AutomaticMutant, RefineResult } from '../../../harness/conformance/result.ts';
-import { filesBelow } from '../../../harness/files.ts';
+import type { AutomaticMutant } from '../../../harness/conformance/mutants/mutants-result.ts';
+import type { RefineResult } from '../../../harness/conformance/result.ts';
 import { loadFor } from '../../../harness/home.ts';
 import { verifyPart } from '../../../harness/verify.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
@@ -36,7 +36,7 @@ const texts: Readonly<Record<string, string>> = {
   'harness/verify.ts': 'harness',
   'harness/judge.ts': 'another verb',
   'models/lamp/model.ts': 'model',
-  'models/lamp/equivalents.ts': 'equivalents',
+  'models/lamp/mapping.ts': 'mapping',
   'models/other/model.ts': 'other model',
   'impl/lamp/lamp.ts': 'code',
   'impl/lamp/notes.ts': 'code that nobody imports',
@@ -51,7 +51,7 @@ const texts: Readonly<Record<string, string>> = {
 
 const imports: Readonly<Record<string, readonly string[]>> = {
   'scripts/verify/part-process.ts': ['harness/verify.ts', 'node_modules/a/index.js'],
-  'models/lamp/model.ts': ['impl/lamp/lamp.ts', 'models/lamp/equivalents.ts'],
+  'models/lamp/model.ts': ['impl/lamp/lamp.ts', 'models/lamp/mapping.ts'],
   'impl/lamp/lamp.ts': ['impl/shared.ts'],
 };
 
@@ -97,7 +97,7 @@ test.each([
   'scripts/verify/part-process.ts',
   'harness/verify.ts',
   'models/lamp/model.ts',
-  'models/lamp/equivalents.ts',
+  'models/lamp/mapping.ts',
   'impl/lamp/lamp.ts',
   'impl/lamp/notes.ts',
   'impl/shared.ts',
@@ -167,10 +167,9 @@ describe('the mutants of a thorough run', () => {
   const thorough: PartJob = { ...job, part: 'mutants', options: { thorough: true, seed: 7 } };
   const survivor = { key: 'a', status: 'survived' } as AutomaticMutant;
   const killed = { key: 'b', status: 'killed' } as AutomaticMutant;
-  const open = (options = {}, equivalents = {}, hasOtherInputs = false) =>
+  const open = (options = {}, hasOtherInputs = false) =>
     checkpointOf(
       { ...thorough, options: { ...thorough.options, ...options } },
-      { equivalents },
       () => hasOtherInputs,
       bundled(),
     );
@@ -206,18 +205,7 @@ describe('the mutants of a thorough run', () => {
     },
   );
 
-  test('are checked again only if their entry in equivalents.ts changes', () => {
-    open()?.add(survivor);
-    open()?.add(killed);
-    write('models/lamp/equivalents.ts', 'edited');
-    const resumed = open({}, { a: 'why' });
-    expect([resumed?.get('a'), resumed?.get('b')]).toEqual([undefined, killed]);
-    resumed?.add({ ...survivor, status: 'equivalent' });
-    expect(open({}, { a: 'why' })?.get('a')?.status).toBe('equivalent');
-    expect(open()?.get('a')).toEqual(survivor);
-  });
-
-  test.each(['specs/lamp/Lamp.tla', 'models/lamp/equivalents.ts'])(
+  test.each(['specs/lamp/Lamp.tla', 'models/lamp/mapping.ts'])(
     'are not stored once %s has changed during the run',
     (path) => {
       const running = open();
@@ -230,7 +218,7 @@ describe('the mutants of a thorough run', () => {
   );
 
   test('are not stored if a specification has read a file', () => {
-    open({}, {}, true)?.add(killed);
+    open({}, true)?.add(killed);
     expect(open()?.get('b')).toBeUndefined();
   });
 
@@ -240,14 +228,6 @@ describe('the mutants of a thorough run', () => {
     appendFileSync(join(folder, readdirSync(folder)[0] as string), `\n${line}`);
     open()?.add(killed);
     expect([open()?.get('a'), open()?.get('b')]).toEqual([survivor, killed]);
-  });
-
-  test('may ignore equivalents.ts, because it exports nothing else', async () => {
-    const files = filesBelow(join(repository, 'models'), 'equivalents.ts').filter(
-      (path) => !path.includes(join('models', 'lib')),
-    );
-    const exported = await Promise.all(files.map(async (path) => Object.keys(await import(path))));
-    expect(new Set(exported.flat())).toEqual(new Set(['equivalents']));
   });
 });
 
@@ -321,7 +301,7 @@ test('the parts read nothing that is not looked at', async () => {
   syncBuiltinESMExports();
   try {
     const model = await locateModel(name);
-    const few = { ...model, mutants: model.mutants.slice(0, 1), equivalents: undefined };
+    const few = { ...model, mutants: model.mutants.slice(0, 1), mutationScore: undefined };
     for (const { file } of model.configs) await loadFor(model.home, file);
     await verifyPart('mutants', few as unknown as Model, model.home);
   } finally {

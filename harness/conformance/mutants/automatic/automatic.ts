@@ -1,15 +1,16 @@
 /**
  * Automatic mutation testing. Mutation operators generate small changes, which are sampled within a budget and run
- * against the checks. A survivor is either a gap in the checks or an equivalent mutant, which the model must list with
+ * against the checks. A survivor is either a gap in the checks or an equivalent mutant, which the model may list with
  * a reason. The same seed gives the same sample and results, because every limit but `seconds` is a count.
  */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Spec } from '../../../tla/spec.ts';
 import type { Model } from '../../model.ts';
-import type { AutomaticMutant, AutomaticResult, Failure, OnProgress } from '../../result.ts';
+import type { Failure, OnProgress } from '../../result.ts';
 import { checkBySoak } from '../../soak/soak-mutant.ts';
 import { withImports } from '../imported-file.ts';
 import { createModuleGraph, type ModuleGraph, type ModuleHost } from '../module-graph.ts';
+import type { AutomaticMutant, AutomaticResult } from '../mutants-result.ts';
 import { type Compiler, loadCompiler } from '../patch.ts';
 import { inShare, type Share } from '../share.ts';
 import { transpileWith } from '../transpile.ts';
@@ -146,7 +147,8 @@ export async function mutateAutomatically(
   const generated = { code: countOf(all, 'code'), spec: countOf(all, 'spec') };
   const seconds = resumed.reduce((sum, mutant) => sum + mutant.seconds, elapsed());
   const findings = { seconds, seed, generated, mutants, misjudged, ...cachedOf(resumed.length) };
-  return withVerdict(findings, failures, options.effort ?? 'full');
+  const score = model.mutationScore === 'reported' ? ({ onlyReported: true } as const) : {};
+  return withVerdict({ ...findings, ...score }, failures, options.effort ?? 'full');
 }
 
 const batchSize = 100;

@@ -10,8 +10,9 @@ import { withExpectation } from '../../expectation.ts';
 import { MappingError } from '../../mapping/dictionary.ts';
 import type { Model } from '../../model.ts';
 import { refine } from '../../refine/refine.ts';
-import type { AutomaticStatus, CheckResult } from '../../result.ts';
+import type { CheckResult } from '../../result.ts';
 import { killerOf } from '../check-mutant.ts';
+import type { AutomaticStatus } from '../mutants-result.ts';
 import { applyEdit, type Edit } from './edit.ts';
 import type { UsedDefinitions } from './used-definitions.ts';
 

@@ -1,8 +1,8 @@
 /** Loads a copy of the model with one edit of the code, or with none, and counts the loop iterations of its programs. */
 import type { Protocol } from '../../../../impl/protocol.ts';
 import type { Model } from '../../model.ts';
-import type { AutomaticMutant } from '../../result.ts';
 import type { ModuleGraph, ModuleHost } from '../module-graph.ts';
+import type { AutomaticMutant } from '../mutants-result.ts';
 import { PatchError } from '../patch.ts';
 import type { Protocols } from './baseline.ts';
 import { applyEdit, type NamedEdit } from './edit.ts';

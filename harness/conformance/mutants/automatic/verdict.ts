@@ -1,6 +1,7 @@
 /** The verdict of a run of automatic mutants, and of one that was divided into shares. */
 import { verdictOfFailure } from '../../explain/failure.ts';
-import type { AutomaticResult, Failure, Verdict } from '../../result.ts';
+import type { Failure, Verdict } from '../../result.ts';
+import type { AutomaticResult } from '../mutants-result.ts';
 import { interleaved } from '../share.ts';
 import { scoreOf } from './score.ts';
 
@@ -30,22 +31,22 @@ export function cachedOf(cached: number): Pick<AutomaticResult, 'cached'> {
   return cached === 0 ? {} : { cached };
 }
 
-function verdictOf({ mutants, misjudged }: Findings, scoreMin: number): Verdict {
+function verdictOf({ mutants, onlyReported }: Findings, scoreMin: number): Verdict {
   const code = mutants.filter(({ side }) => side === 'code');
   const { noticed, of } = scoreOf(code);
-  if (misjudged.length > 0) return 'vacuous';
   // If no code mutant compiled, nothing was tested.
   if (of === 0 && code.some(({ status }) => status === 'stillborn')) return 'vacuous';
-  return noticed >= of * scoreMin ? 'ok' : 'vacuous';
+  return onlyReported === true || noticed >= of * scoreMin ? 'ok' : 'vacuous';
 }
 
 /** Combines the shares of a run with full effort. The score is that of all mutants, and `seconds` is the sum. */
 export function combineAutomatic(shares: readonly AutomaticResult[]): AutomaticResult {
-  const { seed, generated } = shares[0] as AutomaticResult;
+  const { seed, generated, onlyReported } = shares[0] as AutomaticResult;
   const findings = {
     seconds: shares.reduce((sum, { seconds }) => sum + seconds, 0),
     seed,
     generated,
+    ...(onlyReported && { onlyReported }),
     mutants: interleaved(shares.map(({ mutants }) => mutants)),
     misjudged: [...new Set(shares.flatMap(({ misjudged }) => misjudged))].sort(),
     ...cachedOf(shares.reduce((sum, { cached = 0 }) => sum + cached, 0)),

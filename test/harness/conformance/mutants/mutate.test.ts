@@ -169,6 +169,7 @@ describe('mutants', () => {
     expect(result).toMatchObject({ verdict: 'unknown', killed: 0 });
     expect(result.mutants[0]?.code?.error).toContain('"no such text" occurs 0 times');
     expect(result.mutants[1]?.code?.error).toBeDefined();
+    expect(result.mutants.map(({ code }) => code?.outdated)).toEqual([true, undefined]);
   });
 
   it('that throw at startup are killed', async () => {

@@ -12,7 +12,7 @@ import {
   metered,
 } from '../../../../../harness/conformance/mutants/automatic/step-limit.ts';
 import type { ModuleHost } from '../../../../../harness/conformance/mutants/module-graph.ts';
-import type { AutomaticMutant } from '../../../../../harness/conformance/result.ts';
+import type { AutomaticMutant } from '../../../../../harness/conformance/mutants/mutants-result.ts';
 import { stepProperty } from '../../../../../harness/conformance/step-property.ts';
 import { cases, isWhole } from '../../../../effort.ts';
 import { model } from '../../tally-mutants.ts';
@@ -273,7 +273,6 @@ describe('automatic mutants', () => {
       `listed as equivalent, but there is no such mutant: ${unknown}`,
     ]);
     const tried = await run({ only: killed }, { [killed]: reason });
-    expect(tried.verdict).toBe('vacuous');
     expect(tried.misjudged).toEqual([`listed as equivalent, but refine: step Finish: ${killed}`]);
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { combineAutomatic } from '../../../../../harness/conformance/mutants/automatic/verdict.ts';
-import type { AutomaticResult } from '../../../../../harness/conformance/result.ts';
+import type { AutomaticResult } from '../../../../../harness/conformance/mutants/mutants-result.ts';
 
 const share = (verdict: string, killed: number, survived: number, more = {}) =>
   ({
@@ -21,10 +21,15 @@ test('the score of all mutants decides, and not that of a share', () => {
   expect(combineAutomatic([low, share('ok', 19, 1)]).verdict).toBe('vacuous');
 });
 
+test('a score that is only reported does not decide', () => {
+  const low = share('ok', 1, 19, { onlyReported: true });
+  expect(combineAutomatic([low, low])).toMatchObject({ verdict: 'ok', onlyReported: true });
+});
+
 test('a wrong entry of equivalents that every share reports is listed once', () => {
-  const wrong = share('vacuous', 20, 0, { misjudged: ['no such mutant'] });
+  const wrong = share('ok', 20, 0, { misjudged: ['no such mutant'] });
   expect(combineAutomatic([wrong, wrong])).toMatchObject({
-    verdict: 'vacuous',
+    verdict: 'ok',
     misjudged: ['no such mutant'],
   });
 });

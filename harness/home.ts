@@ -5,6 +5,7 @@
 import { checkResult } from './conformance/check-result.ts';
 import type { ReportOptions } from './conformance/explain/failure.ts';
 import type { SourceFile } from './conformance/explain/spec-tags.ts';
+import { noConfig, noSpecificationFiles } from './conformance/no-specification.ts';
 import type { CheckResult, GuardCoverage, OnProgress } from './conformance/result.ts';
 import {
   fileResolver,
@@ -148,6 +149,7 @@ export async function guardsOf(home: Home, config: string): Promise<GuardCoverag
 
 /** The files of a configuration. Throws HomeError if it or its root module is missing. */
 export function filesOf(home: Home, config: string): SpecificationFiles {
+  if (config === noConfig) return noSpecificationFiles();
   const { specs, libraries = [], texts } = home;
   const file = locateConfig(`${specs}/${config}`);
   const text = textOf(file);

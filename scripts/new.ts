@@ -12,7 +12,7 @@ import { exitCodes } from './command/exit-codes.ts';
 import { command, print, printJson } from './command/output.ts';
 import { codeText } from './new/code-text.ts';
 import { filesToCopy } from './new/copy-protocol.ts';
-import { modelText } from './new/model-text.ts';
+import { codeModelText, modelText } from './new/model-text.ts';
 import { configText, specText } from './new/spec-text.ts';
 import { stepTest, verifyTest } from './new/test-text.ts';
 import { root, shortPath } from './repository.ts';
@@ -21,20 +21,24 @@ interface NewOptions {
   readonly json?: boolean;
   /** Copy the bundled protocol of this name. */
   readonly copy?: boolean;
+  /** False for code and a model without a specification. */
+  readonly spec?: boolean;
 }
 
 /** Returns the exit code. */
-export function create(name: string, { json, copy }: NewOptions): number {
+export function create(name: string, { json, copy, spec = true }: NewOptions): number {
+  if (copy === true && !spec)
+    throw new CommandError(exitCodes.usage, '--copy and --no-spec cannot be combined');
   const isOurs = !relative(root, process.cwd()).startsWith('..');
-  const top = isOurs ? root : process.cwd();
-  const template = isOurs ? filesHere : filesInOneFolder;
+  const top = isOurs && spec ? root : process.cwd();
+  const template = spec ? (isOurs ? filesHere : filesInOneFolder) : filesWithoutSpecification;
   const files = copy === true ? filesToCopy(name, top) : template(name, moduleOf(name));
   write(top, files);
   const paths = Object.keys(files).map((file) => shortPath(join(top, file)));
   if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, files: paths });
   else {
     for (const path of paths) print(path);
-    print(command('npx', 'lockstep', 'verify', name));
+    print(command('npx', 'lockstep', spec ? 'verify' : 'replay', name));
   }
   return exitCodes.ok;
 }
@@ -70,6 +74,13 @@ function filesInOneFolder(name: string, module: string): Files {
     [`${name}/${name}.ts`]: codeText(name, module, 'lockstep'),
     [`${name}/model.ts`]: modelText({ name, module, code: `${name}.ts`, codeImport }),
     [`${name}/${name}.test.ts`]: [heads.join('\n'), stepTest, verifyTest(name)].join('\n'),
+  };
+}
+
+function filesWithoutSpecification(name: string): Files {
+  return {
+    [`${name}/${name}.ts`]: codeText(name, undefined, 'lockstep'),
+    [`${name}/model.ts`]: codeModelText(name),
   };
 }
 

@@ -18,7 +18,7 @@ import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, count, print, printJson } from './command/output.ts';
 import { type ProgressLine, progressUnless } from './command/progress.ts';
-import { allModels, type LocatedModel, locateModel } from './models/located-model.ts';
+import { allModels, type LocatedModel, locateSpecified } from './models/located-model.ts';
 import { blamed } from './models/model-error.ts';
 import { guarantees } from './readme/guarantees.ts';
 import { readText, root, shortPath, writeText } from './repository.ts';
@@ -38,7 +38,7 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
     throw new CommandError(exitCodes.noInput, message, 'lockstep new <name> writes an example.');
   }
   const folder = resolve(options.out ?? join('out', 'study'));
-  const pages = writeAllPages(await Promise.all(wanted.map(locateModel)), folder);
+  const pages = writeAllPages(await Promise.all(wanted.map(locateStudied)), folder);
   const index = join(folder, 'index.html');
   // The pages are readable now, and wait for their scripts.
   if (options.open === true) open(pathToFileURL(index).href);
@@ -67,10 +67,14 @@ export async function site(names: readonly string[], options: SiteOptions): Prom
 export type ShownRun = Pick<Failure, 'events' | 'setting' | 'down'> &
   Partial<Pick<Failure, 'kind'>>;
 
+function locateStudied(name: string): Promise<LocatedModel> {
+  return locateSpecified(name, 'the study site');
+}
+
 /** Opens the protocol's page at the end of this run, or at its scenarios if there is no run. */
 export async function openRun(name: string, run?: ShownRun): Promise<void> {
   const folder = resolve('out', 'study');
-  const pages = writeAllPages([await locateModel(name)], folder);
+  const pages = writeAllPages([await locateStudied(name)], folder);
   const page = pathToFileURL(join(folder, `${pages[0]?.name}.html`)).href;
   open(`${page}${run === undefined ? '' : endOf(run)}`);
   await writeScripts(pages, folder, progressUnless(false, 'study'));
@@ -89,7 +93,7 @@ function endOf({ events, kind, setting, down }: ShownRun): string {
  * Mutants are omitted, because they take longer than everything else.
  */
 export async function writeRun(name: string, run: ShownRun, folder: string): Promise<string> {
-  const model = { ...(await locateModel(name)), mutants: [] };
+  const model = { ...(await locateStudied(name)), mutants: [] };
   const pages = writeAllPages([model], folder);
   await writeScripts(pages, folder, progressUnless(true, 'study'));
   return `${pages[0]?.name}.html${endOf(run)}`;

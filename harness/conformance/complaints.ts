@@ -20,6 +20,7 @@ export function complaintsOf({
   drive,
   soak,
   mutants,
+  omitted = [],
 }: ProtocolResult): string {
   const checks = check
     .filter((result) => !isAsExpected(result))
@@ -35,7 +36,7 @@ export function complaintsOf({
     return `survived: ${name}${why === undefined ? '' : `: ${why}`}`;
   });
   const none =
-    mutants.total === 0
+    mutants.total === 0 && !omitted.includes('mutants')
       ? ['the model has no mutants, so nothing shows that its checks can find a bug']
       : [];
   const automatic = mutants.automatic === undefined ? [] : ofAutomatic(mutants.automatic);

@@ -3,6 +3,7 @@
  * keeps the latter, so code that reads or overrides them on a defined model goes on working.
  */
 import type { Model, RefineScope, RunScope, Scope, Settings, SettingsDefinition } from './model.ts';
+import { noConfig, noMapping } from './no-specification.ts';
 import { settingKey } from './settings.ts';
 
 /** `T`, in which the field `Old` may be given as `New` instead. */
@@ -38,6 +39,25 @@ export interface ModelDefinition
   readonly evidence: Renamed<Model['evidence'], 'bitten', 'effectiveFaults'>;
 }
 
+type Optional<T, Fields extends keyof T> = Omit<T, Fields> & Partial<Pick<T, Fields>>;
+type SpecificationFields =
+  | 'configs'
+  | 'mapping'
+  | 'mappings'
+  | 'fairness'
+  | 'refine'
+  | 'refineAlso';
+
+/** The argument of `defineModel` for code without a specification. It needs only a name and a scope for replay. */
+export interface CodeModelDefinition
+  extends Optional<Omit<ModelDefinition, SpecificationFields | 'replay'>, 'evidence' | 'mutants'> {
+  /** Defaults: an unreliable network, 3 crashes, and 200 histories of up to 100 events. */
+  readonly replay: Optional<
+    Omit<Model['replay'], 'config' | 'constants' | 'outside'>,
+    'options' | 'crashesMax' | 'histories' | 'eventsMax'
+  > & { readonly workload: Scope['outside'] };
+}
+
 /** The field of `Model` for each current name. */
 export const storedNames: ReadonlyMap<string, string> = new Map([
   ['workload', 'outside'],
@@ -51,18 +71,41 @@ const sections = ['replay', 'refine', 'refineAlso', 'run', 'evidence'] as const;
 /**
  * Defines a model. A model file exports the result as `model`.
  *
- * @param definition The specification's configurations, the mapping, the scopes, the scenarios and the mutants.
+ * @param given The scopes and the checks. A model without `configs`, `mapping`, `refine` and `replay.config` has no
+ *   specification.
  * @returns The model, in which `workload`, `waived`, `status` and `effectiveFaults` are stored under their older names
  *   `outside`, `unrealised`, `doing` and `bitten`. If both names of a field are given, the current one wins.
  * @example
  * // A variant of a model with another workload.
  * const variant = defineModel({ ...model, replay: { ...model.replay, workload: readsOnly } });
  */
-export function defineModel(definition: ModelDefinition): Model {
+export function defineModel(given: ModelDefinition | CodeModelDefinition): Model {
+  const definition = isOfCode(given) ? withoutSpecification(given) : given;
   const renamed = sections.filter((section) => hasCurrentNames(definition?.[section]));
   if (renamed.length === 0) return definition as Model;
   const stored = renamed.map((section) => [section, withStoredNames(definition[section])]);
   return { ...definition, ...Object.fromEntries(stored) };
+}
+
+function isOfCode(given: ModelDefinition | CodeModelDefinition): given is CodeModelDefinition {
+  const { configs, mapping, mappings, refine, refineAlso, replay } = Object(given);
+  const parts = [configs, mapping, mappings, refine, refineAlso, replay?.config];
+  return parts.every((part) => part === undefined);
+}
+
+function withoutSpecification(definition: CodeModelDefinition): ModelDefinition {
+  const defaults = { options: {}, crashesMax: 3, histories: 200, eventsMax: 100 };
+  const replay = { ...defaults, ...definition?.replay, config: noConfig };
+  const operations = (definition?.object ?? definition?.condition) === undefined ? 0 : 1;
+  return {
+    evidence: { operations, effectiveFaults: {} },
+    mutants: [],
+    ...definition,
+    configs: [],
+    mapping: noMapping,
+    replay,
+    refine: { ...replay, worldsMax: 0 },
+  };
 }
 
 /** The command line reports a malformed section later, with its path, so nothing here may throw for one. */

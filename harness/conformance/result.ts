@@ -174,6 +174,8 @@ export interface ReplayResult {
   readonly verdict: Verdict;
   readonly seconds: number;
   readonly seed: number;
+  /** False if the model has no specification, and otherwise absent. */
+  readonly specification?: boolean;
   readonly histories: number;
   readonly events: number;
   /** By type: `{ deliver: 40211, crash: 1930 }`. */

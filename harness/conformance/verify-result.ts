@@ -11,6 +11,11 @@ export interface ProtocolResult {
   /** The model's topic. */
   readonly topic?: string;
   readonly verdict: Verdict;
+  /**
+   * Present only for a model without a specification: the parts that did not run. Their results are empty, and do not
+   * count towards the verdict.
+   */
+  readonly omitted?: readonly string[];
   readonly check: readonly CheckResult[];
   readonly replay: ReplayResult;
   readonly refine: RefineResult;

@@ -284,12 +284,25 @@ export function crashCount(world: World): number {
 function crashableNodes(world: World, scope: FaultScope): NodeId[] {
   const names: NodeId[] = [];
   if (crashCount(world) >= scope.crashesMax) return names;
-  for (const [name, { up }] of world.nodes) if (up && isCrashable(scope, name)) names.push(name);
+  for (const [name, { up }] of world.nodes)
+    if (up && isCrashable(scope, name) && isWithinDownMax(world, scope, name)) names.push(name);
   return names;
 }
 
+/** Whether a crash of this node would leave at most `downMax` servers down or recovering. */
+export function isWithinDownMax(world: World, scope: FaultScope, node: NodeId): boolean {
+  const { downMax, isRecovering } = scope;
+  const { clients } = world.protocol;
+  if (downMax === undefined || clients.includes(node)) return true;
+  let failed = 1;
+  for (const [name, { up, state }] of world.nodes)
+    if (name !== node && !clients.includes(name) && (!up || isRecovering?.(state, name))) failed++;
+  return failed <= downMax;
+}
+
 function mayCrashNow(world: World, scope: FaultScope, node: NodeId): boolean {
-  return isCrashable(scope, node) && crashCount(world) < scope.crashesMax;
+  const isInBudget = isCrashable(scope, node) && crashCount(world) < scope.crashesMax;
+  return isInBudget && isWithinDownMax(world, scope, node);
 }
 
 function isCrashable({ crashable }: FaultScope, node: NodeId): boolean {

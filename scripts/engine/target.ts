@@ -9,7 +9,7 @@ import type { Model } from '../../harness/conformance/model.ts';
 import { configBeside, configsIn, locateConfig } from '../../harness/files.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
-import { locateModel, modelFile } from '../models/located-model.ts';
+import { locateSpecified, modelFile } from '../models/located-model.ts';
 import { protocolNames, rootModule, shortPath, specFolder } from '../repository.ts';
 
 export interface Target {
@@ -40,7 +40,7 @@ export async function findTargets(
   const file = specFile(argument);
   if (file !== undefined) return [fileTarget(file, options.config)];
   if (modelFile(argument) !== undefined || protocolNames().includes(argument)) {
-    const model = await locateModel(argument);
+    const model = await locateSpecified(argument, 'model checking');
     return modelTargets(model, resolve(model.home.specs), options);
   }
   const folder = specFolder(argument);

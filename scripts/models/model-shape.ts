@@ -3,6 +3,7 @@
  * somewhere in the harness. Types say what the fields mean: harness/conformance/model.ts.
  */
 import { storedNames } from '../../harness/conformance/define-model.ts';
+import { noConfig } from '../../harness/conformance/no-specification.ts';
 import { faultKinds } from '../../harness/simulation/fault.ts';
 
 type Shape = 'text' | 'list' | 'function' | 'number' | { readonly [field: string]: Shape };
@@ -49,6 +50,8 @@ const modelShape = {
     'settleEventsMax?': 'number',
     'settings?': { draw: 'function', scope: 'function', 'histories?': 'number' },
     'survives?': 'list',
+    'downMax?': 'number',
+    'isRecovering?': 'function',
   },
   refine: { ...scope, worldsMax: 'number' },
   'run?': {
@@ -62,28 +65,36 @@ const modelShape = {
   'mutationScore?': 'text',
 } as const;
 
-/** What is wrong, as the end of a sentence that begins with the file; undefined if nothing is. */
-export function modelProblem(model: unknown): string | undefined {
-  if (model === undefined) return 'exports no `model`';
-  const problem = problemOf(model, modelShape, 'model');
-  if (problem !== undefined) return problem;
-  const { replay, refine } = model as Readonly<Record<string, Readonly<Fields>>>;
-  for (const [name, { faults }] of Object.entries({ replay, refine }) as [string, Fields][]) {
-    const unknown = (faults as readonly unknown[]).find((each) => !isFault(each));
-    if (unknown !== undefined) {
-      const known = faultKinds.join(', ');
-      return `has ${JSON.stringify(unknown)} in model.${name}.faults; the faults are ${known}`;
-    }
-  }
-  for (const [list, shape] of Object.entries(itemShapes)) {
-    for (const [index, item] of Object.entries((model as Fields)[list] ?? [])) {
-      const wrong = problemOf(item, shape, `model.${list}[${index}]`);
-      if (wrong !== undefined) return wrong;
-    }
-  }
-  const isFlat = (replay?.survives as unknown[] | undefined)?.some((set) => !Array.isArray(set));
-  return isFlat ? 'has a model.replay.survives that is not a list of lists of nodes' : undefined;
+/** Everything that is wrong, each as the end of a sentence that begins with the file. */
+export function modelProblems(model: unknown): readonly string[] {
+  if (model === undefined) return ['exports no `model`'];
+  const fields = fieldsOf(model);
+  const replay = fieldsOf(fields.replay);
+  // Without a specification, the scope of refine is a copy of that of replay.
+  const { refine: _, ...withoutRefine } = modelShape;
+  const isBare = replay.config === noConfig;
+  const unknownFaults = (isBare ? ['replay'] : ['replay', 'refine']).flatMap((name) =>
+    itemsOf(fieldsOf(fields[name]).faults)
+      .filter((each) => !isFault(each))
+      .map(
+        (unknown) =>
+          `has ${JSON.stringify(unknown)} in model.${name}.faults; the faults are ${faultKinds.join(', ')}`,
+      ),
+  );
+  const ofItems = Object.entries(itemShapes).flatMap(([list, shape]) =>
+    itemsOf(fields[list]).flatMap((item, at) => problemsOf(item, shape, `model.${list}[${at}]`)),
+  );
+  const isFlat = itemsOf(replay.survives).some((set) => !Array.isArray(set));
+  return [
+    ...problemsOf(model, isBare ? withoutRefine : modelShape, 'model'),
+    ...unknownFaults,
+    ...ofItems,
+    ...(isFlat ? ['has a model.replay.survives that is not a list of lists of nodes'] : []),
+  ];
 }
+
+const fieldsOf = (value: unknown): Fields => Object(value);
+const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 /** Messages name a field as the manual does. */
 const currentNames = new Map([...storedNames].map(([current, stored]) => [stored, current]));
@@ -94,25 +105,23 @@ function isFault(value: unknown): boolean {
   return (faultKinds as readonly unknown[]).includes(value);
 }
 
-function problemOf(value: unknown, shape: Shape, path: string): string | undefined {
+function problemsOf(value: unknown, shape: Shape, path: string): readonly string[] {
   if (typeof shape !== 'string') {
-    if (typeof value !== 'object' || value === null) return lacks(path, value, 'an object');
-    for (const [name, inner] of Object.entries(shape)) {
+    if (typeof value !== 'object' || value === null) return [lacks(path, value, 'an object')];
+    return Object.entries(shape).flatMap(([name, inner]) => {
       const field = name.replace('?', '');
       const given = (value as Fields)[field];
       const written = currentNames.get(field) ?? field;
       if (written !== field && written in value)
-        return `has ${path}.${written}, which needs defineModel({ ... }) around the model`;
-      if (given === undefined && field !== name) continue;
-      const problem = problemOf(given, inner, `${path}.${written}`);
-      if (problem !== undefined) return problem;
-    }
-    return undefined;
+        return [`has ${path}.${written}, which needs defineModel({ ... }) around the model`];
+      if (given === undefined && field !== name) return [];
+      return problemsOf(given, inner, `${path}.${written}`);
+    });
   }
-  if (shape === 'list') return Array.isArray(value) ? undefined : lacks(path, value, 'a list');
+  if (shape === 'list') return Array.isArray(value) ? [] : [lacks(path, value, 'a list')];
   const type = shape === 'text' ? 'string' : shape;
   const article = shape === 'number' || shape === 'function' ? `a ${shape}` : 'a text';
-  return typeof value === type ? undefined : lacks(path, value, article);
+  return typeof value === type ? [] : [lacks(path, value, article)];
 }
 
 function lacks(path: string, value: unknown, wanted: string): string {

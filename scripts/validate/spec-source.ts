@@ -9,7 +9,7 @@ import { inputOf } from '../check/check-input.ts';
 import { adjustConfig } from '../engine/adjusted-config.ts';
 import { filesOfInput, loadSpecText } from '../engine/engine.ts';
 import { specFile } from '../engine/target.ts';
-import { type LocatedModel, locateModel, modelFile } from '../models/located-model.ts';
+import { type LocatedModel, locateSpecified, modelFile } from '../models/located-model.ts';
 import { blamed, unreadableSpec } from '../models/model-error.ts';
 import { protocolNames, readSpecText, rootModule, shortPath } from '../repository.ts';
 
@@ -32,7 +32,7 @@ export async function findSpec(name: string, config: string | undefined): Promis
   const file = isModel ? undefined : specFile(name);
   if (file !== undefined)
     return { load: (header) => loadFile(file, header, config), blamed: diagnosed };
-  const model = await locateModel(name);
+  const model = await locateSpecified(name, 'validate');
   return {
     load: (header) => loadOfModel(model, header, config),
     blamed: (work) => blamed(model, work),

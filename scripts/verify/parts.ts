@@ -38,6 +38,7 @@ import {
   type RefineModelOptions,
   refineModel,
   replayModel,
+  requireSpecification,
 } from '../../harness/parts.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import {
@@ -137,6 +138,7 @@ export interface TraceOptions {
 export function recordTrace(model: LocatedModel, options: TraceOptions): Promise<string> {
   const { events, seed = defaultSeed, hidden } = options;
   return blamed(model, async () => {
+    requireSpecification(model, 'a trace');
     const spec = await loadFor(model.home, model.replay.config);
     const unknownName = hidden.find((name) => !spec.variables.includes(name));
     if (unknownName !== undefined) {

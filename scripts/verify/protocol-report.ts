@@ -12,6 +12,7 @@ import type {
   MutantsResult,
 } from '../../harness/conformance/mutants/mutants-result.ts';
 import { outdatedPatches, strictly, survives } from '../../harness/conformance/mutants/outdated.ts';
+import { noSpecificationRemark } from '../../harness/conformance/no-specification.ts';
 import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
 import { depthLines } from '../../harness/conformance/replay/depth.ts';
 import type {
@@ -58,7 +59,9 @@ const parts: readonly Part[] = [
  * part.
  */
 export function protocolLines(result: ProtocolResult, showsAll: boolean): readonly string[] {
-  const shown = parts.filter((part) => showsAll || isNotable(part, result));
+  const shown = parts.filter(
+    (part) => !result.omitted?.includes(part) && (showsAll || isNotable(part, result)),
+  );
   return [
     `${bracket(result.verdict)} ${plain(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}`,
     ...shown.flatMap((part) => {
@@ -164,7 +167,7 @@ function replayLines(result: ReplayResult): readonly string[] {
     plural(result.histories, 'history', 'histories'),
     plural(result.events, 'event'),
     `${plural(result.operations, 'operation')} checked`,
-    plural(result.edges, 'spec edge'),
+    result.specification === false ? noSpecificationRemark : plural(result.edges, 'spec edge'),
     duration(result.seconds),
   ];
   return [
@@ -179,13 +182,13 @@ function replayLines(result: ReplayResult): readonly string[] {
 }
 
 /** The branch and guard counts, and the locations that were never reached. */
-function coverageLines({ coverage }: ReplayResult): readonly string[] {
+function coverageLines({ coverage, specification }: ReplayResult): readonly string[] {
   if (coverage === undefined) return [];
   const { code, spec } = coverage;
   const guards = `spec actions taken ${fraction(spec.taken, spec.actions)}  decisive guards ${fraction(spec.decisive, spec.guards)}`;
   const place = (at: { file: string; line: number }) => `${at.file}:${at.line}`;
   return [
-    `code branches taken ${fraction(code.taken, code.branches)}  ${guards}`,
+    `code branches taken ${fraction(code.taken, code.branches)}${specification === false ? '' : `  ${guards}`}`,
     ...code.missed.map(({ at, text }) => colors.dim(plain(`not taken: ${place(at)}  ${text}`))),
     ...spec.never.map(({ at, text }) => {
       return colors.dim(plain(`never true: ${place(at)}  ${text.replace(/\s+/g, ' ')}`));

@@ -37,13 +37,15 @@ function rowOf(result: ProtocolResult): readonly string[] {
   const part = (some: number, all: number) =>
     some === all ? count(all) : `${(Math.floor((some / all) * 1000) / 10).toFixed(1)} %`;
   const seconds = secondsOf(result);
+  const { omitted, mutants } = result;
+  const ifRan = (name: string, cell: string) => (omitted?.includes(name) ? '-' : cell);
   return [
     plain(result.name),
-    count(statesOf(result)),
-    part(result.refine.explained, result.refine.steps),
-    part(result.refine.realised + result.refine.excused, result.refine.edges),
+    ifRan('check', count(statesOf(result))),
+    ifRan('refine', part(result.refine.explained, result.refine.steps)),
+    ifRan('refine', part(result.refine.realised + result.refine.excused, result.refine.edges)),
     boundsOf(result),
-    result.mutants.skipped ? '-' : fraction(result.mutants.killed, result.mutants.total),
+    mutants.skipped ? '-' : ifRan('mutants', fraction(mutants.killed, mutants.total)),
     seconds < 100 ? duration(seconds) : `${count(seconds)} s`,
     bracket(result.verdict),
   ];

@@ -22,15 +22,15 @@ import { shortPath } from '../repository.ts';
  * command-line argument.
  */
 export function reproduce(
-  { name: title, check, replay, refine, drive, mutants }: ProtocolResult,
+  { name: title, omitted = [], check, replay, refine, drive, mutants }: ProtocolResult,
   name = title,
 ): string | undefined {
   return (
-    reproduceCheck(name, check) ??
+    (omitted.includes('check') ? undefined : reproduceCheck(name, check)) ??
     reproduceReplay(name, replay) ??
-    reproduceRefine(name, refine) ??
+    (omitted.includes('refine') ? undefined : reproduceRefine(name, refine)) ??
     (drive === undefined ? undefined : reproduceDrive(name, drive)) ??
-    reproduceMutants(name, mutants, replay.seed)
+    (omitted.includes('mutants') ? undefined : reproduceMutants(name, mutants, replay.seed))
   );
 }
 

@@ -68,8 +68,9 @@ function allows(from: string, to: string): boolean {
   if (room === 'concurrent') return other === room || other.startsWith('harness');
   if (from === 'examples/api.ts')
     return ['concurrent/concurrent.ts', 'harness/system.ts'].includes(to);
+  if (['models/api.ts', 'examples/model-api.ts'].includes(from))
+    return to === 'harness/model-api.ts';
   if (room === 'examples') return other === room;
-  if (from === 'models/api.ts') return to === 'harness/model-api.ts';
   // Bundled models are examples to copy, so they reach the harness only as `lockstep/model`.
   if (room === 'models') return /^(models|impl)/.test(other) && other !== 'impl/runtime';
   return false;

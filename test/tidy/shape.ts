@@ -59,6 +59,7 @@ const entryPoints = [
   'models/api.ts',
   'concurrent/concurrent.ts',
   'examples/api.ts',
+  'examples/model-api.ts',
 ];
 
 /** To parse every file takes seconds: only these can offend. */

@@ -22,6 +22,7 @@ import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { remarksOnRecords, withFunctions } from '../mapping/record-or-function.ts';
 import { bind, type Forbidden, type Session } from '../mapping/session.ts';
+import { hasSpecification } from '../no-specification.ts';
 import { failingScenario } from '../replay/play-scenario.ts';
 import { type Checks, type Run, runOnce } from '../replay/run.ts';
 import type { BlameSummary } from './blame.ts';
@@ -46,6 +47,8 @@ export function assignBlame(
   found: Finding,
   check?: CheckConfig,
 ): Blame {
+  if (!hasSpecification(session.scope) && found.kind !== 'exception' && found.kind !== 'scenario')
+    return { party: 'implementation', reason: 'the model has no specification to share the fault' };
   const own = () => findSpecProblem(checks.model.configs, check);
   const mistake = blameRecordMistake(session, checks, run);
   if (mistake !== undefined) return mistake;

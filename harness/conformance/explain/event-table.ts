@@ -6,6 +6,7 @@ import type { Applied } from '../../simulation/apply.ts';
 import { alignColumns, describeEvent, describeStep, timeCell } from '../../simulation/describe.ts';
 import type { NamedAction } from '../mapping/dictionary.ts';
 import type { Explained, Session } from '../mapping/session.ts';
+import { hasSpecification } from '../no-specification.ts';
 import type { Run } from '../replay/run.ts';
 import { showSequence } from './finding.ts';
 import type { FunctionOf } from './function-of-action.ts';
@@ -31,7 +32,12 @@ export function eventLines(
       functionOf: (action) => functionOf(action, step.node),
     }),
   );
-  const lines = stepLines(run.steps, isWhole, { head: ['spec action', 'function'], middles });
+  const actions = { head: ['spec action', 'function'], middles };
+  const lines = stepLines(
+    run.steps,
+    isWhole,
+    hasSpecification(session.scope) ? actions : undefined,
+  );
   const settling = run.steps.length > run.chosen && run.found?.kind === 'settled';
   if (!settling) return lines;
   return [...lines.slice(0, run.chosen + 1), '  the faults stop:', ...lines.slice(run.chosen + 1)];

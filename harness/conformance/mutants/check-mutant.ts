@@ -8,6 +8,7 @@ import type { Spec } from '../../tla/spec.ts';
 import { MappingError } from '../mapping/dictionary.ts';
 import { bind, createSessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
+import { hasSpecification } from '../no-specification.ts';
 import { refine, refineEvents } from '../refine/refine.ts';
 import { replay, replayEvents } from '../replay/replay.ts';
 import { inVariation, varies } from '../replay/variation.ts';
@@ -134,6 +135,7 @@ export function refineCheck(
     return baselineRefined === 'none' ? undefined : baselineRefined;
   };
   return (mutated: Model, histories: number): MutantCheck => {
+    if (!hasSpecification(unmutated.replay)) return { killed: false, histories };
     const { failure } = refine(mutated, spec, { ...noReport, failFast: true });
     if (failure === undefined) return { killed: false, histories };
     const baseline =

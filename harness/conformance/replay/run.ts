@@ -6,7 +6,7 @@
 import type { SequentialObject } from '../../consistency/history.ts';
 import { checkLinearizable } from '../../consistency/linearizability/linearizability.ts';
 import { type Applied, applyDetailed } from '../../simulation/apply.ts';
-import { crashCount } from '../../simulation/enabled.ts';
+import { crashCount, isWithinDownMax } from '../../simulation/enabled.ts';
 import type { Event } from '../../simulation/event.ts';
 import { openOperations } from '../../simulation/history.ts';
 import { keyOf } from '../../simulation/key.ts';
@@ -284,6 +284,8 @@ function opened(
 export function mayHappen(scope: Scope, world: World, event: Event): boolean {
   const crashes = event.type === 'crash' || event.type === 'loseDisk' || isInterrupted(event);
   if (crashes && crashCount(world) >= scope.crashesMax) return false;
+  const node = 'message' in event ? event.message.dest : 'node' in event ? event.node : '';
+  if (crashes && !isWithinDownMax(world, scope, node)) return false;
   if (event.type !== 'call' && event.type !== 'input')
     return isWithinClockBounds(scope.clock, event);
   const { crashAfter: _, ...uncut } = event;

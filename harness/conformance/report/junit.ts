@@ -28,7 +28,10 @@ interface Case {
  * writeFileSync('junit.xml', junit({ verdict: result.verdict, protocols: [result] }));
  */
 export function junit({ protocols }: VerifyResult): string {
-  const suites = protocols.map((protocol) => ({ name: protocol.name, cases: casesOf(protocol) }));
+  const suites = protocols.map((protocol) => ({
+    name: protocol.name,
+    cases: casesOf(protocol).filter(({ name }) => !protocol.omitted?.includes(name)),
+  }));
   const all = suites.flatMap(({ cases }) => cases);
   const text = markup`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="lockstep verify" ${countsOf(all)}>

@@ -4,6 +4,7 @@
  * results alone, and all text from a protocol is escaped.
  */
 import { isAsExpected } from '../expectation.ts';
+import { noSpecificationRemark } from '../no-specification.ts';
 import type { Failure, Verdict } from '../result.ts';
 import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
 import { byTopic } from './by-topic.ts';
@@ -82,14 +83,15 @@ function section(
   );
   const again = about.reproduce.get(name);
   const stage = about.stages?.get(name);
+  const ifRan = (part: string, shown: Markup) => (protocol.omitted?.includes(part) ? '' : shown);
   const isOpen = (part: { readonly verdict: Verdict }) => isAlone || part.verdict !== 'ok';
-  return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>
+  return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${protocol.omitted === undefined ? '' : markup`<p>${noSpecificationRemark}</p>`}
 <p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
 ${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
 ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}
 ${failures.map((failure, i) => failurePart(failure, `${diagram}-${i}`))}
-${checkPart(check, isAlone || check.length === 0 || !check.every(isAsExpected))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
-${refinePart(refine, isOpen(refine))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${mutantsPart(mutants, isOpen(mutants))}</section>`;
+${ifRan('check', checkPart(check, isAlone || check.length === 0 || !check.every(isAsExpected)))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
+${ifRan('refine', refinePart(refine, isOpen(refine)))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${ifRan('mutants', mutantsPart(mutants, isOpen(mutants)))}</section>`;
 }
 
 function failurePart(failure: Failure, id: string): Markup {

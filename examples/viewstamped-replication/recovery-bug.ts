@@ -1,0 +1,4 @@
+/** Recovery as the paper describes it. */
+import { modelWith } from './model.ts';
+
+export const model = modelWith('recovery');

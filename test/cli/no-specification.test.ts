@@ -1,0 +1,56 @@
+/** A model without a specification, through the commands that a user runs. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { OwnFolder } from './own-folder.ts';
+
+let own: OwnFolder;
+beforeEach(async () => {
+  own = new OwnFolder();
+  await own.run('new', 'tally', '--no-spec');
+  own.change('tally/model.ts', 'protocol,', 'protocol, histories: 30,');
+});
+afterEach(() => own.remove());
+
+test('verify passes, and every report says that no specification was checked', async () => {
+  const { status, stdout } = await own.run('verify', 'tally', '--jobs', '1');
+  expect([status, stdout]).toEqual([0, expect.stringContaining('no specification was checked')]);
+  const report = (file: string) => readFileSync(join(own.path, 'out/latest', file), 'utf8');
+  const [{ omitted }] = JSON.parse(report('verify.json')).protocols;
+  expect(omitted.toSorted()).toEqual(['check', 'mutants', 'refine']);
+  expect(report('report.html')).toContain('no specification was checked');
+  expect(report('junit.xml')).toContain('tests="1" failures="0"');
+});
+
+test('verify finds a bug by the client history, and its last line replays it', async () => {
+  own.change('tally/tally.ts', "{ kind: 'persist', record: id }, ", '');
+  const { status, stdout, stderr } = await own.run('verify', 'tally', '--jobs', '1');
+  expect([status, stderr]).toEqual([12, '']);
+  expect(stdout).not.toMatch(/spec action|every step was allowed/);
+  const [, , ...again] = stdout.trimEnd().split('\n').at(-1)?.split(' ') ?? [];
+  expect([again[0], (await own.run(...again)).status]).toEqual(['replay', 12]);
+});
+
+test.each(['check', 'refine', 'study'])('%s is refused, with the reason', async (command) => {
+  expect(await own.run(command, 'tally')).toMatchObject({
+    status: 64,
+    stderr: expect.stringContaining('needs a specification, and the model tally has none'),
+  });
+});
+
+test('all problems of a model are reported at once', async () => {
+  own.change('tally/model.ts', 'workload:', 'work:');
+  own.change('tally/model.ts', 'usualFaults,\n', "['los'],\n");
+  own.change('tally/model.ts', "name: 'tally',", '');
+  const { status, stderr } = await own.run('replay', 'tally');
+  expect([status, stderr.match(/model\.(name|re\w+\.\w+)/g)]).toEqual([
+    64,
+    ['model.name', 'model.replay.workload', 'model.replay.faults'],
+  ]);
+});
+
+test('a model with a part of a specification is asked for the rest', async () => {
+  own.change('tally/model.ts', 'protocol, ', "protocol, config: 'Tally.cfg', ");
+  const { status, stderr } = await own.run('replay', 'tally');
+  expect([status, stderr]).toEqual([64, expect.stringMatching(/model\.mapping.*model\.refine/s)]);
+});

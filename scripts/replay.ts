@@ -3,8 +3,7 @@
  * one event list.
  */
 import { type LeftOut, leftOut } from '../harness/conformance/replay/left-out-events.ts';
-import { variationProblem } from '../harness/conformance/replay/stored-variation.ts';
-import { inVariation, variationLines } from '../harness/conformance/replay/variation.ts';
+import { variationLines } from '../harness/conformance/replay/variation.ts';
 import { mermaid } from '../harness/conformance/report/mermaid.ts';
 import type { Scene } from '../harness/conformance/report/scene.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
@@ -18,7 +17,7 @@ import { bracket, command, count, plain, plural, print, printJson } from './comm
 import { progressUnless } from './command/progress.ts';
 import { locateModel } from './models/located-model.ts';
 import { parseRun, type StoredRun } from './replay/failure-file.ts';
-import { type ListModel, modelForList } from './replay/stored-workload.ts';
+import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';
 import { readText, refuseMissingFolders, writeText } from './repository.ts';
 import type { ShownRun } from './site.ts';
 import { runAlone } from './verify/part-command.ts';
@@ -32,6 +31,7 @@ export interface ReplayCommandOptions {
   readonly seed?: number;
   readonly file?: string;
   readonly token?: string;
+  readonly upgrade?: boolean;
   readonly record?: string;
   readonly hide?: string;
   readonly diagram?: string;
@@ -82,7 +82,8 @@ function readBy({ record, file, token }: ReplayCommandOptions): readonly string[
   const given = token !== undefined ? ['token'] : file !== undefined ? ['file'] : ['seed'];
   if (record !== undefined) return ['record', 'hide', 'json', ...given];
   const random = given[0] === 'seed' ? ['histories', 'twice', 'coverage'] : [];
-  return ['diagram', 'mermaid', 'open', 'json', ...given, ...random];
+  const upgrade = given[0] === 'file' ? ['upgrade'] : [];
+  return ['diagram', 'mermaid', 'open', 'json', ...given, ...random, ...upgrade];
 }
 
 function printResult(name: string, result: ReplayResult, histories: number | undefined): void {
@@ -97,23 +98,13 @@ function storedRunOf({ file, token }: ReplayCommandOptions): StoredRun | undefin
   return file === undefined ? undefined : parseRun(readText(file), file);
 }
 
-/** The model in the setting of a stored run. */
-async function modelFor(name: string, stored: StoredRun | undefined): Promise<ListModel> {
-  const model = await locateModel(name);
-  const problem = stored && variationProblem(model, stored);
-  if (problem !== undefined)
-    throw new CommandError(exitCodes.usage, `the event list does not fit the model: ${problem}`);
-  const varied = { ...model, ...inVariation(model, stored) };
-  return stored === undefined ? { model: varied } : modelForList(varied, stored.events);
-}
-
 async function replayList(
   name: string,
   stored: StoredRun,
   { json, file, token, diagram, ...options }: ReplayCommandOptions,
 ): Promise<number> {
-  const { events } = stored;
-  const { model, failureOfWholeList } = await modelFor(name, stored);
+  const { model, failureOfWholeList, run, older } = await openList(await locateModel(name), stored);
+  const { events } = run;
   const failure: Failure | undefined = await runEvents(model, events);
   if (diagram !== undefined || options.mermaid === true) {
     const scene = failure?.scene ?? (await runScene(model, events));
@@ -123,16 +114,20 @@ async function replayList(
   // A run that failed ended with the last of its events.
   const happenedMax = failure === undefined ? undefined : failure.events.length - 1;
   const left = leftOut(model.replay, events, happenedMax);
-  const verdict = failure === undefined ? verdictWithout(left, events.length) : 'violation';
+  const lostCall = older?.migrated && left.some(({ event }) => events[event - 1]?.type === 'call');
+  const passed = lostCall ? 'vacuous' : verdictWithout(left, events.length);
+  const verdict = failure === undefined ? passed : 'violation';
+  const backup = options.upgrade && older && file ? saveUpgraded(file, run, older) : undefined;
   if (json === true) {
     const found = failure === undefined ? { failureOfWholeList } : { failure };
     const counts = { events: events.length, ignored: left.length, leftOut: left };
-    printJson({ verdict, exitCode: exitCodeOf(verdict), ...counts, ...found });
+    printJson({ verdict, exitCode: exitCodeOf(verdict), ...counts, older, backup, ...found });
   } else if (options.mermaid !== true) {
+    for (const line of older ? olderListLines(older, backup) : []) print(plain(line));
     for (const line of leftOutLines(left, events.length)) print(line);
     if (failure === undefined && failureOfWholeList !== undefined)
       print(`With the calls that are not offered, a check fails: ${plain(failureOfWholeList)}`);
-    for (const text of failure ? [failure.story] : variationLines(stored)) print(plain(text));
+    for (const text of failure ? [failure.story] : variationLines(run)) print(plain(text));
     const { clock } = model.replay;
     if (failure !== undefined && lacksClock(clock, events)) print(missingClock(startClock(clock)));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
@@ -141,7 +136,7 @@ async function replayList(
     const how = token === undefined ? ['--file', file ?? ''] : ['--token', token];
     if (failure !== undefined) print(command('npx', 'lockstep', 'replay', name, ...how));
   }
-  if (options.open === true) await stepThrough(name, failure ?? stored);
+  if (options.open === true) await stepThrough(name, failure ?? run);
   return exitCodeOf(verdict);
 }
 
@@ -194,13 +189,20 @@ async function record(
       'a trace names a configuration, so a run with a drawn setting cannot be recorded';
     throw new CommandError(exitCodes.usage, message);
   }
-  const { model } = await modelFor(name, stored);
+  const located = await locateModel(name);
+  const {
+    model = located,
+    run,
+    older,
+  } = stored === undefined ? {} : await openList(located, stored);
   const hidden = hide === undefined ? [] : hide.split(',').map((variable) => variable.trim());
-  const text = await recordTrace(model, { events: stored?.events, seed, hidden });
+  const text = await recordTrace(model, { events: run?.events, seed, hidden });
   writeText(file, text);
   const lines = text.trimEnd().split('\n').length - 1;
-  if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, file, events: lines });
+  if (json === true)
+    printJson({ verdict: 'ok', exitCode: exitCodes.ok, file, events: lines, older });
   else {
+    for (const line of older ? olderListLines(older) : []) print(plain(line));
     print(`${plural(lines, 'event')} in ${file}`);
     print(command('npx', 'lockstep', 'validate', name, file));
   }

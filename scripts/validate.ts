@@ -20,8 +20,9 @@ import {
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { shortPath, writeText } from './repository.ts';
+import { type AsRecorded, inItsRevision } from './validate/older-trace.ts';
 import { findSpec } from './validate/spec-source.ts';
-import { type LogOptions, logFlags, openTrace } from './validate/trace-source.ts';
+import { type LogOptions, logFlags, type OpenedTrace, openTrace } from './validate/trace-source.ts';
 
 export interface ValidateCommandOptions extends LogOptions {
   readonly config?: string;
@@ -46,10 +47,9 @@ export async function validate(
     ...(frontier === undefined ? [] : ['--frontier', String(frontier)]),
   ];
   const again = command('npx', 'lockstep', 'validate', name, ...files.map(shortPath), ...typed);
-  const work = async (): Promise<Validated> => {
-    const opened = openTrace(files, options);
+  const check = async (opened: OpenedTrace, asRecorded: AsRecorded): Promise<Validated> => {
     const { spec, config } = await source.load(opened.header);
-    const { trace, remarks, skipped } = opened.read(spec);
+    const { trace, remarks, skipped } = opened.read(asRecorded(spec));
     const emitted =
       options.emit === undefined
         ? {}
@@ -60,6 +60,11 @@ export async function validate(
       ...(frontier === undefined ? {} : { frontierMax: frontier }),
     });
     return { ...checked, skipped, remarks: [...remarks, ...(checked.remarks ?? [])], ...emitted };
+  };
+  const work = async (): Promise<Validated> => {
+    const opened = openTrace(files, options);
+    const model = await source.modelOf(opened.header);
+    return inItsRevision(model, opened.header, (asRecorded) => check(opened, asRecorded));
   };
   const result = await source.blamed(work).catch(asUsage).finally(line.clear);
   const exitCode = exitCodeOf(result.verdict);

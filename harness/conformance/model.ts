@@ -12,6 +12,7 @@ import type { Lesson } from './lesson.ts';
 import type { Mapping } from './mapping/mapping.ts';
 import type { Mutant } from './mutants/mutant.ts';
 import type { NodeInvariant } from './node-invariant.ts';
+import type { Revision } from './revision.ts';
 import type { Scenario } from './scenario.ts';
 import type { FastCheck, Variation } from './settings.ts';
 import type { SoakScope } from './soak/soak-scope.ts';
@@ -169,6 +170,8 @@ export interface Model {
   readonly book?: readonly string[];
   /** Papers and pages that it was written from, for readers of the model. */
   readonly sources?: readonly string[];
+  /** The changes that outdate stored event lists or traces, oldest first. The first entry describes revision 2. */
+  readonly revisions?: readonly Revision[];
   readonly configs: readonly ModelConfig[];
   readonly mapping: Mapping;
   /** Mappings to further modules. Replay checks them in the same runs as `mapping`. */

@@ -9,6 +9,7 @@ import type { BlameSummary } from './explain/blame.ts';
 import type { Expectation, Scope } from './model.ts';
 import type { Depth } from './replay/depth.ts';
 import type { Place, Scene } from './report/scene.ts';
+import type { Provenance } from './revision.ts';
 import type { Variation } from './settings.ts';
 import type { TimedFigures } from './timed/timed-evidence.ts';
 import type { TraceFailure } from './trace/trace-failure.ts';
@@ -84,7 +85,7 @@ export interface CheckResult {
 }
 
 /** A failure of replay, refine or drive, with its report and the events that reproduce it. */
-export interface Failure extends Variation {
+export interface Failure extends Variation, Provenance {
   readonly kind: /** The code took a step that is not the spec action (or stutter) that the mapping names. */
     | 'step'
     /** The first abstract state is not an initial state of the specification. */

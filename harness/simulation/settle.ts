@@ -9,7 +9,7 @@ import { pendingSyncs } from './disk.ts';
 import { enabledEvents } from './enabled.ts';
 import type { Event } from './event.ts';
 import { keyOf, numberedWorldKeys } from './key.ts';
-import { assumptionOf, linkOf } from './link.ts';
+import { assumptionOf, isBlocked, linkOf } from './link.ts';
 import { staysDeliverable } from './network.ts';
 import type { NodeWorld, World } from './world.ts';
 
@@ -31,6 +31,8 @@ export interface SettleOptions {
   readonly eventsMax?: number;
   /** Nodes that are not restarted. Messages to them are dropped where the link allows it. */
   readonly down?: readonly NodeId[];
+  /** Partitions are not healed, and clocks keep their drift. */
+  readonly keepsFaults?: boolean;
   /** Ends settling, as `unfinished`, at the first world for which it returns true. */
   readonly until?: (world: World) => boolean;
 }
@@ -42,8 +44,8 @@ export interface SettleOptions {
  * ends, and `elapse` events, which do not count towards `eventsMax`, lead from timer to timer.
  */
 export function settle(world: World, options: SettleOptions = {}): Settled {
-  const { eventsMax = 10_000, down = [], until } = options;
-  const schedule = new Schedule(world, down);
+  const { eventsMax = 10_000, down = [], keepsFaults = false, until } = options;
+  const schedule = new Schedule(world, down, keepsFaults);
   const worldKey = numberedWorldKeys();
   const seen = new Map<string, number>();
   const steps: Applied[] = [];
@@ -106,8 +108,10 @@ class Schedule {
   #served = '';
   #hasIdled = false;
   readonly #down: readonly NodeId[];
+  readonly #keepsFaults: boolean;
 
-  constructor(world: World, down: readonly NodeId[]) {
+  constructor(world: World, down: readonly NodeId[], keepsFaults: boolean) {
+    this.#keepsFaults = keepsFaults;
     this.#down = down;
     this.#pending = world.options.network === 'set' ? world.network.everSent : [];
     for (const [node, { timers }] of world.nodes) {
@@ -124,7 +128,7 @@ class Schedule {
   }
 
   next(world: World): Event | undefined {
-    if (world.network.blocked.size > 0) return { type: 'heal' };
+    if (world.network.blocked.size > 0 && !this.#keepsFaults) return { type: 'heal' };
     for (const [node, { up }] of world.nodes)
       if (!up && !this.#down.includes(node)) return { type: 'restart', node };
     const lost = world.network.inFlight.find(
@@ -132,7 +136,8 @@ class Schedule {
     );
     if (lost !== undefined) return { type: 'drop', message: lost };
     for (const [node, { disk, clock }] of world.nodes) {
-      if (clock !== undefined && clock.rate !== exactRate) return { type: 'drift', node, rate: 1 };
+      if (clock !== undefined && clock.rate !== exactRate && !this.#keepsFaults)
+        return { type: 'drift', node, rate: 1 };
       const [tag] = pendingSyncs(disk);
       if (tag !== undefined && !isPaused(world, node)) return { type: 'sync', node, tag };
     }
@@ -171,6 +176,7 @@ class Schedule {
       if (
         isUp(world, message.dest) &&
         !isPaused(world, message.dest) &&
+        !isBlocked(world, message) &&
         !oldest.has(linkOf(message))
       )
         oldest.set(linkOf(message), message);

@@ -34,6 +34,12 @@ export const model = defineModel({
     'RFC 9438, CUBIC for Fast and Long-Distance Networks',
     'Chiu and Jain, Analysis of the Increase and Decrease Algorithms, 1989',
   ],
+  revisions: [
+    {
+      change: 'an ECN mark reduces the window further, and an idle connection restarts its window',
+      specification: 'changed',
+    },
+  ],
   configs: [
     { file: 'MCCongestionControl.cfg', expect: ok(2_178, 4_148, 37) },
     { file: 'MCCongestionControlMark.cfg', expect: ok(1_733, 3_086, 28) },

@@ -120,6 +120,13 @@ export const model = defineModel({
     'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014',
     'Ongaro, Consensus: Bridging Theory and Practice, Stanford 2014',
   ],
+  revisions: [
+    {
+      change:
+        'the rejection of an AppendEntries of an old term has round 0, and a new log is recorded as complete at once',
+      specification: 'changed',
+    },
+  ],
   configs: [...holding, ...failing.map((config) => ({ ...config, thoroughOnly: true }))],
   mapping,
   mappings: [

@@ -46,6 +46,12 @@ export const model = defineModel({
     'Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.4',
     'Abadi, Consistency Tradeoffs in Modern Distributed Database System Design, IEEE Computer 45(2), 2012',
   ],
+  revisions: [
+    {
+      change: 'the replicas run Raft, and a new log is recorded as complete at once',
+      specification: 'replaced',
+    },
+  ],
   configs: [
     { file: 'MCReadConsistency.cfg', expect: ok(4743, 27_241, 15) },
     { file: 'MCReadConsistencyLiveness.cfg', expect: ok(2025, 13_020, 18) },

@@ -23,6 +23,7 @@ const mapping = { module: 'text', abstraction: 'function', actions: {} } as cons
 
 /** The shape of the items of each list. */
 const itemShapes = {
+  revisions: { change: 'text', 'timers?': {}, 'variables?': {}, 'setting?': 'function' },
   configs: { file: 'text', expect: {} },
   mappings: { mapping, config: 'text' },
   invariants: { name: 'text', violation: 'function' },
@@ -35,6 +36,7 @@ const modelShape = {
   'topic?': 'text',
   'book?': 'list',
   'sources?': 'list',
+  'revisions?': 'list',
   configs: 'list',
   mapping,
   'mappings?': 'list',

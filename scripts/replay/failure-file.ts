@@ -7,6 +7,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { variationOf } from '../../harness/conformance/replay/variation.ts';
 import type { Failure } from '../../harness/conformance/result.ts';
+import { isRevisionNumber, type Provenance } from '../../harness/conformance/revision.ts';
 import type { Variation } from '../../harness/conformance/settings.ts';
 import { JsonError, parseJson } from '../../harness/json.ts';
 import type { Event } from '../../harness/simulation/event.ts';
@@ -15,17 +16,18 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { outFolder, readText } from '../repository.ts';
 import { eventProblem } from './event-shape.ts';
 
-/** An event list, with the setting and the nodes that stay down, if it has them. */
-export interface StoredRun extends Variation {
+/** An event list, with its protocol and revision, its setting and the nodes that stay down, if it has them. */
+export interface StoredRun extends Provenance, Variation {
   readonly events: readonly Event[];
 }
 
-/** The JSON of a run: the list of its events, or `{ setting, down, events }` if it ran in a variation. */
+/** The JSON of a run: `{ protocol, revision, setting, down, events }`, or the list alone if it has no other field. */
 export function textOfRun(run: StoredRun, separator = '\n'): string {
   const events = run.events.map((event) => JSON.stringify(event)).join(`,${separator}`);
   const list = `[${separator}${events}${separator}]`;
-  const variation = JSON.stringify(variationOf(run));
-  return variation === '{}' ? list : `${variation.slice(0, -1)},"events":${list}}`;
+  const { protocol, revision } = run;
+  const head = JSON.stringify({ protocol, revision, ...variationOf(run) });
+  return head === '{}' ? list : `${head.slice(0, -1)},"events":${list}}`;
 }
 
 /** Writes the events to out/failures/ in the working folder and returns the path of the file; undefined if it cannot. */
@@ -54,16 +56,27 @@ export function parseRun(text: string, from: string): StoredRun {
   const data = dataOf(text, from);
   if (typeof data !== 'object' || data === null || !('events' in data))
     return { events: eventsIn(data, from) };
-  const { events, setting, down, ...others } = data as Readonly<Record<string, unknown>>;
+  const { events, protocol, revision, setting, down, ...others } = data as Readonly<
+    Record<string, unknown>
+  >;
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) {
-    const message = `${from} is not a list of events: beside \`events\` it may have \`setting\` and \`down\`, but not \`${unknown}\``;
+    const message = `${from} is not a list of events: beside \`events\` it may have \`protocol\`, \`revision\`, \`setting\` and \`down\`, but not \`${unknown}\``;
     throw new CommandError(exitCodes.usage, message);
   }
   const isNodes = Array.isArray(down) && down.every((node) => typeof node === 'string');
   if (down !== undefined && !isNodes)
     throw new CommandError(exitCodes.usage, `${from}: \`down\` is not a list of nodes`);
-  return { ...variationOf({ setting, down } as Variation), events: eventsIn(events, from) };
+  if (protocol !== undefined && typeof protocol !== 'string')
+    throw new CommandError(exitCodes.usage, `${from}: \`protocol\` is not a name`);
+  if (revision !== undefined && !isRevisionNumber(revision))
+    throw new CommandError(exitCodes.usage, `${from}: \`revision\` is not a positive integer`);
+  return {
+    ...(protocol === undefined ? {} : { protocol }),
+    ...(revision === undefined ? {} : { revision }),
+    ...variationOf({ setting, down } as Variation),
+    events: eventsIn(events, from),
+  };
 }
 
 /** The events of a stored run. */

@@ -3,8 +3,9 @@
  * that can be replayed.
  */
 import { join } from 'node:path';
-import type { Event } from '../../harness/simulation/event.ts';
+import { provenanceOf } from '../../harness/conformance/revision.ts';
 import type { LocatedModel } from '../models/located-model.ts';
+import { textOfRun } from '../replay/failure-file.ts';
 import { shortPath, writeText } from '../repository.ts';
 import { runRecorded } from '../verify/parts.ts';
 import { eventsFromJournals } from './journal-events.ts';
@@ -22,7 +23,7 @@ export interface JudgedSteps extends Judgement {
 export async function judgeSteps(model: LocatedModel, folder: string): Promise<JudgedSteps> {
   const { events, steps, repeated } = eventsFromJournals(model, folder);
   const file = join(folder, 'events.json');
-  writeText(file, eventLines(events));
+  writeText(file, `${textOfRun({ ...provenanceOf(model), events })}\n`);
   const counts = { steps, repeated, file: shortPath(file) };
   const { failure, unjudged } = await runRecorded(model, events);
   if (failure !== undefined) return { verdict: 'violation', words: failure.story, ...counts };
@@ -30,9 +31,4 @@ export async function judgeSteps(model: LocatedModel, folder: string): Promise<J
     repeated < steps ? `the simulator cannot replay step ${repeated + 1} of ${steps}` : unjudged;
   if (words === undefined) return { verdict: 'ok', ...counts };
   return { verdict: 'unknown', words, ...counts };
-}
-
-/** One event per line, so that the list is easy to read and edit. */
-function eventLines(events: readonly Event[]): string {
-  return `[\n${events.map((event) => JSON.stringify(event)).join(',\n')}\n]\n`;
 }

@@ -1,6 +1,6 @@
 /** The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's header adjusts it. */
 import { basename, dirname, join } from 'node:path';
-import { TraceError, type TraceHeader } from '../../harness/conformance/trace/header.ts';
+import type { TraceHeader } from '../../harness/conformance/trace/header.ts';
 import { grammarFiles, locateConfig } from '../../harness/files.ts';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { loadSpec } from '../../harness/tla/engine.ts';
@@ -9,9 +9,14 @@ import { inputOf } from '../check/check-input.ts';
 import { adjustConfig } from '../engine/adjusted-config.ts';
 import { filesOfInput, loadSpecText } from '../engine/engine.ts';
 import { specFile } from '../engine/target.ts';
-import { type LocatedModel, locateSpecified, modelFile } from '../models/located-model.ts';
+import {
+  type LocatedModel,
+  locateModel,
+  locateSpecified,
+  modelFile,
+} from '../models/located-model.ts';
 import { blamed, unreadableSpec } from '../models/model-error.ts';
-import { protocolNames, readSpecText, rootModule, shortPath } from '../repository.ts';
+import { protocolNames, readSpecText, rootModule, shortPath, specFolder } from '../repository.ts';
 
 interface Loaded {
   readonly spec: Awaited<ReturnType<typeof loadSpecText>>;
@@ -20,6 +25,8 @@ interface Loaded {
 }
 
 export interface SpecSource {
+  /** The model to which the specification belongs, if that is known. */
+  modelOf(header: TraceHeader): Promise<LocatedModel | undefined>;
   load(header: TraceHeader): Promise<Loaded>;
   /** Does the work, and throws CommandError for errors in the user's specification or model. */
   blamed<T>(work: () => Promise<T>): Promise<T>;
@@ -31,9 +38,17 @@ export async function findSpec(name: string, config: string | undefined): Promis
     !name.endsWith('.tla') && (protocolNames().includes(name) || modelFile(name) !== undefined);
   const file = isModel ? undefined : specFile(name);
   if (file !== undefined)
-    return { load: (header) => loadFile(file, header, config), blamed: diagnosed };
+    return {
+      modelOf: async ({ protocol = '' }) =>
+        protocolNames().includes(protocol) && dirname(file) === specFolder(protocol)
+          ? locateModel(protocol)
+          : undefined,
+      load: (header) => loadFile(file, header, config),
+      blamed: diagnosed,
+    };
   const model = await locateSpecified(name, 'validate');
   return {
+    modelOf: async () => model,
     load: (header) => loadOfModel(model, header, config),
     blamed: (work) => blamed(model, work),
   };
@@ -56,8 +71,6 @@ async function loadOfModel(
   header: TraceHeader,
   named: string | undefined,
 ): Promise<Loaded> {
-  if (header.protocol !== undefined && header.protocol !== model.name)
-    throw new TraceError(`the trace is for ${header.protocol}, not ${model.name}`);
   const folder = model.home.specs;
   const path = locateConfig(join(folder, basename(named ?? header.config ?? model.replay.config)));
   const root = rootModule(path);

@@ -205,7 +205,11 @@ export class Explore {
     one('#replay').onclick = () => {
       const { play, events } = this.#now();
       const { variation } = play.session.scope as Partial<Model['replay']>;
-      const token = JSON.stringify(variation === undefined ? events : { ...variation, events });
+      const token = JSON.stringify({
+        revision: Number(view.dataset.revision),
+        ...variation,
+        events,
+      });
       void copyFrom(one('#replay'), `${view.dataset.command} '${token.replaceAll("'", "'\\''")}'`);
     };
     addEventListener('keydown', (event) => {

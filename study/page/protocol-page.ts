@@ -1,6 +1,8 @@
 /** The page of a protocol. Its lesson, the README, is readable without any script. The URL selects one of its other views. */
+
 import type { Model } from '../../harness/conformance/model.ts';
 import { type Markup, markup } from '../../harness/conformance/report/markup.ts';
+import { provenanceOf } from '../../harness/conformance/revision.ts';
 import { sentence, slugsOf } from '../player/words.ts';
 import { type Entry, placeInBook } from './book.ts';
 import { documentOf } from './document.ts';
@@ -11,7 +13,7 @@ export interface ProtocolPage {
   readonly entry: Entry;
   /** All protocols, in the book's order. */
   readonly entries: readonly Entry[];
-  readonly model: Pick<Model, 'mutants'>;
+  readonly model: Pick<Model, 'mutants' | 'name' | 'revisions'>;
   readonly lesson: Rendered;
   /** The protocol's argument in a command line. */
   readonly word: string;
@@ -26,7 +28,7 @@ export function protocolPage(page: ProtocolPage): string {
       markup`<a href="#view=${view}"${view === 'lesson' && markup` aria-current="page"`}>${sentence(view)}</a>`,
   )}</nav></div>
 <main><article id="view-lesson" class="prose wide">${lessonView(page)}</article>
-<section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
+<section id="view-explore" class="wide" data-taught="${JSON.stringify(lesson.scenarios)}" data-revision="${provenanceOf(model).revision}" data-command="npx lockstep replay ${word} --token" hidden>${exploreView}</section>
 <section id="view-bugs" class="wide" hidden>${bugsView(model)}</section>
 <section id="view-exercises" class="wide" hidden></section>
 <section id="view-code" class="wide" hidden>${codeView}</section></main>

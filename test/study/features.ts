@@ -188,7 +188,7 @@ function testLinks(page: () => Page): void {
     }`);
     const [, events = ''] =
       /^npx lockstep replay [\w-]+ --token '(.*)'$/.exec(String(copied)) ?? [];
-    expect(JSON.parse(events)).toHaveLength(2);
+    expect(JSON.parse(events).events).toHaveLength(2);
   });
 
   test.each(['#story=gone&step=3', '#path=nonsense', '#path=i67FAA', '#bug=<b>'])(

@@ -15,7 +15,8 @@ interface Parts {
   readonly events: readonly { readonly after: readonly Logged[] }[];
 }
 
-const recordedHeader = /^trace,version,protocol,module,config,unmentioned,(hidden,)?initial$/;
+const recordedHeader =
+  /^trace,version,protocol,(revision,)?module,config,unmentioned,(hidden,)?initial$/;
 const recordedFields = /^(action|action,args|actions),(state,)?event$/;
 
 /** Whether a line has exactly the form that record.ts writes, with an event of the simulator. */

@@ -4,6 +4,7 @@
  * loaded.
  */
 import { parseJson } from '../../json.ts';
+import { isRevisionNumber } from '../revision.ts';
 
 /** A malformed trace. The message lists each error with its line. */
 export class TraceError extends Error {
@@ -18,6 +19,8 @@ export interface TraceHeader {
   /** The folder in specs/, and the .cfg in it. */
   readonly protocol?: string;
   readonly config?: string;
+  /** The revision of the protocol that the trace was recorded with. Default: 1. */
+  readonly revision?: number;
   /** Overrides for constants of the .cfg, in .cfg syntax: `{"Server": "{s1, s2, s3}"}`. */
   readonly constants?: Readonly<Record<string, string>>;
   /** Whether state that a line does not mention is unknown (default) or unchanged. */
@@ -38,6 +41,7 @@ const kinds: Readonly<Record<keyof TraceHeader, (value: unknown) => boolean>> = 
   module: isString,
   protocol: isString,
   config: isString,
+  revision: isRevisionNumber,
   constants: (value) => isObject(value) && Object.values(value).every(isString),
   unmentioned: (value) => value === 'unknown' || value === 'unchanged',
   hidden: isListOfStrings,
@@ -85,6 +89,8 @@ export function checkedHeader(
         `${at}: unknown header field ${JSON.stringify(name)}; the fields are ${known}`,
       );
     }
+    // Loggers add a field of this name too, with the commit of the service.
+    if (name === 'revision' && others === 'ignored' && !fits(value)) continue;
     if (!fits(value)) throw new TraceError(`${at}: ${name} cannot be ${JSON.stringify(value)}`);
     header[name] = value;
   }

@@ -19,6 +19,7 @@ import type { Model } from '../model.ts';
 import { chosenEvents } from '../replay/choices.ts';
 import { plans } from '../replay/plan.ts';
 import { checksOf, type Run, startRun } from '../replay/run.ts';
+import { provenanceOf } from '../revision.ts';
 import type { TraceHeader } from './header.ts';
 import { toTraceJson } from './json.ts';
 
@@ -60,7 +61,7 @@ function headerOf(model: Model, { hidden = [] }: Pick<RecordOptions, 'hidden'>):
   return {
     trace: 'lockstep',
     version: 1,
-    protocol: model.name,
+    ...provenanceOf(model),
     module: model.mapping.module,
     config: model.replay.config,
     unmentioned: 'unchanged',

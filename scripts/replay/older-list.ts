@@ -1,0 +1,113 @@
+/** Brings a stored event list to the model's current revision: names are translated, and a run that no longer fits is migrated. */
+import { existsSync, statSync } from 'node:fs';
+import { callModel } from '../../harness/conformance/mapping/dictionary.ts';
+import { migrate } from '../../harness/conformance/replay/migrate.ts';
+import { variationProblem } from '../../harness/conformance/replay/stored-variation.ts';
+import { inVariation, variationOf } from '../../harness/conformance/replay/variation.ts';
+import {
+  currentName,
+  gapLines,
+  provenanceOf,
+  provenanceProblem,
+  type Revision,
+  type RevisionGap,
+  revisionGap,
+  revisionsSince,
+} from '../../harness/conformance/revision.ts';
+import { applyAll } from '../../harness/simulation/apply.ts';
+import type { Event } from '../../harness/simulation/event.ts';
+import { ProgramError } from '../../harness/simulation/program-error.ts';
+import { createWorld } from '../../harness/simulation/start.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { plural } from '../command/output.ts';
+import type { LocatedModel } from '../models/located-model.ts';
+import { blamed } from '../models/model-error.ts';
+import { readText, writeText } from '../repository.ts';
+import { type StoredRun, textOfRun } from './failure-file.ts';
+import { type ListModel, modelForList } from './stored-workload.ts';
+
+export interface OlderList extends RevisionGap {
+  /** Whether the run was scheduled anew, because the protocol no longer takes it. */
+  readonly migrated: boolean;
+  /** The length of the stored list. */
+  readonly events: number;
+}
+
+export interface OpenedList extends ListModel {
+  /** The list in the current revision. */
+  readonly run: StoredRun;
+  readonly older?: OlderList;
+}
+
+/** Throws CommandError if the list is not for this model. */
+export async function openList(located: LocatedModel, stored: StoredRun): Promise<OpenedList> {
+  const foreign = provenanceProblem(located, stored);
+  if (foreign !== undefined) throw new CommandError(exitCodes.usage, `the event list ${foreign}`);
+  const revisions = revisionsSince(located, stored);
+  const setting = await blamed(located, async () => currentSetting(revisions, stored.setting));
+  const variation = variationOf({ ...stored, setting });
+  const problem = variationProblem(located, variation);
+  if (problem !== undefined)
+    throw new CommandError(exitCodes.usage, `the event list does not fit the model: ${problem}`);
+  const model = { ...located, ...inVariation(located, variation) };
+  const translated = stored.events.map((event) => withCurrentNames(revisions, event));
+  const migrated = revisions.length > 0 ? migratedIfNeeded(model, translated) : undefined;
+  const run = { ...provenanceOf(model), ...variation, events: migrated ?? translated };
+  const opened = { ...(await modelForList(model, run.events)), run };
+  if (revisions.length === 0) return opened;
+  const older = { migrated: migrated !== undefined, events: stored.events.length };
+  return { ...opened, older: { ...revisionGap(model, stored), ...older } };
+}
+
+function currentSetting(revisions: readonly Revision[], stored: unknown): unknown {
+  if (stored === undefined) return undefined;
+  return revisions.reduce<unknown>(
+    (old, { setting }) => (setting ? callModel('setting of a revision', () => setting(old)) : old),
+    stored,
+  );
+}
+
+function withCurrentNames(revisions: readonly Revision[], event: Event): Event {
+  if (event.type !== 'timer') return event;
+  const timer = event.timer.replace(/^\S+/, (name) => currentName(revisions, 'timers', name));
+  return { ...event, timer };
+}
+
+function migratedIfNeeded(
+  { replay }: LocatedModel,
+  events: readonly Event[],
+): readonly Event[] | undefined {
+  try {
+    const { rejected } = applyAll(createWorld(replay.protocol, replay.options), events);
+    return rejected.length === 0 ? undefined : migrate(replay, events);
+  } catch (error) {
+    // The replay of the stored events reports this, or the events that it has to skip.
+    if (error instanceof ProgramError) return undefined;
+    throw error;
+  }
+}
+
+/** Replaces the file, and returns the path of a copy of the original, which a migrated list cannot restore. Throws CommandError. */
+export function saveUpgraded(file: string, run: StoredRun, { recorded }: OlderList): string {
+  if (!statSync(file).isFile())
+    throw new CommandError(exitCodes.usage, `--upgrade needs a regular file, but ${file} is none`);
+  const backup = `${file}.revision-${recorded}`;
+  const original = readText(file);
+  if (existsSync(backup) && readText(backup) !== original)
+    throw new CommandError(exitCodes.usage, `--upgrade would overwrite ${backup}`, 'Move it away.');
+  writeText(backup, original);
+  writeText(file, `${textOfRun(run)}\n`);
+  return backup;
+}
+
+export function olderListLines(older: OlderList, backup?: string): readonly string[] {
+  const outcome = older.migrated
+    ? `The list was migrated: the calls, inputs and faults of its ${plural(older.events, 'event')} are kept, and the rest is scheduled anew.`
+    : 'The protocol still takes the list.';
+  const saved =
+    backup === undefined
+      ? 'With --file, --upgrade saves it in the current revision.'
+      : `It is saved in the current revision, and the original as ${backup}.`;
+  return [...gapLines(older), outcome, saved];
+}

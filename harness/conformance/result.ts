@@ -172,6 +172,8 @@ export interface GuardCoverage {
 
 /** The result of replay: random histories of the code, checked against the specification and for consistency. */
 export interface ReplayResult {
+  /** The rounds of histories, if the first gave too little evidence. The figures are those of all rounds. */
+  readonly rounds?: number;
   readonly verdict: Verdict;
   readonly seconds: number;
   readonly seed: number;

@@ -56,8 +56,8 @@ export function reproduceReplay(
   // expected result.
   if (failure?.kind === 'scenario') return lockstep('replay', name, '--seed', String(seed));
   if (failure === undefined || ['nondeterminism', 'inconsistent check'].includes(failure.kind)) {
-    const histories =
-      failure === undefined ? result.histories - (result.depth?.varied ?? 0) : asked;
+    const isOneRound = failure === undefined && result.rounds === undefined;
+    const histories = isOneRound ? result.histories - (result.depth?.varied ?? 0) : asked;
     const random = ['--seed', String(seed), ...(failure === undefined ? [] : ['--twice'])];
     const many = histories === undefined ? [] : ['--histories', String(histories)];
     return lockstep('replay', name, ...random, ...many);

@@ -9,6 +9,8 @@ test.runIf(isWhole).each(models)(
   async (model) => {
     const result = await runReplay(model, {});
     expectNothingToReproduce('replay', result, reproduceReplay(model.name, result));
-    expect(result.histories - (result.depth?.varied ?? 0)).toBe(model.replay.histories);
+    expect(result.histories - (result.depth?.varied ?? 0)).toBe(
+      model.replay.histories * (result.rounds ?? 1),
+    );
   },
 );

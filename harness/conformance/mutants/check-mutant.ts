@@ -1,6 +1,6 @@
 /**
  * Checks one named mutant of the code: first with its `shownBy` hint, then the scenarios, then random histories,
- * refine, and last the soak. A kill counts only if the unmutated code passes the same check. Otherwise a check that
+ * refine, the soak, and last further rounds of histories and of the soak. A kill counts only if the unmutated code passes the same check. Otherwise a check that
  * always fails would kill every mutant.
  */
 import { ProgramError } from '../../simulation/program-error.ts';
@@ -10,7 +10,8 @@ import { bind, createSessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import { hasSpecification } from '../no-specification.ts';
 import { refine, refineEvents } from '../refine/refine.ts';
-import { replay, replayEvents } from '../replay/replay.ts';
+import { defaultSeed, replay, replayEvents } from '../replay/replay.ts';
+import { seedOfRound } from '../replay/rounds.ts';
 import { inVariation, varies } from '../replay/variation.ts';
 import type { Failure } from '../result.ts';
 import { withSoak } from '../soak/soak-mutant.ts';
@@ -31,6 +32,8 @@ export interface MutantChecker {
 
 /** The default number of histories for one mutant. Beyond it, refine finds a bug faster. */
 export const historiesMax = 300;
+/** A survivor costs a whole replay and a soak in each round, so it gets fewer rounds than evidence does. */
+const survivorRoundsMax = 4;
 const noReport = { buildsReport: false } as const;
 
 interface Specs {
@@ -72,6 +75,20 @@ export function createMutantChecker(
     if (replayed.killed || replayed.error !== undefined) return replayed;
     return byRefine(mutated, replayed.histories);
   };
+  /** The default seed comes first, because the model's hints and scopes were chosen with it. */
+  const inFurtherRounds = (mutated: Model, first: MutantCheck): MutantCheck => {
+    let outcome = first;
+    for (let round = options.seed === undefined ? 1 : 0; round < survivorRoundsMax; round++) {
+      if (outcome.killed || outcome.error !== undefined) break;
+      const seed = seedOfRound(defaultSeed, round);
+      const inRound = replayCheck(unmutated, specs.replaySpec, { ...options, seed });
+      const next = withSoak({ mutated, unmutated, seed }, () =>
+        inRound({ ...mutated, scenarios: [] }),
+      );
+      outcome = { ...next, histories: outcome.histories + next.histories };
+    }
+    return outcome;
+  };
   let areSettingsChecked = !varies(unmutated);
   /** Throws if the unmutated code cannot run in a drawn setting either. */
   const checkSettings = (): void => {
@@ -82,7 +99,11 @@ export function createMutantChecker(
     check(mutated, shownBy) {
       bind(specs.replaySpec, unmutated.mapping, unmutated.replay);
       try {
-        return withSoak({ ...options, mutated, unmutated, shownBy }, () => check(mutated, shownBy));
+        const trial = { ...options, mutated, unmutated, shownBy };
+        return inFurtherRounds(
+          mutated,
+          withSoak(trial, () => check(mutated, shownBy)),
+        );
       } catch (error) {
         // Some mutants fail at startup, or produce a state that the mapping cannot read.
         if (!(error instanceof ProgramError || error instanceof MappingError)) throw error;

@@ -27,6 +27,7 @@ import { DepthMeter, depthShortfalls } from './depth.ts';
 import { createMeter, shortfallsOf } from './evidence.ts';
 import { plans } from './plan.ts';
 import { failingScenario } from './play-scenario.ts';
+import { seedOfRound } from './rounds.ts';
 import { type Checks, checksOf, type Run, runEvents, runOnce, unchecked } from './run.ts';
 import { hiddenNondeterminism } from './run-twice.ts';
 import { type SearchOptions, searchFailure } from './search.ts';
@@ -46,6 +47,8 @@ export const thoroughFactor = 10;
 export interface ReplayOptions extends ReportOptions, SearchOptions {
   /** Default: `defaultSeed`. */
   readonly seed?: number;
+  /** While the evidence is too little, further rounds of as many histories follow, up to this number in all. Default: 1. */
+  readonly roundsMax?: number;
   /** Milliseconds, from any origin. */
   readonly clock?: () => number;
   readonly cache?: SessionCache | undefined;
@@ -69,35 +72,43 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
     depthMeter.add(run, stage.checks.model);
     options.onHistory?.(run);
   };
-  const first = searchFailure(fixed, onRun, options, seed);
-  const random =
-    first.failing === undefined
-      ? first.hidden
-      : shrinkAndReport(session, checks, first.failing, options);
-  // Scenarios run after the random histories, because only a random failure can be shrunk.
-  const scripted =
-    random === undefined
-      ? failingScenario(session, checks, model.scenarios, (run) => depthMeter.add(run, model))
-      : undefined;
-  const second =
-    (random ?? scripted) === undefined
-      ? searchVaried({ spec, fixed }, onRun, { ...options, cache }, seed)
-      : { failure: undefined, unjudged: 0 };
-  const generated = random ?? second.failure;
-  const failure = generated
-    ? { ...generated, seed }
-    : scripted && reportRun(session, checks, scripted, options);
-  const unjudged = first.unjudged + second.unjudged;
+  const lacking = (): readonly string[] => [
+    ...shortfallsOf(model, meter.total(), meter.timedNames()),
+    ...depthShortfalls(depthMeter.total()),
+  ];
+  const search = (round: number): Searched => {
+    const roundSeed = seedOfRound(seed, round);
+    const first = searchFailure(fixed, onRun, options, roundSeed);
+    const random =
+      first.failing === undefined
+        ? first.hidden
+        : shrinkAndReport(session, checks, first.failing, options);
+    if (random !== undefined) return { failure: { ...random, seed }, unjudged: first.unjudged };
+    // Scenarios run after the random histories, because only a random failure can be shrunk.
+    const scenarios = round === 0 ? model.scenarios : [];
+    const scripted = failingScenario(session, checks, scenarios, (run) =>
+      depthMeter.add(run, model),
+    );
+    if (scripted !== undefined)
+      return { failure: reportRun(session, checks, scripted, options), unjudged: first.unjudged };
+    const second = searchVaried({ spec, fixed }, onRun, { ...options, cache }, roundSeed);
+    const failure = second.failure && { ...second.failure, seed };
+    return { failure, unjudged: first.unjudged + second.unjudged };
+  };
+  let { failure, unjudged } = search(0);
+  let rounds = 1;
+  const { roundsMax = 1 } = options;
+  while (failure === undefined && unjudged === 0 && rounds < roundsMax && lacking().length > 0)
+    ({ failure, unjudged } = search(rounds++));
   const [measures, depth] = [meter.total(), depthMeter.total()];
-  const shortfalls = failure
-    ? []
-    : [...shortfallsOf(model, measures, meter.timedNames()), ...depthShortfalls(depth)];
+  const shortfalls = failure ? [] : lacking();
   const sample = failure === undefined ? meter.sample() : undefined;
   activate(session.spec);
   return {
     verdict: verdictOf(failure, unjudged, shortfalls),
     seconds: (clock() - begun) / 1000,
     seed,
+    ...(rounds === 1 ? {} : { rounds }),
     ...measures,
     ...(Object.keys(depth).length === 0 ? {} : { depth }),
     shortfalls:
@@ -109,13 +120,18 @@ export function replay(model: Model, spec: Spec, options: ReplayOptions = {}): R
 
 type OnRun = (stage: Stage, run: Played) => void;
 
+interface Searched {
+  readonly failure: Failure | undefined;
+  readonly unjudged: number;
+}
+
 /** Runs the histories with a drawn setting or with nodes down. Their numbers follow those of the fixed scope. */
 function searchVaried(
   { spec, fixed }: { readonly spec: Spec; readonly fixed: Stage },
   onRun: OnRun,
   options: ReplayOptions,
   seed: number,
-): { readonly failure: Failure | undefined; readonly unjudged: number } {
+): Searched {
   const { model } = fixed.checks;
   const { histories: before = model.replay.histories, cache, beforeHistory } = options;
   const only = options.only === undefined ? undefined : options.only - before;

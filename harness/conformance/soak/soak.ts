@@ -4,6 +4,7 @@
  */
 import type { Model } from '../model.ts';
 import { defaultSeed } from '../replay/replay.ts';
+import { roundsMax } from '../replay/rounds.ts';
 import type { OnProgress, Verdict } from '../result.ts';
 import { performRun } from './phases.ts';
 import { defaultRuns, type Plan, planOf, type SoakedModel } from './plan.ts';
@@ -17,7 +18,7 @@ import { validateScope } from './validate-scope.ts';
 export interface SoakOptions {
   /** Default: a fixed seed. */
   readonly seed?: number | undefined;
-  /** The number of runs. Default: the model's. */
+  /** The number of runs. Default: the model's, and further ones while a fault, bound or property has not been reached. */
   readonly runs?: number | undefined;
   /** Make only the run with this number. The first is 0. */
   readonly run?: number | undefined;
@@ -61,8 +62,13 @@ export function soakModel(
   const summary = new Summary(soaked);
   const failing = new Map<string, Failing>();
   const total = only === undefined ? runs : 1;
-  for (let done = 0; done < total && !(failFast && failing.size > 0); done++) {
-    onProgress?.({ done, total, unit: 'runs' });
+  const mayGoOn = only === undefined && options.runs === undefined && !failFast;
+  const goesOn = (done: number): boolean =>
+    done < total
+      ? !(failFast && failing.size > 0)
+      : mayGoOn && done < roundsMax * runs && failing.size === 0 && summary.needsMoreRuns();
+  for (let done = 0; goesOn(done); done++) {
+    onProgress?.({ done, total: Math.max(total, done + 1), unit: 'runs' });
     const plan = planOf(soaked, { seed, run: only ?? done, scale });
     const run = performRun(plan, { stopsAt: () => failFast });
     summary.add(run);

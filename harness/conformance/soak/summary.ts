@@ -113,14 +113,21 @@ export class Summary {
 
   /** Why the soak is too little evidence. One run alone need not meet every fault and every bound. */
   shortfalls(isSingleRun: boolean): readonly string[] {
-    if (isSingleRun) return this.#shortfalls;
+    return isSingleRun ? this.#shortfalls : [...this.#shortfalls, ...this.#unreached()];
+  }
+
+  /** Whether all that is missing could come from further runs. */
+  needsMoreRuns(): boolean {
+    return this.#shortfalls.length + this.unknowns().length === 0 && this.#unreached().length > 0;
+  }
+
+  #unreached(): readonly string[] {
     const lasting = lastingFaultsOf(this.#model.soak).map(({ name }) => name);
     const idle = [...transientFaultsOf(this.#model), ...lasting].filter(
       (name) => !this.#faults.has(name),
     );
     const unmeasured = [...this.#limits.keys()].filter((name) => !this.#worst.has(name));
     return [
-      ...this.#shortfalls,
       ...idle.map((name) => `the fault "${name}" never took effect under load`),
       ...unmeasured.map((name) => `the bound ${name} is stated, but no run measured it`),
       ...this.#uncheckedAnywhere().map(

@@ -73,7 +73,7 @@ describe('mutants', () => {
     const harmless = mutant(patch(file, 'handle', 'id < last.id', 'id <= last.id - 1'));
     const result = await run([harmless], { histories: 40 });
     expect(result).toMatchObject({ verdict: 'vacuous', killed: 0, total: 1 });
-    expect(result.mutants[0]?.code).toMatchObject({ killed: false, histories: 40 });
+    expect(result.mutants[0]?.code).toMatchObject({ killed: false, histories: 4 * 40 });
   });
 
   it('that replay does not find are left to refine', async () => {

@@ -90,6 +90,19 @@ describe('a correct implementation', () => {
     expect(measure(8).eventsByType).not.toEqual(measure(7).eventsByType);
   });
 
+  it('goes on in further rounds until the evidence is there, within their limit', () => {
+    const needing = (operations: number) =>
+      replay(tallyModel({ model: { evidence: { operations, bitten: {} } } }), tallySpec('replay'), {
+        histories: 10,
+        roundsMax: 4,
+      });
+    const one = needing(1);
+    expect(one).toMatchObject({ verdict: 'ok', histories: 10 });
+    const more = needing(one.outcomes.ok + one.outcomes.fail + 1);
+    expect(more).toMatchObject({ verdict: 'ok', rounds: 2, histories: 20 });
+    expect(needing(10_000)).toMatchObject({ verdict: 'vacuous', rounds: 4, histories: 40 });
+  });
+
   it('is vacuous with too few operations or effective faults', () => {
     const model = tallyModel({
       model: { evidence: { operations: 10_000, bitten: { crash: 50 } } },

@@ -262,13 +262,20 @@ test('steps can count as successes', () => {
 
 test.each<[Partial<SoakScope>, RegExp]>([
   [{ load: () => undefined, bounds: {} }, /run 0 had 2 successes, at least 20/],
-  [{ runs: 2 }, /"node isolated" never took effect/],
   [{ survives: [{ name: 'idle', blocks: () => false }] }, /"idle" never took effect/],
   [{ survives: [] }, /failoverTicks is stated, but no run measured it/],
 ])('too little evidence is vacuous: %j', (changes, reason) => {
   const { verdict, shortfalls } = soaked(undefined, changes);
   expect(verdict).toBe('vacuous');
   expect(shortfalls.join('\n')).toMatch(reason);
+});
+
+test('the soak goes on until every fault has taken effect, unless its runs are fixed', () => {
+  const model = registerModel(undefined, { runs: 2 });
+  expect(soakModel(model)).toMatchObject({ verdict: 'ok', runs: 3 });
+  const { verdict, shortfalls } = soakModel(model, { runs: 2 });
+  expect(verdict).toBe('vacuous');
+  expect(shortfalls.join('\n')).toMatch(/"node isolated" never took effect/);
 });
 
 test('a run that never gets past one moment is unknown', () => {

@@ -1,22 +1,21 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { BaseSequencer, parseCLI, type TestSpecification } from 'vitest/node';
 import { workerFlags } from './bin/v8-flags.js';
+import { protocolNames } from './scripts/repository.ts';
 import { isCi } from './scripts/verify/is-ci.ts';
+import { ProgressByProtocol } from './test/progress.ts';
+import { selectedProtocols } from './test/selected-protocols.ts';
 
-// Tests are bound by the processor and share nothing: a process for each core. UPDATE=1 rewrites the
-// scenario files; RESULTS names a file for the results as JSON, for .ci/run.
+// UPDATE=1 rewrites the scenario files; RESULTS names a file for the results as JSON, for .ci/run.
 const { UPDATE, RESULTS } = process.env;
 
-/** Who reads `passed` must not take it for everything: test/effort.ts. */
-const leftOut = {
-  onTestRunEnd() {
-    if (isCi()) return;
-    console.log(
-      'This was the short suite. Full suite: CI=1 npm test. Full verification: npm run verify\n',
-    );
-  },
-};
+/** The short suite tests the protocols. The harness's own tests belong to the full suite. */
+const shortSuite = [
+  'test/models/{check,brief}.test.ts',
+  'test/{protocols,lib}/**/*.test.ts',
+  'test/tidy.test.ts',
+];
 
 /** Starts the tests that run every protocol first. Vitest starts short files last, and these are short but slow. */
 class CatalogueFirst extends BaseSequencer {
@@ -27,27 +26,37 @@ class CatalogueFirst extends BaseSequencer {
   }
 }
 
-export default defineConfig({
-  test: {
-    include: ['test/**/*.test.ts'],
-    setupFiles: ['test/setup.ts'],
-    pool: 'forks',
-    execArgv: [
-      ...workerFlags,
-      '--import',
-      new URL('test/read-typescript.js', import.meta.url).href,
-    ],
-    // Modules are Node's own: where each import is looked up in an object, as Vite's are, everything takes a third longer.
-    experimental: { viteModuleRunner: false, nodeLoader: false },
-    // The modules are loaded once for all files of a process, which takes a third of the time; see test/setup.ts.
-    isolate: false,
-    maxWorkers: availableParallelism(),
-    sequence: { sequencer: CatalogueFirst },
-    maxConcurrency: 2,
-    testTimeout: 300_000,
-    hookTimeout: 300_000,
-    update: UPDATE === '1',
-    reporters: ['default', leftOut, ...(RESULTS === undefined ? [] : ['json'])],
-    ...(RESULTS === undefined ? {} : { outputFile: { json: RESULTS } }),
-  },
+export default defineConfig(({ mode }) => {
+  // The test processes inherit these. See test/effort.ts.
+  if (mode === 'all') Object.assign(process.env, { CI: 'true', NIGHTLY: '1' });
+  const namesFiles = parseCLI(['vitest', ...process.argv.slice(2)]).filter.length > 0;
+  const isShort = !isCi() && !namesFiles;
+  const unselected = protocolNames().filter((name) => !selectedProtocols.includes(name));
+  const reporters = isShort ? ['minimal', new ProgressByProtocol()] : ['default'];
+  return {
+    test: {
+      include: isShort ? shortSuite : ['test/**/*.test.ts'],
+      exclude: unselected.map((name) => `test/protocols/${name}/**`),
+      setupFiles: ['test/setup.ts'],
+      pool: 'forks',
+      execArgv: [
+        ...workerFlags,
+        '--import',
+        new URL('test/read-typescript.js', import.meta.url).href,
+      ],
+      // Modules are Node's own: where each import is looked up in an object, as Vite's are, everything takes a third longer.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+      // The modules are loaded once for all files of a process, which takes a third of the time; see test/setup.ts.
+      isolate: false,
+      // Tests are bound by the processor and share nothing.
+      maxWorkers: availableParallelism(),
+      sequence: { sequencer: CatalogueFirst },
+      maxConcurrency: 2,
+      testTimeout: 300_000,
+      hookTimeout: 300_000,
+      update: UPDATE === '1',
+      reporters: [...reporters, ...(RESULTS === undefined ? [] : ['json'])],
+      ...(RESULTS === undefined ? {} : { outputFile: { json: RESULTS } }),
+    },
+  };
 });

@@ -21,7 +21,7 @@ test('every protocol has one name: of its folder, its model, its specification, 
   }
 });
 
-test('verify checks a `thoroughOnly` configuration only with --thorough, and CI always does', async () => {
+test('verify checks a `thoroughOnly` configuration only with --thorough, and the full suite always does', async () => {
   const located = await locateModel('two-phase-commit');
   const [first] = located.configs as [ModelConfig];
   const model = { ...located, configs: [first, { ...first, thoroughOnly: true }] };
@@ -30,22 +30,24 @@ test('verify checks a `thoroughOnly` configuration only with --thorough, and CI 
   expect(configsOf(model)).toHaveLength(2);
 });
 
-describe.each(models)('$name', (model) => {
-  test('has a model that must hold, and its configurations are there', () => {
-    expect(model.configs.some(({ expect: expected }) => 'verdict' in expected)).toBe(true);
-    for (const { file } of configsOf(model, true)) {
-      expect(existsSync(locateConfig(join(specFolder(model.name) ?? '', file))), file).toBe(true);
-    }
-  });
+for (const model of models)
+  describe(model.name, () => {
+    test('has a model that must hold, and its configurations are there', () => {
+      expect(model.configs.some(({ expect: expected }) => 'verdict' in expected)).toBe(true);
+      for (const { file } of configsOf(model, true)) {
+        expect(existsSync(locateConfig(join(specFolder(model.name) ?? '', file))), file).toBe(true);
+      }
+    });
 
-  test.each(isWhole ? configsOf(model) : fewestOf(model))(
-    '$file gives the recorded result',
-    async (config) => {
-      const result = await runConfig(model, config);
-      expectNothingToReproduce('check', [result], reproduceCheck(model.name, [result]));
-    },
-  );
-});
+    // The full suite checks all configurations in tlc.test.ts.
+    test.skipIf(isWhole).each(fewestOf(model))(
+      '$file gives the recorded result',
+      async (config) => {
+        const result = await runConfig(model, config);
+        expectNothingToReproduce('check', [result], reproduceCheck(model.name, [result]));
+      },
+    );
+  });
 
 /** What takes longer than a second is left to `npm run verify`. */
 const generatedMax = 110_000;

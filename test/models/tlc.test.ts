@@ -16,8 +16,6 @@ import { TlcRecords } from './tlc-records.ts';
 const found = await availableTlc();
 const { TLC } = process.env;
 
-/** The share of the recorded answers that TLC is asked for again. */
-const repeated = (target: Target): number => (TLC === 'all' ? 1 : isLarge(target) ? 0 : 0.05);
 const isLarge = ({ config }: Pick<Target, 'config'>): boolean => config.endsWith('Large.cfg');
 
 /** The configurations with an expected result, and those of the scopes of refinement. */
@@ -33,11 +31,12 @@ function targetsOf(model: Model): readonly Target[] {
 
 const cases = models.flatMap((model) => {
   const records = new TlcRecords(model.name);
-  return targetsOf(model).map((target) => {
+  return targetsOf(model).map((target, index) => {
     // To find an answer means to hash its texts.
     const recorded = isWhole ? records.find(target.spec, target.config) : undefined;
-    const isAsked =
-      found !== undefined && (recorded === undefined || Math.random() < repeated(target));
+    // TLC confirms the first record of each protocol.
+    const isRepeated = TLC === 'all' || (index === 0 && !isLarge(target));
+    const isAsked = found !== undefined && (recorded === undefined || isRepeated);
     return {
       ...target,
       records,
@@ -56,11 +55,13 @@ async function ask({ spec, config }: Target): Promise<CheckResult> {
 describe.skipIf(!isWhole)('TLC and the engine agree', () => {
   test.concurrent.for(cases)('$name', async (target, { skip }) => {
     const { spec, config, expected, records, recorded, isAsked } = target;
+    const ours = await runEngine(spec, config);
+    expect(withExpectation(ours, expected).differences ?? []).toEqual([]);
     const theirs = isAsked ? await ask(target) : recorded;
     if (theirs === undefined) return skip('TLC was never asked, and is not here');
     if (recorded !== undefined) expect(disagreements(theirs, recorded)).toEqual([]);
     expect(withExpectation(theirs, expected).differences ?? []).toEqual([]);
-    expect(disagreements(theirs, await runEngine(spec, config))).toEqual([]);
+    expect(disagreements(theirs, ours)).toEqual([]);
     if (isAsked && TLC === 'record') records.write(spec, config, theirs);
   });
 

@@ -176,6 +176,22 @@ export interface Program<
 type AnyProgram = Program<any, any, any, any, any, any>;
 
 /**
+ * The options of a protocol by name, as plain data, maps and sets. Functions among them are not compared.
+ * impl/lib/with-options.ts builds this.
+ */
+export interface ProtocolOptions {
+  /**
+   * The options on which the meaning of stored data or of messages depends, with their defaults filled in. A node
+   * records them in its data folder and sends them to its peers, so they must contain no secret. It refuses a change.
+   */
+  readonly fixed: NamedValues<unknown>;
+  /** The fixed options that are lists, and may get further items at their end when all nodes restart. */
+  readonly growing?: readonly string[];
+  /** The options that may differ between nodes and between restarts. Replay restarts nodes with other values. */
+  readonly changeable?: NamedValues<unknown>;
+}
+
+/**
  * A configured protocol: its nodes, and the program that each of them runs. The simulator and the runtime both take
  * this.
  */
@@ -185,6 +201,8 @@ export interface Protocol<P extends AnyProgram = AnyProgram> {
   /** The nodes that call operations and whose calls make up the history. */
   readonly clients: readonly NodeId[];
   program(node: NodeId): P;
+  /** Without it, nothing notices a restart with other options. */
+  readonly options?: ProtocolOptions;
   /** Whether handlers read their `now` argument. Only then is time a part of a node's simulated state. */
   readonly readsClock?: boolean;
   /**

@@ -24,12 +24,24 @@ import {
   type OpenListener,
   openListener,
 } from './cluster/listen.ts';
-import { type ListenOptions, listenAddressOf, secretIn } from './cluster/listen-scope.ts';
+import {
+  type ListenOptions,
+  listenAddressOf,
+  protocolToServe,
+  secretIn,
+} from './cluster/listen-scope.ts';
 import { type Monitor, startMonitor } from './cluster/monitor.ts';
 import { kindsOf, wordsOf } from './cluster/operation-arguments.ts';
 import { answerIn, examplesIn } from './cluster/requests.ts';
 import { restarter } from './cluster/restart.ts';
-import { doing, neverCrashes, protocolToRun } from './cluster/run-scope.ts';
+import {
+  doing,
+  growsFrom,
+  hasFixedSize,
+  neverCrashes,
+  protocolToRun,
+} from './cluster/run-scope.ts';
+import { lostNodes, refuseOtherOptions, storedNodes } from './cluster/stored-nodes.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodes } from './command/exit-codes.ts';
 import { command, plain, print } from './command/output.ts';
@@ -44,13 +56,26 @@ export interface RunCommandOptions extends AddressOptions, ListenOptions {
   readonly nodes?: number;
 }
 
-/** Returns the exit code. */
-export async function run(word: string, options: RunCommandOptions): Promise<number> {
-  const model = await locateModel(word);
-  return blamed(model, () => runCluster(model, options));
+/** For a cluster inside another program: where its nodes run, and what stops it in place of Ctrl-C. */
+export interface RunHost extends Pick<ClusterOptions, 'openChannel'> {
+  readonly stop?: Promise<void>;
 }
 
-async function runCluster(model: LocatedModel, options: RunCommandOptions): Promise<number> {
+/** Returns the exit code. */
+export async function run(
+  word: string,
+  options: RunCommandOptions,
+  host: RunHost = {},
+): Promise<number> {
+  const model = await locateModel(word);
+  return blamed(model, () => runCluster(model, options, host));
+}
+
+async function runCluster(
+  model: LocatedModel,
+  options: RunCommandOptions,
+  { stop, ...channel }: RunHost,
+): Promise<number> {
   const { data, tick: tickMillis, nodes: servers } = options;
   const address = listenAddressOf(model, options);
   const places = clusterAddressesOf(protocolToRun(model, servers), options);
@@ -58,16 +83,22 @@ async function runCluster(model: LocatedModel, options: RunCommandOptions): Prom
   const use = folderUse(model, options, places);
   const before = await takeFolder(folder, use);
   const listening = address && { secret: secretIn(folder), origin: options.origin };
-  // The listener's clients come and go. `takeFolder` has compared the other nodes with the folder's list.
-  const changesNodes = model.run?.listen !== undefined && before?.nodes !== undefined;
+  const protocol = protocolToServe(model, { servers, tickMillis, listening });
+  const stored = storedNodes(folder, use.here ?? use.nodes);
+  refuseOtherOptions(folder, stored, { protocol, tickMillis });
+  const lost = lostNodes(model, folder, { stored, isOneMachine: places === undefined });
+  for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
+  // The listener's clients come and go, and servers may be added. `takeFolder` has compared the nodes with the folder's list.
+  const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;
+  const changesNodes = mayDiffer && before?.nodes !== undefined;
   const restarts = restarter((node) => cluster.start(node), log);
   const id = randomUUID();
   const control = await serveControl(id, (question) => answerIn(cluster, question));
   const note = (pid: number): void => {
-    const { protocol, nodes, isKept } = use;
+    const { nodes, isKept } = use;
     const starts = [...cluster.starts];
     writeClusterFile(folder, {
-      protocol,
+      protocol: use.protocol,
       cluster: id,
       port: control.port,
       pid,
@@ -85,11 +116,11 @@ async function runCluster(model: LocatedModel, options: RunCommandOptions): Prom
     places,
     listening,
     changesNodes,
+    lost: [...lost.keys()],
     ...listeners,
+    ...channel,
   });
-  const interrupted = new Promise<false>((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve(false));
-  });
+  const interrupted = (stop ?? signalled()).then(() => false);
   let monitor: Monitor | undefined;
   let listener: Promise<OpenListener> | undefined;
   try {
@@ -110,6 +141,12 @@ async function runCluster(model: LocatedModel, options: RunCommandOptions): Prom
   }
   print('all nodes have stopped');
   return exitCodes.ok;
+}
+
+function signalled(): Promise<void> {
+  return new Promise((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+  });
 }
 
 function log(node: NodeId, text: string): void {
@@ -172,7 +209,12 @@ function folderUse(
   // The other machines go on while this one restarts, and rely on what its nodes have stored.
   const isKept = isNamed || (places !== undefined && immortal.length === 0);
   const { nodes } = protocolToRun(model, options.nodes);
-  return { protocol: model.name, nodes, here: places?.here, isNamed, isKept };
+  // Some clusters of a fixed size have gained nodes since the first release.
+  const mayGrowFrom: FolderUse['mayGrowFrom'] = (earlier, isFirstRelease) =>
+    options.nodes === undefined
+      ? isFirstRelease && hasFixedSize(model)
+      : growsFrom(model, earlier, options.nodes);
+  return { protocol: model.name, nodes, mayGrowFrom, here: places?.here, isNamed, isKept };
 }
 
 async function opened(

@@ -2,6 +2,7 @@
  * An API gateway with its authorization server: routing, authentication, rate limits and composition. The cryptography is an
  * option: symbolic in the simulator, and that of node:crypto behind `lockstep run --listen`.
  */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import {
   clockMax,
@@ -13,6 +14,7 @@ import {
   variants,
 } from '../lib/validation/shape.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { authProgram, type RotateKey } from './auth-server.ts';
 import { clientProgram } from './client.ts';
@@ -61,5 +63,21 @@ export function apiGateway(options: Cluster & Partial<Limits>): Protocol {
     for (const node of instances) programs.set(node, serviceProgram(service));
   for (const node of clients) programs.set(node, clientProgram(settings));
   const protocol = { ...protocolOf('api-gateway', programs, clients), readsClock: true };
-  return validated(protocol, shapesOf(settings));
+  const checked = validated(protocol, shapesOf(settings));
+  return withOptions(checked, settings, [
+    'clients',
+    'routes',
+    'accounts',
+    'secret',
+    'cryptography',
+    'lagTicks',
+    'tryTicks',
+    'triesMax',
+    'clientTicks',
+    'secondTicks',
+    'burst',
+    'refillTicks',
+    'sessionsMax',
+    'callsMax',
+  ]);
 }

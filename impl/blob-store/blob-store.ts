@@ -1,9 +1,12 @@
 /** A strongly consistent blob store in the style of Windows Azure Storage (Calder et al., SOSP 2011, sections 4 and 5). */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import type { RaftOptions } from '../raft/options.ts';
+import { embeddedOptions } from '../raft/options.ts';
 import { replicatedStateMachine } from '../raft/replicated-state-machine.ts';
 import { custodianProgram } from './custodian.ts';
 import { extentNodeProgram } from './extent-node.ts';
@@ -15,7 +18,10 @@ import { blobShapes } from './shapes.ts';
 export interface BlobStoreOptions extends Partial<Limits> {
   /** The servers of the manager's Raft group. */
   readonly managers: readonly NodeId[];
+  /** The extent nodes of a new store. */
   readonly extentNodes: readonly NodeId[];
+  /** Extent nodes that were added later, for example to replace lost ones. Only append to this list. Default: none. */
+  readonly addedNodes?: readonly NodeId[];
   readonly custodians: readonly NodeId[];
   /** The front ends. */
   readonly clients: readonly NodeId[];
@@ -28,7 +34,8 @@ export interface BlobStoreOptions extends Partial<Limits> {
 export function blobStore(options: BlobStoreOptions): Protocol {
   const {
     managers,
-    extentNodes,
+    extentNodes: firstNodes,
+    addedNodes = [],
     custodians,
     clients,
     raft,
@@ -38,9 +45,10 @@ export function blobStore(options: BlobStoreOptions): Protocol {
   const limits = { ...defaultLimits, ...given };
   checkPositive({ ...limits, 'the number of custodians': custodians.length });
   if (!Number.isFinite(limits.blockBytes)) throw new RangeError('blockBytes must be finite');
-  if (limits.copies > extentNodes.length)
+  if (limits.copies > firstNodes.length)
     throw new RangeError('there are fewer extent nodes than copies');
-  const config = { ...limits, managers, extentNodes };
+  const extentNodes = [...firstNodes, ...addedNodes];
+  const config = { ...limits, managers, extentNodes, addedNodes };
   const group = replicate(managerMachine(config), {
     ...raft,
     servers: managers,
@@ -53,8 +61,25 @@ export function blobStore(options: BlobStoreOptions): Protocol {
   for (const node of clients) programs.set(node, frontEndProgram(config));
   if (programs.size < [managers, extentNodes, custodians, clients].flat().length)
     throw new RangeError('two nodes have the same name');
-  return validated(
+  const checked = validated(
     protocolOf('blob-store', programs, clients),
     blobShapes(limits.blockBytes, custodians),
+  );
+  return withOptions(
+    checked,
+    { ...options, ...limits, addedNodes, ...embeddedOptions(raft) },
+    [
+      'clients',
+      'custodians',
+      'raft',
+      'replicate',
+      'attemptsMax',
+      'storageTicks',
+      'scanTicks',
+      'scanExtents',
+      'deadScans',
+      'graceScans',
+    ],
+    ['addedNodes'],
   );
 }

@@ -24,6 +24,8 @@ export interface Limits {
 export interface Config extends Limits {
   readonly managers: readonly NodeId[];
   readonly extentNodes: readonly NodeId[];
+  /** Those of `extentNodes` that the store did not begin with. */
+  readonly addedNodes?: readonly NodeId[];
 }
 
 export const defaultLimits: Limits = {

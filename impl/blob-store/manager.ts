@@ -11,13 +11,19 @@ import type { Operation } from './message.ts';
 import { allocate, type Change, pageFrom, withChange } from './stream-manager.ts';
 
 export type Command =
-  | { readonly type: 'allocate'; readonly suspects: readonly NodeId[] }
+  /** `added` are the added nodes at the time of the request, so that the entry keeps its meaning when more are added. */
+  | {
+      readonly type: 'allocate';
+      readonly suspects: readonly NodeId[];
+      readonly added?: readonly NodeId[];
+    }
   | ({ readonly type: 'commit' } & Commit)
   | Exclude<Operation, { type: 'put' }>
   /** Applies the changes, and returns a page of extents. Without changes it is a read. */
   | { readonly type: 'scan'; readonly from: number; readonly changes: readonly Change[] };
 
 export function managerMachine(config: Config): StateMachine<Store, Command, unknown> {
+  const firstNodes = config.extentNodes.filter((node) => !config.addedNodes?.includes(node));
   const read = (store: Store, command: Command): unknown => {
     if (command.type === 'scan') return pageFrom(store, command.from, config.scanExtents);
     if (command.type === 'list') return list(store, command);
@@ -34,7 +40,10 @@ export function managerMachine(config: Config): StateMachine<Store, Command, unk
         : ['get', 'list'].includes(command.type),
     read,
     apply(store, command, { client: writer }) {
-      if (command.type === 'allocate') return allocate(store, { ...command, writer }, config);
+      if (command.type === 'allocate') {
+        const extentNodes = [...firstNodes, ...(command.added ?? [])];
+        return allocate(store, { ...command, writer }, { ...config, extentNodes });
+      }
       if (command.type === 'commit') return commit(store, command);
       if (command.type === 'delete') return { state: remove(store, command.key), output: null };
       const state = command.type === 'scan' ? command.changes.reduce(withChange, store) : store;

@@ -55,9 +55,10 @@ function advance(frontEnd: FrontEnd, context: Context): FrontEndStep {
 /** A suspect that answers its ping may get the extent after this one. */
 function askForExtent(frontEnd: FrontEnd, context: Context): FrontEndStep {
   const { self: source, suspects } = frontEnd;
+  const { addedNodes: added = [] } = context;
   const { state, effects } = context.ask(
     { ...frontEnd, stream: undefined },
-    { type: 'allocate', suspects },
+    { type: 'allocate', suspects, ...(added.length > 0 && { added }) },
   );
   return {
     state,

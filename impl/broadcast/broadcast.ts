@@ -2,6 +2,7 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type MemberProgram, memberProgram } from './member-program.ts';
 import type { Setting } from './message.ts';
@@ -29,10 +30,11 @@ export function broadcastGroup(
     throw new RangeError('fanout, inboxMax and gossipTicks must be at least 1');
   if (!(reorderMax >= 0)) throw new RangeError('reorderMax must be at least 0');
   const program = memberProgram(setting);
-  return inPieces(
+  const checked = inPieces(
     validated(
       { name: 'broadcast', nodes, clients: nodes, program: () => program },
       broadcastShapes(nodes),
     ),
   );
+  return withOptions(checked, setting, ['window', 'fanout', 'seed', 'reorderMax', 'gossipTicks']);
 }

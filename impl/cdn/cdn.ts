@@ -2,11 +2,13 @@
  * A content delivery network: clients, edges in points of presence, an origin shield and the origin. Clients call the HTTP
  * requests of impl/http-cache, and also the method PURGE, which succeeds once no cache has an older copy of the page.
  */
+
 import type { Written } from '../http-cache/message.ts';
 import { type OriginProgram, originProgram } from '../http-cache/origin.ts';
 import { httpCacheShapes } from '../http-cache/shapes.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type Edge, edgeProgram } from './edge.ts';
@@ -39,5 +41,21 @@ export function cdn({ site = [], ...options }: CdnOptions): Protocol<CdnProgram>
   ]);
   const protocol = { ...protocolOf('cdn', programs, clients), readsClock: true };
   // The input `evict` is for the nodes that have a cache.
-  return validated(protocol, httpCacheShapes({ clients: serversOf(settings) }));
+  const checked = validated(protocol, httpCacheShapes({ clients: serversOf(settings) }));
+  return withOptions(checked, { ...settings, site }, [
+    'site',
+    'clients',
+    'capacity',
+    'originTicks',
+    'shieldTicks',
+    'edgeTicks',
+    'attemptsMax',
+    'purgeTicks',
+    'retryTicks',
+    'logMax',
+    'batchMax',
+    'probeTicks',
+    'lossesMax',
+    'hysteresisTicks',
+  ]);
 }

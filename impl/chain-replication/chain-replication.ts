@@ -6,6 +6,7 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { masterProgram } from './master.ts';
@@ -59,5 +60,11 @@ export function chainReplication(options: ChainOptions): Protocol {
       return node === master ? roles.master : roles.client;
     },
   };
-  return inPieces(validated(protocol, chainReplicationShapes(master, servers)));
+  const checked = inPieces(validated(protocol, chainReplicationShapes(master, servers)));
+  return withOptions(checked, { ...options, master }, [
+    'clients',
+    'chainLength',
+    'attemptsMax',
+    'asks',
+  ]);
 }

@@ -2,6 +2,7 @@
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BreakerProgram, breakerProgram } from './breaker.ts';
 import { noCircuits } from './circuits.ts';
@@ -23,5 +24,9 @@ export function circuitBreaker(
     [breaker, breakerProgram(setting, noCircuits(limits))],
     [service, serviceProgram],
   ]);
-  return validated(protocolOf('circuit-breaker', programs, clients), circuitBreakerShapes(service));
+  const checked = validated(
+    protocolOf('circuit-breaker', programs, clients),
+    circuitBreakerShapes(service),
+  );
+  return withOptions(checked, setting, ['limits', 'slowTicks', 'coolDownTicks', 'patienceTicks']);
 }

@@ -2,9 +2,11 @@
  * Clock synchronization as in NTP and TrueTime: clients poll time servers, intersect their answers, and report the time as an
  * interval. Other protocols embed the clock of clock.ts, and add the servers of server.ts.
  */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram, type Now } from './client.ts';
 import { type ClockOptions, clockSettings } from './options.ts';
@@ -24,8 +26,16 @@ export function clockSync({ clients, ...options }: ClockSyncOptions): Protocol {
   for (const name of settings.timeServers)
     programs.set(name, timeServerProgram(settings.errorTicks));
   for (const name of clients) programs.set(name, clientProgram(settings));
-  return validated(
+  const checked = validated(
     { ...protocolOf('clock-sync', programs, clients), readsClock: true },
     { operations: variants<Now>({ now: {} }), inputs: [[settings.timeServers, calibration]] },
   );
+  return withOptions(checked, settings, [
+    'falsetickersMax',
+    'errorTicks',
+    'driftOneIn',
+    'slewOneIn',
+    'pollTicks',
+    'pollRetryTicks',
+  ]);
 }

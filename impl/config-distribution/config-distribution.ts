@@ -2,8 +2,10 @@
  * A small control plane configures a large data plane, through object stores. The design is that of the Amazon Builders' Library:
  * constant work, static stability, and the smaller service in control of the pace.
  */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { type Shapes, validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { controlPlaneProgram } from './control-plane.ts';
 import { type DistributionOptions, distributionSettings } from './options.ts';
@@ -23,10 +25,11 @@ export function configDistribution(options: DistributionOptions): Protocol {
   for (const store of stores) programs.set(store, storeProgram());
   for (const proxy of proxies) programs.set(proxy, proxyProgram(settings));
   const clients = [control, ...proxies] satisfies readonly NodeId[];
-  return validated(protocolOf('config-distribution', programs, clients), {
+  const checked = validated(protocolOf('config-distribution', programs, clients), {
     operations: [
       [[control], publication],
       [proxies, reading],
     ],
   } satisfies Shapes);
+  return withOptions(checked, settings, ['proxies', 'entriesMax', 'uploadTicks', 'pollTicks']);
 }

@@ -2,6 +2,7 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { ringOf } from './ring.ts';
@@ -63,5 +64,6 @@ export function consistentHashing(options: ConsistentHashingOptions): Protocol<R
       return servers.includes(node) ? programs.server : programs.client;
     },
   };
-  return inPieces(validated(protocol, consistentHashingShapes(options)));
+  const checked = inPieces(validated(protocol, consistentHashingShapes(options)));
+  return withOptions(checked, { ...options, first, copies, placesEach }, ['clients', 'batch']);
 }

@@ -2,6 +2,7 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import type { Options } from './options.ts';
 import { type ReplicaProgram, replicaProgram } from './replica-program.ts';
@@ -19,10 +20,16 @@ export function crdts(
   if (Object.keys(schema).length === 0) throw new RangeError('the schema must have an object');
   const program = replicaProgram(schema, replicas, options);
   const clock = options.usesWallClock ? { readsClock: true } : {};
-  return inPieces(
+  const checked = inPieces(
     validated(
       { name: 'crdts', nodes: replicas, clients: replicas, program: () => program, ...clock },
       crdtsShapes(schema),
     ),
   );
+  return withOptions(checked, { ...options, schema, replicas }, [
+    'periodTicks',
+    'bufferMax',
+    'unansweredMax',
+    'usesWallClock',
+  ]);
 }

@@ -2,9 +2,11 @@
  * A transport on datagrams, after QUIC (RFC 9000, 9002 and 9221): independent reliable streams and an unreliable latest-wins channel
  * in both directions, on one connection that survives a change of the client's address.
  */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { integer, refined, text, variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientInput, endpointProgram, type Operation } from './endpoint.ts';
 import { type Settings, settingsOf } from './options.ts';
@@ -35,8 +37,20 @@ export function datagramTransport(options: Partial<Settings> = {}): Protocol {
     latest: {},
   } satisfies object);
   const inputs = variants<ClientInput>({ migrate: { address }, spoof: { address } });
-  return validated(
+  const checked = validated(
     { ...protocolOf('datagram-transport', programs, nodes), readsClock: true },
     { operations, inputs: [[['client'], inputs]] },
   );
+  return withOptions(checked, settings, [
+    'controller',
+    'frameBytes',
+    'sendBufferBytes',
+    'rangesMax',
+    'packetThreshold',
+    'initialWindow',
+    'windowMax',
+    'probeTicksMin',
+    'probeTicksMax',
+    'challengeTicks',
+  ]);
 }

@@ -2,9 +2,11 @@
  * DNS load balancing with a control plane, after AWS's description of DynamoDB's DNS management (October 2025): a planner
  * turns health checks into plans, independent enactors apply them to a zone, and clients cache the answers for a TTL.
  */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { flag, name, variants } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram, type Operation } from './client.ts';
 import { enactorProgram } from './enactor.ts';
@@ -26,11 +28,22 @@ export function dnsLoadBalancing(options: Cluster & Partial<Limits>): Protocol {
   programs.set(nameServer, zoneProgram(settings));
   for (const node of endpoints.keys()) programs.set(node, endpointProgram);
   for (const node of clients) programs.set(node, clientProgram(settings));
-  return validated(protocolOf('dns-load-balancing', programs, clients), {
+  const checked = validated(protocolOf('dns-load-balancing', programs, clients), {
     operations: variants<Operation>({ resolve: { name }, connect: { name } }),
     inputs: [
       [clients, giveUp],
       [[...endpoints.keys()], variants<SetServing>({ setServing: { serving: flag } })],
     ],
   } satisfies Shapes);
+  return withOptions(checked, settings, [
+    'clients',
+    'checkTicks',
+    'missesMax',
+    'pollTicks',
+    'plansKept',
+    'ttlSeconds',
+    'secondTicks',
+    'attemptTicks',
+    'deadlineTicks',
+  ]);
 }

@@ -4,6 +4,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './coordinator.ts';
 import { emptyTree } from './merkle.ts';
@@ -44,7 +45,8 @@ export function dynamoStore(options: Options): Protocol<DynamoStoreProgram> {
       return spares.includes(node) ? spareProgram : ofClient;
     },
   };
-  return inPieces(validated(protocol, dynamoStoreShapes(replicas, placement)));
+  const checked = inPieces(validated(protocol, dynamoStoreShapes(replicas, placement)));
+  return withOptions(checked, setting, ['clients', 'pageMax', 'compares']);
 }
 
 const defaults = { virtualNodes: 16, pageMax: 100 } satisfies Partial<Setting>;

@@ -1,6 +1,7 @@
 /** Two failure detectors, configured: SWIM with Lifeguard's additions for slow observers, and heartbeats with phi accrual. */
 
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type DetectorProgram, detectorProgram } from './detector-program.ts';
 import {
@@ -38,10 +39,20 @@ export function failureDetector({ nodes, ...options }: DetectorOptions): Protoco
   if (!setting.seeds.every((seed) => nodes.includes(seed)))
     throw new RangeError('every seed must be one of the nodes');
   const program = detectorProgram(setting);
-  return validated(
+  const checked = validated(
     { name: 'failure-detector', nodes, clients: nodes, program: () => program },
     failureDetectorShapes,
   );
+  return withOptions(checked, setting, [
+    'seeds',
+    'beatTicks',
+    'windowBeats',
+    'doubtMax',
+    'helpers',
+    'copies',
+    'claimsMax',
+    'incarnationMax',
+  ]);
 }
 
 export interface HeartbeatOptions extends Partial<HeartbeatSetting> {
@@ -69,8 +80,15 @@ export function heartbeatDetector(options: HeartbeatOptions): Protocol<Heartbeat
       throw new RangeError(`${name} must be a whole number from 1 to 2^32 - 1`);
   if (!(threshold >= 1 && threshold <= 100)) throw new RangeError('threshold must be 1 to 100');
   const program = heartbeatProgram(setting);
-  return validated(
+  const checked = validated(
     { name: 'failure-detector', nodes, clients: nodes, readsClock: true, program: () => program },
     heartbeatShapes,
   );
+  return withOptions(checked, setting, [
+    'intervalTicks',
+    'threshold',
+    'samplesMax',
+    'deviationMinTicks',
+    'marginTicks',
+  ]);
 }

@@ -1,6 +1,8 @@
 /** A multi-tenant key-value service with two kinds of bulkheads: cells behind thin routers, and shuffle shards within each cell. */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { controllerProgram } from './controller.ts';
@@ -24,5 +26,17 @@ export function faultIsolation(options: Nodes & Partial<Limits>): Protocol {
   }
   for (const [index, client] of clients.entries())
     programs.set(client, clientProgram(routers[index % routers.length] as NodeId, config));
-  return validated(protocolOf('fault-isolation', programs, clients), isolationShapes(config));
+  const checked = validated(
+    protocolOf('fault-isolation', programs, clients),
+    isolationShapes(config),
+  );
+  return withOptions(checked, config, [
+    'clients',
+    'routers',
+    'capacity',
+    'batchMax',
+    'attemptsMax',
+    'retryTicks',
+    'resendTicks',
+  ]);
 }

@@ -1,6 +1,7 @@
 /** HTTP caching (RFC 9111, RFC 5861): browsers with private caches, a shared reverse proxy, and the origin. */
 
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type CacheProgram, cacheProgram } from './cache.ts';
 import { ticks, type Written } from './message.ts';
@@ -58,5 +59,14 @@ export function httpCache(options: HttpCacheOptions): Protocol<HttpCacheProgram>
       return node === proxy ? ofProxy : ofClient;
     },
   };
-  return validated(protocol, httpCacheShapes(options));
+  const checked = validated(protocol, httpCacheShapes(options));
+  return withOptions(checked, { ...options, proxy }, [
+    'site',
+    'clients',
+    'capacity',
+    'timeoutTicks',
+    'answersHead',
+    'datesPages',
+    'secondsMax',
+  ]);
 }

@@ -1,8 +1,10 @@
 /** HTTP: clients with persistent connections, and an origin server with conditional requests. */
 
+import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type HttpOptions, settingsOf } from './options.ts';
@@ -21,5 +23,14 @@ export function http(options: HttpOptions): Protocol<HttpProgram> {
   ]);
   const protocol = protocolOf('http', programs, clients);
   const timed = secondTicks === undefined ? protocol : { ...protocol, readsClock: true };
-  return inPieces(validated(timed, httpShapes(server, clients)));
+  const checked = inPieces(validated(timed, httpShapes(server, clients)));
+  return withOptions(checked, { ...settings, numbersAtOnce: blockOf(settings.numbersAtOnce) }, [
+    'clients',
+    'workMax',
+    'secondTicks',
+    'timeoutTicks',
+    'workTicks',
+    'limitTicks',
+    'idleTicks',
+  ]);
 }

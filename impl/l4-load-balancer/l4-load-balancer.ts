@@ -2,9 +2,11 @@
  * A layer 4 load balancer after Maglev: a router spreads the packets for a virtual IP over several balancers, which tunnel them to
  * backends by connection tracking and consistent hashing. Backends answer clients directly.
  */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { name, oneOf, text, variants } from '../lib/validation/shape.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { backendProgram } from './backend.ts';
 import { balancerProgram } from './balancer.ts';
@@ -38,11 +40,23 @@ export function l4LoadBalancer(options: Options): Protocol {
     set: { backend: oneOf(backends), status: oneOf(['active', 'draining', 'removed']) },
   } satisfies object);
   const packets = variants<ClientInput>({ 'half open': {}, 'too big': { connection: name } });
-  return validated(protocolOf('l4-load-balancer', programs, clients), {
+  const checked = validated(protocolOf('l4-load-balancer', programs, clients), {
     operations,
     inputs: [
       [[controllerName], commands],
       [clients, packets],
     ],
   });
+  return withOptions(checked, settings, [
+    'clients',
+    'trackedMax',
+    'halfOpenMax',
+    'idleTicks',
+    'announceTicks',
+    'holdTicks',
+    'probeTicks',
+    'unhealthyTicks',
+    'retryTicks',
+    'timeoutTicks',
+  ]);
 }

@@ -1,6 +1,8 @@
 /** A group of nodes with an authenticated perfect link between each pair. */
+
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type AuthenticatedProgram, authenticatedLink, type Keys } from './authenticated-link.ts';
 import type { Setting } from './message.ts';
@@ -13,8 +15,9 @@ export function linkAbstractions(setting: Setting, keys: Keys): Protocol<Authent
   checkPositive({ window: setting.window, 'timeoutTicks[0]': first, 'timeoutTicks[1]': longest });
   const program = authenticatedLink(perfectLink(setting), keys);
   const { nodes } = setting;
-  return validated(
+  const checked = validated(
     { name: 'link-abstractions', nodes, clients: nodes, program: () => program },
     linkAbstractionsShapes,
   );
+  return withOptions(checked, setting, ['timeoutTicks']);
 }

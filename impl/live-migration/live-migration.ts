@@ -3,6 +3,7 @@
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type InstanceProgram, instanceProgram } from './instance.ts';
 import type { Setting } from './message.ts';
@@ -57,5 +58,12 @@ export function liveMigration(options: LiveMigrationOptions): Protocol<Migration
       return node === x || node === y ? store : instance;
     },
   };
-  return inPieces(validated(protocol, liveMigrationShapes(options)));
+  const checked = inPieces(validated(protocol, liveMigrationShapes(options)));
+  return withOptions(checked, { ...options, first }, [
+    'instances',
+    'batch',
+    'giveUpAfter',
+    'lagMax',
+    'compare',
+  ]);
 }

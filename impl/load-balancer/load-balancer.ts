@@ -3,6 +3,7 @@
 import { protocolOf } from '../lib/define-protocol.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BackendProgram, backendProgram } from './backend.ts';
 import { type BalancerProgram, balancerProgram } from './balancer.ts';
@@ -21,8 +22,24 @@ export function loadBalancer(setting: Setting): Protocol<LoadBalancerProgram> {
     ...setting.balancers.map((balancer) => [balancer, balancerProgram(setting)] as const),
     ...setting.backends.map((backend) => [backend, backendProgram(setting)] as const),
   ]);
-  return validated(
+  const checked = validated(
     protocolOf('load-balancer', programs, setting.clients),
     loadBalancerShapes(setting),
   );
+  return withOptions(checked, setting, [
+    'clients',
+    'seed',
+    'checkTicks',
+    'tellTicks',
+    'missesMax',
+    'errorsMax',
+    'ejectedMax',
+    'coldMax',
+    'choices',
+    'triesMax',
+    'queueMax',
+    'weights',
+    'ticks',
+    'ejectionsMax',
+  ]);
 }

@@ -1,6 +1,8 @@
 /** Local caches, configured: application processes that each have a cache, their clients, and the database that they share. */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type DatabaseProgram, databaseProgram } from './database.ts';
@@ -22,5 +24,19 @@ export function localCache(options: Layout & Partial<Tuning>): Protocol<LocalCac
     ...clients.map((node) => [node, ofClient] as const),
   ]);
   const protocol = { ...protocolOf('local-cache', programs, clients), readsClock: true };
-  return validated(protocol, localCacheShapes);
+  const checked = validated(protocol, localCacheShapes);
+  return withOptions(checked, settings, [
+    'clients',
+    'capacity',
+    'ttlTicks',
+    'jitterTicks',
+    'refreshTicks',
+    'negativeTicks',
+    'errorTicks',
+    'loadTicks',
+    'dirtyMax',
+    'flushTicks',
+    'retryTicks',
+    'callTicks',
+  ]);
 }

@@ -2,6 +2,7 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type LockProgram, lockProgram } from './lock-program.ts';
 import { logicalClocksShapes } from './shapes.ts';
@@ -31,10 +32,14 @@ export function logicalClocks(options: LogicalClocksOptions): Protocol<LockProgr
     waitingMax,
     reorderMax,
   });
-  return inPieces(
+  const checked = inPieces(
     validated(
       { name: 'logical-clocks', nodes: processes, clients: processes, program: () => program },
       logicalClocksShapes,
     ),
   );
+  return withOptions(checked, { ...options, processes: processes.toSorted() }, [
+    'waitingMax',
+    'reorderMax',
+  ]);
 }

@@ -1,9 +1,11 @@
 /** A merge queue, as in bors, Zuul and GitHub: main moves only to a commit whose exact tree has passed the tests. */
+
 import { sortedMap } from '../lib/collections/sorted-map.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NamedValues, NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type Limits, queueNode, repositoryNode } from './message.ts';
@@ -51,5 +53,18 @@ export function mergeQueue(options: MergeQueueOptions): Protocol<AnyProgram> {
   if (programs.size < 2 + runners.length + clients.length)
     throw new RangeError('two nodes have the same name');
   const protocol = protocolOf('merge-queue', programs, clients);
-  return inPieces(validated(protocol, mergeQueueShapes(clients, runners)));
+  const checked = inPieces(validated(protocol, mergeQueueShapes(clients, runners)));
+  return withOptions(checked, { ...options, files }, [
+    'runners',
+    'clients',
+    'batchMax',
+    'depth',
+    'passesMin',
+    'failuresMin',
+    'pullsMax',
+    'pageMax',
+    'buildTicks',
+    'pollTicks',
+    'retryTicks',
+  ]);
 }

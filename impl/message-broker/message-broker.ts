@@ -1,8 +1,11 @@
 /** A broker with durable queues and partitioned topics, with its producers and consumers. */
+
+import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BrokerProgram, brokerProgram } from './broker.ts';
 import { type ConsumerProgram, consumerProgram } from './consumer.ts';
@@ -47,5 +50,16 @@ export function messageBroker(parties: Parties): Protocol<MessageBrokerProgram> 
   if (programs.size < 1 + producers.length + consumers.size + members.size)
     throw new RangeError('two nodes have one name');
   const shapes = messageBrokerShapes(setting, producers, [...consumers.keys()]);
-  return inPieces(validated(protocolOf('message-broker', programs, producers), shapes));
+  const checked = inPieces(validated(protocolOf('message-broker', programs, producers), shapes));
+  return withOptions(checked, { ...parties, ...setting, numbersAtOnce: blockOf(numbersAtOnce) }, [
+    'producers',
+    'consumers',
+    'members',
+    'receivesMax',
+    'quota',
+    'weights',
+    'ticks',
+    'backlogMax',
+    'fetchMax',
+  ]);
 }

@@ -2,9 +2,11 @@
  * Multi-Paxos with a stable leader (Lamport, Paxos Made Simple, section 3; Chandra, Griesemer and Redstone, Paxos Made Live): a
  * replicated key-value store with one instance of Paxos for each slot of a log. The set of servers is fixed.
  */
+
 import { operationShape } from '../lib/key-value.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { serverProgram } from './server-program.ts';
@@ -49,5 +51,13 @@ export function multiPaxos(options: MultiPaxosOptions): Protocol {
     program: (node) => (servers.includes(node) ? server : client),
   };
   const shapes = { operations: operationShape, inputs: giveUp } satisfies Shapes;
-  return inPieces(validated(protocol, shapes));
+  const checked = inPieces(validated(protocol, shapes));
+  return withOptions(checked, options, [
+    'clients',
+    'heartbeatTicks',
+    'electionTicks',
+    'retryTicks',
+    'retained',
+    'ballotMax',
+  ]);
 }

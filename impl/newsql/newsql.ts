@@ -3,6 +3,7 @@
  * impl/raft. Transactions use the lock table of impl/two-phase-locking, the version chains of impl/snapshot-isolation, two-phase
  * commit, and commit wait on the clock of impl/clock-sync.
  */
+
 import { calibration, timeServerProgram } from '../clock-sync/server.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { access } from '../lib/transactions/shapes.ts';
@@ -16,12 +17,14 @@ import {
   variants,
 } from '../lib/validation/shape.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import {
   type EmbeddedMachine,
   type EmbeddedOptions,
   embeddedServer,
 } from '../raft/embedded-server.ts';
+import { embeddedOptions } from '../raft/options.ts';
 import type { Transfer } from '../raft/transfer.ts';
 import { clientProgram } from './client.ts';
 import { type NewSqlOptions, settingsOf } from './options.ts';
@@ -57,7 +60,22 @@ export function newsql(options: NewSqlOptions, replicate: Replicate = embeddedSe
     programs.set(server, timeServerProgram(settings.clock.errorTicks));
   for (const client of options.clients) programs.set(client, clientProgram(settings));
   const protocol = protocolOf('newsql', programs, options.clients);
-  return validated({ ...protocol, readsClock: true }, shapesOf(options));
+  const checked = validated({ ...protocol, readsClock: true }, shapesOf(options));
+  return withOptions(
+    checked,
+    { ...options, ...embeddedOptions(options.raft), versionsMax: settings.versionsMax },
+    [
+      'clients',
+      'clock',
+      'raft',
+      'attemptsMax',
+      'retryTicks',
+      'resendTicks',
+      'timeoutTicks',
+      'workBytesMax',
+      'rowsBytesMax',
+    ],
+  );
 }
 
 function shapesOf({ shards, clients, clock }: NewSqlOptions): Shapes {

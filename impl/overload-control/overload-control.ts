@@ -2,6 +2,7 @@
 
 import { protocolOf } from '../lib/define-protocol.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type ShedderProgram, shedderProgram } from './load-shedder.ts';
@@ -22,5 +23,19 @@ export function overloadControl(setting: Setting): Protocol<OverloadProgram> {
       return [name, program] as const;
     }),
   ]);
-  return validated(protocolOf('overload-control', programs, clients), overloadControlShapes);
+  const checked = validated(
+    protocolOf('overload-control', programs, clients),
+    overloadControlShapes,
+  );
+  return withOptions(checked, setting, [
+    'clients',
+    'limit',
+    'learning',
+    'beatTicks',
+    'renewTicks',
+    'patienceTicks',
+    'lineMax',
+    'longWait',
+    'shortWait',
+  ]);
 }

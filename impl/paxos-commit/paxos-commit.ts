@@ -5,6 +5,7 @@
  */
 
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AcceptorProgram, acceptorProgram } from './acceptor.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -44,5 +45,6 @@ export function paxosCommit(transaction: Transaction): Protocol<PaxosCommitProgr
       return program;
     },
   };
-  return validated(protocol, paxosCommitShapes(transaction));
+  const checked = validated(protocol, paxosCommitShapes(transaction));
+  return withOptions(checked, transaction, ['ballotMax']);
 }

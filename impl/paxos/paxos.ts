@@ -2,6 +2,7 @@
 
 import { checkQuorums, majority } from '../lib/quorum.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type CollectingProgram, collectingProgram } from './collector.ts';
@@ -60,5 +61,11 @@ export function paxos(options: PaxosOptions): Protocol<CollectingProgram | Clien
     clients,
     program: (node) => (acceptors.includes(node) ? ofAcceptor : ofClient),
   };
-  return validated(protocol, paxosShapes(acceptors));
+  const checked = validated(protocol, paxosShapes(acceptors));
+  return withOptions(checked, { ...options, ...setting }, [
+    'clients',
+    'attemptsMax',
+    'removalTicks',
+    'collectTicks',
+  ]);
 }

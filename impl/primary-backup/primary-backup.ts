@@ -3,8 +3,10 @@
  * log to the backups, and a coordinator fails over and owns the in-sync set.
  */
 
+import { blockOf } from '../lib/client/request-numbers.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { coordinatorProgram } from './coordinator.ts';
@@ -106,5 +108,31 @@ export function primaryBackup(options: PrimaryBackupOptions): Protocol {
       return node === coordinator ? roles.coordinator : roles.client;
     },
   };
-  return inPieces(validated(protocol, primaryBackupShapes(setting, clients, options.zones)));
+  const { standbys = [] } = options;
+  const checked = inPieces(
+    validated(protocol, primaryBackupShapes(setting, clients, options.zones)),
+  );
+  return withOptions(
+    checked,
+    {
+      ...options,
+      ...setting,
+      standbys,
+      minInSync: setting.minInSync,
+      numbersAtOnce: blockOf(numbersAtOnce),
+    },
+    [
+      'clients',
+      'zones',
+      'lagMax',
+      'logMax',
+      'epochMax',
+      'asks',
+      'checksQuorum',
+      'registersDisks',
+      'startId',
+      'recoveryId',
+    ],
+    ['standbys', 'servers'],
+  );
 }

@@ -3,6 +3,7 @@
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BoardProgram, boardProgram } from './board.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -37,10 +38,18 @@ export function progressiveRollout(options: RolloutOptions): Protocol<RolloutPro
     ...hosts.map((name) => [name, host] as const),
     ...clients.map((name) => [name, clientProgram(hosts)] as const),
   ]);
-  return inPieces(
+  const checked = inPieces(
     validated(
       protocolOf('progressive-rollout', programs, clients),
       progressiveRolloutShapes(options),
     ),
   );
+  return withOptions(checked, options, [
+    'clients',
+    'spare',
+    'errorPercentMax',
+    'bakeTicks',
+    'patienceTicks',
+    'checksHealth',
+  ]);
 }

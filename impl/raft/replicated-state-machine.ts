@@ -7,7 +7,7 @@ import { type Data, encodeJson } from '../lib/codec/cbor.ts';
 import { json, oneOf, refined, validator, variants } from '../lib/validation/shape.ts';
 import type { Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
-import { operationRoom, type RaftOptions, serverOptions } from './options.ts';
+import { clusterOptions, operationRoom, type RaftOptions, serverOptions } from './options.ts';
 import { serverProgram } from './server-program.ts';
 import type { StateMachine } from './state-machine.ts';
 import type { Transfer } from './transfer.ts';
@@ -50,6 +50,7 @@ export function replicatedStateMachine<State, Operation, Output>(
     name: stateMachine.name,
     nodes: [...servers, ...clients],
     clients,
+    options: clusterOptions(options),
     program: (node) => (servers.includes(node) ? server : client),
     validateOperation: (operation) => checkShape(operation) ?? checkLoggable(operation),
     validateInput: validator(variants<Transfer>({ transfer: { target: oneOf(servers) } }), 'input'),

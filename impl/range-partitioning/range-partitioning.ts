@@ -3,6 +3,7 @@
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type MapServiceProgram, mapServiceProgram } from './map-service.ts';
@@ -59,5 +60,11 @@ export function rangePartitioning(options: RangePartitioningOptions): Protocol<S
       return servers.includes(node) ? programs.server : programs.client;
     },
   };
-  return inPieces(validated(protocol, rangePartitioningShapes(options)));
+  const checked = inPieces(validated(protocol, rangePartitioningShapes(options)));
+  return withOptions(checked, { ...options, ranges }, [
+    'clients',
+    'batch',
+    'giveUpAfter',
+    'lookAfter',
+  ]);
 }

@@ -1,9 +1,11 @@
 /** The protocol: limiters that share a limit, their store, and limiters with a limit of their own. */
 
+import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type LimiterProgram, limiterProgram } from './limiter.ts';
 import { type LocalProgram, localProgram } from './local.ts';
@@ -22,7 +24,7 @@ export function rateLimiter(setting: Setting): Protocol<RateProgram> {
     ...limiters.map((limiter) => [limiter, limiterProgram(setting)] as const),
     ...locals.map(([limiter, by]) => [limiter, localProgram(by, setting)] as const),
   ]);
-  return inPieces(
+  const checked = inPieces(
     validated(
       protocolOf(
         'rate-limiter',
@@ -31,6 +33,16 @@ export function rateLimiter(setting: Setting): Protocol<RateProgram> {
       ),
       rateLimiterShapes,
     ),
+  );
+  // Stored buckets count time in parts of a tick, of which there are `rate.tokens`.
+  return withOptions(
+    checked,
+    {
+      ...setting,
+      'rate.tokens': setting.rate.tokens,
+      numbersAtOnce: blockOf(setting.numbersAtOnce),
+    },
+    ['rate', 'reportTicks', 'keysMax', 'alone', 'reportsMax'],
   );
 }
 

@@ -2,9 +2,10 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { embeddedServer } from '../raft/embedded-server.ts';
-import { operationRoom, type RaftOptions } from '../raft/options.ts';
+import { embeddedOptions, operationRoom, type RaftOptions } from '../raft/options.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import type { Setting } from './message.ts';
 import { migrating } from './migration.ts';
@@ -76,7 +77,19 @@ export function readConsistency(
     readsClock: true,
     program: (node) => (replicas.includes(node) ? ofReplica : ofClient),
   };
-  return inPieces(validated(protocol, readConsistencyShapes(replicas, operationRoom(raft))));
+  const checked = inPieces(
+    validated(protocol, readConsistencyShapes(replicas, operationRoom(raft))),
+  );
+  return withOptions(checked, { ...all, ...embeddedOptions(options.raft) }, [
+    'clients',
+    'attemptsMax',
+    'retryTicks',
+    'keptMax',
+    'inFlightMax',
+    'epochMax',
+    'raft',
+    'readsMax',
+  ]);
 }
 
 function checkSizes(sizes: object, least: number): void {

@@ -2,9 +2,11 @@
  * Level-triggered control loops in the style of Kubernetes. Users store a desired state in the API server. Controllers watch it,
  * and create and delete pods until the actual state equals it. An autoscaler adjusts the desired state to the load.
  */
+
 import { type ClientState, retryingClient } from '../lib/client/retrying-client.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { giveUp, type Shapes, validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { apiServerProgram } from './api-server.ts';
 import { autoscalerProgram } from './autoscaler.ts';
@@ -27,13 +29,26 @@ export function reconciliationLoop(options: LoopOptions): Protocol {
   programs.set(kubelet, controllerProgram(settings, startPod));
   programs.set(autoscaler, autoscalerProgram(settings));
   for (const name of clients) programs.set(name, clientProgram(settings));
-  return validated(protocolOf('reconciliation-loop', programs, clients), {
+  const checked = validated(protocolOf('reconciliation-loop', programs, clients), {
     operations,
     inputs: [
       [clients, giveUp],
       [[autoscaler], metrics],
     ],
   } satisfies Shapes);
+  return withOptions(checked, settings, [
+    'clients',
+    'eventsMax',
+    'namesMax',
+    'resyncTicks',
+    'requeueTicks',
+    'requeueTicksMax',
+    'retryTicks',
+    'targetUsage',
+    'minReplicas',
+    'maxReplicas',
+    'windowSamples',
+  ]);
 }
 
 function clientProgram({ api: dest, retryTicks }: LoopSettings) {

@@ -1,8 +1,10 @@
 /** The protocol: clients, a chain of fronts, and the servers behind them. */
 
+import { blockOf } from '../lib/client/request-numbers.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
 import { type FrontProgram, frontProgram } from './front.ts';
@@ -24,7 +26,19 @@ export function retryBudget(setting: Setting): Protocol<RetryBudgetProgram> {
     }),
     ...servers.map((server) => [server, serverProgram(setting)] as const),
   ]);
-  return validated(protocolOf('retry-budget', programs, clients), retryBudgetShapes(servers));
+  const checked = validated(
+    protocolOf('retry-budget', programs, clients),
+    retryBudgetShapes(servers),
+  );
+  return withOptions(checked, { ...setting, numbersAtOnce: blockOf(setting.numbersAtOnce) }, [
+    'clients',
+    'fronts',
+    'workTicks',
+    'queueMax',
+    'callsMax',
+    'seed',
+    'hedging',
+  ]);
 }
 
 function checkHedging({ hedging, servers }: Setting): void {

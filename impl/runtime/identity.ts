@@ -1,14 +1,16 @@
 /**
- * The file `node.json` says whose folder this is: the format version, the protocol, the node and the other nodes. It also gives
- * the folder a random disk ID and remembers the IDs of the peers, so that a peer that comes back with an empty disk is recognised.
+ * The file `node.json` says whose folder this is: the format version, the protocol, the node, the other nodes and the fixed
+ * options. It also gives the folder a random disk ID and remembers the IDs of the peers, so that a peer that comes back with an
+ * empty disk is recognised.
  * A folder without the file is new, or was written before the file existed; the other files have the same format in both cases.
  */
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { NodeId } from '../protocol.ts';
 import { type FileCalls, readIfThere, syncFolder, writeDurably } from './file-calls.ts';
+import { type FixedOptions, isFixedOptions } from './fixed-options.ts';
 
-/** The folder is locked, damaged, or belongs to another node, protocol or version. It has not been changed. */
+/** The folder is locked, damaged, or belongs to another node, protocol, version or set of fixed options. It has not been changed. */
 export class DataFolderError extends Error {
   override readonly name: string = 'DataFolderError';
 }
@@ -18,6 +20,8 @@ export interface Owner {
   readonly node: NodeId;
   /** All nodes of the cluster, this one included. */
   readonly nodes: readonly NodeId[];
+  /** Version 0.1 recorded none. */
+  readonly options?: FixedOptions;
 }
 
 export interface Identity extends Owner {
@@ -38,7 +42,15 @@ export function readIdentity(folder: string, calls: FileCalls): Identity | undef
   const path = join(folder, fileName);
   const bytes = readIfThere(calls, path);
   if (bytes === undefined) return undefined;
-  const { format: found, protocol, node, nodes, disk, peerDisks } = fieldsOf(bytes.toString());
+  const {
+    format: found,
+    protocol,
+    node,
+    nodes,
+    options = {},
+    disk,
+    peerDisks,
+  } = fieldsOf(bytes.toString());
   if (typeof found === 'number' && found !== format)
     throw new DataFolderError(
       `${folder} has data format ${found}, and this version of Lockstep reads only format ${format}`,
@@ -47,9 +59,10 @@ export function readIdentity(folder: string, calls: FileCalls): Identity | undef
   const isWellFormed =
     found === format &&
     Array.isArray(nodes) &&
+    isFixedOptions(options) &&
     [protocol, node, disk, ...nodes, ...peers.flat()].every((each) => typeof each === 'string');
   if (!isWellFormed) throw new DataFolderError(`${path} is damaged`);
-  return { protocol, node, nodes, disk, peerDisks: new Map(peers) } as Identity;
+  return { protocol, node, nodes, options, disk, peerDisks: new Map(peers) } as Identity;
 }
 
 function fieldsOf(text: string): Partial<Record<keyof Identity | 'format', unknown>> {

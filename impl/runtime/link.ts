@@ -6,6 +6,7 @@
 import type { Socket } from 'node:net';
 import { type Address, dial, handshakeMillis, isWrongSecret, thisMachine } from './connection.ts';
 import type { Datagrams } from './datagram.ts';
+import type { FixedOptions } from './fixed-options.ts';
 import { FrameReader } from './frame.ts';
 import { type Greeting, greet, isRefusal, now, type Welcome, welcomeIn } from './greeting.ts';
 
@@ -28,8 +29,8 @@ function isSame(one: Place | undefined, other: Place | undefined): boolean {
 }
 
 export interface LinkOptions {
-  /** Whether the other end may be sent to with this disk. Default: yes. */
-  readonly admits?: (disk: string | undefined) => boolean;
+  /** Whether the other end may be sent to with this disk and these options. Default: yes. */
+  readonly admits?: (disk: string | undefined, options: FixedOptions | undefined) => boolean;
   /** The other end knows this node with another disk. */
   readonly onRefused?: () => void;
   /** The other end has another secret. Called once, and again only after a connection has succeeded. */
@@ -139,7 +140,7 @@ export class Link {
   }
 
   #welcomed(welcome: Welcome | undefined): void {
-    if (welcome === undefined || this.#options.admits?.(welcome.disk) === false)
+    if (welcome === undefined || this.#options.admits?.(welcome.disk, welcome.options) === false)
       return void this.#socket?.destroy();
     clearTimeout(this.#timer);
     this.#hasReportedSecret = false;

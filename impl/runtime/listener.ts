@@ -7,6 +7,7 @@ import type { Envelope, NodeId } from '../protocol.ts';
 import { fromBytes, WireError } from './cbor.ts';
 import { type Address, handshakeMillis, serve, thisMachine } from './connection.ts';
 import { type Datagrams, openDatagrams } from './datagram.ts';
+import type { FixedOptions } from './fixed-options.ts';
 import { FrameReader } from './frame.ts';
 import { greetingIn, now, refusal, welcome } from './greeting.ts';
 
@@ -24,6 +25,9 @@ export interface ListenerOptions {
   readonly hearsDatagrams?: boolean;
   /** The disk ID of this node. */
   readonly disk?: string;
+  readonly options?: FixedOptions;
+  /** Whether this peer may connect with these options. Default: yes. */
+  readonly agrees?: (peer: NodeId, options: FixedOptions | undefined) => boolean;
   /** Whether this peer may connect with this disk. Default: yes. */
   readonly admits?: (peer: NodeId, disk: string | undefined) => boolean;
   /** For the handshake, and again for the greeting. */
@@ -50,7 +54,8 @@ export async function listen(options: ListenerOptions): Promise<Listener> {
   const connections = new Set<Socket>();
   const since = now();
   let datagrams: Datagrams | undefined;
-  const answer = (): Buffer => welcome({ since, datagramPort: datagrams?.port, disk });
+  const answer = (): Buffer =>
+    welcome({ since, datagramPort: datagrams?.port, disk, options: options.options });
   let hasBegun = false;
   const server = serve({ host: address.host, secret, timeoutMillis }, (socket) => {
     sockets.add(socket);
@@ -92,7 +97,7 @@ function portOf(server: Server): number {
 }
 
 function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): void {
-  const { self, cluster, onMessage, admits = () => true } = options;
+  const { self, cluster, onMessage, agrees = () => true, admits = () => true } = options;
   const reader = new FrameReader();
   let stage: 'greeting' | 'admitted' | 'refused' = 'greeting';
   const timer = setTimeout(() => socket.destroy(), options.timeoutMillis ?? handshakeMillis);
@@ -100,6 +105,11 @@ function hear(socket: Socket, options: ListenerOptions, answer: () => Buffer): v
   const greeted = (content: Buffer): typeof stage => {
     const greeting = greetingIn(content, { cluster, dest: self });
     if (greeting === undefined) throw new WireError('not a node of this cluster');
+    // This comes before the disk is recorded, so a misconfigured new node can start again with an empty folder.
+    if (!agrees(greeting.source, greeting.options)) {
+      socket.end(answer());
+      return 'refused';
+    }
     if (!admits(greeting.source, greeting.disk)) {
       socket.end(refusal());
       return 'refused';

@@ -4,71 +4,23 @@
  * written or the program throws, the node stops as in a crash. Everything that it has sent by then rests on durable
  * records.
  */
-import type {
-  Effect,
-  Envelope,
-  NodeId,
-  Outcome,
-  Program,
-  Protocol,
-  Step,
-  Time,
-} from '../protocol.ts';
+import type { Effect, Envelope, NodeId, Outcome, Program, Step, Time } from '../protocol.ts';
 import { undeclaredTime } from '../protocol.ts';
 import { toBytes } from './cbor.ts';
 import { RealClock } from './clock.ts';
-import type { Address } from './connection.ts';
-import { type FileCalls, systemCalls } from './file-calls.ts';
+import { systemCalls } from './file-calls.ts';
+import { type FixedOptions, fixedOptionsOf, optionChanges } from './fixed-options.ts';
 import { frameOf } from './frame.ts';
 import { now } from './greeting.ts';
 import { type Input, Journal } from './journal.ts';
 import { Link, type Place } from './link.ts';
 import { type Listener, listen } from './listener.ts';
+import type { NodeOptions } from './node-options.ts';
 import type { Compaction } from './record-file.ts';
 import { openStorage, type Storage } from './storage.ts';
 import { realTimers, type Timers } from './timers.ts';
 
-/** The configuration of one node of a real cluster, for `openNode`. */
-export interface NodeOptions {
-  readonly protocol: Protocol;
-  readonly self: NodeId;
-  /** The node's data folder. It is created if needed, locked until `close`, and refused if it belongs to another node. */
-  readonly folder: string;
-  /** `protocol.nodes` differs from the folder's list on purpose, as for a new client, and replaces that list. */
-  readonly changesNodes?: boolean;
-  /** Whether the protocol stays correct if this peer comes back with an empty disk. Default: no, and such a peer is refused. */
-  readonly mayLoseDisk?: (peer: NodeId) => boolean;
-  /** The cluster name. Only nodes with the same name communicate, so a unique one keeps out nodes of older clusters. */
-  readonly cluster: string;
-  /** The address to listen on. Default: any port of this machine. */
-  readonly listen?: Address | undefined;
-  /** The same for all nodes; needed where one of them is on another machine. */
-  readonly secret?: string;
-  /** The length of a tick in milliseconds. Default: 10. */
-  readonly tickMillis?: number;
-  /** The origin of the wall clock, in milliseconds since 1970. The same for all nodes and restarts. Default: 0. */
-  readonly wallOriginMillis?: number;
-  /**
-   * Fault injection: the delay in milliseconds of each copy of a message. `[]` drops it. Default: one copy, at once.
-   */
-  readonly departures?: (message: Envelope) => readonly number[];
-  /**
-   * Whether a message may be lost, duplicated and reordered. If so, it is sent as a datagram where possible
-   * (datagram.ts). Default: false.
-   */
-  readonly isDatagram?: (message: Envelope) => boolean;
-  /** The node has stopped itself. */
-  readonly onHalt: (reason: string) => void;
-  /** Something that an operator should know, such as a torn record or a wrong secret. Default: `process.emitWarning`. */
-  readonly onWarning?: (text: string) => void;
-  /** Messages that did not fit into a queue, or were sent while their receiver was down. */
-  readonly onLost?: (count: number) => void;
-  /** Disables compaction, so that all records can be read later. */
-  readonly keepsRecords?: boolean;
-  /** Writes a journal of the node's steps. See journal.ts. */
-  readonly keepsJournal?: boolean;
-  readonly calls?: FileCalls;
-}
+export type { NodeOptions };
 
 /** The addresses of the nodes that are up. */
 export type Ports = ReadonlyMap<NodeId, Place>;
@@ -82,15 +34,20 @@ type Answer = Step<unknown> | undefined;
  * fails, nothing is left open.
  *
  * @param options The protocol, the node's name and folder, and its network settings.
- * @throws DataFolderError if the folder is locked, damaged or belongs to another node.
+ * @throws DataFolderError if the folder is locked, damaged, belongs to another node, or was written with other fixed options.
  * @throws The system's error if a file cannot be opened or the port cannot be bound.
  */
 export async function openNode(options: NodeOptions): Promise<RealNode> {
   const { folder, calls = systemCalls, self, cluster, protocol, secret } = options;
+  const fixed = fixedOptionsOf(options);
+  const compared = Object.fromEntries(
+    Object.entries(fixed).filter(([name]) => !options.changesOptions?.includes(name)),
+  );
   const storage = await openStorage({
     folder,
     calls,
-    owner: { protocol: protocol.name, node: self, nodes: protocol.nodes },
+    owner: { protocol: protocol.name, node: self, nodes: protocol.nodes, options: fixed },
+    optionChanges: (recorded) => optionChanges(recorded, compared, protocol.options?.growing),
     changesNodes: options.changesNodes ?? false,
     compaction: compactionOf(options),
     onWarning: (text) => warn(options, text),
@@ -104,12 +61,14 @@ export async function openNode(options: NodeOptions): Promise<RealNode> {
       secret,
       listen: options.listen,
       disk: storage.disk,
+      options: compared,
       connectionsMax: 4 * protocol.nodes.length,
       hearsDatagrams: options.isDatagram !== undefined,
       onMessage: (message) => node?.receive(message),
+      agrees: (peer, theirs) => node?.agrees(peer, theirs) ?? false,
       admits: (peer, disk) => node?.admits(peer, disk) ?? false,
     });
-    node = new RealNode(options, storage, listener);
+    node = new RealNode(options, storage, listener, compared);
     return node;
   } catch (error) {
     listener?.close();
@@ -125,6 +84,11 @@ function warn({ self, onWarning }: NodeOptions, text: string): void {
 
 /** The reason of a halt begins with this if a peer knows the node with another disk. A restart does not help then. */
 export const diskRefused = 'this node has lost its data';
+
+/** The whole reason, for the node in `folder`. */
+export function lostDisk(peer: NodeId, folder: string): string {
+  return `${diskRefused}: ${peer} knows it with another data folder than ${folder}`;
+}
 
 /** The reason of a halt begins with this if the program has a bug and threw. */
 export const programThrew = 'the program threw';
@@ -156,16 +120,21 @@ export class RealNode {
   readonly #delayed = new Set<NodeJS.Timeout>();
   readonly #journal: Journal | undefined;
   readonly #refusedPeers = new Set<NodeId>();
+  readonly #fixed: FixedOptions;
+  /** The last difference of options that was reported for each peer. */
+  readonly #differences = new Map<NodeId, string | undefined>();
   #state: unknown;
-  #isClosed = false;
+  /** Why the node has stopped, once it has. */
+  #stopped: string | undefined;
   #isUp = false;
   #onComplete: ((outcome: Outcome) => void) | undefined;
 
-  constructor(options: NodeOptions, disk: Storage, listener: Listener) {
+  constructor(options: NodeOptions, disk: Storage, listener: Listener, fixed: FixedOptions = {}) {
     const { protocol, self: source, tickMillis = 10 } = options;
     this.port = listener.port;
     this.#journal = options.keepsJournal === true ? new Journal(options.folder) : undefined;
     this.#options = options;
+    this.#fixed = fixed;
     this.#program = protocol.program(source) as AnyProgram;
     this.#disk = disk;
     this.#listener = listener;
@@ -186,7 +155,7 @@ export class RealNode {
 
   /** Runs the program's `start` handler with the content of the disk. */
   start(ports: Ports): void {
-    if (this.#isClosed) return;
+    if (this.#stopped !== undefined) return;
     this.lead(ports);
     this.#isUp = true;
     const { records, files } = this.#disk;
@@ -200,8 +169,18 @@ export class RealNode {
 
   /** Updates the addresses of the other nodes. */
   lead(ports: Ports): void {
-    if (this.#isClosed) return;
+    if (this.#stopped !== undefined) return;
     for (const [node, link] of this.#links) link.leadTo(ports.get(node));
+  }
+
+  /** Whether this peer has the same fixed options. Either side may be wrong, so both warn and neither stops. */
+  agrees(peer: NodeId, theirs: FixedOptions = {}): boolean {
+    const changes = optionChanges(theirs, this.#fixed);
+    if (!this.#links.has(peer)) return changes === undefined;
+    if (changes !== undefined && changes !== this.#differences.get(peer))
+      warn(this.#options, `refuses ${peer}, which runs with ${changes}`);
+    this.#differences.set(peer, changes);
+    return changes === undefined;
   }
 
   /**
@@ -230,19 +209,22 @@ export class RealNode {
   }
 
   /**
-   * An operation that the protocol finds invalid fails at once, with the cause. Undefined: the program does not take this
-   * operation now. In both cases nothing has happened.
+   * The operation fails at once, with the cause, if it is invalid or the node has stopped. Undefined: the program does not
+   * take this operation now. In these cases nothing has happened. If the node stops later, the outcome is `info`.
    */
   call(operation: unknown): Promise<Outcome> | undefined {
-    const reason = this.#options.protocol.validateOperation?.(operation, this.#options.self);
+    const { protocol, self } = this.#options;
+    const reason = this.#stopped ?? protocol.validateOperation?.(operation, self);
     if (reason !== undefined) return Promise.resolve({ type: 'fail', reason });
     if (this.#onComplete !== undefined) return undefined;
     const outcome = new Promise<Outcome>((resolve) => {
       this.#onComplete = resolve;
     });
-    const input = { type: 'call', node: this.#options.self, operation } as const;
-    if (this.#take(input, (program, state, time) => program.call?.(state, operation, time)))
-      return outcome;
+    const input = { type: 'call', node: self, operation } as const;
+    const isTaken = this.#take(input, (program, state, time) =>
+      program.call?.(state, operation, time),
+    );
+    if (isTaken || this.#stopped !== undefined) return outcome;
     this.#onComplete = undefined;
     return undefined;
   }
@@ -260,8 +242,13 @@ export class RealNode {
 
   /** Stops the node like a crash, but closes its files and connections. */
   close(): void {
-    if (this.#isClosed) return;
-    this.#isClosed = true;
+    this.#stop('the node was closed');
+  }
+
+  #stop(reason: string): void {
+    if (this.#stopped !== undefined) return;
+    this.#stopped = reason;
+    this.#onComplete?.({ type: 'info', reason });
     this.#isUp = false;
     this.#state = undefined;
     this.#timers.close();
@@ -274,17 +261,17 @@ export class RealNode {
 
   #linkTo(dest: NodeId): Link {
     const { self: source, cluster, secret, folder, onLost = () => {} } = this.#options;
-    return new Link({ cluster, source, dest, disk: this.#disk.disk }, onLost, secret, {
-      admits: (disk) => this.admits(dest, disk),
-      onRefused: () =>
-        this.#halt(`${diskRefused}: ${dest} knows it with another data folder than ${folder}`),
+    const greeting = { cluster, source, dest, disk: this.#disk.disk, options: this.#fixed };
+    return new Link(greeting, onLost, secret, {
+      admits: (disk, theirs) => this.agrees(dest, theirs) && this.admits(dest, disk),
+      onRefused: () => this.#halt(lostDisk(dest, folder)),
       onWrongSecret: () =>
         warn(this.#options, `${dest} refuses the secret: the two nodes have different secrets`),
     });
   }
 
   #halt(reason: string): void {
-    this.close();
+    this.#stop(`the node has stopped: ${reason}`);
     this.#options.onHalt(reason);
   }
 

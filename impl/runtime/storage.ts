@@ -1,8 +1,10 @@
 /** A node's folder while the node runs: locked, checked against its identity before any write, with its records and files open. */
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../protocol.ts';
 import { type FileCalls, syncFolder } from './file-calls.ts';
+import type { FixedOptions } from './fixed-options.ts';
 import { Folder } from './folder.ts';
 import { lockFolder } from './folder-lock.ts';
 import {
@@ -22,6 +24,8 @@ export interface StorageOptions {
   readonly owner: Owner;
   /** The list of nodes may differ from the recorded one, and replaces it. */
   readonly changesNodes: boolean;
+  /** Describes the changes from the recorded options that must be refused. Default: none. */
+  readonly optionChanges?: (recorded: FixedOptions) => string | undefined;
   readonly compaction: Compaction | undefined;
   readonly onWarning: (text: string) => void;
 }
@@ -56,9 +60,9 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
     const files = new Folder(join(folder, 'files'), calls);
     closers.push(() => files.close());
     // The identity is written last: where it exists, the records and the files must exist too.
-    let identity: Identity = found === undefined ? newIdentity(owner) : { ...found, ...owner };
-    if (found === undefined || !haveSameNodes(found.nodes, owner.nodes))
-      writeIdentity(folder, calls, identity);
+    const fixed = { ...found?.options, ...owner.options };
+    let identity: Identity = { ...(found ?? newIdentity(owner)), ...owner, options: fixed };
+    if (!isDeepStrictEqual(found, identity)) writeIdentity(folder, calls, identity);
     const recognises = (peer: NodeId, disk: string): boolean => {
       const known = identity.peerDisks.get(peer);
       if (known !== undefined) return known === disk;
@@ -74,7 +78,8 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
   }
 }
 
-function refuseMismatch(found: Identity, { folder, owner, changesNodes }: StorageOptions): void {
+function refuseMismatch(found: Identity, options: StorageOptions): void {
+  const { folder, owner, changesNodes, optionChanges } = options;
   const refuse = (text: string): never => {
     throw new DataFolderError(`${folder} ${text}`);
   };
@@ -83,6 +88,8 @@ function refuseMismatch(found: Identity, { folder, owner, changesNodes }: Storag
   if (found.node !== owner.node) refuse(`belongs to node ${found.node}, not to ${owner.node}`);
   if (!changesNodes && !haveSameNodes(found.nodes, owner.nodes))
     refuse(`belongs to a cluster of ${found.nodes.join(', ')}, not of ${owner.nodes.join(', ')}`);
+  const changes = optionChanges?.(found.options ?? {});
+  if (changes !== undefined) refuse(`was written with ${changes}`);
   for (const name of ['records', 'files'])
     if (!existsSync(join(folder, name))) refuse(`is damaged: "${name}" is missing`);
 }

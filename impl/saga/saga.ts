@@ -1,8 +1,10 @@
 /** An agency that books trips, and the companies that sell their parts. */
+
 import { protocolOf } from '../lib/define-protocol.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type AgencyProgram, agencyProgram } from './agency.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -33,5 +35,6 @@ export function saga({
     ...[...setting.companies].map(([name, stock]) => [name, companyProgram(stock)] as const),
     ...clients.map((client) => [client, clientProgram(setting)] as const),
   ]);
-  return inPieces(validated(protocolOf('saga', programs, clients), sagaShapes));
+  const checked = inPieces(validated(protocolOf('saga', programs, clients), sagaShapes));
+  return withOptions(checked, setting, ['ticks']);
 }

@@ -7,6 +7,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { setTimer } from '../lib/effects.ts';
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type Setting, ticks } from './message.ts';
 import { type RunnerProgram, runnerProgram } from './runner.ts';
@@ -35,5 +36,6 @@ export function schemaEvolution(options: Options): Protocol<SchemaProgram> {
       return node === runner ? ofRunner : ofServer;
     },
   };
-  return inPieces(validated(protocol, schemaEvolutionShapes(store, servers)));
+  const checked = inPieces(validated(protocol, schemaEvolutionShapes(store, servers)));
+  return withOptions(checked, setting, ['retry']);
 }

@@ -5,6 +5,7 @@
 
 import { inPieces } from '../lib/pieces/in-pieces.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Protocol } from '../protocol.ts';
 import { type CollectorProgram, collectorProgram } from './collector.ts';
 import { type EngineerProgram, engineerProgram } from './engineer.ts';
@@ -33,5 +34,6 @@ export function sloAlerting(setting: Setting): Protocol<SloAlertingProgram> {
       return hosts.includes(node) ? ofHost : ofEngineer;
     },
   };
-  return inPieces(validated(protocol, sloAlertingShapes(setting)));
+  const checked = inPieces(validated(protocol, sloAlertingShapes(setting)));
+  return withOptions(checked, setting, ['engineers', 'pushTicks']);
 }

@@ -7,6 +7,7 @@ import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { snapshotIsolationShapes } from './shapes.ts';
 import { storeProgram } from './store-program.ts';
@@ -35,7 +36,8 @@ export function snapshotIsolation(options: SnapshotIsolationOptions): Protocol<A
   const { clients, attemptsMax } = options;
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
-  const client = clientProgram({ attemptsMax, numbersAtOnce: blockOf(options.numbersAtOnce) });
+  const numbersAtOnce = blockOf(options.numbersAtOnce);
+  const client = clientProgram({ attemptsMax, numbersAtOnce });
   const store = withIncarnations(
     storeProgram(clients, idleTicksOf(options.idleTicks)),
     options.checksIncarnation ?? true,
@@ -46,5 +48,11 @@ export function snapshotIsolation(options: SnapshotIsolationOptions): Protocol<A
     clients,
     program: (node: string): AnyProgram => (node === storeName ? store : client),
   };
-  return inPieces(validated(protocol, snapshotIsolationShapes(clients)));
+  const checked = inPieces(validated(protocol, snapshotIsolationShapes(clients)));
+  return withOptions(checked, { ...options, numbersAtOnce }, [
+    'clients',
+    'attemptsMax',
+    'idleTicks',
+    'checksIncarnation',
+  ]);
 }

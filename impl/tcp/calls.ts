@@ -1,4 +1,5 @@
 /** The user's calls: opening, using and aborting connections. */
+
 import { takeBlock } from '../lib/client/request-numbers.ts';
 import { without } from '../lib/collections/sorted-map.ts';
 import { complete, send } from '../lib/effects.ts';
@@ -7,6 +8,7 @@ import { type Connection, newConnection } from './connection.ts';
 import { connect, listen } from './handshake.ts';
 import { finishStep, type Host, type HostStep, keyOf, timers } from './host.ts';
 import type { Setting } from './options.ts';
+import { defaultFirstIsn } from './options.ts';
 import { abort } from './reset.ts';
 import { plus } from './segment.ts';
 import { close, write } from './sender.ts';
@@ -14,7 +16,7 @@ import { interrupted, type Operation, type Result } from './user.ts';
 
 /** The next initial sequence number, and the step that reserves it durably. */
 export function takeIsn(state: Host): readonly [isn: number, reserved: HostStep] {
-  const { firstIsn = -2, isnStep, isnBlock } = state.context.setting;
+  const { firstIsn = defaultFirstIsn, isnStep, isnBlock } = state.context.setting;
   const isnCount = state.isnCount + 1;
   return [
     plus(firstIsn, state.isnCount * isnStep),

@@ -46,3 +46,5 @@ export function checkSetting(setting: Setting): void {
   if (congestionControl !== undefined && !controllerNames.includes(congestionControl))
     throw new RangeError(`congestionControl must be one of ${controllerNames.join(', ')}`);
 }
+
+export const defaultFirstIsn = -2;

@@ -2,17 +2,19 @@
  * TCP hosts. A crash ends all connections of a host, and its peers get a reset when they next send. Only the count of initial
  * sequence numbers is durable, so that no later connection starts with an old one.
  */
+
 import type { BlockTaken } from '../lib/client/request-numbers.ts';
 import { andThen } from '../lib/steps.ts';
 import { timerParts } from '../lib/timer-name.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { GiveUp, Program, Protocol } from '../protocol.ts';
 import { arrive } from './arrival.ts';
 import { call, giveUp, takeIsn } from './calls.ts';
 import { newConnection, type TcpEffect, withIsn } from './connection.ts';
 import { receiveSyn } from './handshake.ts';
 import { finishStep, type Host, type HostStep, keyOf } from './host.ts';
-import { checkSetting, type Setting } from './options.ts';
+import { checkSetting, defaultFirstIsn, type Setting } from './options.ts';
 import { endTimeWait } from './reset.ts';
 import type { Segment } from './segment.ts';
 import { expire } from './sender.ts';
@@ -67,10 +69,22 @@ export function tcp(setting: Setting): Protocol<HostProgram> {
     },
   };
   const { hosts } = setting;
-  return validated(
+  const checked = validated(
     { name: 'tcp', nodes: hosts, clients: hosts, program: () => program },
     tcpShapes,
   );
+  return withOptions(checked, { ...setting, firstIsn: setting.firstIsn ?? defaultFirstIsn }, [
+    'bufferBytes',
+    'segmentBytes',
+    'queueBytes',
+    'connectionsMax',
+    'timeout',
+    'timeWait',
+    'congestionControl',
+    'initialWindow',
+    'duplicateThreshold',
+    'tickMillis',
+  ]);
 }
 
 function receive(state: Host, arrived: Segment): HostStep | undefined {

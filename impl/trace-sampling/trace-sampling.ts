@@ -1,8 +1,10 @@
 /** Distributed tracing with head and tail sampling, as in Dapper and OpenTelemetry: a trace is kept whole, dropped whole, or marked incomplete. */
+
 import { ringOf } from '../consistent-hashing/ring.ts';
 import { protocolOf } from '../lib/define-protocol.ts';
 import { checkPositive } from '../lib/validation/options.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type BrokerProgram, brokerProgram } from './broker.ts';
 import { type ClientProgram, clientProgram } from './client.ts';
@@ -82,5 +84,20 @@ export function traceSampling(options: TraceSamplingOptions): Protocol<AnyProgra
   if (programs.size < 3 + services.length + collectors.length + clients.length)
     throw new RangeError('two nodes have the same name');
   const protocol = { ...protocolOf('trace-sampling', programs, clients), readsClock: true };
-  return validated(protocol, traceSamplingShapes(services, collectors));
+  const checked = validated(protocol, traceSamplingShapes(services, collectors));
+  return withOptions(checked, { ...options, ...limits }, [
+    'clients',
+    'headPercent',
+    'tailPercent',
+    'slowTicks',
+    'waitTicks',
+    'callTicks',
+    'resendTicks',
+    'activeMax',
+    'outboxMax',
+    'batchMax',
+    'attemptsMax',
+    'bufferMax',
+    'cacheMax',
+  ]);
 }

@@ -4,6 +4,7 @@
  */
 
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { type ClientProgram, clientProgram } from './client-program.ts';
 import { type CoordinatorProgram, coordinatorProgram } from './coordinator-program.ts';
@@ -36,5 +37,6 @@ export function twoPhaseCommit(transaction: Transaction): Protocol<TwoPhaseCommi
       return program;
     },
   };
-  return validated(protocol, twoPhaseCommitShapes(transaction));
+  const checked = validated(protocol, twoPhaseCommitShapes(transaction));
+  return withOptions(checked, transaction, ['cooperative']);
 }

@@ -7,6 +7,7 @@ import { clientProgram } from '../lib/transactions/client.ts';
 import { withIncarnations } from '../lib/transactions/incarnations.ts';
 import { storeName } from '../lib/transactions/message.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { twoPhaseLockingShapes } from './shapes.ts';
 import type { DeadlockHandling, Isolation } from './store.ts';
@@ -40,7 +41,8 @@ export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyPr
   const { clients, attemptsMax, isolation = 'serializable', deadlocks = 'detection' } = options;
   if (clients.some((client) => /\d$/.test(client) || client === storeName))
     throw new RangeError(`${clients.join(', ')}: one of them cannot be the name of a session`);
-  const client = clientProgram({ attemptsMax, numbersAtOnce: blockOf(options.numbersAtOnce) });
+  const numbersAtOnce = blockOf(options.numbersAtOnce);
+  const client = clientProgram({ attemptsMax, numbersAtOnce });
   const store = withIncarnations(
     storeProgram(clients, { isolation, deadlocks, idleTicks: idleTicksOf(options.idleTicks) }),
     options.checksIncarnation ?? true,
@@ -51,5 +53,11 @@ export function twoPhaseLocking(options: TwoPhaseLockingOptions): Protocol<AnyPr
     clients,
     program: (node: string): AnyProgram => (node === storeName ? store : client),
   };
-  return inPieces(validated(protocol, twoPhaseLockingShapes(clients)));
+  const checked = inPieces(validated(protocol, twoPhaseLockingShapes(clients)));
+  return withOptions(checked, { ...options, isolation, deadlocks, numbersAtOnce }, [
+    'clients',
+    'attemptsMax',
+    'idleTicks',
+    'checksIncarnation',
+  ]);
 }

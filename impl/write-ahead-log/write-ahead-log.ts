@@ -6,6 +6,7 @@ import { blockOf } from '../lib/client/request-numbers.ts';
 import { toUtf8 } from '../lib/codec/utf8.ts';
 import { idleTicksOf } from '../lib/idle-timeout.ts';
 import { validated } from '../lib/validation/validated.ts';
+import { withOptions } from '../lib/with-options.ts';
 import type { Program, Protocol } from '../protocol.ts';
 import { clientProgram } from './client.ts';
 import { capacity, recordBytesMax } from './log.ts';
@@ -54,7 +55,12 @@ export function writeAheadLog(wal: WalOptions): Protocol<WalProgram> {
     clients,
     program: (node) => (node === storeName ? store : client) as WalProgram,
   };
-  return validated(protocol, writeAheadLogShapes(storeName, clients));
+  const checked = validated(protocol, writeAheadLogShapes(storeName, clients));
+  return withOptions(
+    checked,
+    { ...wal, blockBytes: options.pageBytes, numbersAtOnce: blockOf(wal.numbersAtOnce) },
+    ['clients', 'lsnMax', 'idleTicks'],
+  );
 }
 
 export function storeOptions(wal: WalOptions): StoreOptions {

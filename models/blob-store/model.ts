@@ -61,13 +61,17 @@ export const model = defineModel({
   refine: sealScope,
   refineAlso: [repairScope, indexScope, failureScope],
   run: {
-    protocol: () =>
-      blobStore({
+    // Extent nodes beyond the fourth count as added.
+    protocol(count?: number) {
+      const nodes = nodeNames('e', count ?? 4);
+      return blobStore({
         managers: nodeNames('m', 3),
-        extentNodes: nodeNames('e', 4),
+        extentNodes: nodes.slice(0, 4),
+        addedNodes: nodes.slice(4),
         custodians: ['custodian'],
         clients,
-      }),
+      });
+    },
     workload: (world) => calls(world, Infinity),
   },
   object: blobMap,

@@ -23,8 +23,9 @@ export const replayed: Setup = {
 };
 
 export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
-  const setting = { ...setup, breaker: 'breaker', service: 'service' };
-  return { ...circuitBreaker(setting, setup.clients), setup };
+  const { clients, shards: _, ...options } = setup;
+  const setting = { ...options, breaker: 'breaker', service: 'service' };
+  return { ...circuitBreaker(setting, clients), setup };
 }
 
 export const setupOf = ({ protocol }: World): Setup =>

@@ -30,6 +30,7 @@ function refined(name: string, changes: Partial<Cluster>) {
 }
 
 const real: Cluster = { ...replayed, snapshotBytes: 1_024, uploadTicks: 10, pollTicks: 15 };
+const { keys: _, ...realOptions } = real;
 
 function status(state: ControlPlane | Store | ProxyState): string {
   if ('published' in state) return `has published version ${state.published.version}`;
@@ -91,7 +92,7 @@ export const model = defineModel({
   ],
   run: {
     protocol: (servers?: number) =>
-      configDistribution({ ...real, stores: nodeNames('s', servers ?? 2) }),
+      configDistribution({ ...realOptions, stores: nodeNames('s', servers ?? 2) }),
     workload: workload(Number.POSITIVE_INFINITY, real),
     status,
   },

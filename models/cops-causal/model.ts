@@ -50,7 +50,7 @@ export const model = defineModel({
   replay: {
     config: 'MCCopsReplay.cfg',
     constants: constantsOf(fixed),
-    protocol: copsCausal(fixed),
+    protocol: copsCausal({ sites: fixed.sites, clients: fixed.clients }),
     options: { network: 'copies' },
     workload: anything(6),
     faults: usualFaults,

@@ -50,7 +50,8 @@ export const replayed: Setup = {
 };
 
 export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
-  return { ...overloadControl(setup), setup };
+  const { requests: _, ...setting } = setup;
+  return { ...overloadControl(setting), setup };
 }
 
 export const setupOf = ({ protocol }: World): Setup =>

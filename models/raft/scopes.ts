@@ -51,7 +51,8 @@ const known = new WeakMap<Protocol, Known>();
 
 /** The protocol in this setting; the mapping finds it by the protocol. */
 export function configured(setting: Setting, adapt = (protocol: Protocol) => protocol): Protocol {
-  const protocol = adapt(raft(setting));
+  const { keys: _, ...options } = setting;
+  const protocol = adapt(raft(options));
   known.set(protocol, { setting, options: nodeOptions(setting) });
   return protocol;
 }

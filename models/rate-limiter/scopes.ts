@@ -28,7 +28,8 @@ export const replayed: Setup = {
 };
 
 export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
-  return { ...rateLimiter(setup), setup };
+  const { keys: _, ...setting } = setup;
+  return { ...rateLimiter(setting), setup };
 }
 
 export const setupOf = ({ protocol }: World): Setup =>

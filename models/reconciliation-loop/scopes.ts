@@ -54,8 +54,10 @@ function registered(protocol: Protocol, cluster: Cluster): Protocol {
   return protocol;
 }
 
-export const protocolFor = (cluster: Cluster): Protocol =>
-  registered(reconciliationLoop(cluster), cluster);
+export function protocolFor(cluster: Cluster): Protocol {
+  const { names: _, scaledCount: __, ...options } = cluster;
+  return registered(reconciliationLoop(options), cluster);
+}
 
 export const clusterOf = ({ protocol }: World): Cluster => known.get(protocol) ?? replayed;
 

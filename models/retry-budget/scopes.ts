@@ -53,7 +53,8 @@ export const replayed: Setup = {
 };
 
 export function clusterOf(setup: Setup): Protocol & { readonly setup: Setup } {
-  return { ...retryBudget(setup), setup };
+  const { calls: _, ...setting } = setup;
+  return { ...retryBudget(setting), setup };
 }
 
 export const setupOf = ({ protocol }: World): Setup =>

@@ -35,6 +35,8 @@ export interface ClusterOptions {
   readonly listening?: ListenSettings | undefined;
   /** See impl/runtime/node.ts. */
   readonly changesNodes?: boolean;
+  /** Nodes of this machine that are never started. */
+  readonly lost?: readonly NodeId[];
   /** Where the nodes run. Default: each in a child process. */
   readonly openChannel?: OpenChannel;
   /**
@@ -89,7 +91,9 @@ export class Cluster {
       this.#announcePorts();
       options.onEnd(self, why);
     };
-    const here = options.places?.here ?? this.protocol.nodes;
+    const here = (options.places?.here ?? this.protocol.nodes).filter(
+      (node) => !options.lost?.includes(node),
+    );
     const membersOf = (names: readonly NodeId[], openChannel: OpenChannel): Map<NodeId, Member> =>
       new Map(
         names.map((node) => [

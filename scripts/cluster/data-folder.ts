@@ -77,6 +77,8 @@ export function isClusterProcessAlive({ pid }: ClusterFile): boolean {
 export interface FolderUse {
   readonly protocol: string;
   readonly nodes: readonly NodeId[];
+  /** Whether a cluster of these nodes may continue with more. `isFirstRelease`: its file has no list of nodes. */
+  readonly mayGrowFrom?: (nodes: readonly NodeId[], isFirstRelease: boolean) => boolean;
   /** The nodes of this machine, if the cluster spans several. */
   readonly here: readonly NodeId[] | undefined;
   /** The folder was given with --data. */
@@ -129,9 +131,11 @@ function refuseOtherCluster(folder: string, before: ClusterFile, use: FolderUse)
   const nodes = before.nodes ?? startedNodes(before);
   // The first release listed only the nodes that it started on this machine.
   const isPartial = before.nodes === undefined && (use.here !== undefined || nodes.length === 0);
-  const fits = isPartial
-    ? nodes.every((node) => use.nodes.includes(node))
-    : haveSameNodes(nodes, use.nodes);
+  const fits =
+    nodes.every((node) => use.nodes.includes(node)) &&
+    (isPartial ||
+      nodes.length === use.nodes.length ||
+      use.mayGrowFrom?.(nodes, before.nodes === undefined) === true);
   if (!fits)
     refuse(
       `${nodes.join(', ')}, not of ${use.nodes.join(', ')}`,

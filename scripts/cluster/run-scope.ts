@@ -1,15 +1,33 @@
 /** The settings of a real run: the model's `run`, with defaults from its `replay` scope. */
 import type { Model, RunScope } from '../../harness/conformance/model.ts';
 import type { NodeId, Protocol } from '../../impl/protocol.ts';
+import { fixedOptionsOf, optionChanges } from '../../impl/runtime/fixed-options.ts';
+import { haveSameNodes } from '../../impl/runtime/identity.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 
 /** `servers` overrides the default number. Throws CommandError if the model has a fixed number. */
-export function protocolToRun({ name, run, replay }: Model, servers?: number): Protocol {
-  if (servers !== undefined && (run?.protocol?.length ?? 0) === 0)
+export function protocolToRun(model: Model, servers?: number): Protocol {
+  const { name, run, replay } = model;
+  if (servers !== undefined && hasFixedSize(model))
     throw new CommandError(exitCodes.usage, `the model of ${name} has a fixed number of nodes`);
   return run?.protocol?.(servers) ?? replay.protocol;
+}
+
+export function hasFixedSize({ run }: Model): boolean {
+  return (run?.protocol?.length ?? 0) === 0;
+}
+
+/** Whether these were the nodes with fewer servers, and the further ones change nothing but the protocol's growing lists. */
+export function growsFrom(model: Model, earlier: readonly NodeId[], servers: number): boolean {
+  const protocol = protocolToRun(model, servers);
+  const { growing = [] } = protocol.options ?? {};
+  const count = servers - protocol.nodes.length + earlier.length;
+  if (growing.length === 0 || count < 1) return false;
+  const before = protocolToRun(model, count);
+  const [theirs, ours] = [fixedOptionsOf({ protocol: before }), fixedOptionsOf({ protocol })];
+  return haveSameNodes(before.nodes, earlier) && optionChanges(theirs, ours, growing) === undefined;
 }
 
 export function workloadToRun({ run, replay }: Model): NonNullable<RunScope['outside']> {

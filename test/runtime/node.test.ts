@@ -1,8 +1,10 @@
 /** Real nodes and their peers: invalid operations, lost disks, wrong secrets, and connections that never speak. All on loopback. */
+
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { Program } from '../../impl/protocol.ts';
 import { systemCalls } from '../../impl/runtime/file-calls.ts';
 import { Link } from '../../impl/runtime/link.ts';
 import { listen } from '../../impl/runtime/listener.ts';
@@ -40,6 +42,26 @@ test('an invalid operation or input is refused with its cause, and never reaches
   expect(warnings).toEqual(['ignores an invalid input: a takes only "good"']);
   node.close();
   expect((await startKeeper(folder)).node.state).toEqual(['good']);
+});
+
+test.each([
+  ['close', 'the node was closed'],
+  ['halt', 'the node has stopped: the disk is full'],
+])('after a %s, the open call ends with info and a later one fails', async (how, reason) => {
+  const program: Program<null> = {
+    start: () => ({ state: null, effects: [] }),
+    receive: () => undefined,
+    call: (state) => ({ state, effects: [] }),
+    input: (state) => ({ state, effects: [{ kind: 'halt', reason: 'the disk is full' }] }),
+  };
+  const { node } = await startKeeper(temporaryFolder(), {
+    protocol: { ...keeper, program: () => program },
+  });
+  const open = node.call('first');
+  if (how === 'close') node.close();
+  else node.input('halt');
+  expect(await open).toEqual({ type: 'info', reason });
+  expect(await node.call('second')).toEqual({ type: 'fail', reason });
 });
 
 describe('a node that comes back', () => {

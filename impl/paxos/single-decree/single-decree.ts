@@ -2,8 +2,10 @@
  * Single-decree Paxos, also called the synod protocol: consensus on one value, as in specs/paxos/Paxos.tla. An acceptor that has
  * lost its disk must not be started again, since this protocol cannot distinguish it from a new one.
  */
+
 import { text, variants } from '../../lib/validation/shape.ts';
 import { type Shapes, validated } from '../../lib/validation/validated.ts';
+import { withOptions } from '../../lib/with-options.ts';
 import type { NodeId, Protocol } from '../../protocol.ts';
 import { acceptorProgram } from './acceptor.ts';
 import { type Propose, proposerProgram } from './proposer.ts';
@@ -36,5 +38,6 @@ export function singleDecreePaxos(options: SingleDecreeOptions): Protocol {
     program: (node) => (acceptors.includes(node) ? acceptorProgram : ofProposer),
   };
   const shapes = { operations: variants<Propose>({ propose: { value: text() } }) } satisfies Shapes;
-  return validated(protocol, shapes);
+  const checked = validated(protocol, shapes);
+  return withOptions(checked, options, ['attemptsMax', 'retryTicks']);
 }

@@ -65,6 +65,7 @@ test('a released folder is refused with another number of servers, before its no
     'runtime',
     'data-folders',
     'recorded',
+    'unversioned',
     'raft.json',
   );
   unpack(JSON.parse(readFileSync(path, 'utf8')), folder);

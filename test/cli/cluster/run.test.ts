@@ -1,59 +1,18 @@
 /** `lockstep run` and `lockstep call` as they are typed: a cluster answers, survives a kill, ends, and is found again. */
-import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { root } from '../../../scripts/repository.ts';
 import { isWhole } from '../../effort.ts';
 import { lockstep } from '../command.ts';
 import { freePort } from '../free-port.ts';
+import { patienceMillis, startRun } from './started.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-cluster-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-/** The machine may be busy: this is how long nothing may happen before the test gives up. */
-const patienceMillis = 120_000;
-
-interface Started {
-  readonly child: ChildProcess;
-  /** What it has printed up to a text that fits, which is waited for. */
-  until(pattern: RegExp): Promise<RegExpExecArray>;
-  end(): Promise<number | null>;
-}
-
-function start(...words: readonly string[]): Started {
-  const child = spawn(process.execPath, [join(root, 'bin', 'lockstep.js'), 'run', ...words], {
-    cwd: home,
-  });
-  let text = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (piece) => {
-      text += piece;
-    });
-  const exit = new Promise<number | null>((resolve) => child.once('exit', resolve));
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await exit;
-  });
-  return {
-    child,
-    async until(pattern) {
-      const end = performance.now() + patienceMillis;
-      for (;;) {
-        const found = pattern.exec(text);
-        if (found !== null) return found;
-        if (performance.now() > end || child.exitCode !== null)
-          throw new Error(`no ${pattern} in\n${text}`);
-        await new Promise((resolve) => setTimeout(resolve, 20));
-      }
-    },
-    end() {
-      child.kill('SIGINT');
-      return exit;
-    },
-  };
-}
+const start = (...words: readonly string[]) => startRun(home, words);
 
 function isAlive(pid: number): boolean {
   try {

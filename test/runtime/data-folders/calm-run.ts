@@ -26,10 +26,12 @@ export class CalmRun {
   readonly #timers = new Map<string, { node: NodeId; timer: string; due: number }>();
   readonly #queue: (() => void)[] = [];
   readonly #outcomes = new Map<NodeId, Outcome>();
+  readonly #wall: number;
   #now = 0;
 
-  /** A node that `disks` leaves out starts for the first time. */
-  constructor(model: Model, protocol: Protocol, disks: ReadonlyMap<NodeId, Stored>) {
+  /** A node that `disks` leaves out starts for the first time. `wall` is the wall clock at the start. */
+  constructor(model: Model, protocol: Protocol, disks: ReadonlyMap<NodeId, Stored>, wall = 0) {
+    this.#wall = wall;
     this.#model = model;
     this.#protocol = protocol;
     this.#crashes = disks.size === 0 ? 0 : 1;
@@ -68,7 +70,7 @@ export class CalmRun {
   }
 
   #time(): Time {
-    return { monotonic: this.#now, wall: this.#now };
+    return { monotonic: this.#now, wall: this.#wall + this.#now };
   }
 
   #run(ticks: number, isDone: () => boolean): void {

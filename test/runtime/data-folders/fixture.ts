@@ -1,15 +1,17 @@
 /** A recorded data folder as text: its files compressed, and what the release that wrote it answered after a restart. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import type { NodeId, Outcome, Protocol } from '../../../impl/protocol.ts';
+import type { NodeId, Outcome, Protocol, Time } from '../../../impl/protocol.ts';
 import type { openNode } from '../../../impl/runtime/node.ts';
 import type { Stored } from './calm-run.ts';
 
 export interface Fixture {
   /** How many operations were acknowledged while the folder was written. */
   readonly acknowledged: number;
+  /** The wall clock in ticks when the nodes had stopped. Default: 0. */
+  readonly wall?: number;
   /** For each node, how many records it has and whether its disk changes its first state. */
   readonly nodes: readonly (readonly [NodeId, number, boolean])[];
   /** Calls after a restart, in order, with their outcomes. */
@@ -21,6 +23,8 @@ export interface Fixture {
   /** Base64 of the Brotli-compressed JSON of `[path, content as latin1][]`. */
   readonly files: string;
 }
+
+const zero: Time = { monotonic: 0, wall: 0 };
 
 export function packed(folder: string): string {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -36,6 +40,9 @@ export function unpack({ files }: Fixture, folder: string): void {
   for (const [path, content] of JSON.parse(text) as readonly [string, string][]) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), content, 'latin1');
+    // Every node has this folder, but an empty one is not packed.
+    if (basename(path) === 'records')
+      mkdirSync(join(folder, dirname(path), 'files'), { recursive: true });
   }
 }
 
@@ -70,11 +77,11 @@ export function summaryOf(
 ): Fixture['nodes'] {
   return [...disks].map(([node, { records, files }]) => {
     const program = protocol.program(node);
-    const empty = program.start(node, [], new Map()).state;
+    const empty = program.start(node, [], new Map(), zero).state;
     return [
       node,
       records.length,
-      !isDeepStrictEqual(program.start(node, records, files).state, empty),
+      !isDeepStrictEqual(program.start(node, records, files, zero).state, empty),
     ];
   });
 }
@@ -86,8 +93,8 @@ export function restoredValues(
 ): readonly string[] {
   return [...disks].flatMap(([node, { records, files }]) => {
     const program = protocol.program(node);
-    const empty = new Set(valuesIn(program.start(node, [], new Map()).state));
-    const values = new Set(valuesIn(program.start(node, records, files).state));
+    const empty = new Set(valuesIn(program.start(node, [], new Map(), zero).state));
+    const values = new Set(valuesIn(program.start(node, records, files, zero).state));
     return [...values].filter((value) => !empty.has(value)).map((value) => `${node} ${value}`);
   });
 }

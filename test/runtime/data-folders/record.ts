@@ -21,14 +21,14 @@ const released = (path: string) => import(pathToFileURL(resolve(checkout, path))
 const { openNode } = await released('impl/runtime/node.ts');
 const { locateModel } = await released('scripts/models/located-model.ts');
 const { writeClusterFile } = await released('scripts/cluster/data-folder.ts');
-const { neverCrashes, outsideToRun, protocolToRun } = await released(
+const { neverCrashes, workloadToRun, protocolToRun } = await released(
   'scripts/cluster/run-scope.ts',
 );
 
 type Call = readonly [NodeId, unknown];
 
 function callsIn(model: Model, world: World): readonly Call[] {
-  const events: ReturnType<Model['replay']['outside']> = outsideToRun(model)(world);
+  const events: ReturnType<Model['replay']['outside']> = workloadToRun(model)(world);
   return events.flatMap((event) => (event.type === 'call' ? [[event.node, event.operation]] : []));
 }
 
@@ -69,7 +69,8 @@ async function write(model: Model, folder: string): Promise<number> {
   }
   for (const node of nodes.values()) node.close();
   const starts = [...nodes.keys()].map((node) => [node, 1]);
-  writeClusterFile(folder, { protocol: model.name, cluster: 'ended', port: 1, pid: 0, starts });
+  const ended = { cluster: 'ended', port: 1, pid: 0, isKept: true };
+  writeClusterFile(folder, { ...ended, protocol: model.name, starts, nodes: protocol.nodes });
   return acknowledged();
 }
 
@@ -108,15 +109,17 @@ for (const name of names) {
   const protocol = protocolToRun(model);
   const acknowledged = await write(model, folder);
   const files = packed(folder);
+  const wall = Math.ceil(Date.now() / 10);
   const disks = await disksIn(folder, protocol, openNode);
-  const empty = new CalmRun(model, protocol, new Map());
-  const answers = probes(model, () => new CalmRun(model, protocol, disks), empty.world());
+  const empty = new CalmRun(model, protocol, new Map(), wall);
+  const answers = probes(model, () => new CalmRun(model, protocol, disks, wall), empty.world());
   const answersShowData = answers.some(
     ([node, operation, outcome]) => !isDeepStrictEqual(empty.call(node, operation), outcome),
   );
   const restored = answersShowData ? [] : restoredValues(protocol, disks);
   const fixture: Fixture = {
     acknowledged,
+    wall,
     nodes: summaryOf(protocol, disks),
     answers,
     answersShowData,

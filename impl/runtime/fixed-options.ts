@@ -1,0 +1,66 @@
+/**
+ * The options that must not change, in the form in which a node records them in its folder and sends them to its peers.
+ * Only options that both sides know are compared, so a later version may add one, or make one changeable.
+ */
+import { createHash } from 'node:crypto';
+import type { NamedValues, Protocol } from '../protocol.ts';
+
+/** JSON values by name. */
+export type FixedOptions = NamedValues<unknown>;
+
+export interface OptionSources {
+  readonly protocol: Protocol;
+  readonly tickMillis?: number;
+  readonly wallOriginMillis?: number;
+}
+
+/** A longer value is replaced by its hash, unless it is a growing list. */
+const valueLengthMax = 512;
+
+/** A program that reads the clock stores and sends times in ticks, so the clock's options are fixed too. */
+export function fixedOptionsOf(sources: OptionSources): FixedOptions {
+  const { protocol, tickMillis = 10, wallOriginMillis = 0 } = sources;
+  const { fixed = {}, growing = [] } = protocol.options ?? {};
+  const all = protocol.readsClock === true ? { ...fixed, tickMillis, wallOriginMillis } : fixed;
+  const entries = Object.entries(all).filter(([, value]) => typeof value !== 'function');
+  return Object.fromEntries(
+    entries.map(([name, value]) => {
+      const text = JSON.stringify(value ?? null, canonical);
+      if (text.length <= valueLengthMax || growing.includes(name)) return [name, JSON.parse(text)];
+      return [name, `sha256:${createHash('sha256').update(text).digest('hex')}`];
+    }),
+  );
+}
+
+/** The order of an object's fields does not count. That of lists, maps and sets does. */
+function canonical(_: string, value: unknown): unknown {
+  if (value instanceof Map || value instanceof Set) return [...value];
+  if (typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value)))
+    return String(value);
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+export function isFixedOptions(value: unknown): value is FixedOptions {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/**
+ * The options that differ, as in `copies 2, not 3`, or undefined if there are none. The lists named in `growing` may be
+ * longer in `ours`.
+ */
+export function optionChanges(
+  theirs: FixedOptions,
+  ours: FixedOptions,
+  growing: readonly string[] = [],
+): string | undefined {
+  const known = new Map(Object.entries(theirs));
+  const changes = Object.entries(ours).flatMap(([name, value]) => {
+    const other = known.get(name);
+    const mayGrow = growing.includes(name) && Array.isArray(value) && Array.isArray(other);
+    const start = JSON.stringify(mayGrow ? value.slice(0, other.length) : value);
+    if (other === undefined || JSON.stringify(other) === start) return [];
+    return `${name} ${JSON.stringify(other)}, not ${JSON.stringify(value)}`;
+  });
+  return changes.length === 0 ? undefined : changes.join('; ');
+}

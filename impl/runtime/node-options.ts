@@ -1,0 +1,51 @@
+/** The options of `openNode`. */
+import type { Envelope, NodeId, Protocol } from '../protocol.ts';
+import type { Address } from './connection.ts';
+import type { FileCalls } from './file-calls.ts';
+
+/** The configuration of one node of a real cluster, for `openNode`. */
+export interface NodeOptions {
+  readonly protocol: Protocol;
+  readonly self: NodeId;
+  /** The node's data folder. It is created if needed, locked until `close`, and refused if it belongs to another node. */
+  readonly folder: string;
+  /** `protocol.nodes` differs from the folder's list on purpose, as for a new client, and replaces that list. */
+  readonly changesNodes?: boolean;
+  /**
+   * Fixed options that are not compared with the folder or with the peers, and whose recorded values are replaced. Stored
+   * data may then be misread or lost.
+   */
+  readonly changesOptions?: readonly string[];
+  /** Whether the protocol stays correct if this peer comes back with an empty disk. Default: no, and such a peer is refused. */
+  readonly mayLoseDisk?: (peer: NodeId) => boolean;
+  /** The cluster name. Only nodes with the same name communicate, so a unique one keeps out nodes of older clusters. */
+  readonly cluster: string;
+  /** The address to listen on. Default: any port of this machine. */
+  readonly listen?: Address | undefined;
+  /** The same for all nodes; needed where one of them is on another machine. */
+  readonly secret?: string;
+  /** The length of a tick in milliseconds. It is a fixed option if the protocol reads the clock. Default: 10. */
+  readonly tickMillis?: number;
+  /** The origin of the wall clock, in milliseconds since 1970. It is fixed like `tickMillis`. Default: 0. */
+  readonly wallOriginMillis?: number;
+  /**
+   * Fault injection: the delay in milliseconds of each copy of a message. `[]` drops it. Default: one copy, at once.
+   */
+  readonly departures?: (message: Envelope) => readonly number[];
+  /**
+   * Whether a message may be lost, duplicated and reordered. If so, it is sent as a datagram where possible
+   * (datagram.ts). Default: false.
+   */
+  readonly isDatagram?: (message: Envelope) => boolean;
+  /** The node has stopped itself. */
+  readonly onHalt: (reason: string) => void;
+  /** Something that an operator should know, such as a torn record or a wrong secret. Default: `process.emitWarning`. */
+  readonly onWarning?: (text: string) => void;
+  /** Messages that did not fit into a queue, or were sent while their receiver was down. */
+  readonly onLost?: (count: number) => void;
+  /** Disables compaction, so that all records can be read later. */
+  readonly keepsRecords?: boolean;
+  /** Writes a journal of the node's steps. See journal.ts. */
+  readonly keepsJournal?: boolean;
+  readonly calls?: FileCalls;
+}

@@ -1,0 +1,67 @@
+/** What `lockstep run` learns from the nodes' folders before it starts any node. Nothing here changes a folder. */
+import type { Model } from '../../harness/conformance/model.ts';
+import type { NodeId } from '../../impl/protocol.ts';
+import { systemCalls } from '../../impl/runtime/file-calls.ts';
+import {
+  fixedOptionsOf,
+  type OptionSources,
+  optionChanges,
+} from '../../impl/runtime/fixed-options.ts';
+import { type Identity, readIdentity } from '../../impl/runtime/identity.ts';
+import { lostDisk } from '../../impl/runtime/node.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { shortPath } from '../repository.ts';
+import { folderOf } from './cluster.ts';
+import { mayLoseDisk } from './run-scope.ts';
+
+/** By node: its identity, or undefined if it has none. */
+export type StoredNodes = ReadonlyMap<NodeId, Identity | undefined>;
+
+/** A node whose identity cannot be read is left out. It reports the cause itself when it starts. */
+export function storedNodes(folder: string, nodes: readonly NodeId[]): StoredNodes {
+  return new Map(
+    nodes.flatMap((node) => {
+      try {
+        return [[node, readIdentity(folderOf(folder, node), systemCalls)] as const];
+      } catch {
+        return [];
+      }
+    }),
+  );
+}
+
+/** Throws CommandError if a node would refuse these options. */
+export function refuseOtherOptions(folder: string, stored: StoredNodes, now: OptionSources): void {
+  const ours = fixedOptionsOf(now);
+  for (const identity of stored.values()) {
+    const changes = optionChanges(identity?.options ?? {}, ours, now.protocol.options?.growing);
+    if (changes === undefined) continue;
+    const hint = changes.includes('tickMillis ') ? '--tick' : 'options';
+    throw new CommandError(
+      exitCodes.usage,
+      `${shortPath(folder)} was written with ${changes}`,
+      `Give the same ${hint} as before, or name another folder.`,
+    );
+  }
+}
+
+/**
+ * The nodes that another node knows with another disk, each with the reason. They must not start at all: peers that were
+ * added later would admit them, and several empty servers could form a quorum of their own.
+ */
+export function lostNodes(
+  model: Model,
+  folder: string,
+  { stored, isOneMachine }: { readonly stored: StoredNodes; readonly isOneMachine: boolean },
+): ReadonlyMap<NodeId, string> {
+  const lost = new Map<NodeId, string>();
+  for (const [node, own] of stored) {
+    const peer = [...stored.values()].find(
+      (other) => (other?.peerDisks.get(node) ?? own?.disk) !== own?.disk,
+    );
+    if (peer !== undefined && !mayLoseDisk(model, node, isOneMachine))
+      lost.set(node, lostDisk(peer.node, folderOf(folder, node)));
+  }
+  return lost;
+}

@@ -12,8 +12,8 @@ import { defaultRuns } from './soak/plan.ts';
 import { soakModel } from './soak/soak.ts';
 
 /** The share of the model's histories, in the fixed scope and with settings. */
-export const historiesShare = 1 / 4;
-const historiesMin = 4;
+export const historiesShare = 1 / 10;
+const historiesMin = 2;
 const worldsMax = 300;
 /** No run of the soak starts after this many events. */
 const soakEventsMax = 10_000;

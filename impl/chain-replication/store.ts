@@ -3,7 +3,7 @@
  * client's last request. The protocol looks at an operation to tell queries from updates, and CRAQ looks at its key; the rest is
  * here.
  */
-import { withAppended } from '../lib/collections/sorted-map.ts';
+import { withEntry } from '../lib/collections/sorted-map.ts';
 import type { Answer, Operation as KeyValueOperation, Value } from '../lib/key-value.ts';
 import type { NodeId } from '../protocol.ts';
 
@@ -74,8 +74,8 @@ export function apply(store: Store, request: Request, position: number): Store {
   const session = { number, position, answer: given };
   const version = { position, value: valueAfter(store, operation) };
   return {
-    versions: withAppended(store.versions, operation.key, version),
-    sessions: withAppended(store.sessions, client, session),
+    versions: withEntry(store.versions, operation.key, version),
+    sessions: withEntry(store.sessions, client, session),
   };
 }
 

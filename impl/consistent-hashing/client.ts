@@ -51,7 +51,6 @@ type ClientStep = Step<Client, RingEffect>;
 
 const rules: RequestRules<Client, Message> = {
   retryTicks: ticks.retry,
-  setsTimersFirst: true,
   request: requests,
   unanswered: () => ({ type: 'info', reason: 'no answer in time' }),
 };

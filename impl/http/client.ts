@@ -34,8 +34,8 @@ interface Attempt {
 
 type ClientStep = Step<Client, HttpEffect> | undefined;
 
-/** The timer of the request timeout. Stored event lists contain this name. */
-export const timeoutTimer = 'patience';
+/** The timer of the request timeout. */
+export const timeoutTimer = 'timeout';
 
 const closed = { phase: 'closed', sent: 0, received: 0 } as const;
 const unknown = (reason: string): Outcome<Response> => ({ type: 'info', reason });

@@ -104,7 +104,7 @@ function rejoin(state: Host): Step<Host, RolloutEffect> {
   const { self: source, orchestrator: dest } = state;
   return {
     state: { ...state, isRejoining: true },
-    effects: [send({ type: 'Hello', source, dest }), setTimer('patience', ticks.rejoin)],
+    effects: [send({ type: 'Hello', source, dest }), setTimer('rejoin', ticks.rejoin)],
   };
 }
 
@@ -169,7 +169,7 @@ export function hostProgram({ orchestrator, first, application }: HostSetting): 
     },
     timeout(state, timer) {
       const [due, client] = timerParts(timer);
-      if (due === 'patience') return { state: { ...state, isRejoining: false }, effects: [] };
+      if (due === 'rejoin') return { state: { ...state, isRejoining: false }, effects: [] };
       if (due === 'install') return install(state);
       const finished = finish(state, client, application);
       return (

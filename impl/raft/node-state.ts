@@ -15,7 +15,6 @@ export interface NodeOptions extends ReactionOptions {
   readonly voters?: readonly NodeId[] | undefined;
   readonly log: RaftLogOptions;
   /** See `RaftOptions`. */
-  readonly recordsRingAtStart: boolean;
   /** How many entries a snapshot has more than the one before it. */
   readonly snapshotEntries: number;
   /** How many applied entries stay in the log, at least, after the server takes a snapshot. */

@@ -69,9 +69,7 @@ export function segmentDurable(options: NodeOptions, node: Node): Advance {
 
 /** The segments and their names are durable. */
 export function ringDurable(options: NodeOptions, node: Node): Advance {
-  if (node.isRingComplete || !options.recordsRingAtStart) {
-    return running({ ...node, isRingComplete: true });
-  }
+  if (node.isRingComplete) return running(node);
   const durable = withSnapshot(node.server, node.server.snapshot);
   const checkpoint = { start: node.log.start, durable, why: 'ring' } as const;
   return beginCheckpoint(options, { ...node, isRingComplete: true }, checkpoint);

@@ -82,8 +82,6 @@ export function clientProgram({ first, service, lookAfter }: Setting): ClientPro
   const rules: Rules = {
     retryTicks: ticks.retry,
     otherTimers: new Map([['look', lookAfter]]),
-    setsTimersFirst: true,
-    cancelsTimersFirst: true,
     request: ask,
     unanswered: () => ({ type: 'info', reason: 'no answer in time' }),
   };

@@ -58,7 +58,6 @@ function requestOf(client: Client, { operation, replica: dest }: OpenRequest): M
 /** The rules for steps other than calls and retries. A redirect does not restart the timer. */
 const untimed: RequestRules<Client, Message> = {
   retryTicks: Number.POSITIVE_INFINITY,
-  cancelsTimersFirst: true,
   request: requestOf,
 };
 

@@ -4,6 +4,7 @@ import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import { settingsOf } from '../../impl/api-gateway/options.ts';
 import type { Instance } from '../../impl/api-gateway/service.ts';
 import type { Sessions } from '../../impl/api-gateway/sessions.ts';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { clusterOf, registered, replayed, skewMax } from './cluster.ts';
 import { compositionMapping } from './composition-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -38,6 +39,7 @@ export const model = defineModel({
     'RFC 7519, JSON Web Token, and RFC 8725, its best current practice',
     'RFC 7009, Token Revocation, and RFC 7662, Token Introspection',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCGatewaySessions.cfg', expect: ok(3846, 30_938, 11) },
     { file: 'MCGatewaySessionsSkew.cfg', expect: ok(1665, 15_220, 12) },

@@ -27,6 +27,7 @@ export const model = defineModel({
     'Birman, Schiper and Stephenson, Lightweight causal and atomic group multicast, ACM TOCS 9(3), 1991',
     'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.3',
   ],
+  revisions: [{ change: 'the fixed scope has a reorder buffer' }],
   configs: [
     { file: 'MCReliableBroadcast.cfg', expect: ok(1_296, 5_185, 14) },
     { file: 'MCReliableBroadcastFive.cfg', expect: ok(2_400, 13_134, 13) },

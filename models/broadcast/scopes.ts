@@ -9,10 +9,10 @@ const pair = ['alice', 'bob'];
 const three = [...pair, 'carol'];
 const window = 3;
 
-/** The window and an inbox can fill. Stored event lists were made without a reorder buffer, so only the drawn settings have one. */
+/** The window and an inbox can fill. */
 export const replayed = {
   config: 'MCCausalBroadcastReplay.cfg',
-  protocol: broadcastGroup({ nodes: three, window, reorderMax: 0, inboxMax: 8 }),
+  protocol: broadcastGroup({ nodes: three, window, inboxMax: 8 }),
   options: { network: 'copies' },
   workload: anything({ senders: three, messagesMax: 5, pollsMax: 1, mayFail: three }),
 } as const;

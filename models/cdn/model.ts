@@ -3,6 +3,7 @@ import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
 import { defaultTuning } from '../../impl/cdn/options.ts';
 import type { Server } from '../../impl/cdn/server.ts';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { purgeBarrier } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -45,6 +46,7 @@ export const model = defineModel({
     'Garcia-Luna-Aceves, Loop-Free Routing Using Diffusing Computations, 1993',
     'RFC 8966, The Babel Routing Protocol',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCPurgeBarrier.cfg', expect: ok(1180, 2452, 17) },
     { file: 'MCPurgeBarrierEdgesLarge.cfg', expect: ok(10_854, 28_682, 18) },

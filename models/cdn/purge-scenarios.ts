@@ -25,7 +25,7 @@ const missed = (index: number, uri = '/x'): Moves =>
     timer('shield', `purge ${index}`),
     finishWithout('e1'),
     lose('Request bob e1'),
-    timer('bob', 'patience'),
+    timer('bob', 'timeout'),
   ].flat();
 
 const retryIsLost: Moves = [timer('shield', 'retry e1'), loseAll];

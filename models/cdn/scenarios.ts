@@ -114,7 +114,7 @@ export const scenarios: readonly Scenario[] = [
     .expect(reads, 'alice: first en, alice: first en'),
   scenario('a client fails over to another PoP')
     .from('Nygren et al. 2010: the mapping system')
-    .play(get('alice'), loseAll, timer('alice', 'patience'), arrive('Request alice e2'), finish)
+    .play(get('alice'), loseAll, timer('alice', 'timeout'), arrive('Request alice e2'), finish)
     .expect(reads, 'alice: first en'),
   scenario('an edge that has fallen behind the purge log drops all its pages')
     .from('a bounded log cannot wait for an edge that is away')
@@ -128,7 +128,7 @@ export const scenarios: readonly Scenario[] = [
           timer('shield', `purge ${at + 1}`),
           finishWithout('e1'),
           lose('Request bob e1'),
-          timer('bob', 'patience'),
+          timer('bob', 'timeout'),
         ].flat(),
       ),
     )
@@ -162,7 +162,7 @@ export const scenarios: readonly Scenario[] = [
     .expect(originRequests, '2 GET at the origin'),
   scenario('a read that no edge answers fails as a gateway timeout')
     .from('RFC 9110, section 15.6.5')
-    .play(get('alice'), loseAll, timer('alice', 'patience'), loseAll, timer('alice', 'patience'))
+    .play(get('alice'), loseAll, timer('alice', 'timeout'), loseAll, timer('alice', 'timeout'))
     .expect(
       ({ world }) => JSON.stringify(world.history[0]?.outcome),
       '{"type":"fail","reason":"status 504"}',

@@ -1,6 +1,7 @@
 /** The model of chain replication: configurations, scopes and required evidence. */
 import { defineModel, ok, usualFaults, type World, type WorldOptions } from 'lockstep/model';
 import { chainReplication } from '../../impl/chain-replication/chain-replication.ts';
+import { mapsSorted } from '../lib/revisions.ts';
 import { directScenarios } from './direct-scenarios.ts';
 import { lesson } from './lesson.ts';
 import { links } from './links.ts';
@@ -92,6 +93,7 @@ export const model = defineModel({
     'van Renesse and Schneider, Chain Replication for Supporting High Throughput and Availability, OSDI 2004',
     'Terrace and Freedman, Object Storage on CRAQ, USENIX ATC 2009',
   ],
+  revisions: [mapsSorted],
   configs,
   mapping,
   invariants,

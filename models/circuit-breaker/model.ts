@@ -1,6 +1,7 @@
 /** The circuit breaker: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type Event, type NodeId, ok, usualFaults } from 'lockstep/model';
 import type { ShardFault } from '../../impl/circuit-breaker/service.ts';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateResults } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -37,6 +38,7 @@ export const model = defineModel({
     'Nygard, Release It!, Pragmatic Bookshelf, 2007, chapter 5',
     'Brooker, Will circuit breakers solve my problems?, 2022',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCCircuitBreaker.cfg', expect: ok(1134, 8149, 28) },
     { file: 'MCCircuitBreakerLarge.cfg', expect: ok(6268, 61_667, 34) },

@@ -24,6 +24,12 @@ export const model = defineModel({
     'Karger et al., Consistent Hashing and Random Trees, STOC 1997',
     'DeCandia et al., Dynamo, SOSP 2007',
   ],
+  revisions: [
+    {
+      change:
+        'a client sends its request before it sets its timers, and messages list keys in order',
+    },
+  ],
   configs: [
     { file: 'MCConsistentHashing.cfg', expect: ok(1_674, 14_995, 20) },
     { file: 'MCConsistentHashingLeave.cfg', expect: ok(428, 2409, 13) },

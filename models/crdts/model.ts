@@ -52,6 +52,12 @@ export const model = defineModel({
     'Almeida, Shoker and Baquero, Delta state replicated data types, JPDC 111, 2018',
     'Burckhardt, Gotsman, Yang and Zawirski, Replicated data types: specification, verification, optimality, POPL 2014',
   ],
+  revisions: [
+    {
+      change:
+        'the fixed scope pings a silent peer, and messages list the elements of a set in order',
+    },
+  ],
   configs,
   mapping,
   fairness: {},

@@ -56,7 +56,7 @@ const typesSetting = {
 /** A protocol carries its setting. Its list of nodes cannot identify it, because an automatic mutant replaces that list. */
 type ProtocolWithSetting = Protocol & { readonly setting?: Setting };
 
-/** Stored event lists were made without pings, and counting unanswered messages would multiply the worlds of refine. */
+/** Counting unanswered messages would multiply the worlds of refine. */
 const withoutPings = { unansweredMax: Number.POSITIVE_INFINITY };
 
 export function protocolOf(
@@ -66,7 +66,7 @@ export function protocolOf(
   return { ...crdts(setting.schema, setting.replicas, options), setting };
 }
 
-export const replayed = protocolOf(replayedSetting);
+export const replayed = protocolOf(replayedSetting, {});
 export const refined = protocolOf(refinedSetting);
 export const refinedThree = protocolOf(threeSetting);
 export const refinedTypes = protocolOf(typesSetting);

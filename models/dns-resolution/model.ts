@@ -25,7 +25,7 @@ import { fixed } from './setup.ts';
 import { soak } from './soak.ts';
 import { staleProperties } from './stale-properties.ts';
 import { timedOf } from './timed.ts';
-import { anything, settled, withStoredEvents } from './workload.ts';
+import { anything, settled } from './workload.ts';
 
 const { ttl, negativeTtl, staleMax, secondTicks, secret } = fixed;
 
@@ -68,7 +68,7 @@ export const model = defineModel({
     config: 'MCDnsResolutionReplay.cfg',
     protocol: withAttacker(dnsResolution(fixed)),
     options: { network: 'copies' },
-    workload: withStoredEvents(12, anything(12, 'ns.bank')),
+    workload: anything(12, 'ns.bank'),
     isRare: (timer) => timer === 'expire' || timer === 'refresh',
     faults: usualFaults,
     clock: { share: 0.35 },

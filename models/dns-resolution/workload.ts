@@ -155,30 +155,3 @@ export function settled(world: World): string | undefined {
   const busy = [...world.nodes].find(([, { timers }]) => timers.size > 0);
   return busy && `${busy[0]} never stops its timers`;
 }
-
-/** The workload of the fixed scope. A stored event list replays only the events that are offered, so these must always be. */
-export function withStoredEvents(callsMax: number, workload: (world: World) => readonly Event[]) {
-  const callsBy = (client: string, made: number): readonly Event[] => {
-    if (client === 'alice' || client === 'bob')
-      return [resolve(client, pick(['www.evil', 'a.shop', 'b.shop', 'constructor', ''], made))];
-    if (client !== 'ns') return [];
-    const next = made % 3 === 2 ? none : address(`${made + 1}`);
-    const elsewhere = pick([alias('a.shop'), next, address('b')], made);
-    return [publish(next), publish(alias('b.shop'), 'a.shop'), publish(elsewhere, 'b.shop')];
-  };
-  return (world: World): readonly Event[] => {
-    const query = resolverOf(world)?.lookups.get(keyOfQuestion({ name: victim }))?.query;
-    const wrong =
-      query === undefined
-        ? []
-        : [
-            { id: query.id, port: '0000' },
-            { id: '0000', port: query.port },
-          ];
-    return [
-      ...workload(world),
-      ...freeClients(world, callsMax).flatMap((client) => callsBy(client, callsOf(world, client))),
-      ...wrong.map((guess) => input(attacker, { type: 'forge', ...guess })),
-    ];
-  };
-}

@@ -1,5 +1,6 @@
 /** The model of the Dynamo store: configurations with TLC's results, mappings, scopes and the required evidence. */
 import { defineModel, ok, usualFaults, type World } from 'lockstep/model';
+import { mapsSorted } from '../lib/revisions.ts';
 import { antiEntropy } from './anti-entropy-mapping.ts';
 import { strongAndRegular } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -50,6 +51,7 @@ export const model = defineModel({
     'Attiya, Bar-Noy and Dolev, Sharing memory robustly in message-passing systems, JACM 1995',
     'Lynch and Shvartsman, Robust emulation of shared memory using dynamic quorum-acknowledged broadcasts, FTCS 1997',
   ],
+  revisions: [mapsSorted],
   configs: [
     { file: 'MCDynamoQuorum.cfg', expect: ok(2597, 18_649, 20) },
     { file: 'MCDynamoQuorumWriters.cfg', expect: ok(1522, 14_087, 19) },

@@ -2,6 +2,7 @@
 import { defineModel, ok, type WorldOptions } from 'lockstep/model';
 import { timeoutTimer } from '../../impl/http/client.ts';
 import { http } from '../../impl/http/http.ts';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { withoutTimers } from '../lib/rewritten-effects.ts';
 import { lesson } from './lesson.ts';
 import { cluster, listen } from './listen.ts';
@@ -38,6 +39,7 @@ export const model = defineModel({
     'RFC 9112, HTTP/1.1, sections 6, 9 and 11.2',
     'RFC 9113, HTTP/2, section 6.8',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCHttpConnection.cfg', expect: ok(8_414, 47_194, 17) },
     { file: 'MCHttpConnectionCrash.cfg', expect: ok(2_402, 15_324, 15) },
@@ -68,7 +70,7 @@ export const model = defineModel({
     protocol: http({ clients, server, workMax: 3 }),
     options,
     workload: anything,
-    isRare: (timer) => timer === 'patience' || timer.startsWith('limit '),
+    isRare: (timer) => timer === 'timeout' || timer.startsWith('limit '),
     faults: ['partition', 'crash', 'crash in the middle of a step', 'clock jump'],
     clock: { share: 0.35, jump: 20 },
     settings,

@@ -83,28 +83,13 @@ function requestsFor(world: World): readonly Request[] {
   ];
 }
 
-/** A stored event list replays only the calls that the workload offers, so the fixed scope must always offer these. */
-function plainRequests(world: World): readonly Request[] {
-  const body = `text ${world.history.length}`;
-  return pathsOf(world).flatMap((path) => {
-    const { version = 0, texts = [] } = serverIn(world)?.resources.get(path) ?? {};
-    return [
-      { method: 'GET', path },
-      { method: 'POST', path, body },
-      { method: 'PUT', path, ifMatch: `"${version}"`, body },
-      { method: 'PUT', path, ifMatch: `W/"${texts.length}"`, body },
-    ];
-  });
-}
-
 /** Clients make requests of every kind. With a setting, each makes six, and then reads each path. */
 export function anything(world: World): readonly Event[] {
   const paths = pathsOf(world);
   const isFixed = settings.of(world) === undefined;
   const callsMax = isFixed ? Number.POSITIVE_INFINITY : 6;
   const free = freeClients(world, callsMax + paths.length);
-  const requests =
-    free.length === 0 ? [] : [...requestsFor(world), ...(isFixed ? plainRequests(world) : [])];
+  const requests = free.length === 0 ? [] : requestsFor(world);
   const calls = free.flatMap((client) => {
     const last = paths[callsOf(world, client) - callsMax];
     return last === undefined ? requests.map((one) => call(client, one)) : [get(client, last)];

@@ -53,7 +53,7 @@ const aheadOfLog: Moves = [
 const repairing: Moves = [
   ...write('i1', 1),
   talk,
-  goTo('copy', true),
+  goTo('copy'),
   until((world) => storeOf(world, 'y').copied === pieces),
   meddle(null),
   until((world) => storeOf(world, 'y').isRepairing),
@@ -80,7 +80,7 @@ export const comparisonScenarios: readonly Scenario[] = [
     .check(ending('ready', 'i1 put null')),
   scenario('The attempt is aborted while fingerprints wait for the log, and Y drops them')
     .from(source)
-    .play(aheadOfLog, arrive('Fingerprints migrator'), abort, talk, goTo('copy', true), talk)
+    .play(aheadOfLog, arrive('Fingerprints migrator'), abort, talk, goTo('copy'), talk)
     .check(ending('ready', 'i1 put null')),
   scenario('Fingerprints arrive after their attempt was aborted, and Y ignores them')
     .from('messages overtake each other')
@@ -88,7 +88,7 @@ export const comparisonScenarios: readonly Scenario[] = [
     .check(ending('off', 'i1 put null')),
   scenario('The attempt is aborted during a repair, and the next one counts from zero')
     .from(source)
-    .play(repairing, abort, talk, goTo('copy', true), talk)
+    .play(repairing, abort, talk, goTo('copy'), talk)
     .check(ending('ready', 'i1 put null'))
     .expect(mismatches, '0 mismatches'),
 ];

@@ -32,6 +32,7 @@ export const model = defineModel({
     'Andreakis and Papapanagiotou, DBLog: A Watermark Based Change-Data-Capture Framework, 2020',
     'Shopify, Ghostferry: Technical Overview',
   ],
+  revisions: [{ change: 'the fixed scope compares fingerprints, and messages list keys in order' }],
   configs: [
     { file: 'MCOrderedMigration.cfg', expect: ok(1528, 5983, 23) },
     { file: 'MCOrderedMigrationBack.cfg', expect: ok(5684, 28_077, 30) },
@@ -66,8 +67,7 @@ export const model = defineModel({
   soak,
   replay: {
     config: 'MCOrderedMigrationReplay.cfg',
-    // Stored event lists have no fingerprints, so here a comparison needs the operator's command.
-    protocol: liveMigration({ ...nodes, batch: 1, compare: false }),
+    protocol: liveMigration({ ...nodes, batch: 1 }),
     settings,
     options: { network: 'copies' },
     workload: anything,

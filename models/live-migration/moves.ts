@@ -36,7 +36,7 @@ export const turn = (instance: string): Moves => [
   ...arrive(`Request ${instance}`, `Answer ${instance}`),
 ];
 /** Rows are copied and verified: the operator may switch. */
-export const prepared: Moves = [talk, goTo('copy'), talk];
+export const prepared: Moves = [talk, goTo('copy', false), talk];
 export const switched: Moves = [...prepared, goTo('cutover'), talk];
 
 /** One change more than the default `lagMax` allows with batches of one. */
@@ -88,7 +88,7 @@ export const tryTo = (to: PhaseName) => tryInput('migrator', { to });
 /** They exchange messages until Y has the phase `verify`, and has not compared anything. */
 export const beforeComparison: Moves = [
   talk,
-  goTo('copy', true),
+  goTo('copy'),
   until((world) => storeOf(world, 'y').phase.name === 'verify'),
 ];
 

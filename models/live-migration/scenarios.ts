@@ -41,20 +41,11 @@ const usual = 'what an operator does';
 const comparisons: readonly Scenario[] = [
   scenario('A row is copied and compared, and Y takes over')
     .from(ghostferry)
-    .play(
-      write('i1', 1),
-      talk,
-      goTo('copy', true),
-      talk,
-      goTo('cutover'),
-      talk,
-      get('i2'),
-      turn('i2'),
-    )
+    .play(write('i1', 1), talk, goTo('copy'), talk, goTo('cutover'), talk, get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i2 get 1')),
   scenario('The comparison finds rows that were changed by hand, and has them copied again')
     .from(`${ghostferry}: verifiers`)
-    .play(write('i1', 1), talk, goTo('copy', true))
+    .play(write('i1', 1), talk, goTo('copy'))
     .play(
       until((world) => storeOf(world, 'y').copied === pieces),
       meddle(7),
@@ -87,13 +78,13 @@ const whole: readonly Scenario[] = [
     .check(ending('ready', 'i1 put null, i1 put null, i1 put null, i2 get 3')),
   scenario('Y is changed by hand during the copy, and a second pass repairs it')
     .from(`${ghostferry}: verifiers`)
-    .play(write('i1', 1), talk, goTo('copy'), carrying('copy'), arrive('Rows migrator'))
+    .play(write('i1', 1), talk, goTo('copy', false), carrying('copy'), arrive('Rows migrator'))
     .play(meddle(7), meddle(8, 'k2'), talk, goTo('cutover'), talk)
     .play(get('i2'), turn('i2'), get('i2', 'k2'), arrive('Request', 'Answer'))
     .check(ending('reverse', 'i1 put null, i2 get 1, i2 get null')),
   scenario('Commands that come too early do nothing')
     .from(usual)
-    .play(tryTo('done'), tryTo('cutover'), goTo('copy'), tryTo('copy'), tryTo('verify'))
+    .play(tryTo('done'), tryTo('cutover'), goTo('copy', false), tryTo('copy'), tryTo('verify'))
     .play(talk, tryTo('done'), goTo('cutover'), tryTo('reverse'), tryTo('done'))
     .check(ending('cutover', '')),
   scenario('The first attempt is aborted, and a row that was deleted since does not come back')
@@ -106,12 +97,12 @@ const whole: readonly Scenario[] = [
 const races: readonly Scenario[] = [
   scenario('A row changes while its copy is in flight, and the late copy does not replace it')
     .from(dblog)
-    .play(write('i1', 1), talk, goTo('copy'), carrying('verify'), write('i1', 2))
+    .play(write('i1', 1), talk, goTo('copy', false), carrying('verify'), write('i1', 2))
     .play(follow, arrive('Rows migrator'), talk, goTo('cutover'), talk, get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i1 put null, i2 get 2')),
   scenario('A row is deleted while its copy is in flight, and stays deleted')
     .from(dblog)
-    .play(write('i1', 1), talk, goTo('copy'), carrying('verify'), write('i1', null))
+    .play(write('i1', 1), talk, goTo('copy', false), carrying('verify'), write('i1', null))
     .play(follow, arrive('Rows migrator'), talk, goTo('cutover'), talk, get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i1 put null, i2 get null')),
   scenario('The last writes before the switch are still in the log, and Y opens when it has them')
@@ -157,7 +148,7 @@ const late: readonly Scenario[] = [
     .from('messages overtake each other')
     .play(prepared, write('i1', 1), timer('migrator', 'tell'))
     .play(arrive('Phase migrator y', 'LogTaken', 'ReadLog', 'Log x', 'Log migrator', 'LogTaken'))
-    .play(goTo('off'), goTo('copy'), overtake('Phase migrator x'), write('i1', 2))
+    .play(goTo('off'), goTo('copy', false), overtake('Phase migrator x'), write('i1', 2))
     .play(arrive('ReadLog'), talk, goTo('cutover'), talk, get('i2'), turn('i2'))
     .check(ending('reverse', 'i1 put null, i1 put null, i2 get 2')),
   scenario('A late request for the log of X does not end the way back before X has the log of Y')
@@ -194,7 +185,7 @@ const deaths: readonly Scenario[] = [
     .check(ending('ready', `${'i1 put null, '.repeat(5)}i2 get 5`)),
   scenario('The migrator dies in the middle of the copy, and the next one goes on where Y is')
     .from(usual)
-    .play(write('i1', 1), write('i1', 2, 'client t'), talk, goTo('copy'), carrying('copy'))
+    .play(write('i1', 1), write('i1', 2, 'client t'), talk, goTo('copy', false), carrying('copy'))
     .play(reboot('migrator'), talk, write('i1', 3))
     .play(goTo('cutover'), arrive('Phase migrator x'), reboot('migrator'), talk)
     .play(get('i2'), turn('i2'))

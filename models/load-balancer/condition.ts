@@ -87,7 +87,7 @@ function isRefused({ event, before, node }: Applied, body: string): boolean {
 /** Something was lost or down; or a timeout fired while something was in flight. */
 function isTrouble({ event, before }: Applied): boolean {
   if (['drop', 'crash', 'partition'].includes(event.type) || 'crashAfter' in event) return true;
-  if (event.type !== 'timer' || !/^(patience|try )/.test(event.timer)) return false;
+  if (event.type !== 'timer' || !/^(timeout|try )/.test(event.timer)) return false;
   const isBusy = backendsIn(before).some((b) => (backendOf(before, b)?.queue.length ?? 0) > 0);
   return isBusy || before.network.inFlight.length > 0;
 }

@@ -1,5 +1,6 @@
 /** The load balancer: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, type LinkAssumption, ok, usualFaults } from 'lockstep/model';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { served } from './condition.ts';
 import { deregistering, deregistrationMapping } from './deregistration-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -50,6 +51,7 @@ export const model = defineModel({
     'Yanacek, Implementing health checks, Amazon Builders’ Library',
     'Envoy, Outlier detection and Panic threshold',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCLoadBalancer.cfg', expect: ok(1536, 12_273, 15) },
     { file: 'MCLoadBalancerLarge.cfg', expect: ok(24_379, 247_326, 23) },

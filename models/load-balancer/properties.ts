@@ -212,7 +212,7 @@ export function timedOf(setting: Setting): readonly TimedProperty[] {
     ...exactly('a client gives up after its timeout', {
       appliesTo: (_, node) => setting.clients.includes(node),
       opens: ({ event }) => event.type === 'call',
-      closes: (step) => isTimer(step, 'patience'),
+      closes: (step) => isTimer(step, 'timeout'),
       cancels: (step) => step.event.type === 'deliver' && outcomeIn(step) !== undefined,
       ticks: client,
     }),

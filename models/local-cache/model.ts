@@ -2,6 +2,7 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import { defaultTuning } from '../../impl/local-cache/options.ts';
 import type { Process } from '../../impl/local-cache/process-state.ts';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { freshReads } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -22,6 +23,7 @@ export const model = defineModel({
     'Vitillo, Understanding Distributed Systems, 2nd edition, chapter 20',
     'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCFreshness.cfg', expect: ok(1588, 5800, 12) },
     { file: 'MCFreshnessLarge.cfg', expect: ok(29_068, 147_456, 18) },

@@ -18,7 +18,7 @@ export const documented: Options & Pick<Cluster, 'ticks'> = {
   ticks: { transaction: 2, retry: 20, again: 10, visibility: 30 },
 };
 
-/** Stored event lists run in this cluster, so it keeps the default protocol. */
+/** The cluster of the fixed scope. */
 export const fixed: Cluster = { ...documented, batch: 2, relays: 2, orders: ['o1', 'o2', 'o3'] };
 
 export const clients = ['alice', 'bob', 'carol'];

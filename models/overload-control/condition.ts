@@ -50,7 +50,7 @@ function inaccurate(world: World, { process, operation, outcome }: RecordedOpera
 const clocks: Clocks = {
   slowness: 1.1,
   tells: (node, timer) => {
-    if (timer === 'patience') return 'least';
+    if (timer === 'timeout') return 'least';
     const isAwaited = timer === 'work' || timer === (node === 'door' ? 'beat' : 'renew');
     return isAwaited ? 'most' : 'nothing';
   },

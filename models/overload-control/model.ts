@@ -1,5 +1,6 @@
 /** Overload control: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { backpressureMapping } from './backpressure-mapping.ts';
 import { timelyAndAccurate } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -35,6 +36,7 @@ export const model = defineModel({
     'Nichols and Jacobson, Controlling queue delay, ACM Queue 2012',
     'Cho et al., Overload control for µs-scale RPCs with Breakwater, OSDI 2020',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCLoadShedding.cfg', expect: ok(7156, 36_592, 18) },
     { file: 'MCLoadSheddingLarge.cfg', expect: ok(47_644, 294_145, 22) },

@@ -51,7 +51,7 @@ export const scenarios: readonly Scenario[] = [
     .from('Welsh, Culler and Brewer, SEDA, 2001')
     .play(busy, timer('s1', 'work'), inside, arrives('alice', 'o2'), inside)
     .play(timer('s1', 'work'), inside, arrives('bob', 'o3'), arrives('carol', 'o4'))
-    .play(arrives('dave', 'o5'), timer('erin', 'patience'), arrives('erin', 'o6'), deliver)
+    .play(arrives('dave', 'o5'), timer('erin', 'timeout'), arrives('erin', 'o6'), deliver)
     .expect(summary, 'o1 info, o2 open, o3 open, o4 open, o5 open, o6 fail'),
   scenario('a stage crashes, and its credits are renewed')
     .from('credits that are lost in a crash')

@@ -68,6 +68,7 @@ export const model = defineModel({
   topic: 'Transactions',
   book: ['12.3'],
   sources: ['Gray and Lamport, Consensus on Transaction Commit, ACM TODS 31(1), 2006'],
+  revisions: [{ change: 'the timer of a missing vote is named `vote`', timers: { doubt: 'vote' } }],
   configs,
   mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
   invariants,

@@ -76,12 +76,12 @@ const of = (rm: NodeId, ballot: number) => ({ rm, ballot });
 const recovering = (name: string, ...beforeTheCrash: readonly Event[]): Scenario =>
   scenario(name)
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
-    .play(requested, prepare('rm1'), timer('leader1', 'doubt rm1'))
+    .play(requested, prepare('rm1'), timer('leader1', 'vote rm1'))
     .play(['acc1', 'acc2'].map((acceptor) => join('leader1', acceptor, of('rm1', 1))))
     .play(duplicate('Phase1b', 'acc1', 'leader1'))
     .play(['acc1', 'acc2'].map((acceptor) => joined(acceptor, 'leader1', of('rm1', 1), none)))
     .play(beforeTheCrash, vote('rm1', 'acc3'), join('leader1', 'acc3', of('rm1', 1)))
-    .play(crash('leader1'), restart('leader1'), timer('leader1', 'doubt rm1'))
+    .play(crash('leader1'), restart('leader1'), timer('leader1', 'vote rm1'))
     .play(joined('acc1', 'leader1', of('rm1', 1), none))
     .play(joined('acc3', 'leader1', of('rm1', 1), { ballot: 0, vote: 'prepared' }))
     .settle()
@@ -184,7 +184,7 @@ export const scenarios: readonly Scenario[] = [
     .from('Gray and Lamport 2006, section 4: the leader tries again with a larger number')
     .play(requested, giveUp('client'), lose('Prepare'))
     .play(
-      rms.map((rm) => timer('leader1', `doubt ${rm}`)),
+      rms.map((rm) => timer('leader1', `vote ${rm}`)),
       lose('Phase1a'),
     )
     .settle()
@@ -214,7 +214,7 @@ export const scenarios: readonly Scenario[] = [
     .expect(ended, 'committed,committed answer committed'),
   scenario('a participant dies before its vote, and the others need not wait for it')
     .from('Gray and Lamport 2006, section 4: a leader proposes "aborted" in its place')
-    .play(requested, prepare('rm1'), crash('rm2'), timer('leader1', 'doubt rm2'))
+    .play(requested, prepare('rm1'), crash('rm2'), timer('leader1', 'vote rm2'))
     .play(
       ['acc1', 'acc2'].flatMap((acceptor) => [
         join('leader1', acceptor, of('rm2', 1)),
@@ -235,7 +235,7 @@ export const scenarios: readonly Scenario[] = [
     .play(crash('acc2'), crash('acc3'), requested, rms.map(prepare))
     .play(rms.map((rm) => vote(rm, 'acc1')))
     .play(rms.flatMap((rm) => leaders.map((to) => accepted('acc1', to, of(rm, 0), 'prepared'))))
-    .play(leaders.flatMap((leader) => rms.map((rm) => timer(leader, `doubt ${rm}`))))
+    .play(leaders.flatMap((leader) => rms.map((rm) => timer(leader, `vote ${rm}`))))
     .play(join('leader1', 'acc1', of('rm1', 1)), join('leader2', 'acc1', of('rm1', 2)))
     .play(joined('acc1', 'leader1', of('rm1', 1), { ballot: 0, vote: 'prepared' }))
     .play(joined('acc1', 'leader2', of('rm1', 2), { ballot: 0, vote: 'prepared' }))
@@ -254,7 +254,7 @@ export const scenarios: readonly Scenario[] = [
     .play(
       ['acc1', 'acc2'].map((acceptor) => accepted(acceptor, 'leader2', of('rm2', 0), 'prepared')),
     )
-    .play(vote('rm1', 'acc3'), timer('leader1', 'doubt rm1'))
+    .play(vote('rm1', 'acc3'), timer('leader1', 'vote rm1'))
     .play(
       ['acc1', 'acc2'].flatMap((acceptor) => [
         join('leader1', acceptor, of('rm1', 1)),
@@ -262,14 +262,14 @@ export const scenarios: readonly Scenario[] = [
       ]),
     )
     // The leader has proposed "aborted", and another ballot begins before that is delivered.
-    .play(timer('leader2', 'doubt rm1'))
+    .play(timer('leader2', 'vote rm1'))
     .play(['acc2', 'acc3'].map((acceptor) => join('leader2', acceptor, of('rm1', 2))))
     .play(propose('leader1', 'acc2', of('rm1', 1), 'aborted'))
     .play(propose('leader1', 'acc3', of('rm1', 1), 'aborted'))
     .play(joined('acc2', 'leader2', of('rm1', 2), none))
     .play(joined('acc3', 'leader2', of('rm1', 2), { ballot: 0, vote: 'prepared' }))
     // The leader's ballots are durable, so its next proposal must use a new one.
-    .play(crash('leader1'), restart('leader1'), timer('leader1', 'doubt rm1'))
+    .play(crash('leader1'), restart('leader1'), timer('leader1', 'vote rm1'))
     .play(propose('leader2', 'acc3', of('rm1', 2), 'prepared'))
     .play(['acc1', 'acc3'].map((acceptor) => join('leader1', acceptor, of('rm1', 3))))
     .play(propose('leader2', 'acc2', of('rm1', 2), 'prepared'))
@@ -281,12 +281,12 @@ export const scenarios: readonly Scenario[] = [
   recovering(
     'a leader recovers every ballot that it has begun, not only the last one',
     // It persists a ballot for another participant last.
-    timer('leader1', 'doubt rm2'),
+    timer('leader1', 'vote rm2'),
   ),
   scenario('late and repeated promises lead to no second proposal')
     .from('Lamport, Paxos Made Simple, 2001, section 2.2: one proposal for each number')
     .play(requested, rms.map(prepare), vote('rm1', 'acc1'), lose('Phase2a', 'Phase2b'))
-    .play(timer('leader1', 'doubt rm1'), arriveAll('Phase1a'))
+    .play(timer('leader1', 'vote rm1'), arriveAll('Phase1a'))
     .play(
       ['acc2', 'acc3', 'acc2', 'acc3'].map((acceptor) => duplicate('Phase1b', acceptor, 'leader1')),
     )
@@ -303,7 +303,7 @@ export const scenarios: readonly Scenario[] = [
     ),
   scenario('an acceptor dies before its promise leaves')
     .from('Gray and Lamport 2006, section 4: votes and promises are on stable storage')
-    .play(requested, prepare('rm1'), timer('leader1', 'doubt rm1'))
+    .play(requested, prepare('rm1'), timer('leader1', 'vote rm1'))
     .play(fatal(join('leader1', 'acc1', of('rm1', 1))), restart('acc1'))
     .play(join('leader1', 'acc2', of('rm1', 1)), arriveAll('Phase1b'))
     .settle()
@@ -315,7 +315,7 @@ export const scenarios: readonly Scenario[] = [
       prepare('rm1'),
       ['acc1', 'acc2'].map((acceptor) => vote('rm1', acceptor)),
     )
-    .play(crash('acc1'), restart('acc1'), crash('acc3'), timer('leader1', 'doubt rm1'))
+    .play(crash('acc1'), restart('acc1'), crash('acc3'), timer('leader1', 'vote rm1'))
     .play(['acc1', 'acc2'].map((acceptor) => join('leader1', acceptor, of('rm1', 1))))
     .play(crash('acc1'), restart('acc1'))
     .play(
@@ -334,7 +334,7 @@ export const scenarios: readonly Scenario[] = [
     .play(rms.flatMap((rm) => [vote(rm, 'acc1'), vote(rm, 'acc2')]))
     .play(work('acc1', 'acc2', 'leader2'), lose('Phase2a', 'Phase2b'))
     .play(arrive('Commit', 'leader2', 'client'), arrive('Commit', 'leader2', 'rm1'))
-    .play(lose('Commit'), timer('leader1', 'doubt rm1'), work('leader1', 'acc1', 'acc2', 'rm2'))
+    .play(lose('Commit'), timer('leader1', 'vote rm1'), work('leader1', 'acc1', 'acc2', 'rm2'))
     .settle()
     .expect(ended, 'committed,committed answer committed'),
 ];

@@ -18,7 +18,6 @@ import { optionScenarios } from './option-scenarios.ts';
 import { placementMapping, placementScope, withPlacer } from './placement-mapping.ts';
 import { placementScenarios } from './placement-scenarios.ts';
 import { diskProperties, stepProperties } from './properties.ts';
-import { withFenceCopies } from './released.ts';
 import { replicaScenarios } from './replica-scenarios.ts';
 import { scenarios } from './scenarios.ts';
 import { settings } from './settings.ts';
@@ -69,6 +68,9 @@ export const model = defineModel({
     'Liskov and Cowling, Viewstamped Replication Revisited, 2012',
     'Kafka: KIP-101, KIP-279 and KIP-497',
   ],
+  revisions: [
+    { change: 'the fixed scope registers its disks, and repeats a fence only after a timeout' },
+  ],
   configs: [
     { file: 'MCPrimaryBackup.cfg', expect: ok(1531, 4262, 16) },
     { file: 'MCPrimaryBackupTwice.cfg', expect: ok(6788, 16_145, 23) },
@@ -107,17 +109,7 @@ export const model = defineModel({
   replay: {
     config: 'MCPrimaryBackupReplay.cfg',
     protocol: withPlacer(
-      withFenceCopies(
-        // Scenarios and released event lists begin with a running cluster.
-        primaryBackup({
-          replicas,
-          clients,
-          epochMax: 8,
-          logMax: 3,
-          numbersAtOnce: 3,
-          registersDisks: false,
-        }),
-      ),
+      primaryBackup({ replicas, clients, epochMax: 8, logMax: 3, numbersAtOnce: 3 }),
     ),
     options: { network: 'copies' },
     workload: anything(),

@@ -319,8 +319,7 @@ const ofCoordinator: readonly StepProperty[] = [
   ),
   stepProperty<Coordinator>(
     'a failover repeats its fences only after a timeout',
-    // The copies that released.ts adds are not the code's.
-    (step) => sent(step, 'Fence').length > 0 && !('repeats' in step.after),
+    (step) => sent(step, 'Fence').length > 0,
     (step) =>
       isTimer(step, 'watch') ||
       step.after.epoch > step.before.epoch ||

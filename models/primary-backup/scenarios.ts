@@ -197,9 +197,13 @@ const zoneLoss = scenario('a zone fails, and its primary moves to the spare capa
   .play(decide('TakeOver', 's1', 'z3'), refuse('ZoneReturn', 'z2'), decide('ZoneReturn', 'z1'))
   .expect(({ steps }) => `${steps.length} decisions`, '6 decisions');
 
+/** The scenario begins when all replicas have registered their disks. */
+function afterRegistration(one: Scenario): Scenario {
+  const exchange = ['RequestId', 'DiskId', 'Register', 'Admit'].flatMap((type) => arrive(type, type, type));
+  return { ...one, events: [...exchange, ...one.events] };
+}
+
 export const scenarios: readonly Scenario[] = [
-  ...failovers,
-  ...catchUps,
-  ...reassignments,
+  ...[...failovers, ...catchUps, ...reassignments].map(afterRegistration),
   zoneLoss,
 ];

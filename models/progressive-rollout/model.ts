@@ -34,6 +34,12 @@ export const model = defineModel({
     'Liguori, Automating safe, hands-off deployments, Amazon Builders Library',
     'Beyer et al., Site Reliability Workbook, 2018, chapter 16',
   ],
+  revisions: [
+    {
+      change: 'the timer of a host that rejoins is named `rejoin`',
+      timers: { patience: 'rejoin' },
+    },
+  ],
   configs: [
     { file: 'MCRollout.cfg', expect: ok(3998, 11_527, 47) },
     { file: 'MCRolloutLiveness.cfg', expect: ok(569, 1708, 25) },

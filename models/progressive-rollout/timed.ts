@@ -63,7 +63,7 @@ const ofHosts: readonly TimedProperty[] = [
   }),
   ...exactly<Host>('a restarted host stops waiting for the orchestrator after its timeout', {
     opens: (step) => sent(step, 'Hello').length > 0,
-    closes: (step) => isTimer(step, 'patience') && step.after?.isRejoining === false,
+    closes: (step) => isTimer(step, 'rejoin') && step.after?.isRejoining === false,
     ticks: rejoinTicks,
   }),
   within<Host>('a request is served promptly', {

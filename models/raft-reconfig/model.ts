@@ -25,6 +25,7 @@ export const model = defineModel({
     'Ongaro, bug in single-server membership changes, raft-dev, 10 July 2015',
   ],
   files: { sources: ['../../impl/raft/membership'] },
+  revisions: [{ change: 'a new log is recorded as complete at once' }],
   configs: [
     { file: 'MCRaftReconfig.cfg', expect: ok(3_250, 29_415, 23) },
     { file: 'MCRaftReconfigSingle.cfg', expect: ok(4_794, 18_067, 19) },

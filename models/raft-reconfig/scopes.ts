@@ -27,7 +27,6 @@ export const replayedSetting: Setting = {
   heartbeatTicks: 10,
   waitingMax: 16,
   roundsMax: 3,
-  recordsRingAtStart: false,
 };
 
 export const sectorBytes = 512;

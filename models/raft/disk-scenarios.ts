@@ -46,7 +46,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c3 null, c1 null, c2 "1a", c3 null',
-        'rename 3, sync 27, write 21, election timer 25, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 18:18, Client 4:5, retry timer 4',
+        'rename 6, sync 33, write 24, election timer 25, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 18:18, Client 4:5, retry timer 4',
         's1 Leader 1, 0 + 1 1 1 1 (4); s2 Follower 1, 0 + 1 1 1 1 (4); s3 Follower 1, 0 + 1 1 1 1 (4)',
         'x=3b; c1 1, c3 2',
       ),
@@ -62,7 +62,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 3, sync 25, write 19, election timer 20, PreVote 6:4, RequestVote 4:3, heartbeat timer 2, quorum timer 3, AppendEntries 11:8, Client 2:1, retry timer 2',
+        'rename 6, sync 31, write 22, election timer 20, PreVote 6:4, RequestVote 4:3, heartbeat timer 2, quorum timer 3, AppendEntries 11:8, Client 2:1, retry timer 2',
         's1 Follower 1, 0 + 1 1 1 (1); s2 Leader 2, 0 + 1 1 2 (3); s3 Follower 2, 0 + 1 1 2 (3)',
       ),
     ),
@@ -75,7 +75,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 waits',
-        'rename 3, sync 21, write 15, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 8, quorum timer 1, AppendEntries 22:10, Client 2:1, retry timer 2',
+        'rename 6, sync 27, write 18, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 8, quorum timer 1, AppendEntries 22:10, Client 2:1, retry timer 2',
         's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 1 (2)',
       ),
     ),
@@ -90,7 +90,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 waits',
-        'rename 5, sync 30, write 21, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 12:6, Client 2:1, retry timer 2, remove 2',
+        'rename 8, sync 36, write 24, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 12:6, Client 2:1, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 (0)',
       ),
     ),
@@ -127,7 +127,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c1 null, c1 null',
-        'rename 9, sync 60, write 45, election timer 42, PreVote 4:4, RequestVote 4:4, heartbeat timer 2, quorum timer 2, AppendEntries 28:28, Client 5:7, retry timer 5',
+        'rename 12, sync 66, write 48, election timer 42, PreVote 4:4, RequestVote 4:4, heartbeat timer 2, quorum timer 2, AppendEntries 28:28, Client 5:7, retry timer 5',
         's1 Leader 2, 3 + 1 1 2 2 (7); s2 Follower 2, 3 + 1 1 2 2 (7); s3 Follower 2, 3 + 1 1 2 2 (7)',
         'x=1a1b1c1e1d; c1 5',
       ),
@@ -138,7 +138,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c1 null, c1 waits, c2 waits',
-        'rename 8, sync 45, write 45, election timer 27, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 24:20, Client 6:4, retry timer 6',
+        'rename 11, sync 51, write 48, election timer 27, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 24:20, Client 6:4, retry timer 6',
         's1 Leader 1, 4 + 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
@@ -148,7 +148,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c1 null, c1 waits',
-        'rename 6, sync 38, write 36, election timer 27, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 20:20, Client 5:4, retry timer 5',
+        'rename 9, sync 44, write 39, election timer 27, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 20:20, Client 5:4, retry timer 5',
         's1 Leader 1, 3 + 1 1 1 1 1 1 1 1 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
@@ -161,7 +161,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 4, sync 26, write 19, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:4, Client 2, retry timer 2, halt (log: io error) 1',
+        'rename 7, sync 32, write 22, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:4, Client 2, retry timer 2, halt (log: io error) 1',
         's1 Leader 1, 0 + 1 1 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 1 1 (0)',
       ),
     ),
@@ -174,7 +174,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 4, sync 30, write 22, election timer 23, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 12:10, Client 2, retry timer 2',
+        'rename 7, sync 36, write 25, election timer 23, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 12:10, Client 2, retry timer 2',
         's1 Follower 2, 0 + 1 2 (0); s2 Leader 2, 0 + 1 2 (2); s3 Follower 2, 0 + 1 2 (2)',
       ),
     ),
@@ -191,7 +191,7 @@ export const diskScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 5, sync 34, write 25, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 14:10, Client 2:2, retry timer 2, remove 2',
+        'rename 8, sync 40, write 28, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 14:10, Client 2:2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
       ),
     ),

@@ -24,7 +24,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'no calls',
-        'rename 3, sync 18, write 12, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 3, AppendEntries 8:5',
+        'rename 6, sync 24, write 15, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 3, AppendEntries 8:5',
         's1 Follower 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
     ),
@@ -35,7 +35,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null',
-        'rename 4, sync 30, write 22, election timer 26, PreVote 10:5, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 13:11, Client 1:1, retry timer 1',
+        'rename 7, sync 36, write 25, election timer 26, PreVote 10:5, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 13:11, Client 1:1, retry timer 1',
         's1 Follower 2, 0 + 1 1 2 (3); s2 Leader 2, 0 + 1 1 2 (3); s3 Follower 2, 0 + 1 1 2 (3)',
       ),
     ),
@@ -51,7 +51,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'no calls',
-        'rename 3, sync 15, write 9, election timer 8, PreVote 4:2, RequestVote 4:1',
+        'rename 6, sync 21, write 12, election timer 8, PreVote 4:2, RequestVote 4:1',
         's1 Candidate 2, 0 + (0); s2 Follower 1, 0 + (0); s3 Follower 0, 0 + (0)',
       ),
     ),
@@ -67,7 +67,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits',
-        'rename 3, sync 25, write 19, election timer 19, PreVote 8:4, RequestVote 6:4, heartbeat timer 2, quorum timer 3, AppendEntries 8:5, Client 1, retry timer 1',
+        'rename 6, sync 31, write 22, election timer 19, PreVote 8:4, RequestVote 6:4, heartbeat timer 2, quorum timer 3, AppendEntries 8:5, Client 1, retry timer 1',
         's1 Follower 2, 0 + 1 1 (1); s2 Leader 2, 0 + 1 1 2 (1); s3 Candidate 2, 0 + 1 (1)',
       ),
     ),
@@ -81,7 +81,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits',
-        'rename 4, sync 29, write 22, election timer 20, PreVote 8:4, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 10:6, Client 1, retry timer 1',
+        'rename 7, sync 35, write 25, election timer 20, PreVote 8:4, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 10:6, Client 1, retry timer 1',
         's1 Leader 3, 0 + 1 1 3 (1); s2 Follower 3, 0 + 1 (1); s3 Leader 2, 0 + 1 1 2 (1)',
       ),
     ),
@@ -109,7 +109,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'no calls',
-        'rename 3, sync 19, write 13, election timer 12, PreVote 6:3, RequestVote 6:6, heartbeat timer 1, quorum timer 1, AppendEntries 2:1',
+        'rename 6, sync 25, write 16, election timer 12, PreVote 6:3, RequestVote 6:6, heartbeat timer 1, quorum timer 1, AppendEntries 2:1',
         's1 Leader 1, 0 + 1 (0); s2 Follower 2, 0 + (0); s3 Candidate 2, 0 + 1 (0)',
       ),
     ),
@@ -125,7 +125,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits',
-        'rename 3, sync 21, write 15, election timer 17, PreVote 8:4, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 8:5, Client 1, retry timer 1',
+        'rename 6, sync 27, write 18, election timer 17, PreVote 8:4, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 8:5, Client 1, retry timer 1',
         's1 Follower 2, 0 + 1 1 (1); s2 PreCandidate 1, 0 + 1 (1); s3 Candidate 2, 0 + 1 (1)',
       ),
     ),
@@ -140,7 +140,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'no calls',
-        'rename 3, sync 18, write 12, election timer 10, PreVote 4:2, RequestVote 4:3, heartbeat timer 2, quorum timer 1, AppendEntries 4:1',
+        'rename 6, sync 24, write 15, election timer 10, PreVote 4:2, RequestVote 4:3, heartbeat timer 2, quorum timer 1, AppendEntries 4:1',
         's1 Follower 2, 0 + (0); s2 Leader 2, 0 + 2 (0); s3 Follower 2, 0 + (0)',
       ),
     ),
@@ -153,7 +153,7 @@ export const electionScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 3, sync 25, write 19, election timer 21, PreVote 12:5, RequestVote 4:3, heartbeat timer 2, quorum timer 3, AppendEntries 10:6, Client 2, retry timer 2',
+        'rename 6, sync 31, write 22, election timer 21, PreVote 12:5, RequestVote 4:3, heartbeat timer 2, quorum timer 3, AppendEntries 10:6, Client 2, retry timer 2',
         's1 PreCandidate 2, 0 + 1 1 1 (1); s2 Leader 2, 0 + 1 2 (2); s3 PreCandidate 2, 0 + 1 2 (2)',
       ),
     ),

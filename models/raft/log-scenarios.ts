@@ -31,7 +31,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 waits, c3 waits',
-        'rename 4, sync 30, write 24, election timer 26, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 18:14, Client 4:1, retry timer 4',
+        'rename 7, sync 36, write 27, election timer 26, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 18:14, Client 4:1, retry timer 4',
         's1 Follower 2, 0 + 1 2 2 (3); s2 Leader 2, 0 + 1 2 2 (3); s3 Follower 2, 0 + 1 2 2 (3)',
       ),
     ),
@@ -52,7 +52,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 null',
-        'rename 3, sync 22, write 16, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:7, Client 2:2, retry timer 2',
+        'rename 6, sync 28, write 19, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:7, Client 2:2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (2); s3 Follower 1, 0 + 1 (1)',
       ),
     ),
@@ -68,7 +68,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits, c3 waits',
-        'rename 4, sync 28, write 20, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:6, Client 3, retry timer 3, halt (log: io error) 1',
+        'rename 7, sync 34, write 23, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:6, Client 3, retry timer 3, halt (log: io error) 1',
         's1 Follower 1, 0 + 1 1 1 1 (0); s2 Follower 1, 0 + 1 1 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
     ),
@@ -82,7 +82,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 5, sync 37, write 28, election timer 28, PreVote 12:5, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 14:10, Client 3:1, retry timer 3',
+        'rename 8, sync 43, write 31, election timer 28, PreVote 12:5, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 14:10, Client 3:1, retry timer 3',
         's1 Leader 3, 0 + 1 1 3 (3); s2 Follower 3, 0 + 1 1 3 (3); s3 Follower 3, 0 + 1 1 3 (3)',
       ),
     ),
@@ -95,7 +95,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'no calls',
-        'rename 3, sync 15, write 9, election timer 7, PreVote 2:1, RequestVote 2:1, heartbeat timer 2, quorum timer 1, AppendEntries 4:1',
+        'rename 6, sync 21, write 12, election timer 7, PreVote 2:1, RequestVote 2:1, heartbeat timer 2, quorum timer 1, AppendEntries 4:1',
         's1 Leader 1, 0 + 1 (0); s2 Follower 1, 0 + (0); s3 Follower 0, 0 + (0)',
       ),
     ),
@@ -110,7 +110,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null',
-        'rename 14, sync 57, write 47, election timer 32, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 23:23, Client 1:10, retry timer 1, InstallSnapshot 1:1',
+        'rename 17, sync 63, write 50, election timer 32, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 23:23, Client 1:10, retry timer 1, InstallSnapshot 1:1',
         's1 Follower 1, 9 + 1 1 (9); s2 Follower 1, 10 + 1 (11); s3 Follower 1, 9 + 1 1 (11)',
       ),
     ),
@@ -130,7 +130,7 @@ export const logScenarios: readonly Scenario[] = [
         ],
         reports(
           'c1 null',
-          'rename 3, sync 22, write 16, election timer 15, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:8, Client 1:1, retry timer 1, halt (the control file is corrupt) 1, halt (frame 2 is corrupt: frame 3 knew it to be durable) 1',
+          'rename 6, sync 28, write 19, election timer 15, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 8:8, Client 1:1, retry timer 1, halt (the control file is corrupt) 1, halt (frame 2 is corrupt: frame 3 knew it to be durable) 1',
           's1 down; s2 down; s3 Follower waits for ',
         ),
       ),
@@ -152,7 +152,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 5, sync 36, write 28, election timer 29, PreVote 16:7, RequestVote 8:5, heartbeat timer 5, quorum timer 5, AppendEntries 13:6, Client 2, retry timer 2',
+        'rename 8, sync 42, write 31, election timer 29, PreVote 16:7, RequestVote 8:5, heartbeat timer 5, quorum timer 5, AppendEntries 13:6, Client 2, retry timer 2',
         's1 Leader 4, 0 + 1 2 2 4 4 (1); s2 Follower 4, 0 + 1 (1); s3 Follower 4, 0 + 1 3 (1)',
       ),
     ),
@@ -167,7 +167,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 3, sync 22, write 16, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 9:7, Client 2, retry timer 2',
+        'rename 6, sync 28, write 19, election timer 14, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 9:7, Client 2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 1 1 (1)',
       ),
     ),
@@ -189,7 +189,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits',
-        'rename 5, sync 38, write 28, election timer 23, PreVote 10:5, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 12:6, Client 2, retry timer 2',
+        'rename 8, sync 44, write 31, election timer 23, PreVote 10:5, RequestVote 6:4, heartbeat timer 3, quorum timer 3, AppendEntries 12:6, Client 2, retry timer 2',
         's1 Leader 3, 0 + 1 1 1 3 (0); s2 Leader 2, 0 + 1 2 (1); s3 Follower 3, 0 + 1 1 1 (0)',
       ),
     ),
@@ -208,7 +208,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits, c2 waits, c3 waits',
-        'rename 3, sync 22, write 16, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 10:6, Client 3:1, retry timer 3',
+        'rename 6, sync 28, write 19, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 10:6, Client 3:1, retry timer 3',
         's1 Leader 1, 0 + 1 1 1 1 (2); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 1 (1)',
       ),
     ),
@@ -219,7 +219,7 @@ export const logScenarios: readonly Scenario[] = [
     .check(
       reports(
         'no calls',
-        'rename 3, sync 18, write 12, election timer 11, PreVote 2:1, RequestVote 2:1, heartbeat timer 2, quorum timer 1, AppendEntries 7:5',
+        'rename 6, sync 24, write 15, election timer 11, PreVote 2:1, RequestVote 2:1, heartbeat timer 2, quorum timer 1, AppendEntries 7:5',
         's1 Leader 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
     ),

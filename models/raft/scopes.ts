@@ -25,8 +25,6 @@ export const replayedRaft: Setting = {
   heartbeatTicks: 10,
   sessionsMax: 3,
   waitingMax: 16,
-  // Stored event lists name every sync of a start.
-  recordsRingAtStart: false,
 };
 
 export const refinedRaft: Setting = {

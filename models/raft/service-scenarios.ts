@@ -33,7 +33,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c3 true, c1 null, c2 "1a", c1 true, c2 false',
-        'rename 6, sync 36, write 27, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 22:22, Client 5:5, retry timer 5',
+        'rename 9, sync 42, write 30, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 22:22, Client 5:5, retry timer 5',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
@@ -49,7 +49,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 "1a", c1 "1a", c2 null, c3 info no answer, c2 fail no answer',
-        'rename 5, sync 33, write 25, election timer 32, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 20:20, Client 18:4, retry timer 18, Redirect 4',
+        'rename 8, sync 39, write 28, election timer 32, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 20:20, Client 18:4, retry timer 18, Redirect 4',
         's1 Follower 2, 0 + 1 1 2 2 (4); s2 Leader 2, 2 + 2 2 (4); s3 Follower 2, 2 + 2 2 (4)',
       ),
     ),
@@ -62,7 +62,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c2 "1a1b"',
-        'rename 3, sync 25, write 19, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 14:14, Client 6:5, retry timer 6',
+        'rename 6, sync 31, write 22, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 14:14, Client 6:5, retry timer 6',
         's1 Leader 1, 0 + 1 1 1 1 (4); s2 Follower 1, 0 + 1 1 1 1 (4); s3 Follower 1, 0 + 1 1 1 1 (4)',
       ),
     ),
@@ -79,7 +79,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 "1a"',
-        'rename 3, sync 25, write 19, election timer 25, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 16:13, Client 6:3, retry timer 6, Redirect 1',
+        'rename 6, sync 31, write 22, election timer 25, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 16:13, Client 6:3, retry timer 6, Redirect 1',
         's1 Follower 2, 0 + 1 1 2 (3); s2 Follower 2, 0 + 1 1 2 (3); s3 Leader 2, 0 + 1 1 2 (3)',
       ),
     ),
@@ -93,7 +93,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 "1a", c1 null',
-        'rename 5, sync 35, write 27, election timer 32, PreVote 10:4, RequestVote 6:4, heartbeat timer 3, quorum timer 4, AppendEntries 20:15, Client 7:3, retry timer 7, Redirect 4',
+        'rename 8, sync 41, write 30, election timer 32, PreVote 10:4, RequestVote 6:4, heartbeat timer 3, quorum timer 4, AppendEntries 20:15, Client 7:3, retry timer 7, Redirect 4',
         's1 PreCandidate 2, 0 + 1 2 (2); s2 Follower 3, 1 + 2 3 3 3 (5); s3 Leader 3, 1 + 2 3 3 3 (5)',
       ),
     ),
@@ -107,7 +107,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 waits',
-        'rename 3, sync 26, write 20, election timer 24, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 12:12, Client 3:1, retry timer 3, Redirect 1',
+        'rename 6, sync 32, write 23, election timer 24, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 12:12, Client 3:1, retry timer 3, Redirect 1',
         's1 Follower 2, 0 + 1 2 2 (3); s2 Leader 2, 0 + 1 2 2 (3); s3 Follower 2, 0 + 1 2 2 (3)',
       ),
     ),
@@ -119,7 +119,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 waits',
-        'rename 3, sync 18, write 12, election timer 12, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 8:5, Client 1, retry timer 1',
+        'rename 6, sync 24, write 15, election timer 12, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 8:5, Client 1, retry timer 1',
         's1 Leader 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
     ),
@@ -134,7 +134,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 null, c1 null, c3 null, c2 waits',
-        'rename 6, sync 35, write 25, election timer 22, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 22:14, Client 5:5, retry timer 5, SnapshotChunk 2',
+        'rename 9, sync 41, write 28, election timer 22, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 22:14, Client 5:5, retry timer 5, SnapshotChunk 2',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 0 + 1 (0)',
       ),
     ),
@@ -170,7 +170,7 @@ export const serviceScenarios: readonly Scenario[] = [
         ],
         reports(
           'c1 null, c2 null, c3 null, c1 null, c4 null, c2 info the session has ended, c2 null, c3 "123142", c3 info the session has ended, c3 null, c3 null',
-          'rename 9, sync 55, write 43, election timer 45, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 38:38, Client 11:9, retry timer 11, SessionExpired 3',
+          'rename 12, sync 61, write 46, election timer 45, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 38:38, Client 11:9, retry timer 11, SessionExpired 3',
           's1 Leader 1, 7 + 1 1 1 (10); s2 Follower 1, 7 + 1 1 1 (10); s3 Follower 1, 7 + 1 1 1 (10)',
           '; c2 3, c3 5, c4 1',
         ),
@@ -186,7 +186,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null',
-        'rename 3, sync 24, write 18, election timer 19, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:12, Client 2:2, retry timer 2',
+        'rename 6, sync 30, write 21, election timer 19, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:12, Client 2:2, retry timer 2',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
         'x=1a1b; c1 2',
       ),
@@ -201,7 +201,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 fail no answer, c1 null, c2 null, c3 null',
-        'rename 3, sync 18, write 12, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:10, Client 7:4, retry timer 7',
+        'rename 6, sync 24, write 15, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 12:10, Client 7:4, retry timer 7',
         's1 Leader 1, 0 + 1 (1); s2 Follower 1, 0 + 1 (1); s3 Follower 1, 0 + 1 (1)',
       ),
     ),
@@ -217,7 +217,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null',
-        'rename 4, sync 29, write 22, election timer 20, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 15:9, Client 3:3, retry timer 3',
+        'rename 7, sync 35, write 25, election timer 20, PreVote 6:3, RequestVote 4:3, heartbeat timer 2, quorum timer 2, AppendEntries 15:9, Client 3:3, retry timer 3',
         's1 Leader 1, 0 + 1 1 (2); s2 Leader 2, 0 + 1 1 2 2 2 (5); s3 Follower 2, 0 + 1 1 2 2 2 (5)',
       ),
     ),
@@ -228,7 +228,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 true, c1 false, c1 "1a"',
-        'rename 3, sync 24, write 18, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 14:14, Client 3:3, retry timer 3',
+        'rename 6, sync 30, write 21, election timer 21, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 14:14, Client 3:3, retry timer 3',
         's1 Leader 1, 0 + 1 1 1 (3); s2 Follower 1, 0 + 1 1 1 (3); s3 Follower 1, 0 + 1 1 1 (3)',
       ),
     ),
@@ -239,7 +239,7 @@ export const serviceScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 info the client crashed, c1 null, c1 "1b"',
-        'rename 3, sync 21, write 15, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 10:10, Client 3:2, retry timer 3',
+        'rename 6, sync 27, write 18, election timer 17, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 1, AppendEntries 10:10, Client 3:2, retry timer 3',
         's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 Follower 1, 0 + 1 1 (2)',
       ),
     ),

@@ -36,11 +36,9 @@ export const limits = (fc: FastCheck) => ({
   isLarge: fc.boolean(),
 });
 
-/** Servers start as they do by default: they record their ring. */
 export function settingFor({ servers, isLarge, ...rest }: Drawn): Setting {
-  const { recordsRingAtStart: _, ...base } = replayedRaft;
   const large = isLarge ? { frameBytes: 64, segmentFrames: 12, pieceBytes: 8 } : {};
-  return { ...base, ...large, ...rest, servers: nodeNames('s', servers) };
+  return { ...replayedRaft, ...large, ...rest, servers: nodeNames('s', servers) };
 }
 
 /** Sessions never expire in Raft.tla. A history in which they do stays in its initial state, and Sessions.tla checks it. */

@@ -60,7 +60,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c1 null',
-        'rename 6, sync 36, write 27, election timer 28, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 23:21, Client 4:4, retry timer 4',
+        'rename 9, sync 42, write 30, election timer 28, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 23:21, Client 4:4, retry timer 4',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
@@ -75,7 +75,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 null, c1 null, c3 null',
-        'rename 7, sync 38, write 27, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 4, quorum timer 1, AppendEntries 26:18, Client 4:4, retry timer 4, SnapshotChunk 1:2, InstallSnapshot 2:1',
+        'rename 10, sync 44, write 30, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 4, quorum timer 1, AppendEntries 26:18, Client 4:4, retry timer 4, SnapshotChunk 1:2, InstallSnapshot 2:1',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
@@ -101,7 +101,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 null, c1 null, c3 null, c2 null, c3 null, c1 null',
-        'rename 10, sync 53, write 38, election timer 39, PreVote 2:2, RequestVote 2:2, heartbeat timer 5, quorum timer 4, AppendEntries 36:25, Client 7:7, retry timer 7, SnapshotChunk 3:4, InstallSnapshot 2:1, remove 2',
+        'rename 13, sync 59, write 41, election timer 39, PreVote 2:2, RequestVote 2:2, heartbeat timer 5, quorum timer 4, AppendEntries 36:25, Client 7:7, retry timer 7, SnapshotChunk 3:4, InstallSnapshot 2:1',
         's1 Leader 1, 7 + 1 (8); s2 Follower 1, 7 + 1 (8); s3 Follower 1, 7 + 1 (8)',
       ),
     ),
@@ -119,7 +119,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 "1b", c1 null, c1 null, c2 null',
-        'rename 5, sync 34, write 27, election timer 33, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 26:24, Client 6:6, retry timer 6, InstallSnapshot 1:2',
+        'rename 8, sync 40, write 30, election timer 33, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 26:24, Client 6:6, retry timer 6, InstallSnapshot 1:2',
         's1 Leader 1, 3 + 1 1 1 (6); s2 Follower 1, 3 + 1 1 1 (6); s3 Follower 1, 0 + 1 1 1 1 (4)',
       ),
     ),
@@ -138,7 +138,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c2 null, c2 null, c2 null, c2 null',
-        'rename 8, sync 46, write 35, election timer 38, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 34:28, Client 7:7, retry timer 7, SnapshotChunk 3:2, InstallSnapshot 1:1',
+        'rename 11, sync 52, write 38, election timer 38, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 34:28, Client 7:7, retry timer 7, SnapshotChunk 3:2, InstallSnapshot 1:1',
         's1 Leader 1, 7 + 1 (8); s2 Follower 1, 7 + 1 (8); s3 Follower 1, 7 + 1 (8)',
       ),
     ),
@@ -178,7 +178,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 waits, c2 waits, c3 waits',
-        'rename 5, sync 34, write 26, election timer 26, PreVote 6:3, RequestVote 4:2, heartbeat timer 2, quorum timer 1, AppendEntries 21:13, Client 4:3, retry timer 4, InstallSnapshot 1:3',
+        'rename 8, sync 40, write 29, election timer 26, PreVote 6:3, RequestVote 4:2, heartbeat timer 2, quorum timer 1, AppendEntries 21:13, Client 4:3, retry timer 4, InstallSnapshot 1:3',
         's1 Follower 2, 3 + 1 1 (4); s2 PreCandidate 1, 0 + 1 1 1 1 (2); s3 Candidate 2, 3 + 1 (3)',
       ),
     ),
@@ -201,7 +201,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 null, c3 null',
-        'rename 8, sync 45, write 37, election timer 29, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 25:16, Client 6:3, retry timer 6, InstallSnapshot 1:1',
+        'rename 11, sync 51, write 40, election timer 29, PreVote 6:3, RequestVote 4:3, heartbeat timer 3, quorum timer 2, AppendEntries 25:16, Client 6:3, retry timer 6, InstallSnapshot 1:1',
         's1 Follower 2, 2 + 2 2 2 (5); s2 Leader 2, 2 + 2 2 2 (5); s3 Follower 2, 2 + 2 2 2 (5)',
       ),
     ),
@@ -221,7 +221,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 waits, c2 waits',
-        'rename 6, sync 33, write 24, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 23:19, Client 4:4, retry timer 4, SnapshotChunk 1:1, InstallSnapshot 2:2',
+        'rename 9, sync 39, write 27, election timer 29, PreVote 2:2, RequestVote 2:2, heartbeat timer 3, quorum timer 1, AppendEntries 23:19, Client 4:4, retry timer 4, SnapshotChunk 1:1, InstallSnapshot 2:2',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + 1 1 (5)',
       ),
     ),
@@ -232,7 +232,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c1 null',
-        'rename 6, sync 32, write 23, election timer 22, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 21:14, Client 4:4, retry timer 4, InstallSnapshot 1:1',
+        'rename 9, sync 38, write 26, election timer 22, PreVote 2:2, RequestVote 2:2, heartbeat timer 2, quorum timer 1, AppendEntries 21:14, Client 4:4, retry timer 4, InstallSnapshot 1:1',
         's1 Leader 1, 3 + 1 1 (5); s2 Follower 1, 3 + 1 1 (5); s3 Follower 1, 3 + (3)',
       ),
     ),
@@ -275,7 +275,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c2 null, c1 null, c3 null',
-        'rename 7, sync 44, write 33, election timer 36, PreVote 6:3, RequestVote 4:3, heartbeat timer 4, quorum timer 3, AppendEntries 29:20, Client 4:4, retry timer 4, SnapshotChunk 2:3, InstallSnapshot 2:2',
+        'rename 10, sync 50, write 36, election timer 36, PreVote 6:3, RequestVote 4:3, heartbeat timer 4, quorum timer 3, AppendEntries 29:20, Client 4:4, retry timer 4, SnapshotChunk 2:3, InstallSnapshot 2:2',
         's1 Leader 2, 3 + 1 1 2 (6); s2 Follower 2, 3 + 1 1 2 (6); s3 Follower 2, 3 + 1 1 2 (6)',
       ),
     ),
@@ -296,7 +296,7 @@ export const snapshotScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null, c1 null, c1 null, c1 null',
-        'rename 7, sync 46, write 36, election timer 46, PreVote 12:5, RequestVote 6:4, heartbeat timer 5, quorum timer 4, AppendEntries 32:27, Client 4:4, retry timer 4, InstallSnapshot 1:2',
+        'rename 10, sync 52, write 39, election timer 46, PreVote 12:5, RequestVote 6:4, heartbeat timer 5, quorum timer 4, AppendEntries 32:27, Client 4:4, retry timer 4, InstallSnapshot 1:2',
         's1 Leader 3, 3 + 1 1 3 (6); s2 Follower 3, 3 + 1 1 3 (6); s3 Follower 3, 4 + 1 3 (6)',
       ),
     ),

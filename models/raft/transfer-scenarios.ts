@@ -45,7 +45,7 @@ export const transferScenarios: readonly Scenario[] = [
     .check(
       reports(
         'c1 null',
-        'rename 3, sync 20, write 14, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 3, AppendEntries 8:6, TimeoutNow 1, Client 2:1, retry timer 2, Redirect 2',
+        'rename 6, sync 26, write 17, election timer 13, PreVote 2:2, RequestVote 2:2, heartbeat timer 1, quorum timer 3, AppendEntries 8:6, TimeoutNow 1, Client 2:1, retry timer 2, Redirect 2',
         's1 Leader 1, 0 + 1 1 (2); s2 Follower 1, 0 + 1 1 (2); s3 down',
       ),
     ),

@@ -27,6 +27,12 @@ export const model = defineModel({
     'Corbett et al., Spanner, OSDI 2012, section 2.2',
     'Adya et al., Slicer, OSDI 2016',
   ],
+  revisions: [
+    {
+      change:
+        'a client sends its request before it sets its timers, and messages list keys in order',
+    },
+  ],
   configs: [
     { file: 'MCRangeMove.cfg', expect: ok(2_399, 19_941, 19) },
     { file: 'MCRangeMoveWrites.cfg', expect: ok(704, 4_687, 16) },

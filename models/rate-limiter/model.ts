@@ -1,5 +1,6 @@
 /** Rate limits: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { mapsSorted } from '../lib/revisions.ts';
 import { withinBound } from './bound.ts';
 import { lesson } from './lesson.ts';
 import { listenWith } from './listen.ts';
@@ -22,6 +23,7 @@ export const model = defineModel({
     'ITU-T I.371, generic cell rate algorithm',
     'Cloudflare, How we built rate limiting capable of scaling to millions of domains, 2017',
   ],
+  revisions: [mapsSorted],
   configs: [
     { file: 'MCTokenBucket.cfg', expect: ok(1869, 2470, 14) },
     { file: 'MCSlidingWindow.cfg', expect: ok(2924, 3461, 16) },

@@ -15,7 +15,6 @@ export const smallRaft = {
   segmentFrames: 12,
   frameBytes: 512,
   heartbeatTicks: 8,
-  recordsRingAtStart: false,
 };
 
 /** Followers soon need a snapshot, sessions soon expire, and clients soon give up. */

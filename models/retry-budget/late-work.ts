@@ -9,14 +9,14 @@ import { lastPolicy, setupOf } from './scopes.ts';
 /** A client's timer never fires early, and no other timer fires late. */
 const clocks: Clocks = {
   slowness: 1,
-  tells: (_node, timer) => (timer === 'patience' ? 'least' : 'most'),
+  tells: (_node, timer) => (timer === 'timeout' ? 'least' : 'most'),
 };
 
 /** The body of a call that was done too late. */
 export function doneTooLate(steps: readonly Applied[]): string | undefined {
   const gone = new Set<string>();
   for (const [index, { event, node, before, effects }] of steps.entries()) {
-    if (event.type === 'timer' && event.timer === 'patience') {
+    if (event.type === 'timer' && event.timer === 'timeout') {
       const [call] = before.history.filter(({ process }) => process === node).slice(-1);
       if (call !== undefined) gone.add((call.operation as Call).body);
     }

@@ -1,5 +1,6 @@
 /** Retry budgets: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { accurateWithinBudget } from './condition.ts';
 import { hedgingMapping } from './hedging-mapping.ts';
 import { lesson } from './lesson.ts';
@@ -31,6 +32,7 @@ export const model = defineModel({
     'Beyer, Jones, Petoff and Murphy (editors), Site Reliability Engineering, chapters 21 and 22, 2016',
     'Dean and Barroso, The Tail at Scale, CACM 2013',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCRetries.cfg', expect: ok(3680, 20_957, 15) },
     { file: 'MCRetriesLarge.cfg', expect: ok(17_040, 120_675, 18) },

@@ -74,7 +74,7 @@ export const scenarios: readonly Scenario[] = [
   scenario('a client times out, and the server stops working on its call')
     .from('Site Reliability Engineering, chapter 22: cancellation propagation')
     .play(ask('alice', 'o1'), deliver, ask('bob', 'o2'), deliver)
-    .play(timer('alice', 'patience'), deliver, finishes('s1'))
+    .play(timer('alice', 'timeout'), deliver, finishes('s1'))
     .expect(summary, 'alice: info', 'bob: ok', 'attempts: 2'),
   scenario('a call with too little time is refused before any work')
     .from('Site Reliability Engineering, chapter 22')

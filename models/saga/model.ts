@@ -1,5 +1,6 @@
 /** Sagas: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, ok, usualFaults } from 'lockstep/model';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { settled, wholeTrips } from './condition.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
@@ -36,6 +37,7 @@ export const model = defineModel({
     'Frank and Zahle, Semantic ACID properties in multidatabases, 1998',
     'Richardson, Microservices Patterns, 2018, chapter 4',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCSaga.cfg', expect: ok(2163, 4467, 19) },
     { file: 'MCSagaPivots.cfg', expect: ok(653, 1_249, 15) },

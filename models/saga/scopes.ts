@@ -26,7 +26,7 @@ export const documentedTicks: Ticks = { retry: 20, timeout: 100 };
 /** The items of retriable steps. */
 export const retriable = ['ticket', 'miles'];
 
-/** Stored event lists run in this cluster, so it keeps the default order of compensations. */
+/** The cluster of the fixed scope, with the default options. */
 export const fixed: Cluster = {
   items: ['flight', 'room', 'car', 'gold', 'silver'],
   stock: 2,

@@ -4,6 +4,7 @@ import type { Runner } from '../../impl/schema-evolution/runner.ts';
 import { schemaEvolution } from '../../impl/schema-evolution/schema-evolution.ts';
 import type { Server } from '../../impl/schema-evolution/server.ts';
 import type { Table } from '../../impl/schema-evolution/table.ts';
+import { mapsSorted } from '../lib/revisions.ts';
 import { indexedTable } from './indexed-table.ts';
 import { leasesKept } from './leases.ts';
 import { lesson } from './lesson.ts';
@@ -33,6 +34,7 @@ export const model = defineModel({
     'Rae et al., Online, Asynchronous Schema Change in F1, VLDB 2013',
     'Ambler and Sadalage, Refactoring Databases, 2006: transition periods',
   ],
+  revisions: [mapsSorted],
   configs: [
     { file: 'MCOnlineSchemaChange.cfg', expect: ok(626, 6_909, 19) },
     { file: 'MCOnlineSchemaChangeLiveness.cfg', expect: ok(66, 335, 14) },

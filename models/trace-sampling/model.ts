@@ -2,6 +2,7 @@
 import { defineModel, ok, usualFaults } from 'lockstep/model';
 import type { Collector } from '../../impl/trace-sampling/collector.ts';
 import type { Store } from '../../impl/trace-sampling/store.ts';
+import { timeoutTimerRenamed } from '../lib/revisions.ts';
 import { truthfulTraces } from './condition.ts';
 import { contextMapping } from './context-mapping.ts';
 import { refine, refineAlso, renumbered } from './exhaustive.ts';
@@ -29,6 +30,7 @@ export const model = defineModel({
     'W3C, Trace Context Level 2',
     'OpenTelemetry Collector, the tail sampling processor and the load-balancing exporter',
   ],
+  revisions: [timeoutTimerRenamed],
   configs: [
     { file: 'MCTraceContext.cfg', expect: ok(771, 6790, 12) },
     { file: 'MCTraceContextTwoTraces.cfg', expect: ok(3675, 30_208, 12) },

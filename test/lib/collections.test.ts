@@ -11,7 +11,6 @@ import {
   entriesFrom,
   mapValues,
   sortedMap,
-  withAppended,
   withEntry,
   without,
 } from '../../impl/lib/collections/sorted-map.ts';
@@ -116,14 +115,6 @@ test('withEntry sorts a large built-in Map, and without keeps its order', () => 
   const descending = new Map(range(100).map((number) => [99 - number, 'v']));
   expect([...withEntry(descending, 100, 'v').keys()]).toEqual(range(101));
   expect([...without(descending, 99).keys()]).toEqual(range(99).toReversed());
-});
-
-test('withAppended keeps the order of insertion in a small map, and sorts a large one', () => {
-  const keysAfter = (keys: readonly number[]) => [
-    ...keys.reduce((map, one) => withAppended(map, one, 0), sortedMap<number, number>([])).keys(),
-  ];
-  expect(keysAfter([2, 0, 1, 2])).toEqual([2, 0, 1]);
-  expect(keysAfter(range(100).toReversed())).toEqual(range(100));
 });
 
 test('large collections refuse changes in place', () => {

@@ -237,17 +237,13 @@ test.prop([fc.array(event, { maxLength: 80, size: 'max' })])(
   },
 );
 
-test('other timers run from the call to its outcome, and timers may come first', () => {
-  const client = driver({
-    otherTimers: new Map([['look', 30]]),
-    setsTimersFirst: true,
-    cancelsTimersFirst: true,
-  });
+test('other timers run from the call to its outcome', () => {
+  const client = driver({ otherTimers: new Map([['look', 30]]) });
   expect(client.call()?.slice(1)).toEqual([
+    send(request('s1')),
     setTimer('retry', 10),
     setTimer('look', 30),
-    send(request('s1')),
   ]);
-  expect(client.timeout()).toEqual([setTimer('retry', 10), send(request('s2'))]);
-  expect(client.giveUp()).toEqual([cancelTimer('retry'), cancelTimer('look'), noAnswer]);
+  expect(client.timeout()).toEqual([send(request('s2')), setTimer('retry', 10)]);
+  expect(client.giveUp()).toEqual([noAnswer, cancelTimer('retry'), cancelTimer('look')]);
 });

@@ -49,12 +49,6 @@ export interface RetryPolicy extends Backoff {
   readonly numbersAtOnce?: number | undefined;
   /** The ticks of further timers, by name. They start with the call and stop with its outcome; the protocol handles them. */
   readonly otherTimers?: ReadonlyMap<string, number>;
-  /**
-   * Whether timers are set before the messages are sent, and cancelled before the outcome is returned. Neither changes the
-   * behaviour, but `crashAfter` in a stored event list counts effects, so an existing protocol must keep its order.
-   */
-  readonly setsTimersFirst?: boolean;
-  readonly cancelsTimersFirst?: boolean;
 }
 
 /** What a protocol supplies for sending its requests. */
@@ -103,14 +97,6 @@ function callTimers({
   return Number.isFinite(deadlineTicks) ? [['deadline', deadlineTicks], ...others] : others;
 }
 
-function inOrder<Main, Timer>(
-  effects: readonly Main[],
-  timers: readonly Timer[],
-  timersFirst = false,
-): readonly (Main | Timer)[] {
-  return timersFirst ? [...timers, ...effects] : [...effects, ...timers];
-}
-
 /** Sends the open request, if any, and restarts the timer `retry`. A client with several phases calls this for each phase. */
 export function sendRequest<State extends AnyClient, Message extends Envelope>(
   state: State,
@@ -122,7 +108,7 @@ export function sendRequest<State extends AnyClient, Message extends Envelope>(
   const messages = [rules.request(state, open as OpenOf<State>)].flat() as Message[];
   const ticks = jitteredTicks(rules, retries, `${self} ${number}`);
   const timers = [...optionalTimer('retry', ticks), ...laterTimers];
-  return { state, effects: inOrder(messages.map(send), timers, rules.setsTimersFirst) };
+  return { state, effects: [...messages.map(send), ...timers] };
 }
 
 /** Handles the timer `retry`: sends the next attempt, or gives up after the last one. */
@@ -161,8 +147,7 @@ export function endRequest<State extends AnyClient, Output = never>(
 ): Step<State, Complete<Output> | CancelTimer> | undefined {
   if (state.open === undefined) return undefined;
   const timers = ['retry', ...callTimers(policy).map(([timer]) => timer)].map(cancelTimer);
-  const effects = inOrder([complete(outcome)], timers, policy.cancelsTimersFirst);
-  return { state: { ...state, ...idle }, effects };
+  return { state: { ...state, ...idle }, effects: [complete(outcome), ...timers] };
 }
 
 /** Gives up the open operation without a reply. */

@@ -1,6 +1,6 @@
 /**
  * A client that sends each request once and waits until a timeout. Only its caller knows whether a retry is safe. The timeout's
- * timer is named `patience`.
+ * timer is named `timeout`.
  */
 import type { Envelope, NodeId, Outcome, Step } from '../../protocol.ts';
 import {
@@ -33,7 +33,7 @@ export function sendAttempt<const Message extends Envelope>(
   request: Message,
   timeoutTicks: number | undefined,
 ): Step<SingleAttemptClient, ClientEffect<Message>> {
-  const timer = optionalTimer('patience', timeoutTicks);
+  const timer = optionalTimer('timeout', timeoutTicks);
   return { state, effects: [...takeBlock(state.number), send(request), ...timer] };
 }
 
@@ -51,5 +51,5 @@ export function completeAttempt<Output>(
   outcome: Outcome<Output>,
 ): Step<SingleAttemptClient, Complete<Output> | CancelTimer> {
   const step = timeOutAttempt(state, outcome);
-  return { ...step, effects: [...step.effects, cancelTimer('patience')] };
+  return { ...step, effects: [...step.effects, cancelTimer('timeout')] };
 }

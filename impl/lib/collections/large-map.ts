@@ -2,7 +2,7 @@
  * An immutable map whose keys are hashed into 256 numbered pieces, for protocols that copy or compare their data piece by
  * piece. For any other map of many keys, use sorted-map.ts.
  */
-import { withAppended, without } from './sorted-map.ts';
+import { withEntry, without } from './sorted-map.ts';
 
 export type LargeMap<T> = ReadonlyMap<number, ReadonlyMap<string, T>>;
 
@@ -23,7 +23,7 @@ export function valueAt<T>(map: LargeMap<T>, key: string): T | undefined {
 
 export function withValue<T>(map: LargeMap<T>, key: string, value: T): LargeMap<T> {
   const index = pieceOf(key);
-  return new Map(map).set(index, withAppended(map.get(index) ?? new Map(), key, value));
+  return new Map(map).set(index, withEntry(map.get(index) ?? new Map(), key, value));
 }
 
 export function withoutKey<T>(map: LargeMap<T>, key: string): LargeMap<T> {

@@ -41,18 +41,6 @@ export function withEntry<T, K extends Key = string>(
   return map.has(key) ? new Map(map).set(key, value) : sortedMap([...map, [key, value]]);
 }
 
-/**
- * Like `withEntry`, but a small map keeps the order of insertion. Only for a map whose order shows in messages: stored event
- * lists contain messages verbatim, so that order must not change.
- */
-export function withAppended<T, K extends Key = string>(
-  map: ReadonlyMap<K, T>,
-  key: NoInfer<K>,
-  value: T,
-): ReadonlyMap<K, T> {
-  return map.size > builtInSizeMax ? withEntry(map, key, value) : new Map(map).set(key, value);
-}
-
 /** The map without `key`, which need not be in it. A built-in Map is copied in its own order, whatever its size. */
 export function without<T, K extends Key = string>(
   map: ReadonlyMap<K, T>,

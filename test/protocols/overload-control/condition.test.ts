@@ -71,7 +71,7 @@ const silent: Protocol = {
 };
 
 test('a timeout is a violation, unless something was slow or lost', () => {
-  const givesUp = [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'patience')];
+  const givesUp = [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'timeout')];
   expect(brokenIn(run(givesUp, silent))).toBe('a timely reply');
   expect(brokenIn(run(givesUp))).toBe('ok');
   expect(brokenIn(run(givesUp.toSpliced(3, 0, crash('s1')), silent))).toBe('ok');
@@ -87,14 +87,14 @@ test('a timeout is accepted while the renewal of credits is overdue', () => {
     timer('s1', 'work'),
     inside,
     timer('s1', 'beat'),
-    timer('alice', 'patience'),
+    timer('alice', 'timeout'),
   ]);
   expect(brokenIn(waits)).toBe('ok');
 });
 
 test('the verdict is the same for a run whose messages are copies', () => {
   const { world, steps } = run(
-    [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'patience')],
+    [inside, request('alice', 'o1'), ...arrive('Call'), timer('alice', 'timeout')],
     silent,
   );
   const copied = steps.map((step) => ({ ...step, event: structuredClone(step.event) }));

@@ -52,7 +52,6 @@ test('runs with tiny frames and pieces are behaviours of the specification', asy
     segmentFrames: 9,
     pieceBytes: 8,
     snapshotEntries: 2,
-    recordsRingAtStart: true,
   });
   const reached = new Set<string>();
   watch(protocol, reached);

@@ -61,7 +61,7 @@ function workLate(wayTicks: number, left: number) {
   );
   stage.take(ask('alice', 'o1', { left }));
   for (const event of work('alice', 'front', 's1')(stage.world)) stage.take(event);
-  stage.take(timer('alice', 'patience'));
+  stage.take(timer('alice', 'timeout'));
   stage.take(timer('s1', 'work'));
   const verdict = accurateWithinBudget.judge(stage);
   return verdict.verdict === 'violation' ? verdict.broken : verdict.verdict;

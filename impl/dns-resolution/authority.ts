@@ -24,6 +24,7 @@ import {
   emptyZone,
   hostRecords,
   recordOf,
+  withOwner,
   type ZoneData,
   zoneFor,
 } from './zone.ts';
@@ -82,9 +83,9 @@ function withChange(state: Primary, change: Published): Primary {
   const checked = content.type === 'alias' ? { ...content, value: asText(content.value) } : content;
   const record = recordOf(state.setting, { name, content: checked }, serial);
   const before = state.served.names.get(name) ?? [];
-  const names = withEntry(state.served.names, name, changedRecords(before, record));
+  const served = withOwner({ ...state.served, serial }, [name, changedRecords(before, record)]);
   const changes = withEntry(without(state.changes, before.at(-1)?.serial ?? 0), serial, name);
-  return { ...state, served: { serial, names }, changes };
+  return { ...state, served, changes };
 }
 
 export type AuthorityProgram = Program<

@@ -3,13 +3,12 @@
  * complete. Its copy is in memory, so it is lame after a restart until the first transfer, and again when the copy expires.
  */
 import { type BlockTaken, lastNumber, takeBlock } from '../lib/client/request-numbers.ts';
-import { withEntry } from '../lib/collections/sorted-map.ts';
 import { send, setTimer } from '../lib/effects.ts';
 import { andThen } from '../lib/steps.ts';
 import type { Program, Step } from '../protocol.ts';
 import type { DnsEffect, Message, MessageOf } from './message.ts';
 import { primaryOf, type Setting } from './options.ts';
-import { type Authoritative, answer, emptyZone, type ZoneData } from './zone.ts';
+import { type Authoritative, answer, emptyZone, withOwner, type ZoneData } from './zone.ts';
 
 export interface Secondary extends Authoritative {
   /** All that has been transferred, including the batches of an incomplete transfer. */
@@ -49,11 +48,7 @@ function abandon(state: Secondary): SecondaryStep | undefined {
 /** @spec ZoneTransfer!Load */
 export function load(state: Secondary, batch: MessageOf<'Transfer'>): SecondaryStep | undefined {
   if (!state.isWaiting || batch.number !== state.number) return undefined;
-  const names = batch.names.reduce(
-    (all, [name, records]) => withEntry(all, name, records),
-    state.staged.names,
-  );
-  const staged = { serial: batch.serial, names };
+  const staged = batch.names.reduce(withOwner, { ...state.staged, serial: batch.serial });
   const next = { ...state, staged, isWaiting: false };
   if (!batch.isLast) return refresh(next);
   const { setting } = state;

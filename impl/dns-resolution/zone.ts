@@ -2,6 +2,7 @@
  * The data of an authoritative server, and its answers (RFC 1034, section 4.3.2). It answers for the names in its zones, and refers
  * to the servers of the zones below them. Primaries and secondaries share this code.
  */
+import { entriesFrom, withEntry, without } from '../lib/collections/sorted-map.ts';
 import { send } from '../lib/effects.ts';
 import type { NodeId, Step } from '../protocol.ts';
 import {
@@ -10,6 +11,7 @@ import {
   type DnsRecord,
   isWithin,
   type MessageOf,
+  type Owner,
   type Published,
   type Question,
   questionFor,
@@ -24,9 +26,29 @@ export interface ZoneData {
   readonly serial: number;
   /** The records and deletions of each name, oldest first. */
   readonly names: ReadonlyMap<string, readonly DnsRecord[]>;
+  /** The names that have records, with their labels reversed, so that the names below one name are adjacent. */
+  readonly tree: ReadonlyMap<string, true>;
 }
 
-export const emptyZone: ZoneData = { serial: 0, names: new Map() };
+export const emptyZone: ZoneData = { serial: 0, names: new Map(), tree: new Map() };
+
+const reversed = (name: string): string => name.split('.').reverse().join('.');
+
+/** The zone in which the name has these records. */
+export function withOwner(zone: ZoneData, [name, records]: Owner): ZoneData {
+  const exists = records.some(({ content }) => !isNegative(content));
+  const tree = exists
+    ? withEntry(zone.tree, reversed(name), true as const)
+    : without(zone.tree, reversed(name));
+  return { ...zone, names: withEntry(zone.names, name, records), tree };
+}
+
+function hasNamesBelow({ hostnames }: Setting, { tree }: ZoneData, name: string): boolean {
+  const prefix = `${reversed(name)}.`;
+  const [next] = entriesFrom(tree, prefix);
+  const isBelow = (hostname: string): boolean => hostname.endsWith(`.${name}`);
+  return next?.[0].startsWith(prefix) === true || [...hostnames.values()].some(isBelow);
+}
 
 export interface Authoritative {
   readonly setting: Setting;
@@ -79,14 +101,18 @@ function recordsFor(state: Authoritative, question: Question): readonly DnsRecor
   });
 }
 
-/** A name with records of other types gets NODATA, never NXDOMAIN (RFC 2308, section 2.2; RFC 4074, section 4.2). */
-function recordFor(setting: Setting, { names, serial }: ZoneData, question: Question): DnsRecord {
+/**
+ * A name with records of other types gets NODATA, never NXDOMAIN (RFC 2308, section 2.2; RFC 4074, section 4.2). So does an empty
+ * non-terminal, because NXDOMAIN would deny all names below it (RFC 8020).
+ */
+function recordFor(setting: Setting, zone: ZoneData, question: Question): DnsRecord {
+  const { names, serial } = zone;
   const { name, recordType = 'A' } = question;
   const stored = [...hostRecords(setting, name), ...(names.get(name) ?? [])];
   const records = stored.filter(({ content }) => !isNegative(content));
   const found = records.find(({ content }) => (typeOf(content) ?? recordType) === recordType);
   if (found !== undefined) return found;
-  if (records.length > 0)
+  if (records.length > 0 || hasNamesBelow(setting, zone, name))
     return recordOf(setting, { name, content: { type: 'nodata', value: recordType } }, serial);
   const deletion = stored.find(({ content }) => content.type === 'none');
   return deletion ?? recordOf(setting, { name, content: { type: 'none' } }, serial);

@@ -137,7 +137,18 @@ function replacedAt({ name, content }: DnsRecord, type: RecordType, context: Con
   const { read, history, limits } = context;
   const [host] = [...(limits.hostnames ?? [])].find(([, hostname]) => hostname === name) ?? [];
   let possible: readonly Data[] = [host ? { address: { type: 'address', value: host } } : {}];
-  const isPossible = () => possible.some((data) => sameData(answerFrom(data, type), content));
+  // A name without records may be an empty non-terminal (RFC 8020).
+  const published = history.flatMap(({ operation }) => {
+    const change = operation as Operation;
+    return change.type === 'publish' ? [change.name] : [];
+  });
+  const mayBeInner = [...published, ...(limits.hostnames?.values() ?? [])].some((other) =>
+    other.endsWith(`.${name}`),
+  );
+  const fits = (answer: Content) =>
+    sameData(answer, content) ||
+    (mayBeInner && answer.type === 'none' && sameData({ type: 'nodata', value: type }, content));
+  const isPossible = () => possible.some((data) => fits(answerFrom(data, type)));
   let until = isPossible() ? Number.POSITIVE_INFINITY : undefined;
   for (const { invoke, operation, outcome } of history) {
     const change = operation as Operation;

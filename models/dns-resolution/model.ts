@@ -40,6 +40,7 @@ export const model = defineModel({
     'RFC 5452, section 9',
     'RFC 8767, section 5',
   ],
+  revisions: [{ change: 'a name without records gets NODATA if names below it exist' }],
   configs: [
     { file: 'MCDnsAges.cfg', expect: ok(4138, 25_577, 17) },
     { file: 'MCDnsAgesSecondary.cfg', expect: ok(4965, 46_757, 17) },

@@ -199,7 +199,9 @@ const zoneLoss = scenario('a zone fails, and its primary moves to the spare capa
 
 /** The scenario begins when all replicas have registered their disks. */
 function afterRegistration(one: Scenario): Scenario {
-  const exchange = ['RequestId', 'DiskId', 'Register', 'Admit'].flatMap((type) => arrive(type, type, type));
+  const exchange = ['RequestId', 'DiskId', 'Register', 'Admit'].flatMap((type) =>
+    arrive(type, type, type),
+  );
   return { ...one, events: [...exchange, ...one.events] };
 }
 

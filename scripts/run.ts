@@ -86,7 +86,7 @@ async function runCluster(
   const protocol = protocolToServe(model, { servers, tickMillis, listening });
   const stored = storedNodes(folder, use.here ?? use.nodes);
   refuseOtherOptions(folder, stored, { protocol, tickMillis });
-  const lost = lostNodes(model, folder, { stored, isOneMachine: places === undefined });
+  const lost = lostNodes(model, stored, places === undefined);
   for (const [node, why] of lost) log(node, `stopped: ${why}; it stays down`);
   // The listener's clients come and go, and servers may be added. `takeFolder` has compared the nodes with the folder's list.
   const mayDiffer = model.run?.listen !== undefined || (protocol.options?.growing ?? []).length > 0;

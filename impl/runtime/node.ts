@@ -20,7 +20,7 @@ import type { Compaction } from './record-file.ts';
 import { openStorage, type Storage } from './storage.ts';
 import { realTimers, type Timers } from './timers.ts';
 
-export type { NodeOptions };
+export type { NodeOptions } from './node-options.ts';
 
 /** The addresses of the nodes that are up. */
 export type Ports = ReadonlyMap<NodeId, Place>;
@@ -84,11 +84,6 @@ function warn({ self, onWarning }: NodeOptions, text: string): void {
 
 /** The reason of a halt begins with this if a peer knows the node with another disk. A restart does not help then. */
 export const diskRefused = 'this node has lost its data';
-
-/** The whole reason, for the node in `folder`. */
-export function lostDisk(peer: NodeId, folder: string): string {
-  return `${diskRefused}: ${peer} knows it with another data folder than ${folder}`;
-}
 
 /** The reason of a halt begins with this if the program has a bug and threw. */
 export const programThrew = 'the program threw';
@@ -264,7 +259,8 @@ export class RealNode {
     const greeting = { cluster, source, dest, disk: this.#disk.disk, options: this.#fixed };
     return new Link(greeting, onLost, secret, {
       admits: (disk, theirs) => this.agrees(dest, theirs) && this.admits(dest, disk),
-      onRefused: () => this.#halt(lostDisk(dest, folder)),
+      onRefused: () =>
+        this.#halt(`${diskRefused}: ${dest} knows it with another data folder than ${folder}`),
       onWrongSecret: () =>
         warn(this.#options, `${dest} refuses the secret: the two nodes have different secrets`),
     });

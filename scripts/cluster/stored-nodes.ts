@@ -8,7 +8,7 @@ import {
   optionChanges,
 } from '../../impl/runtime/fixed-options.ts';
 import { type Identity, readIdentity } from '../../impl/runtime/identity.ts';
-import { lostDisk } from '../../impl/runtime/node.ts';
+import { diskRefused } from '../../impl/runtime/node.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import { shortPath } from '../repository.ts';
@@ -52,8 +52,8 @@ export function refuseOtherOptions(folder: string, stored: StoredNodes, now: Opt
  */
 export function lostNodes(
   model: Model,
-  folder: string,
-  { stored, isOneMachine }: { readonly stored: StoredNodes; readonly isOneMachine: boolean },
+  stored: StoredNodes,
+  isOneMachine: boolean,
 ): ReadonlyMap<NodeId, string> {
   const lost = new Map<NodeId, string>();
   for (const [node, own] of stored) {
@@ -61,7 +61,7 @@ export function lostNodes(
       (other) => (other?.peerDisks.get(node) ?? own?.disk) !== own?.disk,
     );
     if (peer !== undefined && !mayLoseDisk(model, node, isOneMachine))
-      lost.set(node, lostDisk(peer.node, folderOf(folder, node)));
+      lost.set(node, `${diskRefused}: ${peer.node} knows it with another data folder`);
   }
   return lost;
 }

@@ -3,24 +3,24 @@
  * all of the model's scopes.
  */
 import { exitCodeOf } from './command/exit-codes.ts';
-import { bracket, print, printJson } from './command/output.ts';
+import { printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import type { FailureFlags } from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
-import { partLines } from './verify/protocol-report.ts';
+import { printPart } from './verify/protocol-report.ts';
 import { reproduceRefine } from './verify/reproduce.ts';
 
 /** Returns the exit code. */
-export async function refine(name: string, { json }: { readonly json?: boolean }): Promise<number> {
+export async function refine(name: string, flags: FailureFlags): Promise<number> {
+  const { json, details } = flags;
+  const failFast = json !== true && details !== true;
   const line = progressUnless(json, `refine ${name}`);
-  const result = await runAlone('refine', name, { thorough: true }, line);
+  const result = await runAlone('refine', name, { thorough: true, failFast }, line, flags);
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) {
     printJson({ ...result, exitCode });
     return exitCode;
   }
-  for (const text of partLines('refine', result)) print(text);
-  print(bracket(result.verdict));
-  const again = reproduceRefine(name, result);
-  if (again !== undefined) print(again);
+  printPart('refine', result, { again: reproduceRefine(name, result), details });
   return exitCode;
 }

@@ -7,7 +7,7 @@ import { variationLines } from '../harness/conformance/replay/variation.ts';
 import { mermaid } from '../harness/conformance/report/mermaid.ts';
 import type { Scene } from '../harness/conformance/report/scene.ts';
 import { spaceTime } from '../harness/conformance/report/space-time.ts';
-import type { Failure, ReplayResult, Verdict } from '../harness/conformance/result.ts';
+import type { Failure, Verdict } from '../harness/conformance/result.ts';
 import { lacksClock, startClock } from '../harness/conformance/timed/clock-scope.ts';
 import type { Event } from '../harness/simulation/event.ts';
 import { CommandError } from './command/command-error.ts';
@@ -20,12 +20,19 @@ import { parseRun, type StoredRun } from './replay/failure-file.ts';
 import { olderListLines, openList, saveUpgraded } from './replay/older-list.ts';
 import { readText, refuseMissingFolders, writeText } from './repository.ts';
 import type { ShownRun } from './site.ts';
+import {
+  briefLines,
+  detailsHint,
+  type FailureFlags,
+  investigationOf,
+  shrinkSecondsOf,
+} from './verify/failure-output.ts';
 import { runAlone } from './verify/part-command.ts';
 import { recordTrace, runEvents, runScene } from './verify/parts.ts';
-import { partLines } from './verify/protocol-report.ts';
+import { printPart } from './verify/protocol-report.ts';
 import { reproduceReplay } from './verify/reproduce.ts';
 
-export interface ReplayCommandOptions {
+export interface ReplayCommandOptions extends FailureFlags {
   readonly histories?: number;
   readonly twice?: boolean;
   readonly seed?: number;
@@ -39,13 +46,17 @@ export interface ReplayCommandOptions {
   readonly coverage?: boolean;
   /** Also step through the run in a browser. */
   readonly open?: boolean;
-  readonly json?: boolean;
 }
 
 /** Returns the exit code. */
 export async function replay(name: string, options: ReplayCommandOptions): Promise<number> {
-  const { histories, seed, twice, json, coverage } = options;
-  refuseIgnored(options, readBy(options), 'here');
+  const { histories, seed, twice, json, coverage, details, shrink } = options;
+  // `shrink` is true unless `--no-shrink` is given.
+  refuseIgnored(
+    { ...options, shrink: shrink === false ? false : undefined },
+    readBy(options),
+    'here',
+  );
   if (json === true && options.mermaid === true)
     throw new CommandError(exitCodes.usage, '--json and --mermaid cannot be combined');
   refuseMissingFolders(options.record, options.diagram);
@@ -55,13 +66,19 @@ export async function replay(name: string, options: ReplayCommandOptions): Promi
   if (options.record !== undefined) return record(name, options.record, stored, options);
   if (stored !== undefined) return replayList(name, stored, options);
   const line = progressUnless(json, `replay ${name}`);
-  const result = await runAlone('replay', name, { histories, seed, twice, coverage }, line);
+  const result = await runAlone(
+    'replay',
+    name,
+    { histories, seed, twice, coverage },
+    line,
+    options,
+  );
   const scene = result.failure?.scene ?? result.sample;
   if (options.diagram !== undefined && scene !== undefined) draw(scene, options.diagram);
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) printJson({ ...result, exitCode });
   else if (options.mermaid === true && scene !== undefined) printMermaid(scene);
-  else printResult(name, result, histories);
+  else printPart('replay', result, { again: reproduceReplay(name, result, histories), details });
   if (options.open === true) await stepThrough(name, result.failure);
   return exitCode;
 }
@@ -83,14 +100,8 @@ function readBy({ record, file, token }: ReplayCommandOptions): readonly string[
   if (record !== undefined) return ['record', 'hide', 'json', ...given];
   const random = given[0] === 'seed' ? ['histories', 'twice', 'coverage'] : [];
   const upgrade = given[0] === 'file' ? ['upgrade'] : [];
-  return ['diagram', 'mermaid', 'open', 'json', ...given, ...random, ...upgrade];
-}
-
-function printResult(name: string, result: ReplayResult, histories: number | undefined): void {
-  for (const text of partLines('replay', result)) print(text);
-  print(bracket(result.verdict));
-  const again = reproduceReplay(name, result, histories);
-  if (again !== undefined) print(again);
+  const report = ['details', 'shrink', 'shrinkSeconds'];
+  return ['diagram', 'mermaid', 'open', 'json', ...report, ...given, ...random, ...upgrade];
 }
 
 function storedRunOf({ file, token }: ReplayCommandOptions): StoredRun | undefined {
@@ -105,7 +116,11 @@ async function replayList(
 ): Promise<number> {
   const { model, failureOfWholeList, run, older } = await openList(await locateModel(name), stored);
   const { events } = run;
-  const failure: Failure | undefined = await runEvents(model, events);
+  const failure: Failure | undefined = await runEvents(
+    model,
+    events,
+    investigationOf(shrinkSecondsOf(options)),
+  );
   if (diagram !== undefined || options.mermaid === true) {
     const scene = failure?.scene ?? (await runScene(model, events));
     if (diagram !== undefined) draw(scene, diagram);
@@ -127,12 +142,14 @@ async function replayList(
     for (const line of leftOutLines(left, events.length)) print(line);
     if (failure === undefined && failureOfWholeList !== undefined)
       print(`With the calls that are not offered, a check fails: ${plain(failureOfWholeList)}`);
-    for (const text of failure ? [failure.story] : variationLines(run)) print(plain(text));
+    const isBrief = failure !== undefined && options.details !== true;
+    const whole = failure ? [failure.story] : variationLines(run);
+    for (const text of isBrief ? briefLines(failure) : whole.map(plain)) print(text);
     const { clock } = model.replay;
     if (failure !== undefined && lacksClock(clock, events)) print(missingClock(startClock(clock)));
     const happened = `for ${count(events.length - left.length)} of ${plural(events.length, 'event')}`;
     const isPart = verdict === 'ok' && left.length > 0;
-    print(isPart ? `${bracket(verdict)} ${happened}` : bracket(verdict));
+    print(`${bracket(verdict)}${isPart ? ` ${happened}` : ''}${isBrief ? `  ${detailsHint}` : ''}`);
     const how = token === undefined ? ['--file', file ?? ''] : ['--token', token];
     if (failure !== undefined) print(command('npx', 'lockstep', 'replay', name, ...how));
   }

@@ -4,7 +4,7 @@
  */
 import type { Bytes, Effect, FileName, NodeId, Program, Step, Time } from '../../impl/protocol.ts';
 import { keyOf } from '../simulation/key.ts';
-import { sameData } from '../simulation/same.ts';
+import { dataDifferences } from './data-difference.ts';
 
 /** Allows the states after a start to differ in representation. */
 export interface CompactionRule {
@@ -49,7 +49,7 @@ export function compactionProblem(
       state: rule === undefined ? state : rule.normalise(state, node),
       effects: effects.map((effect) => rule?.normaliseEffect?.(effect) ?? effect),
     });
-    const lines = difference(comparable(expected), comparable(actual), '');
+    const lines = difference(comparable(expected), comparable(actual));
     return lines && [`node ${node} starts differently after ${what}`, ...lines];
   };
   for (const split of new Set([total, total - 1, total >> 1, 1])) {
@@ -77,37 +77,9 @@ function attempt<T extends object>(compute: () => T): T | string {
 const shownMax = 300;
 
 /** The path of the first difference, and both values there. */
-function difference(all: unknown, compacted: unknown, path: string): readonly string[] | undefined {
-  if (sameData(all, compacted)) return undefined;
-  const [left, right] = [partsOf(all), partsOf(compacted)];
-  if (left === undefined || right === undefined || all?.constructor !== compacted?.constructor) {
-    const shown = (value: unknown) => keyOf(value).slice(0, shownMax);
-    return [
-      path.slice(1),
-      `  from all records     ${shown(all)}`,
-      `  after compaction     ${shown(compacted)}`,
-    ];
-  }
-  for (const key of new Set([...left.keys(), ...right.keys()])) {
-    const lines = difference(left.get(key), right.get(key), `${path}${key}`);
-    if (lines !== undefined) return lines;
-  }
-  return undefined;
-}
-
-/** An empty map under a numeric key is an empty bucket of a hashed map, and equals an absent one. */
-function partsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
-  if (value instanceof Map) {
-    const entries = [...value].filter(
-      ([key, item]) => !(typeof key === 'number' && item instanceof Map && item.size === 0),
-    );
-    return new Map(entries.map(([key, item]) => [`[${keyOf(key)}]`, item]));
-  }
-  if (Array.isArray(value))
-    return new Map([
-      ...value.map((item, i) => [`[${i}]`, item] as const),
-      ['.length', value.length],
-    ]);
-  if (value?.constructor !== Object) return undefined;
-  return new Map(Object.entries(value as object).map(([name, item]) => [`.${name}`, item]));
+function difference(all: unknown, compacted: unknown): readonly string[] | undefined {
+  const [found] = dataDifferences(all, compacted);
+  if (found === undefined) return undefined;
+  const [left, right] = found.values.map((value) => keyOf(value).slice(0, shownMax));
+  return [found.path.slice(1), `  from all records     ${left}`, `  after compaction     ${right}`];
 }

@@ -1,5 +1,6 @@
 /** Invariants on the state of a single node. They check mechanisms that lie below the specification. */
 import type { NodeId } from '../../impl/protocol.ts';
+import { forgetComparison } from './compared.ts';
 
 /** A property of one node's state, checked after each of its steps. See `nodeInvariant`. */
 export interface NodeInvariant {
@@ -43,6 +44,7 @@ export function violatedNodeInvariant(
   node: NodeId,
 ): { readonly name: string; readonly problem: string } | undefined {
   for (const { name, violation } of invariants) {
+    forgetComparison();
     const problem = violation(state, node);
     if (problem !== undefined) return { name, problem };
   }

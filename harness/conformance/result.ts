@@ -6,6 +6,7 @@
 import type { Event } from '../simulation/event.ts';
 import type { Fault } from '../simulation/fault.ts';
 import type { BlameSummary } from './explain/blame.ts';
+import type { Outlined } from './explain/outline.ts';
 import type { Expectation, Scope } from './model.ts';
 import type { Depth } from './replay/depth.ts';
 import type { Place, Scene } from './report/scene.ts';
@@ -85,7 +86,7 @@ export interface CheckResult {
 }
 
 /** A failure of replay, refine or drive, with its report and the events that reproduce it. */
-export interface Failure extends Variation, Provenance {
+export interface Failure extends Variation, Provenance, Outlined {
   readonly kind: /** The code took a step that is not the spec action (or stutter) that the mapping names. */
     | 'step'
     /** The first abstract state is not an initial state of the specification. */
@@ -110,7 +111,7 @@ export interface Failure extends Variation, Provenance {
     | 'inconsistent check';
   /** One sentence, with the names of the action and of the property. */
   readonly summary: string;
-  /** The full report on many lines: the events, the false conjunct, the function's location and the client history. */
+  /** The full report on many lines: what went wrong, the events, the side at fault, and then the details. */
   readonly story: string;
   /** The report with long values in full. Absent if `story` truncates nothing. */
   readonly whole?: string;

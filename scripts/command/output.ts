@@ -103,6 +103,14 @@ export function plain(text: string): string {
   );
 }
 
+/** The lines of untrusted text, indented. */
+export function indented(text: string | undefined): readonly string[] {
+  if (text === undefined || text === '') return [];
+  return plain(text)
+    .split('\n')
+    .map((line) => `  ${line}`);
+}
+
 export interface Column {
   readonly title: string;
   readonly align?: 'left' | 'right';

@@ -40,7 +40,7 @@ export async function automaticMutants(
     line.clear();
     print(mutantLine(mutant));
   };
-  const shares = await runInParallel('automatic', name, asked, line, printMutant);
+  const shares = await runInParallel('automatic', name, asked, line, { onMutant: printMutant });
   const longest = Math.max(...shares.map((share) => share.seconds));
   const combined = combineAutomatic(shares);
   const verdict = worst([combined.verdict, combined.misjudged.length > 0 ? 'vacuous' : 'ok']);

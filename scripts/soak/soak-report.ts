@@ -44,9 +44,18 @@ function boundLine(bound: SoakBoundResult, width: number): string {
 /** The command that repeats the first failing run, or the whole soak if it is vacuous or unknown. */
 export function reproduceSoak(name: string, result: SoakResult | undefined): string | undefined {
   if (result === undefined || result.verdict === 'ok') return undefined;
-  const { seed, scale, runs, failures } = result;
+  const { runs, failures } = result;
   const run = failures[0]?.run ?? result.run;
   const which = run === undefined ? ['--runs', `${runs}`] : ['--run', `${run}`];
+  return soakCommand(name, result, which);
+}
+
+/** `which`: the options that select the runs. */
+export function soakCommand(
+  name: string,
+  { seed, scale }: Pick<SoakResult, 'seed' | 'scale'>,
+  which: readonly string[],
+): string {
   const length = scale === 1 ? [] : ['--scale', `${scale}`];
   return command('npx', 'lockstep', 'soak', name, '--seed', `${seed}`, ...which, ...length);
 }

@@ -9,10 +9,17 @@ import { exitCodes } from '../command/exit-codes.ts';
  * The result of the work. Throws CommandError on Ctrl-C, with the text of `reached`, such as `after
  * 12 of 200 histories`.
  */
-export async function untilInterrupted<T>(work: Promise<T>, reached: () => string): Promise<T> {
+export async function untilInterrupted<T>(
+  work: Promise<T>,
+  reached: () => string,
+  onInterrupt?: () => void,
+): Promise<T> {
   let stop = (): void => {};
   const interruption = new Promise<never>((_, reject) => {
-    stop = () => reject(new CommandError(exitCodes.interrupted, `interrupted ${reached()}`));
+    stop = () => {
+      onInterrupt?.();
+      reject(new CommandError(exitCodes.interrupted, `interrupted ${reached()}`));
+    };
   });
   process.once('SIGINT', stop);
   try {

@@ -7,18 +7,28 @@ import type { AutomaticMutant } from '../../harness/conformance/mutants/mutants-
 import type { Progress } from '../../harness/conformance/result.ts';
 import { count } from '../command/output.ts';
 import type { ProgressLine } from '../command/progress.ts';
+import { type FailureFlags, PendingFailures } from './failure-output.ts';
 import { untilInterrupted } from './interruption.ts';
 import { type AloneOptions, type AlonePart, partPool, type ResultAlone } from './part-pool.ts';
 
-/** `protocol`: the command-line argument. Throws CommandError for invalid input and on Ctrl-C. */
+/**
+ * `protocol`: the command-line argument. With `flags`, a failure is announced at once, and its shrinking has a time limit.
+ * Throws CommandError for invalid input and on Ctrl-C.
+ */
 export async function runAlone<P extends AlonePart>(
   part: P,
   protocol: string,
   alone: AloneOptions,
   line: ProgressLine,
+  flags?: FailureFlags,
 ): Promise<ResultAlone<P>> {
-  const [result] = await runInParallel(part, protocol, [alone], line);
+  const [result] = await runInParallel(part, protocol, [alone], line, { flags });
   return result as ResultAlone<P>;
+}
+
+interface Listening {
+  readonly onMutant?: (mutant: AutomaticMutant) => void;
+  readonly flags?: FailureFlags | undefined;
 }
 
 /** Runs the part in one process for each set of options. The progress line shows their sum. */
@@ -27,9 +37,11 @@ export async function runInParallel<P extends AlonePart>(
   protocol: string,
   jobs: readonly AloneOptions[],
   line: ProgressLine,
-  onMutant?: (mutant: AutomaticMutant) => void,
+  { onMutant, flags }: Listening = {},
 ): Promise<readonly ResultAlone<P>[]> {
-  const pool = partPool(jobs.length);
+  const pending = new PendingFailures(flags ?? {}, line);
+  const shrinkSeconds = flags && pending.shrinkSeconds;
+  const pool = partPool(jobs.length, pending.note);
   const latest = new Map<AloneOptions, Progress>();
   const sum = (field: 'done' | 'total'): number =>
     [...latest.values()].reduce((all, each) => all + (each[field] ?? 0), 0);
@@ -40,17 +52,22 @@ export async function runInParallel<P extends AlonePart>(
       progress = { ...now, done: sum('done'), ...(now.total && { total: sum('total') }) };
       line.update(progress);
     };
-    return pool.run({ protocol, part, options: {}, alone }, onProgress, onMutant);
+    return pool.run({ protocol, part, options: {}, alone, shrinkSeconds }, onProgress, onMutant);
   });
   try {
-    return (await untilInterrupted(Promise.all(work), () => reached(progress))) as ResultAlone<P>[];
+    return (await untilInterrupted(
+      Promise.all(work),
+      () => reached(progress, pending.has(protocol)),
+      () => pending.printAll(),
+    )) as ResultAlone<P>[];
   } finally {
     line.clear();
     pool.close();
   }
 }
 
-function reached(progress: Progress | undefined): string {
+function reached(progress: Progress | undefined, hasFound: boolean): string {
+  if (hasFound) return 'after a failure was found';
   if (progress === undefined) return 'before any progress';
   const { done, total, unit } = progress;
   return `after ${count(done)}${total === undefined ? '' : ` of ${count(total)}`} ${unit}`;

@@ -4,6 +4,7 @@ import {
   type AnalyzeOptions,
   analyze,
 } from '../../harness/conformance/analysis/analyze.ts';
+import type { Investigation } from '../../harness/conformance/explain/investigation.ts';
 import type { ModelConfig } from '../../harness/conformance/model.ts';
 import type {
   AutomaticResult,
@@ -101,10 +102,11 @@ export function runAnalyses(model: LocatedModel, options: AnalyzeOptions): Promi
 export function runEvents(
   model: LocatedModel,
   events: readonly Event[],
+  investigation?: Investigation,
 ): Promise<Failure | undefined> {
   return blamed(model, async () => {
     const spec = await loadFor(model.home, model.replay.config);
-    return replayEvents(model, spec, events, reportOptionsOf(model.home));
+    return replayEvents(model, spec, events, { ...reportOptionsOf(model.home), investigation });
   });
 }
 

@@ -2,11 +2,8 @@
  * The text report of a protocol: one summary line, and the lines of its parts. It reads only the
  * result types, so the text contains nothing that `--json` lacks.
  */
-import {
-  describeFinding,
-  isAsExpected,
-  verdictOfChecks,
-} from '../../harness/conformance/expectation.ts';
+import { verdictOfChecks } from '../../harness/conformance/expectation.ts';
+import { cut, oneLine } from '../../harness/conformance/explain/text.ts';
 import type {
   MutantResult,
   MutantsResult,
@@ -15,8 +12,12 @@ import { outdatedPatches, strictly, survives } from '../../harness/conformance/m
 import { noSpecificationRemark } from '../../harness/conformance/no-specification.ts';
 import { scopeWords } from '../../harness/conformance/refine/scope-words.ts';
 import { depthLines } from '../../harness/conformance/replay/depth.ts';
+import {
+  failuresOf,
+  furtherFailure,
+  type PartFailure,
+} from '../../harness/conformance/report/brief.ts';
 import type {
-  CheckResult,
   DriveResult,
   Failure,
   MissingEdge,
@@ -34,13 +35,17 @@ import {
   count,
   duration,
   fraction,
+  indented,
   inLines,
   plain,
   plural,
+  print,
   table,
 } from '../command/output.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
+import { checkLines, failedCheckLines } from './check-report.ts';
+import { briefLines, detailsHint } from './failure-output.ts';
 import { edgesOf, secondsOf } from './protocol-table.ts';
 import { uncheckedLines } from './unchecked-report.ts';
 
@@ -55,21 +60,58 @@ const parts: readonly Part[] = [
 ];
 
 /**
- * The summary line, followed by the parts that failed or have remarks. `showsAll` includes every
- * part.
+ * The summary line, followed by the parts that failed or have remarks. Of several failures, the first gets a brief
+ * report and the others one line each. `showsAll` includes every part in full.
  */
 export function protocolLines(result: ProtocolResult, showsAll: boolean): readonly string[] {
   const shown = parts.filter(
     (part) => !result.omitted?.includes(part) && (showsAll || isNotable(part, result)),
   );
+  const failures = showsAll ? [] : failuresOf(result);
   return [
     `${bracket(result.verdict)} ${plain(result.name)}  ${duration(secondsOf(result))}${cachedNote(result)}`,
     ...shown.flatMap((part) => {
       const found = result[part];
+      if (failures.some((each) => each.part === part)) return [];
+      if (part === 'check' && !showsAll)
+        return labelled(part, failedCheckLines(result.check, margin));
       if (found !== undefined) return partLines(part, found);
       return part === 'soak' ? [`  ${part.padEnd(8)} the model has none`] : [];
     }),
+    ...foldedLines(failures),
   ];
+}
+
+/** The brief report of the first failure, and one line for each further part that fails. */
+function foldedLines([first, ...others]: readonly PartFailure[]): readonly string[] {
+  if (first === undefined) return [];
+  const further = [...new Set(others.map(({ part }) => part))].map((part) => {
+    const own = others.filter((other) => other.part === part);
+    const names = own.map(({ failure }) => failure.name).join(', ');
+    return own.length > 1
+      ? `${part} also fails: ${names}`
+      : furtherFailure(own[0] as PartFailure, first);
+  });
+  return [
+    ...briefLines(first.failure),
+    ...further.map((line) => colors.dim(cut(oneLine(plain(line))))),
+  ];
+}
+
+/** The end of a command that runs one part: its result, the verdict, and the command that reproduces a failure. */
+export function printPart<P extends PartFailure['part']>(
+  part: P,
+  result: NonNullable<ProtocolResult[P]>,
+  { again, details }: { readonly again: string | undefined; readonly details: boolean | undefined },
+): void {
+  const failures = details === true ? [] : failuresOf({ [part]: result });
+  const verdict = bracket(result.verdict);
+  for (const text of failures.length === 0 ? partLines(part, result) : foldedLines(failures))
+    print(text);
+  print(
+    failures.length === 0 ? verdict : `${verdict}  ${duration(result.seconds)}  ${detailsHint}`,
+  );
+  if (again !== undefined) print(again);
 }
 
 function cachedNote({ kept = {}, mutants }: ProtocolResult): string {
@@ -97,9 +139,12 @@ export function partLines<P extends Part>(
   part: P,
   result: NonNullable<ProtocolResult[P]>,
 ): readonly string[] {
-  const lines = linesOf(part, result as never);
+  return labelled(part, linesOf(part, result as never));
+}
+
+function labelled(part: Part, lines: readonly string[]): readonly string[] {
   const label = part === 'unchecked' ? 'gaps' : part;
-  return lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(8)} ${line}`);
+  return lines.map((line, index) => `  ${(index === 0 ? label : '').padEnd(8)} ${line}`.trimEnd());
 }
 
 /** The indentation of a part's lines. */
@@ -108,7 +153,7 @@ const margin = 11;
 function linesOf(part: Part, result: never): readonly string[] {
   switch (part) {
     case 'check':
-      return checkLines(result);
+      return checkLines(result, margin);
     case 'replay':
       return replayLines(result);
     case 'refine':
@@ -122,40 +167,6 @@ function linesOf(part: Part, result: never): readonly string[] {
     case 'unchecked':
       return uncheckedLines(result, margin);
   }
-}
-
-function checkLines(results: readonly CheckResult[]): readonly string[] {
-  if (results.length === 0) return [colors.magenta('nothing was checked')];
-  const width = Math.max(...results.map(({ config }) => config.length)) - '.cfg'.length;
-  return results.flatMap((result) => checkLine(result, width));
-}
-
-function checkLine(result: CheckResult, width: number): readonly string[] {
-  const name = plain(result.config.replace(/\.cfg$/, '')).padEnd(width);
-  const figures = [
-    `${count(result.distinct)} states`,
-    `depth ${result.depth}`,
-    duration(result.seconds),
-  ];
-  const counts = figures.join('  ');
-  if (!isAsExpected(result)) {
-    const finding = describeFinding(result);
-    const differences = result.differences ?? [finding];
-    return [
-      `${name}  ${counts}  ${plain(finding)}`,
-      ...differences.map((difference) => `  ${colors.red(plain(difference))}`),
-      ...indented(result.error),
-      ...indented(result.story),
-    ];
-  }
-  if (result.verdict !== 'ok') {
-    const length = plural(result.traceLength ?? 0, 'state');
-    const violated = plain(result.violated ?? 'a property');
-    return [
-      `${name}  violates ${violated} after ${length}, as expected  ${duration(result.seconds)}`,
-    ];
-  }
-  return inLines([name, ...figures, ...result.properties.map(plain)], margin);
 }
 
 function replayLines(result: ReplayResult): readonly string[] {
@@ -343,14 +354,8 @@ function killer(side: { killed: boolean; killedBy?: string; error?: string }): s
 
 function failureLines(failure: Failure | undefined): readonly string[] {
   if (failure === undefined) return [];
-  return [colors.red(plain(failure.summary)), ...indented(failure.story)];
-}
-
-function indented(text: string | undefined): readonly string[] {
-  if (text === undefined || text === '') return [];
-  return plain(text)
-    .split('\n')
-    .map((line) => `  ${line}`);
+  const [summary = '', ...rest] = plain(failure.story).split('\n');
+  return ['', colors.red(summary), ...rest];
 }
 
 /** An uncovered edge, and the shortest event list that reaches its source state. */

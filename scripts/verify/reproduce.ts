@@ -4,6 +4,7 @@
  */
 import { isAsExpected } from '../../harness/conformance/expectation.ts';
 import type { MutantsResult } from '../../harness/conformance/mutants/mutants-result.ts';
+import { defaultSeed } from '../../harness/conformance/replay/replay.ts';
 import type {
   CheckResult,
   DriveResult,
@@ -11,11 +12,14 @@ import type {
   RefineResult,
   ReplayResult,
 } from '../../harness/conformance/result.ts';
+import { type SoakOptions, scaleOf } from '../../harness/conformance/soak/soak.ts';
+import type { SoakFailure } from '../../harness/conformance/soak/soak-result.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
 import { command } from '../command/output.ts';
 import { reproduceAutomaticFailure } from '../mutants/automatic-report.ts';
 import { saveFailure, textOfRun } from '../replay/failure-file.ts';
 import { shortPath } from '../repository.ts';
+import { soakCommand } from '../soak/soak-report.ts';
 
 /**
  * The command for the protocol's first failing part; undefined if all pass. `name`: the
@@ -71,6 +75,22 @@ export function reproduceFailure(name: string, failure: Failure): string {
   const events =
     file === undefined ? ['--token', textOfRun(failure, '')] : ['--file', shortPath(file)];
   return lockstep('replay', name, ...events);
+}
+
+/** The command for a failure of a part that has not finished. */
+export function reproduceFound(
+  part: string,
+  name: string,
+  failure: Failure | SoakFailure,
+  asked: Pick<SoakOptions, 'seed' | 'scale' | 'thorough'>,
+): string {
+  const seed = asked.seed ?? defaultSeed;
+  if ('report' in failure)
+    return soakCommand(name, { seed, scale: scaleOf(asked) }, ['--run', `${failure.run}`]);
+  if (part === 'refine') return lockstep('refine', name);
+  if (part === 'drive' || failure.kind === 'scenario')
+    return lockstep(part, name, '--seed', `${seed}`);
+  return reproduceFailure(name, failure);
 }
 
 export function reproduceRefine(name: string, result: RefineResult): string | undefined {

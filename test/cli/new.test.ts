@@ -33,7 +33,7 @@ test('what is written passes, and says how to go on', async () => {
 test.runIf(isWhole).each([
   ['replay', 'ticks: retryTicks', 'ticks: retryTicks + 1', 'within retryTicks" is violated'],
   ['replay', 'ticks: retryTicks', 'ticks: 3', 'Setting: {"max":1,"ticks":1}'],
-  ['soak', 'id }, reply(id)]', 'id }, reply(id), reply(id)]', 'violates the bound of 2.1'],
+  ['soak', 'id }, reply(id)]', 'id }, reply(id), reply(id)]', 'is above the bound of 2.1'],
 ])('%s notices %s written as %s', async (command, right, wrong, report) => {
   await own.create('tally', ['tally.ts', right, wrong]);
   const { status, stdout } = await own.run(command, 'tally');

@@ -6,6 +6,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Model } from '../../harness/conformance/model.ts';
 import { createModuleGraph } from '../../harness/conformance/mutants/module-graph.ts';
+import { briefReport } from '../../harness/conformance/report/brief.ts';
+import type { Failure } from '../../harness/conformance/result.ts';
 import { moduleHost } from '../../harness/files.ts';
 import { exitCodes } from '../../scripts/command/exit-codes.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
@@ -44,8 +46,9 @@ test('the edit in the README causes the failure that it shows', async () => {
   // Which participant times out depends on the random histories.
   const normalised = (text: string) => text.replace(/rm\d/g, 'rm').replace(/(:\d+)+$/gm, '');
   const [, shown = ''] = /```text\n(.*?)\n```/s.exec(readme) ?? [];
-  for (const paragraph of shown.split('\n\n'))
-    expect(normalised(failure?.story ?? '')).toContain(normalised(paragraph));
+  expect(normalised(shown)).toContain(normalised(briefReport(failure as Failure)));
+  const lines = shown.split('\n');
+  expect([lines.length <= 25, lines.filter(({ length }) => length > 100)]).toEqual([true, []]);
   expect(failure?.scene).toBeDefined();
 });
 

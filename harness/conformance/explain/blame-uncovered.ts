@@ -3,16 +3,16 @@ import type { Session } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
 import type { Edge } from '../refine/edges.ts';
 import { describeConsequence, findInSeparateRun } from './consequence.ts';
-import { type Blame, undecided } from './decide-blame.ts';
+import { type Blame, type Means, undecided } from './decide-blame.ts';
 import { ifDefined, searchViolation, statesMax } from './search-violation.ts';
-import { type CheckConfig, findSpecProblem } from './spec-self-check.ts';
+import { findSpecProblem } from './spec-self-check.ts';
 
 /** Either the specification allows too much, or the code omits something. */
 export function blameUncovered(
   session: Session,
   model: Model,
   { source, target }: Edge,
-  check?: CheckConfig,
+  { check, investigation }: Means,
 ): Blame {
   const { spec } = session;
   const property = ifDefined(() => spec.violatedStep(source, target));
@@ -21,7 +21,10 @@ export function blameUncovered(
     return { party: 'specification', reason };
   }
   const broken = ifDefined(() => spec.violatedInvariant(target));
-  const within = broken === undefined ? searchViolation(spec, target, statesMax) : undefined;
+  const within =
+    broken === undefined
+      ? searchViolation(spec, target, statesMax, investigation.begin('nearbySteps'))
+      : undefined;
   const violated = broken ?? within?.broken;
   if (violated !== undefined) {
     return {
@@ -31,11 +34,11 @@ export function blameUncovered(
       }, so the specification allows too much`,
     };
   }
-  const consequence = findInSeparateRun(session, model);
+  const consequence = findInSeparateRun(session, model, investigation.begin('consequence'));
   if (consequence !== undefined) {
     return { party: 'implementation', reason: describeConsequence(consequence), consequence };
   }
-  const fault = findSpecProblem(model.configs, check);
+  const fault = findSpecProblem(model.configs, check, investigation.begin('last'));
   if (fault?.broken === true) return { party: 'specification', reason: fault.reason };
   return undecided(
     'no property forbids or requires the step: the code omits it, the workload never ' +

@@ -16,6 +16,7 @@ import { failingScenario } from '../replay/play-scenario.ts';
 import { type Checks, checksOf, type Run, startRun } from '../replay/run.ts';
 import { shrink } from '../replay/shrink.ts';
 import { shrinkersOf } from '../replay/shrink-simplify.ts';
+import { type IsOver, until } from './investigation.ts';
 
 /** A run of the code that fails a check other than the comparison with the spec's actions. */
 export interface Consequence {
@@ -34,47 +35,59 @@ export function findConsequence(
   session: Session,
   checks: Checks,
   failing: Run,
+  isOver: IsOver,
 ): Consequence | undefined {
   const from = failing.steps;
   const clients: Checks = { ...checks, steps: false, invariants: false };
   return (
-    searchRuns(session, clients, from, continuations) ??
-    findInSeparateRun(session, checks.model) ??
-    searchRuns(session, { ...clients, invariants: true }, from, continuations)
+    searchRuns(session, clients, { from, numRuns: continuations, isOver }) ??
+    findInSeparateRun(session, checks.model, isOver) ??
+    searchRuns(session, { ...clients, invariants: true }, { from, numRuns: continuations, isOver })
   );
 }
 
 /** Runs the code from its initial world, always in the replay scope. A failure here cannot be the spec's fault. */
-export function findInSeparateRun(session: Session, model: Model): Consequence | undefined {
-  const { replay: scope, scenarios } = model;
+export function findInSeparateRun(
+  session: Session,
+  model: Model,
+  isOver: IsOver,
+): Consequence | undefined {
+  const { replay: scope, scenarios = [] } = model;
   const checks: Checks = { ...checksOf(model), steps: false, invariants: false };
   const initial = createWorld(scope.protocol, scope.options);
   const alone: Session = { ...session, scope, initial };
-  const failed = failingScenario(alone, checks, scenarios);
+  const failed = failingScenario(alone, checks, until(isOver, scenarios));
   return failed === undefined
-    ? searchRuns(alone, checks, [], freshRuns)
+    ? searchRuns(alone, checks, { from: [], numRuns: freshRuns, isOver })
     : { run: failed, start: 0 };
 }
 
-function searchRuns(
-  session: Session,
-  checks: Checks,
-  from: readonly Applied[],
-  numRuns: number,
-): Consequence | undefined {
+interface Runs {
+  /** The steps with which each run begins. */
+  readonly from: readonly Applied[];
+  readonly numRuns: number;
+  readonly isOver: IsOver;
+}
+
+function searchRuns(session: Session, checks: Checks, runs: Runs): Consequence | undefined {
+  const { from, numRuns, isOver } = runs;
+  if (isOver()) return undefined;
   const { scope } = session;
   const coverage = new Coverage();
-  for (const plan of fc.sample(plans(scope, checks.eventsMax), { seed: 1, numRuns })) {
+  for (const plan of until(
+    isOver,
+    fc.sample(plans(scope, checks.eventsMax), { seed: 1, numRuns }),
+  )) {
     const further = startRun(session, checks, from);
     for (const event of chosenEvents(scope, plan, further, coverage)) further.take(event);
     const run = further.finish(true);
     if (run.found !== undefined)
-      return { run: shorten(session, checks, from, run), start: from.length };
+      return { run: shorten(session, checks, runs, run), start: from.length };
   }
   return undefined;
 }
 
-function shorten(session: Session, checks: Checks, from: readonly Applied[], ended: Run): Run {
+function shorten(session: Session, checks: Checks, { from, isOver }: Runs, ended: Run): Run {
   const settles = ended.found?.kind === 'settled';
   const rerun = (events: readonly Event[]): Run => {
     const further = startRun(session, checks, from);
@@ -93,7 +106,7 @@ function shorten(session: Session, checks: Checks, from: readonly Applied[], end
     session,
     from.map(({ event }) => event),
   );
-  return rerun(shrink(first, again, shrinkers, triesMax).events);
+  return rerun(shrink(first, again, shrinkers, triesMax, isOver).events);
 }
 
 /** Describes the consequence, as the reason for blaming the code. */

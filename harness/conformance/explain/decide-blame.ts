@@ -10,7 +10,7 @@
  *    wrong.
  * 2. The implementation, if a property is violated by its step, by the rest of its run, by a separate run, or by the
  *    spec's steps from the resulting state.
- * 3. The mapping, if the spec allows this step under another name, or the mapping threw.
+ * 3. The mapping, if it gives every such step the same wrong name (misnamed-step.ts), or if it threw.
  * 4. Otherwise undecided: the spec may be stricter than its properties, or a property may be missing.
  *
  * If every step was allowed, the two sides agree. A violated invariant is then the specification's fault, because its
@@ -28,7 +28,9 @@ import { type Checks, type Run, runOnce } from '../replay/run.ts';
 import type { BlameSummary } from './blame.ts';
 import { type Consequence, describeConsequence, findConsequence } from './consequence.ts';
 import { type Finding, summaryOf } from './finding.ts';
-import { nearestSteps } from './nearest-steps.ts';
+import { type Investigation, type IsOver, until } from './investigation.ts';
+import { isAlwaysMisnamed } from './misnamed-step.ts';
+import { sameStep } from './nearest-steps.ts';
 import { ifDefined, searchViolation, statesMax } from './search-violation.ts';
 import { type CheckConfig, findSpecProblem, type SpecProblem } from './spec-self-check.ts';
 
@@ -37,26 +39,41 @@ export interface Blame extends BlameSummary {
   readonly consequence?: Consequence;
 }
 
-/** Lazy, because it takes about a second and is needed only if nothing else decides. */
-type LazySpecCheck = () => SpecProblem | undefined;
+/** What the searches for evidence may use. */
+export interface Means {
+  readonly check?: CheckConfig | undefined;
+  readonly investigation: Investigation;
+}
+
+/** The searches are lazy, because each takes seconds and is needed only if nothing else decides. */
+interface Searches {
+  readonly specProblem: () => SpecProblem | undefined;
+  readonly consequence: () => Consequence | undefined;
+  readonly begin: Investigation['begin'];
+}
 
 export function assignBlame(
   session: Session,
   checks: Checks,
   run: Run,
   found: Finding,
-  check?: CheckConfig,
+  { check, investigation }: Means,
 ): Blame {
   if (!hasSpecification(session.scope) && found.kind !== 'exception' && found.kind !== 'scenario')
     return { party: 'implementation', reason: 'the model has no specification to share the fault' };
-  const own = () => findSpecProblem(checks.model.configs, check);
+  const begin: Searches['begin'] = (search) => investigation.begin(search);
+  const searches: Searches = {
+    specProblem: () => findSpecProblem(checks.model.configs, check, begin('configurations')),
+    consequence: () => findConsequence(session, checks, run, begin('consequence')),
+    begin,
+  };
   const mistake = blameRecordMistake(session, checks, run);
   if (mistake !== undefined) return mistake;
   switch (found.kind) {
     case 'step':
-      return blameStep(session, checks, run, found, own);
+      return blameStep(session, run, found, searches);
     case 'initial':
-      return blameInitialState(session, checks, run, own);
+      return blameInitialState(searches);
     case 'invariant':
       return {
         party: 'specification',
@@ -65,11 +82,11 @@ export function assignBlame(
     case 'property':
       return {
         party: 'implementation',
-        reason: 'the property is about the code alone, and does not depend on the specification',
+        reason: 'the property is about the code alone',
       };
     case 'consistency':
     case 'condition':
-      return blameSharedFailure(session, checks, run);
+      return blameSharedFailure(session, checks, run, begin('last'));
     case 'settled':
       return {
         party: 'implementation',
@@ -88,9 +105,25 @@ export function assignBlame(
       };
     case 'exception':
       return found.error instanceof EvaluationError
-        ? blameEvaluationError(session, checks, run, own)
-        : { party: found.thrower, reason: `the ${found.thrower} threw ${found.error.name}` };
+        ? blameEvaluationError(session, run, searches)
+        : blameThrower(found, searches);
   }
+}
+
+/** A mapping may throw on a state that only wrong code reaches. */
+function blameThrower(
+  { thrower, error }: Extract<Finding, { kind: 'exception' }>,
+  searches: Searches,
+): Blame {
+  const reason = `the ${thrower} threw ${error.name}`;
+  const consequence = thrower === 'mapping' ? searches.consequence() : undefined;
+  if (consequence === undefined || consequence.run.found?.kind === 'exception')
+    return { party: thrower, reason };
+  return {
+    party: 'implementation',
+    reason: `${reason}; ${describeConsequence(consequence)}`,
+    consequence,
+  };
 }
 
 /** A record in place of a function can make every property look violated, so this is ruled out first. */
@@ -112,7 +145,7 @@ function blameRecordMistake(session: Session, checks: Checks, run: Run): Blame |
  * Blame for an inconsistent history of allowed steps. If it needs a crash, the code acknowledged something that was not
  * durable.
  */
-function blameSharedFailure(session: Session, checks: Checks, run: Run): Blame {
+function blameSharedFailure(session: Session, checks: Checks, run: Run, isOver: IsOver): Blame {
   const events = run.steps.slice(0, run.chosen).map(({ event }) => event);
   const withoutCrashes = events.filter(
     ({ type }) => !['crash', 'loseDisk', 'restart'].includes(type),
@@ -128,7 +161,7 @@ function blameSharedFailure(session: Session, checks: Checks, run: Run): Blame {
         'every step was allowed, and the run passes without the crash: an acknowledged operation was not durable',
     };
   }
-  const elsewhere = inOtherScenarios(session, checks);
+  const elsewhere = inOtherScenarios(session, checks, isOver);
   if (elsewhere !== undefined) {
     return {
       party: 'implementation',
@@ -144,32 +177,30 @@ function blameSharedFailure(session: Session, checks: Checks, run: Run): Blame {
 }
 
 /** The first failure in the model's scenarios, ignoring the client history. */
-function inOtherScenarios(session: Session, checks: Checks): string | undefined {
+function inOtherScenarios(session: Session, checks: Checks, isOver: IsOver): string | undefined {
   const others: Checks = { ...checks, object: undefined, condition: undefined };
-  const failing = failingScenario(session, others, checks.model.scenarios);
+  const failing = failingScenario(session, others, until(isOver, checks.model.scenarios ?? []));
   return failing && summaryOf(failing.found);
 }
 
 function blameStep(
   session: Session,
-  checks: Checks,
   run: Run,
   { forbidden, falsehood }: Extract<Finding, { kind: 'step' }>,
-  own: LazySpecCheck,
+  searches: Searches,
 ): Blame {
   const { spec } = session;
-  const { before, after } = forbidden;
-  const near = searchViolation(spec, before, statesMax);
+  const near = searchViolation(spec, forbidden.before, statesMax, searches.begin('nearbySteps'));
   if (near !== undefined) {
     return {
       party: 'specification',
       reason: `the specification alone violates ${near.broken} at depth ${near.depth} from the last state on which it agreed with the code`,
     };
   }
-  const consequence = findConsequence(session, checks, run);
-  const fault = isSeenByOthers(consequence) ? undefined : own();
+  const consequence = searches.consequence();
+  const fault = isSeenByOthers(consequence) ? undefined : searches.specProblem();
   if (fault?.broken === true) return { party: 'specification', reason: fault.reason };
-  const reason = evidenceAgainstCode(session, forbidden, consequence);
+  const reason = evidenceAgainstCode(session, forbidden, consequence, searches.begin('beyond'));
   if (reason !== undefined) {
     return {
       party: 'implementation',
@@ -177,12 +208,17 @@ function blameStep(
       ...(consequence === undefined ? {} : { consequence }),
     };
   }
-  const same = nearestSteps(spec, before, after)?.find(({ differing }) => differing.length === 0);
-  if (same !== undefined) {
-    return {
-      party: 'mapping',
-      reason: `the specification allows this step, but as ${same.text}`,
-    };
+  const same = sameStep(spec, forbidden);
+  const step = run.steps.at(-1);
+  if (same !== undefined && step !== undefined) {
+    const allowed = `the specification allows this step, but as ${same.text}`;
+    const misnamed = { step, forbidden, instead: same.action };
+    return !session.infers && isAlwaysMisnamed(session, misnamed, searches.begin('last'))
+      ? { party: 'mapping', reason: `${allowed}, and the mapping misnames every such step` }
+      : undecided(
+          `${allowed}: either the code takes the wrong action here, or the mapping misnames it`,
+          fault,
+        );
   }
   if (falsehood?.inNext !== undefined) {
     return undecided(
@@ -192,8 +228,7 @@ function blameStep(
     );
   }
   return undecided(
-    'bounded searches found no property that either side violates: the specification may be ' +
-      'stricter than its properties require, or a property may be missing. Check the false conjunct',
+    'neither side was found to violate a property: the specification may be too strict, or lack a property',
     fault,
   );
 }
@@ -215,6 +250,7 @@ function evidenceAgainstCode(
   session: Session,
   forbidden: Forbidden,
   consequence: Consequence | undefined,
+  isOver: IsOver,
 ): string | undefined {
   const { after } = forbidden;
   const broken = ifDefined(() => session.violatedInvariant(after));
@@ -222,7 +258,7 @@ function evidenceAgainstCode(
   const property = brokenByStep(session.spec, forbidden);
   if (property !== undefined) return `the step violates the property ${property}`;
   if (consequence !== undefined) return describeConsequence(consequence);
-  const beyond = searchViolation(session.spec, after, statesMax / 2);
+  const beyond = searchViolation(session.spec, after, statesMax / 2, isOver);
   if (beyond === undefined) return undefined;
   return `from the resulting state, the specification's steps violate ${beyond.broken} at depth ${beyond.depth}`;
 }
@@ -237,17 +273,12 @@ function brokenByStep(
 }
 
 /** Blame for an evaluation error: in the spec's own steps, or only in the state that the code reached. */
-function blameEvaluationError(
-  session: Session,
-  checks: Checks,
-  run: Run,
-  own: LazySpecCheck,
-): Blame {
+function blameEvaluationError(session: Session, run: Run, searches: Searches): Blame {
   // With hidden variables, a world does not determine the state from which the spec's own steps could be tried.
   if (session.infers)
     return specOrUndecided(
       'the specification cannot be evaluated in a state that matches the run',
-      own,
+      searches,
     );
   const before = run.steps.at(-1)?.before ?? session.initial;
   if (ifDefined(() => session.spec.successors(session.stateOf(before), statesMax)) === undefined) {
@@ -257,33 +288,30 @@ function blameEvaluationError(
   }
   const reason =
     'the specification can evaluate its own steps here, but not the state that the code reached';
-  const consequence = findConsequence(session, checks, run);
+  const consequence = searches.consequence();
   if (consequence !== undefined)
     return {
       party: 'implementation',
       reason: `${reason}; ${describeConsequence(consequence)}`,
       consequence,
     };
-  return specOrUndecided(reason, own);
+  return specOrUndecided(reason, searches);
 }
 
-function specOrUndecided(reason: string, own: LazySpecCheck): Blame {
-  const fault = own();
+function specOrUndecided(reason: string, searches: Searches): Blame {
+  const fault = searches.specProblem();
   return fault?.broken === true
     ? { party: 'specification', reason: fault.reason }
     : undecided(reason, fault);
 }
 
-function blameInitialState(session: Session, checks: Checks, run: Run, own: LazySpecCheck): Blame {
-  const consequence = findConsequence(session, checks, run);
+function blameInitialState(searches: Searches): Blame {
+  const consequence = searches.consequence();
   if (consequence !== undefined) {
     return { party: 'implementation', reason: describeConsequence(consequence), consequence };
   }
-  const fault = own();
-  if (fault?.broken === true) return { party: 'specification', reason: fault.reason };
-  return {
-    party: 'mapping',
-    reason:
-      'the code violates no property when run from its initial state, so the abstraction of that state is suspect',
-  };
+  return specOrUndecided(
+    'the code violates no property when run from its initial state: compare that state with its abstraction and with Init',
+    searches,
+  );
 }

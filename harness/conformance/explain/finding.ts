@@ -14,6 +14,7 @@ import { differingVariables } from '../mapping/difference.ts';
 import { whyNotBetween } from '../mapping/named-steps.ts';
 import type { Forbidden } from '../mapping/session.ts';
 import { placesIn } from '../mapping/stack-places.ts';
+import { ownConjunct } from './own-conjunct.ts';
 
 export type Finding = AnyFinding & {
   /** Set if a further mapping found it: its index in `Model.mappings`, and its module. */
@@ -30,6 +31,8 @@ type AnyFinding =
       readonly class: string;
       readonly forbidden: Forbidden;
       readonly falsehood: Falsehood | undefined;
+      /** The action's own conjunct, if `falsehood` lies inside a definition that it calls. */
+      readonly conjunct?: string | undefined;
       /** With hidden variables: the number of candidate states, and the result of each step that was tried. */
       readonly tried?: { readonly states: number; readonly attempts: readonly string[] };
     }
@@ -119,6 +122,7 @@ export function forbiddenStep(spec: Spec, forbidden: Forbidden): Finding {
     class: `step|${names}|${conjunct}`,
     forbidden,
     falsehood,
+    conjunct: falsehood && ownConjunct(spec, falsehood, action.name),
   };
 }
 
@@ -161,7 +165,7 @@ export function summaryOf(found: Finding): string {
 function plainSummaryOf(found: Finding): string {
   switch (found.kind) {
     case 'step':
-      return stepSummary(found.forbidden, found.falsehood);
+      return stepSummary(found);
     case 'initial':
       return 'the initial state of the code is not an initial state of the specification';
     case 'invariant':
@@ -183,14 +187,20 @@ function plainSummaryOf(found: Finding): string {
   }
 }
 
-function stepSummary({ actions, failing }: Forbidden, falsehood: Falsehood | undefined): string {
+function stepSummary(found: Extract<Finding, { kind: 'step' }>): string {
+  const { forbidden, falsehood, conjunct: own } = found;
+  const { actions, failing } = forbidden;
   const action = actions[failing];
   if (action === undefined) {
     return 'the mapping declares the event a stuttering step, but it changes the abstract state';
   }
-  const sequence = actions.length > 1 ? ` (action ${failing + 1} of ${showSequence(actions)})` : '';
-  const conjunct = falsehood === undefined ? '' : `: ${describeFalsehood(falsehood, action.name)}`;
-  return `the specification does not allow this step as ${inShort(action)}${sequence}${conjunct}`;
+  const sequence =
+    actions.length > 1
+      ? ` (action ${failing + 1} of ${actions.map(({ name }) => name).join(', ')})`
+      : '';
+  const why =
+    own === undefined ? falsehood && describeFalsehood(falsehood, action.name) : `${own} is false`;
+  return `the specification does not allow this step as ${inShort(action)}${sequence}${why === undefined ? '' : `: ${why}`}`;
 }
 
 /** Truncates long arguments for the summary. The report shows them in full. */

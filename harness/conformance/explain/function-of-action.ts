@@ -14,11 +14,13 @@ import { type SourcePlace, type Sources, taggedFunctions } from './spec-tags.ts'
 /** Finds the function for an action. `node` is the node that took the step. */
 export type FunctionOf = (action: string, node?: NodeId) => SourcePlace | undefined;
 
+/** One failure is reported several times while it shrinks. */
+const knownFiles = new WeakMap<Session, ReadonlyMap<NodeId, ReadonlySet<string>>>();
+
 /** Functions tagged with the mapping's own module take precedence. */
 export function functionFinder(sources: Sources | undefined, session: Session): FunctionOf {
   const { module } = session.mapping;
   let places: ReturnType<typeof taggedFunctions> | undefined;
-  let files: ReadonlyMap<NodeId, ReadonlySet<string>> | undefined;
   const candidatesOf = (action: string): readonly SourcePlace[] => {
     places ??= taggedFunctions(sources?.() ?? []);
     const all = places.get(action) ?? [];
@@ -28,8 +30,9 @@ export function functionFinder(sources: Sources | undefined, session: Session): 
   return (action, node) => {
     const candidates = candidatesOf(action);
     if (candidates.length < 2 || node === undefined) return candidates[0];
-    files ??= filesOfNodes(session, candidatesOf);
-    return candidates.find(({ file }) => files?.get(node)?.has(file) === true) ?? candidates[0];
+    const files = knownFiles.get(session) ?? filesOfNodes(session, candidatesOf);
+    knownFiles.set(session, files);
+    return candidates.find(({ file }) => files.get(node)?.has(file) === true) ?? candidates[0];
   };
 }
 

@@ -2,6 +2,7 @@
 import type { Spec, State } from '../../tla/spec.ts';
 import { showAction } from '../mapping/dictionary.ts';
 import { differences, differingVariables } from '../mapping/difference.ts';
+import type { Forbidden } from '../mapping/session.ts';
 import { ifDefined } from './search-violation.ts';
 
 export interface Neighbour {
@@ -15,6 +16,17 @@ export interface Neighbour {
 
 /** The number of successors examined. With more, the closest one is unlikely to be useful. */
 const successorsMax = 5_000;
+
+/** The step of the spec that leads to the same state as the forbidden one, if there is one. */
+export function sameStep(
+  spec: Spec,
+  { before, after }: Forbidden,
+): Pick<Neighbour, 'text' | 'action'> | undefined {
+  const same = ifDefined(() => spec.successors(before, successorsMax))?.find(
+    ({ state }) => differingVariables(spec, state, after).length === 0,
+  );
+  return same && { text: showAction({ name: same.action, args: same.args }), action: same.action };
+}
 
 /**
  * The spec's steps from `before`, sorted by the number of variables, then of paths, that differ from `after`. Undefined

@@ -2,6 +2,7 @@
 import { EvaluationError } from '../../tla/diagnostic.ts';
 import type { Spec, State } from '../../tla/spec.ts';
 import { codeOf } from '../../tla/values/intern.ts';
+import type { IsOver } from './investigation.ts';
 
 /** The budget of a search, in states. */
 export const statesMax = 4_000;
@@ -21,6 +22,7 @@ export function searchViolation(
   spec: Spec,
   from: State,
   limit: number,
+  isOver: IsOver,
 ): { readonly broken: string; readonly depth: number } | undefined {
   const key = (state: State) => state.map(codeOf).join();
   const seen = new Set([key(from)]);
@@ -28,7 +30,7 @@ export function searchViolation(
   for (let depth = 1; frontier.length > 0 && seen.size < limit; depth++) {
     const next: State[] = [];
     for (const state of frontier) {
-      if (seen.size >= limit) break;
+      if (seen.size >= limit || isOver()) break;
       for (const successor of ifDefined(() => spec.successors(state, limit)) ?? []) {
         const stepwise = ifDefined(() => spec.violatedStep(state, successor.state));
         if (stepwise !== undefined) return { broken: stepwise, depth };

@@ -5,6 +5,7 @@
 import { differencesFrom } from '../expectation.ts';
 import type { ModelConfig } from '../model.ts';
 import type { CheckResult } from '../result.ts';
+import { type IsOver, until } from './investigation.ts';
 
 /** Checks one configuration of the model, up to `statesMax` states. Returns undefined if the file is missing. */
 export type CheckConfig = (config: string, statesMax: number) => CheckResult | undefined;
@@ -29,11 +30,12 @@ const statesMax = 20_000;
 export function findSpecProblem(
   configs: readonly ModelConfig[],
   check: CheckConfig | undefined,
+  isOver: IsOver = () => false,
 ): SpecProblem | undefined {
   if (check === undefined) return undefined;
   let left = generatedMax;
   let changed: SpecProblem | undefined;
-  for (const config of smallestFirst(configs)) {
+  for (const config of until(isOver, smallestFirst(configs))) {
     if (left < sizeOf(config)) continue;
     const result = check(config.file, statesMax);
     if (result === undefined) continue;

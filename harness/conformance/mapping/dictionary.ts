@@ -60,7 +60,8 @@ function callMapping<T>(what: string, compute: () => T, Wrapper = MappingError):
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const [place] = placesIn(error);
-    const where = place === undefined ? '' : ` at ${place}`;
+    // A place in the bundled program would mean nothing to the reader.
+    const where = place === undefined || place.includes('/lockstep.cjs:') ? '' : ` at ${place}`;
     throw new Wrapper(`${what} threw ${error.name}${where}: ${error.message}`, {
       cause: error,
     });

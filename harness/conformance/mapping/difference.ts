@@ -24,12 +24,15 @@ export interface Difference {
 /**
  * All innermost paths at which the states differ. Sets are shown by the elements added to and removed from the first.
  */
-export function differences(spec: Spec, states: readonly State[]): readonly Difference[] {
+export function differences(
+  spec: Spec,
+  states: readonly State[],
+  showSets: ShowSets = setTexts,
+): readonly Difference[] {
   return spec.variables.flatMap((variable, index) => {
     const found: Difference[] = [];
     collect(
-      variable,
-      variable,
+      { variable, path: variable, showSets },
       states.map((state) => state[index] as Value),
       found,
     );
@@ -38,9 +41,13 @@ export function differences(spec: Spec, states: readonly State[]): readonly Diff
 }
 
 /** The same for two values. `path` is relative to the value, such as `[s1].term`. */
-export function placesApart(a: Value, b: Value): readonly Difference[] {
+export function placesApart(
+  a: Value,
+  b: Value,
+  showSets: ShowSets = setTexts,
+): readonly Difference[] {
   const found: Difference[] = [];
-  collect('', '', [a, b], found);
+  collect({ variable: '', path: '', showSets }, [a, b], found);
   return found;
 }
 
@@ -50,8 +57,7 @@ export function differingVariables(spec: Spec, a: State, b: State): readonly str
 }
 
 function collect(
-  variable: string,
-  path: string,
+  { variable, path, showSets }: { variable: string; path: string; showSets: ShowSets },
   values: readonly Value[],
   found: Difference[],
 ): void {
@@ -60,12 +66,12 @@ function collect(
   if (sameDomain(values)) {
     for (let i = 0; i < imagesOf(first as never).length; i++) {
       const images = values.map((value) => imagesOf(value as never)[i] as Value);
-      collect(variable, `${path}${step(first, i)}`, images, found);
+      collect({ variable, path: `${path}${step(first, i)}`, showSets }, images, found);
     }
     return;
   }
   const sets = values.filter(isEnumerated);
-  const texts = sets.length === values.length ? setTexts(sets) : values.map(show);
+  const texts = sets.length === values.length ? showSets(sets) : values.map(show);
   found.push({ variable, path, values: texts });
 }
 
@@ -89,6 +95,16 @@ function step(value: Value, i: number): string {
 
 function isEnumerated(value: Value): value is SetValue {
   return typeof value === 'object' && value.tag === Tag.set;
+}
+
+type ShowSets = (sets: readonly SetValue[]) => readonly string[];
+
+/** Shows each set with `...` in place of the elements that all of them have. */
+export function withoutCommon(sets: readonly SetValue[]): readonly string[] {
+  return sets.map(({ items }) => {
+    const own = items.filter((item) => sets.some((other) => !other.items.includes(item)));
+    return `{${[...own.map(show), ...(own.length < items.length ? ['...'] : [])].join(', ')}}`;
+  });
 }
 
 // Message sets grow to dozens of records, so only the added and removed ones are shown.

@@ -1,10 +1,14 @@
 /** Checks the properties of single nodes in simulated runs: node invariants, step properties and compaction. */
 import type { NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
+import { showValue } from '../../simulation/describe.ts';
 import { filesOf } from '../../simulation/disk.ts';
 import type { World } from '../../simulation/world.ts';
 import { type CompactionRule, compactionProblem } from '../compaction.ts';
+import { comparisonLines, forgetComparison } from '../compared.ts';
+import { dataDifferences } from '../data-difference.ts';
 import { type Finding, violatedProperty } from '../explain/finding.ts';
+import { cut } from '../explain/text.ts';
 import { callModel } from '../mapping/dictionary.ts';
 import type { Model } from '../model.ts';
 import type { NodeStep } from '../step-property.ts';
@@ -51,13 +55,32 @@ export function checkNodeStep(
     callModel(`the step property '${name}'`, () => {
       if (!appliesTo(step)) return undefined;
       onApplied?.(name);
+      forgetComparison();
       const result = holds(step);
       if (result === true) return undefined;
       const why = typeof result === 'string' && result !== '' ? `: ${result}` : '';
-      return violatedProperty(name, `a step of ${node} violates '${name}'${why}`);
+      const compared = comparisonLines();
+      const details = compared.length > 0 || why !== '' ? compared : changeLines(step);
+      return violatedProperty(name, `a step of ${node} violates '${name}'${why}`, details);
     }),
   );
   return found ?? checkNode(model, after, node, onApplied);
+}
+
+const changesMax = 4;
+const valueMax = 30;
+
+/** For a property that gives no reason: the first changes of the node's state. */
+function changeLines({ before, after }: NodeStep): readonly string[] {
+  const lines: string[] = [];
+  for (const { path, values } of dataDifferences(before, after, 'state')) {
+    if (lines.length === changesMax) break;
+    const [was, is] = values.map((value) =>
+      value === undefined ? 'absent' : cut(showValue(value), valueMax),
+    );
+    lines.push(`${path}: ${was} before, ${is} after`);
+  }
+  return lines.length === 0 ? ['The state did not change.'] : lines;
 }
 
 function checkNode(
@@ -72,9 +95,14 @@ function checkNode(
     callModel(`the invariant '${name}'`, () => {
       if (appliesTo?.(state, node) === false) return undefined;
       onApplied?.(name);
+      forgetComparison();
       const problem = violation(state, node);
       if (problem === undefined) return undefined;
-      return violatedProperty(name, `the state of ${node} violates '${name}': ${problem}`);
+      return violatedProperty(
+        name,
+        `the state of ${node} violates '${name}': ${problem}`,
+        comparisonLines(),
+      );
     }),
   );
 }

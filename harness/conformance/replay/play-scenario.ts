@@ -17,7 +17,7 @@ export type Failing = Run & { readonly found: Finding };
 export function failingScenario(
   session: Session,
   checks: Checks,
-  scenarios: readonly Scenario[] = [],
+  scenarios: Iterable<Scenario> = [],
   onRun?: (run: Run) => void,
 ): Failing | undefined {
   for (const scenario of scenarios) {

@@ -1,14 +1,16 @@
 /**
  * Replay: random histories of the code. Each step is checked against the spec, and the client history at the end. A
- * failure is shrunk to a minimal event list, which is plain data and can be replayed anywhere. No limit depends on a
- * clock, so the same seed gives the same histories and result on every machine.
+ * failure is shrunk to a minimal event list, which is plain data and can be replayed anywhere. Only an investigation
+ * has a time limit, so the same seed gives the same histories and verdict on every machine.
  */
 import fc from 'fast-check';
 import type { Event } from '../../simulation/event.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { activate } from '../../tla/variants.ts';
 import {
+  begin,
   eventListOf,
+  offerRun,
   type ReportOptions,
   reportRun,
   verdictOfFailure,
@@ -146,8 +148,12 @@ function searchVaried(
     if (++done % 16 === 0) options.onProgress?.({ done, total: before + total, unit: 'histories' });
     if (run.unjudged !== undefined) unjudged += 1;
     if (run.found !== undefined) {
+      const isOver = begin(options, 'setting');
+      offerRun(staged, options);
       const simple =
-        options.shrinkTriesMax === 0 ? staged : shrinkVariation(model, spec, staged, asked);
+        options.shrinkTriesMax === 0
+          ? staged
+          : shrinkVariation(model, spec, staged, { ...asked, isOver });
       const failure = shrinkAndReport(simple.session, simple.checks, simple.run, options);
       return { failure: { ...failure, ...simple.checks.model.replay.variation }, unjudged };
     }
@@ -266,13 +272,19 @@ export function shrinkAndReport(
   shown: Run,
   options: ReportOptions & Pick<ReplayOptions, 'shrinkTriesMax'>,
 ): Failure {
+  // These failures decide the side at fault by themselves, so shrinking gets all the time.
+  const isPlain = ['property', 'invariant', 'settled'].includes(shown.found?.kind ?? '');
+  const isOver = begin(options, 'events', isPlain ? 1 : undefined);
+  offerRun({ session, checks, run: shown }, options);
   const failing = uncut(session, checks, shown) ?? shown;
   const target = (failing.found as Finding).class;
   let settles = failing.found?.kind === 'settled';
   const again = (events: readonly Event[]): readonly Event[] | undefined => {
     if (failing.world.clock && lacksClock(session.scope.clock, events)) return undefined;
     const run = runOnce(session, checks, events, settles);
-    return run.found?.class === target ? eventListOf(run) : undefined;
+    if (run.found?.class !== target) return undefined;
+    offerRun({ session, checks, run }, options);
+    return eventListOf(run);
   };
   let first = again(eventListOf(failing));
   if (first === undefined) {
@@ -282,11 +294,14 @@ export function shrinkAndReport(
   }
   if (first === undefined) return reportUnrepeatable(session, failing, options);
   const triesMax = options.shrinkTriesMax ?? eventTriesMax;
-  const { events } = shrink(first, again, shrinkersOf(session), triesMax);
+  const { events } = shrink(first, again, shrinkersOf(session), triesMax, isOver);
   const run = runOnce(session, checks, events, settles);
   const { found } = run;
   if (found === undefined) return reportUnrepeatable(session, failing, options);
-  return reportRun(session, checks, { ...run, found }, options);
+  const failure = reportRun(session, checks, { ...run, found }, options);
+  const { investigation } = options;
+  if (investigation?.hasStopped('events') !== true) return failure;
+  return { ...failure, unshrunk: investigation.seconds === 0 ? 'skipped' : 'unfinished' };
 }
 
 /**

@@ -1,5 +1,7 @@
 /** Searches the random histories of the fixed replay scope for a failure, and lets fast-check shrink its plan. */
 import fc from 'fast-check';
+import { begin, offerRun, type ReportOptions } from '../explain/failure.ts';
+import type { IsOver } from '../explain/investigation.ts';
 import type { Failure, OnProgress } from '../result.ts';
 import { type BeforeHistory, Coverage } from './coverage.ts';
 import { type Plan, plans } from './plan.ts';
@@ -33,7 +35,7 @@ const othersMax = 100;
 export function searchFailure(
   stage: Stage,
   onRun: (stage: Stage, run: Played) => void,
-  options: SearchOptions,
+  options: SearchOptions & ReportOptions,
   seed: number,
 ): Search {
   const { session, checks } = stage;
@@ -46,6 +48,7 @@ export function searchFailure(
   let unjudged = 0;
   let done = 0;
   let tries = 0;
+  let isOver: IsOver = () => false;
   /**
    * The coverage of all passing histories, so that a plan being shrunk starts from the same coverage as the failing
    * one.
@@ -70,6 +73,8 @@ export function searchFailure(
     if (run.unjudged !== undefined) unjudged += 1;
     if (run.found !== undefined) {
       failing = run;
+      isOver = begin(options, 'plan');
+      offerRun({ ...stage, run }, options);
       return false;
     }
     covered = coverage;
@@ -81,7 +86,9 @@ export function searchFailure(
   const failsAlike = (plan: Plan, known: Run): boolean => {
     const run = play(session, checks, { plan, coverage: new Coverage(covered) }, showsLate(known));
     if (run.found?.class !== known.found?.class) return false;
-    if (run.steps.length <= known.steps.length) failing = run;
+    if (run.steps.length > known.steps.length) return true;
+    failing = run;
+    offerRun({ ...stage, run }, options);
     return true;
   };
   const attempt = (plan: Plan): boolean => {
@@ -89,7 +96,7 @@ export function searchFailure(
     if (hidden !== undefined || thrown.length > 0) return true;
     try {
       if (failing === undefined) return holds(plan);
-      return ++tries > triesMax || !failsAlike(plan, failing);
+      return ++tries > triesMax || isOver() || !failsAlike(plan, failing);
     } catch (error) {
       if (failing === undefined) thrown.push(error);
       return true;
@@ -101,6 +108,7 @@ export function searchFailure(
   // Removing events cannot turn a second request into a first one. A new, shorter history may reach the failure sooner.
   tries = 0;
   for (let other = 1; failing !== undefined && other <= Math.min(triesMax, othersMax); other++) {
+    if (isOver()) break;
     const shorter = plans(session.scope, Math.max(1, failing.chosen));
     for (const plan of fc.sample(shorter, { seed: other, numRuns: 1 })) attempt(plan);
   }

@@ -14,20 +14,21 @@ export type Simpler = (events: readonly Event[]) => Iterable<readonly Event[]>;
 export interface Shrunk {
   readonly events: readonly Event[];
   readonly tries: number;
-  /** No single event can be removed, and no simpler list fails. False if the tries ran out first. */
+  /** No single event can be removed, and no simpler list fails. False if the tries or the time ran out first. */
   readonly minimal: boolean;
 }
 
-/** Shrinks `events`, which must fail, within `triesMax` tries. The candidates of `coarse` are tried first. */
+/** Shrinks `events`, which must fail, within `triesMax` tries and until `isOver`. The candidates of `coarse` are tried first. */
 export function shrink(
   events: readonly Event[],
   again: Try,
   { coarse, simpler }: { readonly coarse: Simpler; readonly simpler: Simpler },
   triesMax: number,
+  isOver: () => boolean = () => false,
 ): Shrunk {
   let tries = 0;
   const attempt: Try = (candidate) => {
-    if (tries >= triesMax) return undefined;
+    if (tries >= triesMax || isOver()) return undefined;
     tries += 1;
     return again(candidate);
   };
@@ -36,7 +37,8 @@ export function shrink(
     const without = removeWholes(current, attempt, coarse);
     const removed = removeOneByOne(removeChunks(without, attempt), attempt);
     const simplified = simplify(removed, attempt, simpler);
-    if (simplified === removed) return { events: removed, tries, minimal: tries < triesMax };
+    if (simplified === removed)
+      return { events: removed, tries, minimal: tries < triesMax && !isOver() };
     current = simplified;
   }
 }

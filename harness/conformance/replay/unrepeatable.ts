@@ -33,9 +33,9 @@ export function reportUnrepeatable(session: Session, run: Run, options: ReportOp
   const functionOf = functionFinder(options.sources, session);
   const story = [
     `${summary}.`,
+    `The code is not at fault: ${reason}.`,
     ...(found.kind === 'condition' ? [found.words] : []),
     eventLines(session, run, { functionOf, isWhole: false }).join('\n'),
-    `The code is not at fault: ${reason}.`,
   ].join('\n\n');
   const guilty = { party: 'undecided', reason } as const;
   return { kind: 'inconsistent check', name: found.name, summary, story, events, guilty };

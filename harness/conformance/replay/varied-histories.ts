@@ -7,6 +7,7 @@ import { sameData } from '../../simulation/same.ts';
 import { createWorld } from '../../simulation/start.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { eventListOf } from '../explain/failure.ts';
+import type { IsOver } from '../explain/investigation.ts';
 import { callModel, MappingError, ModelError } from '../mapping/dictionary.ts';
 import { createSessionCache, type Session, type SessionCache } from '../mapping/session.ts';
 import type { Model } from '../model.ts';
@@ -140,12 +141,13 @@ export function shrinkVariation(
   model: Model,
   spec: Spec,
   failing: Staged,
-  options: Pick<VariedOptions, 'seed' | 'count' | 'cache'>,
+  options: Pick<VariedOptions, 'seed' | 'count' | 'cache'> & { readonly isOver: IsOver },
 ): Staged {
+  const { cache, isOver } = options;
   let best = failing;
   const current = (): Variation => best.checks.model.replay.variation ?? {};
   const failsIn = (variation: () => Variation): boolean => {
-    const found = sameFailure(model, spec, { known: best.run, variation, cache: options.cache });
+    const found = sameFailure(model, spec, { known: best.run, variation, cache, isOver });
     best = found ?? best;
     return found !== undefined;
   };
@@ -159,7 +161,7 @@ export function shrinkVariation(
       tries = 0;
       return false;
     }
-    if (++tries > settingsMax) return true;
+    if (++tries > settingsMax || isOver()) return true;
     return !failsIn(() => {
       const setting = asJson(draw.setting);
       const { down } = current();
@@ -177,14 +179,15 @@ interface Attempt {
   readonly known: Run;
   readonly variation: () => Variation;
   readonly cache: SessionCache | undefined;
+  readonly isOver: IsOver;
 }
 
-function sameFailure(model: Model, spec: Spec, { known, variation, cache }: Attempt) {
+function sameFailure(model: Model, spec: Spec, { known, variation, cache, isOver }: Attempt) {
   try {
     const varied = inVariation(model, variation());
     const { session, checks } = stageOf(varied, spec, cache);
     const coverage = new Coverage();
-    for (let seed = 0; seed <= historiesPerSetting; seed++) {
+    for (let seed = 0; seed <= historiesPerSetting && !isOver(); seed++) {
       const run =
         seed === 0
           ? runEvents(session, checks, eventListOf(known))

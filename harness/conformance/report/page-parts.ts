@@ -18,7 +18,7 @@ function part(
 }
 
 export function soakPart(result: SoakResult, isOpen: boolean): Markup {
-  const { runs, successes, bounds, failures, shortfalls, notChecked } = result;
+  const { runs, successes, bounds, shortfalls, notChecked } = result;
   const words = `${count(successes)} successes in ${count(runs)} long runs under load and faults`;
   const rows = bounds.map(
     ({ name, status, measured, limit, reason }) =>
@@ -30,7 +30,6 @@ export function soakPart(result: SoakResult, isOpen: boolean): Markup {
 <tbody>${rows}</tbody></table></div>`,
     ...notChecked.map((text) => markup`<p>Not checked: ${text}</p>`),
     ...shortfalls.map((text) => markup`<p><strong>${text}</strong></p>`),
-    ...failures.map(({ report }) => foldedText(report)),
   );
 }
 

@@ -1,12 +1,15 @@
 /**
- * Results as one self-contained HTML page: the table of verdicts, then a section for each protocol. Failures come first
- * (report, space-time diagram, client history), and passing parts are collapsed. The page is built from the plain
+ * Results as one self-contained HTML page: the table of verdicts, then a section for each protocol. Its first failure comes
+ * first, in the order of the terminal's report, and the rest is collapsed. The page is built from the plain
  * results alone, and all text from a protocol is escaped.
  */
 import { isAsExpected } from '../expectation.ts';
+import { sentence } from '../explain/text.ts';
 import { noSpecificationRemark } from '../no-specification.ts';
 import type { Failure, Verdict } from '../result.ts';
+import type { SoakFailure } from '../soak/soak-result.ts';
 import type { ProtocolResult, VerifyResult } from '../verify-result.ts';
+import { briefReport, causeOf, failuresOf, furtherFailure } from './brief.ts';
 import { byTopic } from './by-topic.ts';
 import { foldedText } from './folded-text.ts';
 import { type Markup, markup } from './markup.ts';
@@ -78,34 +81,38 @@ function section(
   { diagram, isAlone }: { readonly diagram: string; readonly isAlone: boolean },
 ): Markup {
   const { name, topic, verdict, check, replay, refine, drive, soak, mutants } = protocol;
-  const failures = [replay.failure, refine.failure, drive?.failure].filter(
-    (failure) => failure !== undefined,
-  );
+  const [first, ...others] = failuresOf(protocol);
   const again = about.reproduce.get(name);
   const stage = about.stages?.get(name);
   const ifRan = (part: string, shown: Markup) => (protocol.omitted?.includes(part) ? '' : shown);
-  const isOpen = (part: { readonly verdict: Verdict }) => isAlone || part.verdict !== 'ok';
+  const next = markup`${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
+${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}`;
+  const isOpen = (part: { readonly verdict: Verdict }) =>
+    first === undefined && (isAlone || part.verdict !== 'ok');
   return markup`<section id="${name}" ${filtered(protocol)}><h2>${name} ${badge(verdict)} <small>${topic}</small></h2>${protocol.omitted === undefined ? '' : markup`<p>${noSpecificationRemark}</p>`}
 <p class="links">${Object.entries(about.links?.get(name) ?? {}).map(([text, href]) => markup`<a href="${href}">${text}</a>`)}</p>
-${again === undefined ? '' : markup`<p class="again">Reproduce with: <code>${again}</code></p>`}
-${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failure, with specification and code side by side</a></p>`}
-${failures.map((failure, i) => failurePart(failure, `${diagram}-${i}`))}
-${ifRan('check', checkPart(check, isAlone || check.length === 0 || !check.every(isAsExpected)))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
+${first === undefined ? next : failurePart(first.failure, `${diagram}-0`, next)}
+${first && others.map((other, i) => markup`<details><summary>${furtherFailure(other, first)}</summary>${failurePart(other.failure, `${diagram}-${i + 1}`)}</details>`)}
+${ifRan('check', checkPart(check, (isAlone && first === undefined) || check.length === 0 || !check.every(isAsExpected)))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
 ${ifRan('refine', refinePart(refine, isOpen(refine)))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${ifRan('mutants', mutantsPart(mutants, isOpen(mutants)))}</section>`;
 }
 
-function failurePart(failure: Failure, id: string): Markup {
-  const { summary, guilty, scene, story, whole, page, at } = failure;
-  return markup`<article class="failure"><h3>${capital(summary)}</h3>
-${at === undefined ? '' : markup`<p>False at <code>${at.file}:${at.line}</code></p>`}
-${guilty === undefined ? '' : markup`<p class="guilty">Likely at fault: <strong>${guilty.party}</strong>. ${capital(guilty.reason)}.</p>`}
+/** What went wrong, the run, the side at fault, `next`, and then the collapsed details. */
+function failurePart(failure: Failure | SoakFailure, id: string, next?: Markup): Markup {
+  const head = markup`<article class="failure"><h3>${sentence(failure.summary).slice(0, -1)}</h3>`;
+  const details = (text: string, more?: Markup): Markup =>
+    markup`${next}<details><summary>The whole report</summary>${foldedText(text)}${more}</details></article>`;
+  if ('report' in failure)
+    return markup`${head}${foldedText(briefReport(failure))}${details(failure.report)}`;
+  const { guilty, scene, story, whole, page, outline } = failure;
+  const text =
+    outline === undefined
+      ? briefReport(failure)
+      : [...causeOf(failure), ...(scene === undefined ? outline.run : [])].join('\n');
+  return markup`${head}${text === '' ? '' : foldedText(text)}
 ${scene === undefined ? '' : markup`<div class="scroll tall">${spaceTime(scene, id)}</div>`}
-${page === undefined ? '' : markup`<iframe title="client history" srcdoc="${page}"></iframe>`}
-${foldedText(whole ?? story)}</article>`;
-}
-
-function capital(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+${guilty === undefined ? '' : markup`<p class="guilty">Likely at fault: <strong>${guilty.party}</strong>. ${sentence(guilty.reason)}</p>`}
+${details(whole ?? story, page === undefined ? undefined : markup`<iframe title="client history" srcdoc="${page}"></iframe>`)}`;
 }
 
 function samplePart({ replay: { sample } }: ProtocolResult, diagram: string): Markup | undefined {

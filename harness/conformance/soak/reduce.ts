@@ -1,4 +1,5 @@
 /** Simplifies a failing run: drops fault phases and kinds of faults as long as the same bound is violated. */
+import type { IsOver } from '../explain/investigation.ts';
 import { performRun } from './phases.ts';
 import type { Plan } from './plan.ts';
 import type { Violation } from './session.ts';
@@ -11,12 +12,12 @@ export interface Failing {
 /** No further attempt begins after this many events. */
 const eventsMax = 60_000;
 
-export function reduce(failing: Failing): Failing {
+export function reduce(failing: Failing, isOver: IsOver): Failing {
   const { name } = failing.violation;
   let best = failing;
   let events = 0;
   const attempt = (change: Partial<Plan>): void => {
-    if (events > eventsMax) return;
+    if (events > eventsMax || isOver()) return;
     const plan = { ...best.plan, ...change };
     const { session } = performRun(plan, { stopsAt: (violated) => violated === name });
     events += session.driver.events;

@@ -2,6 +2,7 @@
  * The soak: long simulated runs on an exact clock, under steady load and lasting faults, against the bounds that the
  * model states. It finds faults of progress and of cost. It needs no specification. See docs/soak.md.
  */
+import type { Investigation } from '../explain/investigation.ts';
 import type { Model } from '../model.ts';
 import { defaultSeed } from '../replay/replay.ts';
 import { roundsMax } from '../replay/rounds.ts';
@@ -29,6 +30,8 @@ export interface SoakOptions {
   /** Stop at the first violation, and do not reduce it. */
   readonly failFast?: boolean | undefined;
   readonly onProgress?: OnProgress | undefined;
+  /** Limits the time for reducing the failures, and shows the first one at once. */
+  readonly investigation?: Investigation | undefined;
 }
 
 const thoroughFactor = 3;
@@ -54,8 +57,9 @@ export function soakModel(
   if (soak === undefined) throw new SoakError(`the model of ${model.name} has no \`soak\``);
   validateScope(soak);
   const factor = options.thorough === true ? thoroughFactor : 1;
-  const { seed = defaultSeed, scale = factor, runs = factor * defaultRuns(soak) } = options;
-  const { run: only, failFast = false, onProgress } = options;
+  const scale = scaleOf(options);
+  const { seed = defaultSeed, runs = factor * defaultRuns(soak) } = options;
+  const { run: only, failFast = false, onProgress, investigation } = options;
   if (!(scale > 0 && Number.isFinite(scale) && runs >= 1))
     throw new SoakError('a soak needs at least one run and a positive scale');
   const soaked = { ...model, soak };
@@ -72,11 +76,14 @@ export function soakModel(
     const plan = planOf(soaked, { seed, run: only ?? done, scale });
     const run = performRun(plan, { stopsAt: () => failFast });
     summary.add(run);
-    for (const [name, violation] of run.session.violations)
+    for (const [name, violation] of run.session.violations) {
+      if (failing.size === 0) investigation?.offer(() => failureOf({ plan, violation }, plan));
       if (!failing.has(name)) failing.set(name, { plan, violation });
+    }
   }
+  const isOver = investigation?.begin('last') ?? (() => false);
   const failures = [...failing.values()].map((found, index) =>
-    failureOf(failFast || index >= reducedMax ? found : reduce(found), found.plan),
+    failureOf(failFast || index >= reducedMax ? found : reduce(found, isOver), found.plan),
   );
   const unknowns = summary.unknowns();
   // A violation may end a run early, which says nothing about the load.
@@ -91,6 +98,11 @@ export function soakModel(
     failures,
     seconds: (performance.now() - begun) / 1000,
   };
+}
+
+/** The factor on the length of the phases. */
+export function scaleOf({ scale, thorough }: SoakOptions): number {
+  return scale ?? (thorough === true ? thoroughFactor : 1);
 }
 
 /** The first verdict that has a reason. */

@@ -1,7 +1,9 @@
 /** The properties that a soak checks after every step: invariants, step properties, timed properties and compaction. */
+
 import type { NodeId } from '../../../impl/protocol.ts';
 import { filesOf } from '../../simulation/disk.ts';
 import { compactionProblem } from '../compaction.ts';
+import { comparisonLines, forgetComparison } from '../compared.ts';
 import { type NodeInvariant, violatedNodeInvariant } from '../node-invariant.ts';
 import type { StepProperty } from '../step-property.ts';
 import type { TimedObserver, TimedProperty, TimedStep } from '../timed/timed-property.ts';
@@ -117,7 +119,8 @@ export class StepChecks {
     for (const { name, appliesTo } of this.#invariants)
       if (!this.#applied.has(name) && appliesTo?.(state, node) !== false) this.#applied.add(name);
     const violated = violatedNodeInvariant(this.#invariants, state, node);
-    if (violated !== undefined) this.#onViolation(violated.name, violated.problem, node);
+    if (violated !== undefined)
+      this.#onViolation(violated.name, withValues(violated.problem), node);
   }
 
   #checkStep({ node, event, effects, before, after }: TimedStep): void {
@@ -136,8 +139,13 @@ export class StepChecks {
     for (const { name, appliesTo, holds } of this.#stepProperties) {
       if (!appliesTo(step)) continue;
       this.#applied.add(name);
+      forgetComparison();
       const result = holds(step);
-      if (result !== true) this.#onViolation(name, result || 'it does not hold', node);
+      if (result !== true) this.#onViolation(name, withValues(result || 'it does not hold'), node);
     }
   }
+}
+
+function withValues(problem: string): string {
+  return [problem, ...comparisonLines()].join('\n');
 }

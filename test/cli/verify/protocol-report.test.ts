@@ -40,7 +40,7 @@ test('the summary line names the cached parts and counts the cached mutants', ()
   const mutants = {
     ...lamp.mutants,
     automatic: { cached: 1_200, misjudged: [] },
-  } as typeof lamp.mutants;
+  } as unknown as typeof lamp.mutants;
   expect(protocolLines({ ...lamp, kept, mutants }, false)).toEqual([
     '[ok] lamp  7.10 s  cached: check, replay (2030-01-01 10:20 UTC), 1,200 automatic mutants',
   ]);
@@ -63,13 +63,9 @@ const failure: Failure = {
   events: [{ type: 'heal' }],
 };
 
-test('a failure shows its summary, then its report, with control characters escaped', () => {
+test('a part shows the whole report of its failure, with control characters escaped', () => {
   const text = partLines('replay', { ...lamp.replay, verdict: 'violation', failure });
-  expect(text.slice(-3)).toEqual([
-    '           Switch is not allowed',
-    '             one',
-    '             two\\x1b[2J',
-  ]);
+  expect(text.slice(-3)).toEqual(['', '           one', '           two\\x1b[2J']);
 });
 
 test('gaps are reported: shortfalls, spec edges, mutants that survive', () => {

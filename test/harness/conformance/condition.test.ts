@@ -28,7 +28,7 @@ describe('a condition', () => {
       guilty: { party: 'consistency only' },
     });
     expect(failure?.events.length).toBe(6);
-    expect(failure?.story).toContain('2 were\nanswered');
+    expect(failure?.story).toContain('2 were\n  answered');
   });
 
   it('that cannot decide makes the verdict unknown', () => {

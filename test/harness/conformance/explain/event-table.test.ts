@@ -15,9 +15,17 @@ const step = {
 } as unknown as Applied;
 
 test('a long value is truncated in the terminal table, and complete in the full one', () => {
-  const [, cut = ''] = stepLines([step], false);
+  const [, cut = ''] = stepLines([step], { isWhole: false, settlesAt: 1 });
   expect(cut.length).toBeLessThan(200);
   expect(cut).toMatch(/^7 {2}c1 {4}call a+\.\.\. {2}=> persist a+\.\.\.$/);
-  const [, whole = ''] = stepLines([step], true);
+  const [, whole = ''] = stepLines([step], { isWhole: true, settlesAt: 1 });
   expect(whole).toMatch(/^7 {2}c1 {4}call a+\.\.\. {2}=> persist a{300} {2}call a{300}$/);
+});
+
+test('long settling is folded in the terminal table, and complete in the full one', () => {
+  const steps = Array.from({ length: 102 }, () => step);
+  const folded = stepLines(steps, { isWhole: false, settlesAt: 2 });
+  expect(folded).toHaveLength(13);
+  expect([folded[3], folded[8]]).toEqual(['  the faults stop:', '  (92 more events)']);
+  expect(stepLines(steps, { isWhole: true, settlesAt: 2 })).toHaveLength(104);
 });

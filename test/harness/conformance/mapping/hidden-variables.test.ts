@@ -33,7 +33,7 @@ describe('a mapping that hides a variable', () => {
     expect(failure?.events).toHaveLength(1);
     expect(failure?.story).toContain(
       '4 states explain the run up to here; the steps tried from there:\n' +
-        '  with secret = 1: Show makes shown {1}, not + 5  - 1\n',
+        '    with secret = 1: Show makes shown {1}, not + 5  - 1\n',
     );
     expect(failure?.story).toContain('with secret = 4: Show makes');
   });

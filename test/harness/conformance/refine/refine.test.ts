@@ -157,7 +157,7 @@ describe('a behaviour that the spec does not have', () => {
   it('is not blamed on a spec that can evaluate every state but that of the code', () => {
     const { failure } = run({ protocol: garbling((total) => total) });
     expect(failure).toMatchObject({ kind: 'exception', guilty: { party: 'implementation' } });
-    expect(failure?.story).toContain('the specification can evaluate its own steps');
+    expect(failure?.story).toContain('The specification can evaluate its own steps');
   });
 
   it('is reproduced by its events', () => {

@@ -294,7 +294,7 @@ describe('compaction', () => {
     ).toBe('ok');
     const { failure } = replay(modelWith({}, noCrash, reversed), spec);
     expect(failure?.summary).toBe('node s starts differently after compacting 2 of its 2 records');
-    expect(failure?.story).toMatch(/state\.last\["c\d"\]\.\w+\n {2}from all records/);
+    expect(failure?.story).toMatch(/state\.last\["c\d"\]\.\w+\n {4}from all records/);
   });
 
   it('is checked at a crash, before the node restarts', () => {

@@ -136,7 +136,7 @@ describe('a bug in the implementation', () => {
   it('is reported with the action, the function, the conjunct and the client history', () => {
     const { story } = failureOf(planting(forgets));
     expect(story).toMatch(
-      /TLA\+ +Handle\(\[id \|-> 1, source \|-> c1\]\) +specs\/tally\/Tally.tla:20:1/,
+      / {2}m.id = 1\n {2}last\[m.source\] = 1\n {2}TLA\+ +Handle +specs\/tally\/Tally.tla:20:1/,
     );
     expect(story).toMatch(/TypeScript +handle +test\/harness\/conformance\/tally.ts:\d+/);
     expect(story).toMatch(
@@ -246,7 +246,7 @@ describe('a bug in the specification', () => {
     const find = 'm.id > last[m.source]';
     const failure = failureOf({}, { find, replace: 'm.id > last[m.source] + 1' });
     expect(words(failure.events)).toEqual(['call c1', 'deliver Add c1>s #1']);
-    expect(failure.guilty?.reason).toContain('Check the false conjunct');
+    expect(failure.guilty?.reason).toContain('too strict, or lack a property');
     expect(failure.story).toContain('Likely at fault: undecided');
   });
 
@@ -276,7 +276,8 @@ describe('a bug in the mapping', () => {
     expect(words(failure.events)).toEqual(['call c1']);
     expect(failure.guilty).toEqual({
       party: 'mapping',
-      reason: 'the specification allows this step, but as Call(c1)',
+      reason:
+        'the specification allows this step, but as Call(c1), and the mapping misnames every such step',
     });
   });
 
@@ -303,14 +304,14 @@ describe('a bug in the mapping', () => {
     );
   });
 
-  it('is suspected when the initial state violates Init but the code violates no property', () => {
+  it('is not blamed without evidence when the initial state violates Init', () => {
     const failure = failureOf({
       mapping: {
         ...tallyMapping,
         abstraction: (world) => ({ ...tallyMapping.abstraction(world), crashes: 1 }),
       },
     });
-    expect(failure).toMatchObject({ kind: 'initial', events: [], guilty: { party: 'mapping' } });
+    expect(failure).toMatchObject({ kind: 'initial', events: [], guilty: { party: 'undecided' } });
     expect(failure.story).toContain('crashes: 0 in Init, 1 in the code');
   });
 });

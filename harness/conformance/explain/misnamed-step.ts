@@ -1,0 +1,64 @@
+/**
+ * Evidence against the mapping. A step that the spec allows under another name proves little: code that takes the wrong
+ * branch takes another action too. A mapping is a table, however, and a wrong entry is wrong every time.
+ */
+import fc from 'fast-check';
+import type { Applied } from '../../simulation/apply.ts';
+import { ProgramError } from '../../simulation/program-error.ts';
+import { EvaluationError } from '../../tla/diagnostic.ts';
+import { MappingError } from '../mapping/dictionary.ts';
+import type { Forbidden, Session } from '../mapping/session.ts';
+import { chosenSteps } from '../replay/choices.ts';
+import { plans } from '../replay/plan.ts';
+import { type IsOver, until } from './investigation.ts';
+import { sameStep } from './nearest-steps.ts';
+
+const historiesMax = 30;
+const eventsMax = 100;
+/** Fewer steps could all be wrong by chance. */
+const stepsMin = 10;
+
+/**
+ * Whether the mapping misnames the step of this event: in random histories, the name is wrong for all such events, each
+ * of them is the action `instead`, and the code takes the named action elsewhere. Otherwise the code may lack that action.
+ */
+export function isAlwaysMisnamed(
+  session: Session,
+  { step, forbidden, instead }: { step: Applied; forbidden: Forbidden; instead: string },
+  isOver: IsOver,
+): boolean {
+  const kind = kindOf(session, step);
+  const taken = new Set<string>();
+  let wrong = 0;
+  try {
+    const drawn = fc.sample(plans(session.scope, eventsMax), { seed: 1, numRuns: historiesMax });
+    for (const plan of drawn) {
+      for (const each of until(isOver, chosenSteps(session.scope, plan, session.initial))) {
+        const answer = session.explains(each);
+        const isAlike =
+          !each.ignored && each.skipped.length === 0 && kindOf(session, each) === kind;
+        if (answer.kind !== 'forbidden') {
+          if (isAlike && !('crashAfter' in each.event)) return false;
+          if (answer.kind === 'actions') for (const { name } of answer.actions) taken.add(name);
+          continue;
+        }
+        const action = sameStep(session.spec, answer)?.action;
+        if (isAlike && !('crashAfter' in each.event) && action !== instead) return false;
+        if (action !== undefined) taken.add(action);
+        if (isAlike) wrong += 1;
+      }
+    }
+  } catch (error) {
+    if ([ProgramError, MappingError, EvaluationError].some((type) => error instanceof type))
+      return false;
+    throw error;
+  }
+  return !isOver() && wrong >= stepsMin && forbidden.actions.every(({ name }) => taken.has(name));
+}
+
+/** The type of an event and of its message, with the names that the mapping gives to the step. */
+function kindOf(session: Session, step: Applied): string {
+  const { event } = step;
+  const names = session.actionsOf(step).map(({ name }) => name);
+  return [event.type, 'message' in event ? event.message.type : '', ...names].join();
+}

@@ -1,0 +1,15 @@
+/** The parts of a failure's report that fit one screen, as plain data. report/brief.ts puts them together. */
+
+export interface Outline {
+  /** The lines below the summary: the values, and the places in the specification and the code. */
+  readonly cause: readonly string[];
+  /** The table of events. Of a long run it has a selection. */
+  readonly run: readonly string[];
+}
+
+export interface Outlined {
+  /** Absent if `story` is short, and has no table of events. */
+  readonly outline?: Outline;
+  /** Set if shrinking was turned off or did not finish, so that the events may not be minimal. */
+  readonly unshrunk?: 'skipped' | 'unfinished';
+}

@@ -1,0 +1,81 @@
+/** The report of a failure that fits one screen: what went wrong, the run, and the side at fault. */
+import type { BlameSummary } from '../explain/blame.ts';
+import { clip, cut, paragraphs, sentence, wrap } from '../explain/text.ts';
+import { variationLines } from '../replay/variation.ts';
+import type { Failure } from '../result.ts';
+import type { SoakFailure } from '../soak/soak-result.ts';
+import type { ProtocolResult } from '../verify-result.ts';
+
+const summaryMax = 3;
+const blameMax = 3;
+/** The limit for a report that has no outline. */
+const linesMax = 20;
+
+export function briefReport(failure: Failure | SoakFailure): string {
+  if ('report' in failure) return briefSoakReport(failure);
+  const { summary, outline, story, guilty } = failure;
+  if (outline === undefined) {
+    // Sentences are wrapped, and the rows of a table are cut.
+    const lines = story
+      .split('\n')
+      .flatMap((line) => (line.includes('  ') ? line : wrap(line, summaryMax)));
+    return clip(lines, linesMax).join('\n');
+  }
+  return paragraphs([
+    [...summaryLines(summary), ...causeOf(failure)],
+    outline.run,
+    guilty === undefined ? [] : wrap(blameSentence(guilty), blameMax),
+  ]);
+}
+
+export function summaryLines(summary: string): readonly string[] {
+  return wrap(sentence(summary), summaryMax);
+}
+
+/** The lines between the summary and the run. */
+export function causeOf(failure: Failure): readonly string[] {
+  return [...(failure.outline?.cause ?? []), ...variationLines(failure).map((line) => cut(line))];
+}
+
+export function blameSentence({ party, reason }: BlameSummary): string {
+  return `Likely at fault: ${party}. ${sentence(reason)}`;
+}
+
+/** The sections that explain the bound come before the faults, and the timeline is left out. */
+function briefSoakReport({ report }: SoakFailure): string {
+  const [[summary = '', ...run] = [], ...sections] = report
+    .split('\n\n')
+    .map((section) => section.split('\n'));
+  const head = [...wrap(summary, summaryMax), ...run.map((line) => cut(line))];
+  const shown = sections.filter(([title]) => title !== 'Timeline:' || sections.length === 1);
+  const isFaults = ([title]: readonly string[]): number => Number(title === 'Faults:');
+  const ordered = shown.toSorted((a, b) => isFaults(a) - isFaults(b));
+  const each = Math.max(3, Math.floor((linesMax - head.length) / ordered.length) - 1);
+  return paragraphs([head, ...ordered.map((lines) => clip(lines, each))]);
+}
+
+export interface PartFailure {
+  readonly part: 'replay' | 'refine' | 'drive' | 'soak';
+  readonly failure: Failure | SoakFailure;
+}
+
+/** The failures of a verification's parts. Only the first is reported in full. */
+export function failuresOf(
+  result: Partial<Pick<ProtocolResult, PartFailure['part']>>,
+): readonly PartFailure[] {
+  const compared = (['replay', 'refine', 'drive'] as const).flatMap((part) => {
+    const failure = result[part]?.failure;
+    return failure === undefined ? [] : [{ part, failure }];
+  });
+  const soaked = (result.soak?.failures ?? []).map((failure) => ({
+    part: 'soak' as const,
+    failure,
+  }));
+  return [...compared, ...soaked];
+}
+
+/** One line for the failure of a further part. */
+export function furtherFailure({ part, failure }: PartFailure, first: PartFailure): string {
+  const isSame = failure.name !== undefined && failure.name === first.failure.name;
+  return isSame ? `${part} finds the same failure` : `${part} also fails: ${failure.summary}`;
+}

@@ -1,0 +1,120 @@
+/**
+ * How a command shows a failure: a notice as soon as it is found, the best so far on Ctrl-C, and a report that fits one
+ * screen.
+ */
+import {
+  Investigation,
+  type InvestigationOptions,
+} from '../../harness/conformance/explain/investigation.ts';
+import { wrap } from '../../harness/conformance/explain/text.ts';
+import { briefReport } from '../../harness/conformance/report/brief.ts';
+import type { Failure } from '../../harness/conformance/result.ts';
+import type { SoakFailure } from '../../harness/conformance/soak/soak-result.ts';
+import { CommandError } from '../command/command-error.ts';
+import { exitCodes } from '../command/exit-codes.ts';
+import { bracket, colors, plain, print } from '../command/output.ts';
+import type { ProgressLine } from '../command/progress.ts';
+import type { PartJob } from './part-pool.ts';
+import { reproduceFound } from './reproduce.ts';
+
+export interface FailureFlags {
+  /** Print the whole report, and the figures of the run. */
+  readonly details?: boolean | undefined;
+  /** False with `--no-shrink`. */
+  readonly shrink?: boolean | undefined;
+  readonly shrinkSeconds?: number | undefined;
+  readonly json?: boolean | undefined;
+}
+
+const defaultShrinkSeconds = 10;
+
+/** The time for shrinking and explaining a failure. Throws CommandError if the flags contradict each other. */
+export function shrinkSecondsOf({ shrink, shrinkSeconds }: FailureFlags): number {
+  if (shrink !== false) return shrinkSeconds ?? defaultShrinkSeconds;
+  if (shrinkSeconds === undefined) return 0;
+  throw new CommandError(exitCodes.usage, '--no-shrink and --shrink-seconds cannot be combined');
+}
+
+/** It counts processor time, so that a busy machine gives the same report as an idle one. */
+export function investigationOf(
+  seconds: number,
+  onFailure?: InvestigationOptions['onFailure'],
+): Investigation {
+  const clock = (): number => {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1000;
+  };
+  return new Investigation({ seconds, clock, onFailure });
+}
+
+/** The brief report, with its summary in red. */
+export function briefLines(failure: Failure | SoakFailure): readonly string[] {
+  const [head = '', ...rest] = plain(briefReport(failure)).split('\n');
+  const unshrunk = 'unshrunk' in failure ? failure.unshrunk : undefined;
+  const remark = unshrunk === undefined ? [] : [colors.dim(shrinkingRemarks[unshrunk])];
+  return [colors.red(head), ...rest, ...remark];
+}
+
+const shrinkingRemarks = {
+  skipped: 'The run is not shrunk, and the side at fault is not estimated.',
+  unfinished: 'Shrinking did not finish (--shrink-seconds), so the run may have needless events.',
+} as const;
+
+/** The last words of a brief report. */
+export const detailsHint = colors.dim('--details prints the whole report');
+
+interface Found {
+  readonly job: PartJob;
+  readonly failure: Failure | SoakFailure;
+}
+
+/** The failures that workers have found, and that the command has not reported yet: the best one of each protocol. */
+export class PendingFailures {
+  readonly shrinkSeconds: number;
+  readonly #found = new Map<string, Found>();
+  readonly #flags: FailureFlags;
+  readonly #line: ProgressLine;
+  readonly #hasOtherParts: boolean;
+
+  /** `hasOtherParts`: the report waits for other parts, so the notice includes the summary. */
+  constructor(flags: FailureFlags, line: ProgressLine, hasOtherParts = false) {
+    this.shrinkSeconds = shrinkSecondsOf(flags);
+    this.#flags = flags;
+    this.#line = line;
+    this.#hasOtherParts = hasOtherParts;
+  }
+
+  readonly note = (job: PartJob, failure: Failure | SoakFailure): void => {
+    if (this.#flags.json === true) return;
+    const { protocol, part } = job;
+    const known = this.#found.get(protocol);
+    if (known === undefined || known.job.part === part) this.#found.set(protocol, { job, failure });
+    if (known !== undefined) return;
+    const work = 'unshrunk' in failure || 'report' in failure ? 'Shrinking' : 'Explaining';
+    const doing = this.shrinkSeconds === 0 ? '' : ` ${work} it; Ctrl-C prints the best so far.`;
+    const notice = this.#hasOtherParts
+      ? wrap(`${protocol} fails in ${part}: ${failure.summary}`, 2).join('\n')
+      : `Found a failure.${doing}`;
+    this.#line.clear();
+    process.stderr.write(`${plain(notice)}\n`);
+  };
+
+  has(protocol: string): boolean {
+    return this.#found.has(protocol);
+  }
+
+  reported(protocol: string): void {
+    this.#found.delete(protocol);
+  }
+
+  /** For Ctrl-C. */
+  printAll(): void {
+    this.#line.clear();
+    for (const [protocol, { job, failure }] of this.#found) {
+      const { part, alone, options } = job;
+      print(`\n${briefLines(failure).join('\n')}`);
+      print(`${bracket('violation')}  ${plain(`${part} ${protocol}`)}, the best so far`);
+      print(reproduceFound(part, protocol, failure, alone ?? options));
+    }
+  }
+}

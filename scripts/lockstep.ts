@@ -12,6 +12,7 @@ import { addJudge } from './definitions/histories.ts';
 import {
   addAnalyze,
   addConformance,
+  addFuzz,
   addList,
   addMutants,
   addNew,
@@ -104,6 +105,7 @@ function commands(json: boolean, tlc: TlcWords): Command {
   addList(program);
   addVerify(program);
   addReplay(program);
+  addFuzz(program);
   addConformance(program);
   addSoak(program);
   addMutants(program);

@@ -38,7 +38,9 @@ export function create(name: string, { json, copy, spec = true }: NewOptions): n
   if (json === true) printJson({ verdict: 'ok', exitCode: exitCodes.ok, files: paths });
   else {
     for (const path of paths) print(path);
-    print(command('npx', 'lockstep', spec ? 'verify' : 'replay', name));
+    print(
+      command('npx', 'lockstep', ...(spec ? ['verify', name] : ['fuzz', name, '--seconds', '10'])),
+    );
   }
   return exitCodes.ok;
 }

@@ -16,7 +16,7 @@ import { checkCompacted, checkValid } from './runtime-limits.ts';
 import { powerOn } from './start.ts';
 import { type Answer, ask, crash, nodeOf, perform, withNode } from './step.ts';
 import { deepFreeze } from './strict.ts';
-import { changed, type NodeWorld, type World } from './world.ts';
+import { changed, changedNode, type NodeWorld, type World } from './world.ts';
 
 /** An applied event, with the worlds before and after it and its effects. */
 export interface Applied<E extends Event = Event> {
@@ -200,7 +200,8 @@ function fire(world: World, node: NodeId, timer: string): Taken | undefined {
     const timers = new Map(before.timers);
     timers.delete(timer);
     const asked = ask(world, node, (program, now) => program.timeout?.(before.state, timer, now));
-    return [{ ...before, timers }, asked] as const;
+    const { state, records, disk } = before;
+    return [changedNode(before, state, { records, disk, timers }), asked] as const;
   });
   return { world: withNode(world, node, after), node, answer };
 }

@@ -28,7 +28,7 @@ export function enabledEvents(world: World, scope: FaultScope = noFaults): Event
   const copies = distinct(world.network.inFlight);
   const inputs = [
     ...deliveries(world, copies, allowed.has('reordering')),
-    ...timers(world, scope),
+    ...enabledTimers(world, scope),
     ...restarts(world),
     ...syncs(world),
   ];
@@ -149,8 +149,10 @@ function mayFire(world: World, node: NodeId, timer: string, { ticksMax }: FaultS
   return ticksMax === undefined || wall + wait <= ticksMax;
 }
 
-function timers(world: World, scope: FaultScope): Event[] {
-  const events: Event[] = [];
+type Timer = Extract<Event, { type: 'timer' }>;
+
+export function enabledTimers(world: World, scope: FaultScope): Timer[] {
+  const events: Timer[] = [];
   for (const [node, { timers: set }] of world.nodes) {
     if (set.size === 0) continue;
     for (const timer of [...set.keys()].sort())

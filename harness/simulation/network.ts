@@ -105,7 +105,7 @@ export function send(world: World, network: Network, message: Envelope): Network
   const everSent = known === undefined ? [...network.everSent, message] : network.everSent;
   if (world.options.network === 'set')
     return known === undefined ? { ...network, everSent } : network;
-  return { ...network, everSent, inFlight: [...network.inFlight, known ?? message] };
+  return { inFlight: [...network.inFlight, known ?? message], everSent, blocked: network.blocked };
 }
 
 /**
@@ -126,9 +126,12 @@ export function loseConnections(
 }
 
 function without(messages: readonly Envelope[], index: number): readonly Envelope[] {
-  return [...messages.slice(0, index), ...messages.slice(index + 1)];
+  const rest = messages.slice();
+  rest.splice(index, 1);
+  return rest;
 }
 
-function withNetwork(world: World, change: Partial<Network>): World {
-  return changed(world, { network: { ...world.network, ...change } });
+export function withNetwork(world: World, { inFlight }: Pick<Network, 'inFlight'>): World {
+  const { everSent, blocked } = world.network;
+  return changed(world, { network: { inFlight, everSent, blocked } });
 }

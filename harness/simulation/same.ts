@@ -14,6 +14,7 @@ import { keyOf } from './key.ts';
 export function sameData(a: unknown, b: unknown): boolean {
   if (a === b && typeof a !== 'function' && typeof a !== 'symbol') return true;
   if (typeof a === 'string' && typeof b === 'string') return false;
+  if (typeof a === 'number' && typeof b === 'number') return Number.isNaN(a) && Number.isNaN(b);
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
     return keyOf(a) === keyOf(b);
   if (Array.isArray(a) && Array.isArray(b))

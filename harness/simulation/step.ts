@@ -33,6 +33,7 @@ import { sameData } from './same.ts';
 import { deepFreeze, isJson } from './strict.ts';
 import {
   changed,
+  changedNode,
   type Network,
   type NodeWorld,
   type RecordedOperation,
@@ -166,7 +167,7 @@ function carryOut(
   const { network, history } = world;
   const draft: SharedDraft = { world, self, network, history, lost: [] };
   for (const effect of effects) changeShared(draft, effect);
-  const nodes = new Map(world.nodes).set(self, next);
+  const nodes = withEntry(world.nodes, self, next);
   const after = changed(world, { nodes, network: draft.network, history: draft.history });
   if (!halted) return { world: after, lost: draft.lost };
   const stopped = crash(after, self, { writes: 'cache' });
@@ -199,7 +200,7 @@ function changeOwn(
   const { records, disk, timers } = node;
   const draft: OwnDraft = { world, self, records, disk, timers, halted: false };
   for (const effect of effects) changeOwnBy(draft, effect);
-  const next = { ...node, state, records: draft.records, disk: draft.disk, timers: draft.timers };
+  const next = changedNode(node, state, draft);
   if (node.clock === undefined) return { next, halted: draft.halted };
   const clock = withDueTimes(node.clock, timeOf(world, self).monotonic, effects);
   return { next: { ...next, clock }, halted: draft.halted };
@@ -215,7 +216,7 @@ function changeOwnBy(draft: OwnDraft, effect: Effect): void {
       draft.records = Object.freeze([...draft.records, effect.record]);
       return;
     case 'setTimer':
-      draft.timers = new Map(draft.timers).set(effect.timer, effect.ticks);
+      draft.timers = withEntry(draft.timers, effect.timer, effect.ticks);
       return;
     case 'cancelTimer': {
       if (!draft.timers.has(effect.timer)) return;
@@ -320,7 +321,17 @@ export function nodeOf(world: World, self: NodeId): NodeWorld {
   return node;
 }
 
+/** `new Map(map).set(key, value)`, without an array for each entry. A map that has the entry is returned as it is. */
+function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
+  if (map.get(key) === value) return map;
+  const copy = new Map<K, V>();
+  map.forEach((item, name) => {
+    copy.set(name, item);
+  });
+  return copy.set(key, value);
+}
+
 /** Replaces a node. The order of `nodes` is preserved, because world keys and event lists depend on it. */
 export function withNode(world: World, self: NodeId, node: NodeWorld): World {
-  return changed(world, { nodes: new Map(world.nodes).set(self, node) });
+  return changed(world, { nodes: withEntry(world.nodes, self, node) });
 }

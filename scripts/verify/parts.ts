@@ -5,6 +5,7 @@ import {
   analyze,
 } from '../../harness/conformance/analysis/analyze.ts';
 import type { Investigation } from '../../harness/conformance/explain/investigation.ts';
+import { type FuzzOptions, type FuzzRound, fuzz } from '../../harness/conformance/fuzz/fuzz.ts';
 import type { ModelConfig } from '../../harness/conformance/model.ts';
 import type {
   AutomaticResult,
@@ -95,6 +96,13 @@ export function runAnalyses(model: LocatedModel, options: AnalyzeOptions): Promi
   return blamed(model, async () => {
     const spec = await loadFor(model.home, model.replay.config);
     return analyze(model, spec, { ...reportOptionsOf(model.home), ...options });
+  });
+}
+
+export function runFuzz(model: LocatedModel, options: FuzzOptions): Promise<FuzzRound> {
+  return blamed(model, async () => {
+    const spec = await loadFor(model.home, model.replay.config);
+    return fuzz(model, spec, { ...reportOptionsOf(model.home), ...options });
   });
 }
 

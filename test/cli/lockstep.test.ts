@@ -67,7 +67,7 @@ test('--help groups the commands by task, with an example for each group', async
     [
       'Verify a protocol',
       'verify',
-      'list verify replay refine drive validate soak mutants analyze new',
+      'list verify replay fuzz refine drive validate soak mutants analyze new',
     ],
     ['Check a TLA+ specification', 'check', 'check tlc translate repl'],
     ['Check a history', 'judge', 'judge'],

@@ -146,8 +146,10 @@ test('what the manual shows of a protocol is in what `lockstep new` writes', asy
   const own = new OwnFolder();
   try {
     await own.create('counter');
-    const folder = join(own.path, 'counter');
-    const texts = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8'));
+    await own.run('new', 'tally', '--no-spec');
+    const texts = [join(own.path, 'counter'), join(own.path, 'tally')].flatMap((folder) =>
+      readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8')),
+    );
     const parts = blocks.filter(
       ({ page, code }) => page === 'docs/your-own-protocol.md' && !code.includes('node:assert'),
     );

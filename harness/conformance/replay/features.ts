@@ -16,7 +16,7 @@ export function mix(a: Feature, b: number): Feature {
   return (second ^ (second >>> 16)) & 0x3fffffff;
 }
 
-function word(text: string): Feature {
+export function word(text: string): Feature {
   let hash = 7;
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index);

@@ -321,7 +321,7 @@ function uncut(session: Session, checks: Checks, failing: Run): Run | undefined 
   return run.found?.kind === 'step' ? run : undefined;
 }
 
-function verdictOf(
+export function verdictOf(
   failure: Failure | undefined,
   unjudged: number,
   shortfalls: readonly string[],

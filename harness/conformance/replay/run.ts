@@ -175,9 +175,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
       if (down === undefined) settleAndCheck({});
       else settleWithNodesDown(open, scope, down);
     }
-    if (found === undefined) ({ found, unjudged } = checkHistory(checks, world));
-    if (found === undefined && unjudged === undefined)
-      ({ found, unjudged } = checkCondition(checks, { world, steps }));
+    if (found === undefined) ({ found, unjudged } = checkClients(checks, { world, steps }));
     const settled = settles ? rest : undefined;
     if (settled !== undefined) found ??= checkSettled(checks, { world, steps }, settled.end);
     if (checks.nodes) found ??= orThrown(() => checkCompaction(model, world, world.nodes.keys()));
@@ -296,6 +294,12 @@ export function mayHappen(scope: Scope, world: World, event: Event): boolean {
 interface CheckOutcome {
   readonly found: Finding | undefined;
   readonly unjudged: string | undefined;
+}
+
+/** Checks what the clients saw, against the model's object and then its condition. */
+export function checkClients(checks: Checks, run: FinishedRun): CheckOutcome {
+  const outcome = checkHistory(checks, run.world);
+  return (outcome.found ?? outcome.unjudged) === undefined ? checkCondition(checks, run) : outcome;
 }
 
 function checkCondition({ condition }: Checks, run: FinishedRun): CheckOutcome {

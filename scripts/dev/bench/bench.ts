@@ -15,6 +15,7 @@ import { findJar } from '../../tlc/jar.ts';
 import { findJava } from '../../tlc/java.ts';
 import { benchConcurrent } from './concurrent.ts';
 import { type ConsistencyRow, consistencyCases, measureConsistency } from './consistency.ts';
+import { benchFuzz } from './fuzz/fuzz.ts';
 import { growthRatioMax, growthStores, measureGrowth, smallKeys } from './growth.ts';
 import { exerciseLargeStore } from './large-store.ts';
 import { type Hunt, huntBugs } from './planted-bugs.ts';
@@ -38,8 +39,10 @@ interface Options {
   readonly megabytes: number;
   readonly tick: number;
   readonly keys: number;
-  readonly events: number;
+  readonly events?: number;
   readonly seed: number;
+  readonly seconds?: number;
+  readonly guided: boolean;
 }
 
 const asked = scriptCommand('bench', 'measure time and memory')
@@ -54,8 +57,14 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .option('--tick <ms>', 'durability: an election timeout is 20 ticks or more', positive, 50)
   .option('--keys <n>', 'growth: the size of the large store', positive, 100_000)
   .option('--bugs <n>', 'histories: mutants per protocol (default: all)', positive)
-  .option('--events <n>', 'histories: the event budget per mutant and seed', positive, 4000)
-  .option('--seed <n>', 'histories: the first of the seeds, one for each run', positive, 1)
+  .option('--events <n>', 'histories (default: 4000), fuzz: events per bug and seed', positive)
+  .option('--seed <n>', 'histories, fuzz: the first of the seeds, one for each run', positive, 1)
+  .option(
+    '--seconds <n>',
+    'fuzz: time per bug and seed (default: 30, or none with --events)',
+    positive,
+  )
+  .option('--no-guided', 'fuzz: use only the random histories of replay')
   .parse();
 const names = asked.args;
 const options = asked.opts<Options>();
@@ -245,7 +254,7 @@ async function benchGrowth(selected: (name: string) => boolean): Promise<void> {
 async function benchHistories(selected: (name: string) => boolean): Promise<void> {
   if (!selected('histories')) return;
   const named = protocolNames().filter((name) => names.includes(name));
-  const { bugs, events: eventsMax, runs, seed } = options;
+  const { bugs, events: eventsMax = 4000, runs, seed } = options;
   const seeds = Array.from({ length: runs }, (_, run) => seed + run);
   const hunts: Hunt[] = [];
   for (const protocol of named.length > 0 ? named : protocolNames()) {
@@ -289,6 +298,12 @@ const suites: Readonly<Record<string, (selected: (name: string) => boolean) => P
   durability: benchLargeStore,
   growth: benchGrowth,
   histories: benchHistories,
+  fuzz: async (selected) => {
+    const seeds = Array.from({ length: options.runs }, (_, run) => options.seed + run);
+    const { events = Infinity, seconds = options.events ? Infinity : 30 } = options;
+    const asked = { seeds, seconds, events, isGuided: options.guided };
+    if (selected('fuzz')) await benchFuzz(names, asked);
+  },
   concurrent: async (selected) => {
     if (selected('concurrent')) await benchConcurrent(options.runs);
   },

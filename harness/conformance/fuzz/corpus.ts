@@ -1,0 +1,82 @@
+/**
+ * The corpus: for each abstract state, a world that is in it. Walks start from the worlds of rare states, so a bug that
+ * needs several unlikely steps is reached one step at a time.
+ */
+import { crashCount } from '../../simulation/enabled.ts';
+import type { Feature } from '../replay/features.ts';
+import type { Random } from '../soak/random.ts';
+import { type View, views } from './abstract-states.ts';
+import type { Place } from './walk.ts';
+
+interface Entry {
+  place: Place;
+  cost: number;
+  /** How often the state has been reached, or chosen as a start. */
+  visits: number;
+}
+
+/** A view with this many states takes no more, which bounds the memory. */
+const statesMax = 20_000;
+
+/** A choice compares a state with this many others, and counts as this many visits. */
+const [rivals, visitsOfStart] = [5, 4];
+
+/** Lower is better. Without the cost, long and chaotic runs would win, because their states are all rare. */
+const scoreOf = ({ visits, cost }: Entry): number => visits * (cost + 10);
+
+/** A world that has used less of the scope's budgets has more futures. */
+export function costOf({ world }: Place): number {
+  return world.time + 20 * crashCount(world) + 5 * world.history.length;
+}
+
+export class Corpus {
+  readonly #views = Object.fromEntries(
+    views.map((view) => [view, { byState: new Map(), entries: [] as Entry[] }]),
+  ) as Record<View, { readonly byState: Map<Feature, Entry>; readonly entries: Entry[] }>;
+  readonly #onState: ((state: Feature) => void) | undefined;
+  size = 0;
+
+  /** `onState` is called with each new state. */
+  constructor(onState?: (state: Feature) => void) {
+    this.#onState = onState;
+  }
+
+  /** Records a visit. `cost` is `costOf(place)`. */
+  add(view: View, state: Feature, place: Place, cost: number): void {
+    const { byState, entries } = this.#views[view];
+    const known = byState.get(state);
+    if (known !== undefined) {
+      known.visits += 1;
+      if (cost < known.cost) {
+        known.place = place;
+        known.cost = cost;
+      }
+    } else if (entries.length < statesMax) {
+      const entry = { place, cost, visits: 1 };
+      byState.set(state, entry);
+      entries.push(entry);
+      this.size += 1;
+      this.#onState?.(state);
+    }
+  }
+
+  /** The world of the best among a few states of one view. Undefined if that view has none. */
+  choose({ pick }: Random): Place | undefined {
+    const { entries } = this.#views[pick(views)];
+    let best = pick(entries);
+    if (best === undefined) return undefined;
+    for (let round = rivals; round > 0; round--) {
+      const other = pick(entries);
+      if (scoreOf(other) < scoreOf(best)) best = other;
+    }
+    best.visits += visitsOfStart;
+    return best.place;
+  }
+
+  /** Up to `limit` worlds, those of the rarest states first. */
+  rarest(limit: number): readonly Place[] {
+    const entries = views.flatMap((view) => this.#views[view].entries);
+    const places = entries.sort((a, b) => a.visits - b.visits).map(({ place }) => place);
+    return [...new Set(places)].slice(0, limit);
+  }
+}

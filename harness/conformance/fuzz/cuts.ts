@@ -1,0 +1,60 @@
+/** Cuts hold messages back. A message may be late on any link, so a cut needs no fault of the scope. */
+import type { Envelope, NodeId, Protocol } from '../../../impl/protocol.ts';
+import type { World } from '../../simulation/world.ts';
+import type { Random } from '../soak/random.ts';
+
+/** Whether the message is held. The answer for a message never changes. */
+export type Cut = (message: Envelope) => boolean;
+
+/** The nodes that are not clients, or else all. */
+export function serversOf({ nodes, clients }: Protocol): readonly NodeId[] {
+  return nodes.length > clients.length ? nodes.filter((node) => !clients.includes(node)) : nodes;
+}
+
+/** Holds everything between these nodes and the others. */
+export function isolating(apart: readonly NodeId[]): Cut {
+  return ({ source, dest }) => apart.includes(source) !== apart.includes(dest);
+}
+
+export function drawCut({ protocol, network }: World, { chance, pick }: Random): Cut {
+  const servers = serversOf(protocol);
+  const byCoin = (keyOf: (message: Envelope) => unknown): Cut => {
+    const share = pick([0.15, 0.3, 0.5]);
+    const isHeld = ({ source, dest }: Envelope): boolean =>
+      chance(servers.includes(source) && servers.includes(dest) ? share : share / 4);
+    return remembered(keyOf, isHeld);
+  };
+  const cuts: readonly (() => Cut)[] = [
+    () => () => false,
+    () => isolating([pick(servers), ...protocol.clients.filter(() => chance(0.15))]),
+    () => byCoin(({ source, dest }) => `${source} ${dest}`),
+    () => byCoin((message) => message),
+    // Each type of message misses another server, so that each round of an operation meets another quorum.
+    () => {
+      const missed = remembered(
+        ({ type }) => type,
+        () => pick(servers),
+      );
+      return (message) => message.dest === missed(message);
+    },
+  ];
+  const cut = (cuts[pick([0, 1, 1, 1, 2, 3, 4, 4])] as () => Cut)();
+  if (!chance(0.4)) return cut;
+  // An operation stops at one round, which reaches one server or none.
+  const type = pick([...new Set(network.everSent.map((message) => message.type))]);
+  const reached = chance(0.6) ? pick(servers) : undefined;
+  return (message) => (message.type === type ? message.dest !== reached : cut(message));
+}
+
+/** Draws once for each key. */
+function remembered<T>(
+  keyOf: (message: Envelope) => unknown,
+  draw: (message: Envelope) => T,
+): (message: Envelope) => T {
+  const drawn = new Map<unknown, T>();
+  return (message) => {
+    const key = keyOf(message);
+    if (!drawn.has(key)) drawn.set(key, draw(message));
+    return drawn.get(key) as T;
+  };
+}

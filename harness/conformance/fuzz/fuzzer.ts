@@ -1,0 +1,203 @@
+/**
+ * A portfolio of searches for one failing run: the random histories of replay, the guided search in the fixed scope and
+ * in drawn settings, and checked runs of what that has reached. Only a checked run of an ordinary event list can fail, so
+ * every failure replays. The searches take turns by counted effort and never by time, so a seed determines all runs.
+ */
+import type { Spec } from '../../tla/spec.ts';
+import { activate } from '../../tla/variants.ts';
+import type { Model } from '../model.ts';
+import { hasSpecification } from '../no-specification.ts';
+import type { Feature } from '../replay/features.ts';
+import { allHistories } from '../replay/replay.ts';
+import { type Run, runEvents } from '../replay/run.ts';
+import { type Stage, stageOf } from '../replay/stage.ts';
+import type { Staged } from '../replay/varied-histories.ts';
+import { createRandom, type Random } from '../soak/random.ts';
+import { canExplore, Explorer, type Outcome } from './explorer.ts';
+import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
+import { eventsOf } from './trail.ts';
+
+export interface FuzzCounts {
+  /** All runs, and those among them with every check of replay. */
+  runs: number;
+  checkedRuns: number;
+  events: number;
+  /** The client operations that have completed. */
+  operations: number;
+  /** The checked runs whose result is unknown, because a checker reached its limit. */
+  unjudged: number;
+  /** The walks that a cheap check found suspect, and whose checked run passed. */
+  unconfirmed: number;
+}
+
+export function noCounts(): FuzzCounts {
+  return { runs: 0, checkedRuns: 0, events: 0, operations: 0, unjudged: 0, unconfirmed: 0 };
+}
+
+export interface FuzzerOptions {
+  readonly seed: number;
+  /** Called with each abstract state that is new in its scope. */
+  readonly onState?: (state: Feature) => void;
+  /** False leaves only the histories of replay, for comparison. */
+  readonly isGuided?: boolean;
+}
+
+/** The share of the effort that each search gets, if the model allows it. */
+const shares = { histories: 15, fixed: 60, setting: 20, settled: 10, checked: 20 };
+type Search = keyof typeof shares;
+
+/** The effort of one event, relative to one of a walk: with the simulator's strict checks and a specification, and without. */
+const [checkedEffort, settledEffort] = [12, 4];
+/** The histories of the fixed scope that share their coverage and caches, and the events of walks in one setting. */
+const [batchSize, settingEventsMax] = [32, 20_000];
+
+/** A guided search, with the stage on which its runs are checked. */
+interface Guided {
+  readonly explorer: Explorer;
+  stage: Stage;
+}
+
+export class Fuzzer {
+  readonly counts = noCounts();
+  failing: Staged | undefined;
+  readonly #spec: Spec;
+  readonly #options: FuzzerOptions;
+  readonly #random: Random;
+  readonly #spent = { histories: 0, fixed: 0, setting: 0, settled: 0, checked: 0 };
+  readonly #fixed: Guided;
+  #setting: Guided | undefined;
+  /** The stage of the latest history with a setting that the guided search can use. */
+  #drawn: Stage | undefined;
+  #histories: Iterator<Staged> | undefined;
+  /** The latest walk of each kind that has had no checked run. */
+  readonly #waiting = new Map<Outcome['kind'], readonly [Guided, Outcome]>();
+
+  /** `spec` must be loaded with the configuration of `model.replay`. Throws what `replay` throws. */
+  constructor(model: Model, spec: Spec, options: FuzzerOptions) {
+    this.#spec = spec;
+    this.#options = options;
+    this.#random = createRandom(options.seed);
+    this.#fixed = this.#guided(stageOf(model, spec));
+  }
+
+  get effort(): number {
+    return Object.values(this.#spent).reduce((sum, each) => sum + each);
+  }
+
+  /** Makes one run of the search that is furthest behind its share. */
+  next(): void {
+    const search = (Object.keys(shares) as Search[])
+      .filter((each) => this.#isPossible(each))
+      .reduce((a, b) => (this.#spent[b] / shares[b] < this.#spent[a] / shares[a] ? b : a));
+    const before = this.counts.events;
+    const [run, effort] = {
+      histories: [() => this.#playHistory(), checkedEffort] as const,
+      fixed: [() => this.#explore(this.#fixed), 1] as const,
+      setting: [() => this.#exploreSetting(), 1] as const,
+      settled: [() => this.#settle(...this.#nextWaiting()), settledEffort] as const,
+      checked: [() => this.#check(...this.#nextWaiting()), checkedEffort] as const,
+    }[search];
+    run();
+    this.#spent[search] += effort * (1 + this.counts.events - before);
+  }
+
+  /** Adds the worlds of a stored corpus, one part of a trail at a time. Events that the scope does not allow are left out. */
+  *restore(corpus: StoredCorpus): Generator<void> {
+    if (!this.#isPossible('fixed')) return;
+    for (const suspect of restore(corpus, this.#fixed.explorer)) {
+      if (suspect !== undefined) this.#check(this.#fixed, { kind: 'suspect', trail: suspect });
+      yield;
+    }
+  }
+
+  corpus(): StoredCorpus {
+    return stored(this.#fixed.explorer);
+  }
+
+  #isPossible(search: Search): boolean {
+    if (search === 'histories') return true;
+    if (this.#options.isGuided === false) return false;
+    if (search === 'checked' && !hasSpecification(this.#fixed.stage.session.scope)) return false;
+    if (search === 'fixed') return canExplore(this.#fixed.stage.checks.model);
+    return search === 'setting' ? this.#drawn !== undefined : this.#waiting.size > 0;
+  }
+
+  #guided(stage: Stage): Guided {
+    const explorer = new Explorer(stage.checks.model, this.#random, this.#options.onState);
+    return { explorer, stage };
+  }
+
+  #playHistory(): void {
+    const { model } = this.#fixed.stage.checks;
+    activate(this.#fixed.stage.session.spec);
+    let next = this.#histories?.next();
+    if (next === undefined || next.done === true) {
+      this.#fixed.stage = stageOf(model, this.#spec);
+      const batch = { seed: this.#random.below(2 ** 31), histories: batchSize, judged: true };
+      this.#histories = allHistories(model, this.#fixed.stage.session, batch);
+      next = this.#histories.next();
+    }
+    const { run, ...stage } = next.value as Staged;
+    const { variation } = stage.checks.model.replay;
+    const isSetting = variation?.setting !== undefined && variation.down === undefined;
+    if (isSetting && canExplore(stage.checks.model)) this.#drawn = stage;
+    this.#conclude(stage, run);
+  }
+
+  #exploreSetting(): void {
+    if (this.#setting === undefined || this.#setting.explorer.events > settingEventsMax)
+      this.#setting = this.#guided(this.#drawn as Stage);
+    this.#explore(this.#setting);
+  }
+
+  #explore(guided: Guided): void {
+    const { explorer } = guided;
+    const { events, operations } = explorer;
+    const outcome = explorer.explore();
+    this.counts.runs += 1;
+    this.counts.events += explorer.events - events;
+    this.counts.operations += explorer.operations - operations;
+    if (outcome.kind === 'suspect') this.#check(guided, outcome);
+    else this.#waiting.set(outcome.kind, [guided, outcome]);
+  }
+
+  /** Some models allow calls to stay open, so stuck walks must not take every turn. */
+  #nextWaiting(): readonly [Guided, Outcome] {
+    const order = this.#random.chance(0.7) ? (['stuck', 'new'] as const) : (['new'] as const);
+    const [other] = this.#waiting.keys();
+    const kind = order.find((each) => this.#waiting.has(each)) ?? (other as Outcome['kind']);
+    const next = this.#waiting.get(kind) as readonly [Guided, Outcome];
+    this.#waiting.delete(kind);
+    return next;
+  }
+
+  /** Settles a walk as replay does, with the checks that need no specification. */
+  #settle(guided: Guided, outcome: Outcome): void {
+    const { session, checks } = guided.stage;
+    const plain = { ...session, scope: checks.model.replay, initial: guided.explorer.start.world };
+    const ofCode = { ...checks, steps: false, invariants: false };
+    const run = runEvents(plain, ofCode, eventsOf(outcome.trail));
+    this.#count(run);
+    if (run.found !== undefined) this.#check(guided, { ...outcome, kind: 'suspect' });
+  }
+
+  #check({ stage }: Guided, { kind, trail }: Outcome): void {
+    activate(stage.session.spec);
+    const run = runEvents(stage.session, stage.checks, eventsOf(trail));
+    if (kind === 'suspect' && run.found === undefined) this.counts.unconfirmed += 1;
+    this.#conclude(stage, run);
+  }
+
+  #conclude(stage: Stage, run: Run): void {
+    this.#count(run);
+    this.counts.checkedRuns += 1;
+    if (run.unjudged !== undefined) this.counts.unjudged += 1;
+    if (run.found !== undefined) this.failing = { ...stage, run };
+  }
+
+  #count({ steps, world }: Run): void {
+    this.counts.runs += 1;
+    this.counts.events += steps.length;
+    this.counts.operations += world.history.filter((each) => each.return !== undefined).length;
+  }
+}

@@ -1,4 +1,5 @@
 /** The text report of a soak, and the command that reproduces its failure. */
+import { gravestFirst } from '../../harness/conformance/report/brief.ts';
 import type { SoakBoundResult, SoakResult } from '../../harness/conformance/soak/soak-result.ts';
 import { colors, command, count, duration, inLines, plain, plural } from '../command/output.ts';
 
@@ -41,11 +42,11 @@ function boundLine(bound: SoakBoundResult, width: number): string {
   return `${name.padEnd(width)} ${String(measured).padStart(7)}  ${remarks[status]}`;
 }
 
-/** The command that repeats the first failing run, or the whole soak if it is vacuous or unknown. */
+/** The command that repeats the run of the gravest failure, or the whole soak if it is vacuous or unknown. */
 export function reproduceSoak(name: string, result: SoakResult | undefined): string | undefined {
   if (result === undefined || result.verdict === 'ok') return undefined;
-  const { runs, failures } = result;
-  const run = failures[0]?.run ?? result.run;
+  const { runs } = result;
+  const run = gravestFirst(result)[0]?.run ?? result.run;
   const which = run === undefined ? ['--runs', `${runs}`] : ['--run', `${run}`];
   return soakCommand(name, result, which);
 }

@@ -3,7 +3,7 @@ import type { BlameSummary } from '../explain/blame.ts';
 import { clip, cut, paragraphs, sentence, wrap } from '../explain/text.ts';
 import { variationLines } from '../replay/variation.ts';
 import type { Failure } from '../result.ts';
-import type { SoakFailure } from '../soak/soak-result.ts';
+import type { SoakFailure, SoakResult } from '../soak/soak-result.ts';
 import type { ProtocolResult } from '../verify-result.ts';
 
 const summaryMax = 3;
@@ -50,8 +50,13 @@ function briefSoakReport({ report }: SoakFailure): string {
   const shown = sections.filter(([title]) => title !== 'Timeline:' || sections.length === 1);
   const isFaults = ([title]: readonly string[]): number => Number(title === 'Faults:');
   const ordered = shown.toSorted((a, b) => isFaults(a) - isFaults(b));
-  const each = Math.max(3, Math.floor((linesMax - head.length) / ordered.length) - 1);
-  return paragraphs([head, ...ordered.map((lines) => clip(lines, each))]);
+  let left = linesMax - head.length;
+  const clipped = ordered.map((lines, index) => {
+    const own = clip(lines, Math.max(3, Math.floor(left / (ordered.length - index)) - 1));
+    left -= own.length + 1;
+    return own;
+  });
+  return paragraphs([head, ...clipped]);
 }
 
 export interface PartFailure {
@@ -67,11 +72,18 @@ export function failuresOf(
     const failure = result[part]?.failure;
     return failure === undefined ? [] : [{ part, failure }];
   });
-  const soaked = (result.soak?.failures ?? []).map((failure) => ({
+  const soaked = (result.soak === undefined ? [] : gravestFirst(result.soak)).map((failure) => ({
     part: 'soak' as const,
     failure,
   }));
   return [...compared, ...soaked];
+}
+
+/** A violated property comes before an exceeded bound, which is often only its symptom. */
+export function gravestFirst({ failures, bounds }: SoakResult): readonly SoakFailure[] {
+  const isBound = ({ name }: SoakFailure): number =>
+    Number(bounds.some((bound) => bound.name === name));
+  return failures.toSorted((a, b) => isBound(a) - isBound(b));
 }
 
 /** One line for the failure of a further part. */

@@ -68,6 +68,30 @@ test('a part shows the whole report of its failure, with control characters esca
   expect(text.slice(-3)).toEqual(['', '           one', '           two\\x1b[2J']);
 });
 
+test('of failing configurations, the first is shown with the actions of its counterexample', () => {
+  const flow = [{ text: 'Init' }, { text: 'Switch(l1)' }];
+  const bad = { ...passing, differences: ['violates LitInv'], flow, story: 'State 1' };
+  const check = [passing, bad, { ...bad, config: 'MCLampTwo.cfg' }];
+  expect(protocolLines({ ...lamp, check }, false).slice(1)).toEqual([
+    '  check    MCLamp.cfg: violates LitInv',
+    '             Init  Switch(l1)',
+    '           also failing:  MCLampTwo.cfg',
+  ]);
+});
+
+test("a soak's violated property is reported before an exceeded bound, which gets one line", () => {
+  const failed = (name: string) => ({ name, summary: name, report: name, run: 1, events: 9 });
+  const soak = {
+    verdict: 'violation',
+    bounds: [{ name: 'errorRate', status: 'violated' }],
+    failures: [failed('errorRate'), failed('linearizability')],
+  } as unknown as NonNullable<typeof lamp.soak>;
+  expect(protocolLines({ ...lamp, soak }, false).slice(1)).toEqual([
+    'linearizability',
+    'soak also fails: errorRate',
+  ]);
+});
+
 test('gaps are reported: shortfalls, spec edges, mutants that survive', () => {
   const shortfalls = ['crash bit in 12 histories, 50 wanted'];
   const missing = [{ action: 'Burst', args: '(l1)', state: 'lit = TRUE' }];

@@ -38,6 +38,24 @@ export function parseJson(text: string): unknown {
   throw new JsonError(message, placeIn(text, at));
 }
 
+/** A string, a number, or one of Python's words for a float. */
+const scalar = /"[^"\\]*(?:\\.[^"\\]*)*"?|-?\d[\d.eE+-]*|NaN|-?Infinity/g;
+
+/** Whether the text is an integer that a JavaScript number cannot hold exactly. */
+export function isLongInteger(text: string): boolean {
+  return /^-?[1-9]\d{15,}$/.test(text) && !Number.isSafeInteger(Number(text));
+}
+
+/** Puts quotes around the integers that JSON.parse would round, such as 64-bit identifiers and nanoseconds. */
+export function withExactIntegers(json: string): string {
+  return /\d{16}/.test(json) ? withQuoted(json, isLongInteger) : json;
+}
+
+/** Puts quotes around the chosen numbers of a JSON text. NaN and Infinity count as numbers. */
+export function withQuoted(json: string, isChosen: (number: string) => boolean): string {
+  return json.replace(scalar, (text) => (isChosen(text) ? `"${text}"` : text));
+}
+
 function isDeeper(value: unknown, levels: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if (levels === 0) return true;

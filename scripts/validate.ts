@@ -1,12 +1,15 @@
 /** `lockstep validate`: checks that a trace, or the logs of a service, is a behaviour of a specification. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ValidateResult } from '../harness/conformance/result.ts';
+import type { OpenedTrace } from '../harness/conformance/logs/stored-trace.ts';
+import type { OnProgress, ValidateResult } from '../harness/conformance/result.ts';
 import { type Emitted, emitTrace } from '../harness/conformance/trace/emit.ts';
 import { TraceError } from '../harness/conformance/trace/header.ts';
 import { validate as validateTrace } from '../harness/conformance/trace/validate.ts';
+import { ScratchFile } from '../harness/files.ts';
 import { CommandError } from './command/command-error.ts';
 import { exitCodeOf, exitCodes } from './command/exit-codes.ts';
+import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts';
 import {
   bracket,
   colors,
@@ -19,18 +22,29 @@ import {
   printJson,
 } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
+import { memory } from './engine/memory.ts';
+import { estimatedBytes } from './judge/history-source.ts';
 import { shortPath, writeText } from './repository.ts';
 import { type AsRecorded, inItsRevision } from './validate/older-trace.ts';
 import { findSpec } from './validate/spec-source.ts';
-import { type LogOptions, logFlags, type OpenedTrace, openTrace } from './validate/trace-source.ts';
+import {
+  type LogOptions,
+  logFlags,
+  openTrace,
+  type StartOptions,
+} from './validate/trace-source.ts';
 
-export interface ValidateCommandOptions extends LogOptions {
+export interface ValidateCommandOptions extends LogOptions, StartOptions {
   readonly config?: string;
   readonly frontier?: number;
+  readonly seconds?: number;
   /** The folder for Trace<Module>.tla. */
   readonly emit?: string;
   readonly json?: boolean;
 }
+
+/** The search is watched from within, which needs a heap that has room for as much input as this. */
+const searchBytes = 16 * 2 ** 20;
 
 /** Returns the exit code. */
 export async function validate(
@@ -38,14 +52,22 @@ export async function validate(
   files: readonly string[],
   options: ValidateCommandOptions,
 ): Promise<number> {
-  const { json, frontier } = options;
+  const { json, frontier, seconds = Infinity } = options;
+  const typed = flagsOf(options);
+  if (needsMemoryGuard(estimatedBytes(files) + searchBytes))
+    return runWithMemoryGuard([
+      'validate',
+      ...typed,
+      ...outputFlags(options),
+      '--',
+      name,
+      ...files,
+    ]);
+  const deadline = performance.now() + seconds * 1000;
+  const secondsLeft = (): number => (deadline - performance.now()) / 1000;
+  const scratch = new ScratchFile();
   const source = await findSpec(name, options.config);
   const line = progressUnless(json, `validate ${name}`);
-  const typed = [
-    ...(options.config === undefined ? [] : ['--config', options.config]),
-    ...logFlags(options),
-    ...(frontier === undefined ? [] : ['--frontier', String(frontier)]),
-  ];
   const again = command('npx', 'lockstep', 'validate', name, ...files.map(shortPath), ...typed);
   const check = async (opened: OpenedTrace, asRecorded: AsRecorded): Promise<Validated> => {
     const { spec, config } = await source.load(opened.header);
@@ -55,18 +77,25 @@ export async function validate(
         ? {}
         : { emitted: writeEmitted(emitTrace(spec.specification, trace, config), options.emit) };
     const checked = validateTrace(spec, trace, {
-      onProgress: line.update,
+      onProgress: watchingMemory(line.update),
+      seconds: secondsLeft(),
       ...(json === true ? { reproduce: again } : {}),
       ...(frontier === undefined ? {} : { frontierMax: frontier }),
     });
     return { ...checked, skipped, remarks: [...remarks, ...(checked.remarks ?? [])], ...emitted };
   };
   const work = async (): Promise<Validated> => {
-    const opened = openTrace(files, options);
+    const opened = openTrace(files, options, { scratch, isLate: () => secondsLeft() <= 0 });
     const model = await source.modelOf(opened.header);
     return inItsRevision(model, opened.header, (asRecorded) => check(opened, asRecorded));
   };
-  const result = await source.blamed(work).catch(asUsage).finally(line.clear);
+  const result = await source
+    .blamed(work)
+    .catch(asUsage)
+    .finally(() => {
+      line.clear();
+      scratch.close();
+    });
   const exitCode = exitCodeOf(result.verdict);
   if (json === true) printJson({ ...result, exitCode });
   else printResult(result, again);
@@ -77,6 +106,34 @@ interface Validated extends ValidateResult {
   readonly skipped: number;
   /** The path of the module for TLC. */
   readonly emitted?: string;
+}
+
+/** The options that bear on the verdict, as they were typed. */
+function flagsOf(options: ValidateCommandOptions): readonly string[] {
+  const valued = (...names: readonly ('config' | 'init' | 'frontier' | 'seconds')[]): string[] =>
+    names.flatMap((name) =>
+      options[name] === undefined ? [] : [`--${name}`, String(options[name])],
+    );
+  const midRun = options.midRun === true ? ['--mid-run'] : [];
+  return [
+    ...valued('config'),
+    ...logFlags(options),
+    ...midRun,
+    ...valued('init', 'frontier', 'seconds'),
+  ];
+}
+
+function outputFlags({ json, emit }: ValidateCommandOptions): readonly string[] {
+  return [...(json === true ? ['--json'] : []), ...(emit === undefined ? [] : ['--emit', emit])];
+}
+
+/** Ends the search before a full heap ends the process. */
+function watchingMemory(onProgress: OnProgress): OnProgress {
+  return (progress) => {
+    const full = memory.isFull();
+    if (full !== undefined) throw new CommandError(exitCodes.system, `out of memory: ${full}`);
+    onProgress(progress);
+  };
 }
 
 function asUsage(error: unknown): never {
@@ -106,9 +163,11 @@ function printResult(result: Validated, again: string): void {
   ];
   print(parts.join('  '));
   for (const remark of result.remarks ?? []) print(colors.yellow(`  ${plain(remark)}`));
+  const story = (failure ?? result.suspect)?.story;
+  if (story !== undefined) print(plain(story));
   if (error !== undefined) print(colors.yellow(plain(error)));
-  if (failure !== undefined) print(plain(failure.story));
-  print(bracket(result.verdict));
+  const unchecked = result.verdict === 'ok' ? result.unchecked.join(', ') : '';
+  print(`${bracket(result.verdict)}${unchecked && ` not checked: ${plain(unchecked)}`}`);
   if (result.verdict !== 'ok') print(again);
   if (result.emitted === undefined) return;
   print(command('npx', 'lockstep', 'check', result.emitted));

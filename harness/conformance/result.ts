@@ -299,7 +299,7 @@ export interface WalksResult {
 
 /** The result of validating a recorded trace against a specification. */
 export interface ValidateResult {
-  /** `vacuous`: no line constrains anything. `unknown`: too many states match the trace. */
+  /** `vacuous`: no line constrains anything. `unknown`: a limit was reached, or an unread line could matter. */
   readonly verdict: Verdict;
   readonly seconds: number;
   readonly module: string;
@@ -309,15 +309,24 @@ export interface ValidateResult {
   /** The number of (position, state) pairs explored, and the largest number at one position. */
   readonly states: number;
   readonly widest: number;
-  /** The number of pairs on a behaviour that explains the whole trace. Invariants are checked only on these. */
+  /**
+   * The number of pairs on the behaviours found to explain the whole trace. Beyond 50,000 pairs it may include dead ends
+   * that showed late.
+   */
   readonly surviving: number;
   /** The number of unlogged steps in the first behaviour found. */
   readonly unlogged: number;
   readonly invariants: readonly string[];
+  /** The properties whose conditions on initial states and steps were checked. */
+  readonly properties: readonly string[];
+  /** What the configuration requires and the verdict does not cover, such as `PROPERTY Live`. */
+  readonly unchecked: readonly string[];
   /** How often each action is taken in that behaviour. */
   readonly actions: Readonly<Record<string, number>>;
   /** What may bear on the verdict: skipped lines, time that runs backwards, another order that fails. */
   readonly remarks?: readonly string[];
   readonly error?: string;
   readonly failure?: TraceFailure;
+  /** With `unknown`: where the search got stuck, which may or may not be a violation. */
+  readonly suspect?: TraceFailure;
 }

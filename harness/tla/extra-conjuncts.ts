@@ -25,6 +25,16 @@ export function remarksOnAssumed(
   });
 }
 
+/** The text of the conjuncts that are not fairness conditions. */
+export function otherConjuncts(
+  conjuncts: readonly Expr[],
+  texts: ReadonlyMap<string, string>,
+): readonly string[] {
+  return conjuncts
+    .filter((expr) => !isFairness(expr, new Map()))
+    .map(({ span }) => sourceText(texts)(span).replace(/\s+/g, ' ').slice(0, shownMax));
+}
+
 function placeOf({ file, line, column }: Span): string {
   return `${file}:${line}:${column}`;
 }

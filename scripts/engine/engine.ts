@@ -12,7 +12,7 @@ import {
   exitCodeOfDiagnostics,
 } from '../../harness/tla/describe-diagnostics.ts';
 import { type Diagnostic, DiagnosticError } from '../../harness/tla/diagnostic.ts';
-import { loadSpec } from '../../harness/tla/engine.ts';
+import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
 import type { SearchProgress } from '../../harness/tla/explore/breadth-first.ts';
 import type { Host } from '../../harness/tla/modules/host.ts';
 import type { FileResolver } from '../../harness/tla/resolver.ts';
@@ -211,7 +211,7 @@ export async function loadSpecText(
   specPath: string,
   config: { readonly text: string; readonly file: string },
   folder: string,
-): Promise<Spec & { readonly specification: Specification }> {
+): Promise<LoadedSpec> {
   await loadGrammar(grammarFiles);
   return loadSpec(filesOfInput({ specPath, config, folders: [folder] }, []));
 }

@@ -11,7 +11,7 @@ import {
   revisionsSince,
 } from '../../harness/conformance/revision.ts';
 import { TraceError, type TraceHeader } from '../../harness/conformance/trace/header.ts';
-import type { Spec } from '../../harness/tla/spec.ts';
+import type { LoadedSpec } from '../../harness/tla/engine.ts';
 
 /** The result for a trace that the current specification cannot read. */
 const unread = {
@@ -24,11 +24,13 @@ const unread = {
   unlogged: 0,
   skipped: 0,
   invariants: [],
+  properties: [],
+  unchecked: [],
   actions: {},
 } as const;
 
 /** Gives the variables of a specification the names that they have in the trace. */
-export type AsRecorded = (spec: Spec) => Spec;
+export type AsRecorded = (spec: LoadedSpec) => LoadedSpec;
 
 type Result = ValidateResult & { readonly skipped: number; readonly older?: RevisionGap };
 
@@ -66,7 +68,7 @@ export async function inItsRevision(
   }
 }
 
-function withOldNames(spec: Spec, revisions: readonly Revision[]): Spec {
+function withOldNames(spec: LoadedSpec, revisions: readonly Revision[]): LoadedSpec {
   const renamed = revisions.flatMap(({ variables = {} }) => Object.keys(variables));
   if (renamed.length === 0) return spec;
   const variables = spec.variables.map(

@@ -6,19 +6,13 @@ import {
   parseMapping,
   withEvents,
 } from '../../harness/conformance/logs/log-mapping.ts';
-import { scanLog } from '../../harness/conformance/logs/log-records.ts';
-import {
-  headerOfLogs,
-  type ReadTrace,
-  readLogs,
-} from '../../harness/conformance/logs/read-logs.ts';
-import { isTraceFile, readTraceFile } from '../../harness/conformance/logs/trace-file.ts';
-import {
-  readHeader,
-  TraceError,
-  type TraceHeader,
-} from '../../harness/conformance/trace/header.ts';
-import type { Spec } from '../../harness/tla/spec.ts';
+import { type LogRecord, recordsOf } from '../../harness/conformance/logs/log-records.ts';
+import { type Log, openLogs } from '../../harness/conformance/logs/read-logs.ts';
+import type { Scratch } from '../../harness/conformance/logs/spool.ts';
+import type { OpenedTrace } from '../../harness/conformance/logs/stored-trace.ts';
+import { beginsTraceFile, openTraceFile } from '../../harness/conformance/logs/trace-file.ts';
+import { TraceError } from '../../harness/conformance/trace/header.ts';
+import { readPieces } from '../../harness/files.ts';
 import { readText, shortPath } from '../repository.ts';
 
 export interface LogOptions {
@@ -30,30 +24,78 @@ export interface LogOptions {
   readonly skew?: number;
 }
 
-export interface OpenedTrace {
-  /** It names the configuration, so it is read before the specification is loaded. */
-  readonly header: TraceHeader;
-  read(spec: Spec): ReadTrace;
+export interface StartOptions {
+  readonly init?: string;
+  readonly midRun?: boolean;
+}
+
+export interface Reading {
+  readonly scratch: Scratch;
+  /** Asked between the pieces of a file. If it is true, the rest is not read. */
+  isLate(): boolean;
 }
 
 /** Throws TraceError and InputError. */
-export function openTrace(files: readonly string[], options: LogOptions): OpenedTrace {
+export function openTrace(
+  files: readonly string[],
+  options: LogOptions & StartOptions,
+  { scratch, isLate }: Reading,
+): OpenedTrace {
   const paths = files.map((file) => resolve(file));
   const repeated = paths.find((path, i) => paths.indexOf(path) < i);
   if (repeated !== undefined) throw new TraceError(`${shortPath(repeated)} is named twice`);
-  const logs = files.map((file) => {
-    const text = readText(file);
-    return { ...scanLog(text, shortPath(file)), file: shortPath(file), text };
-  });
-  const [only] = logs.length === 1 && logFlags(options).length === 0 ? logs : [];
-  if (only !== undefined && isTraceFile(only, only.text))
-    return {
-      header: readHeader(only.text, only.file),
-      read: (spec) => readTraceFile(spec, only, only.text),
-    };
+  let isWhole = true;
+  function* piecesOf(file: string): Generator<string> {
+    let count = 0;
+    for (const piece of readPieces(file, shortPath(file))) {
+      if (count++ > 0 && isLate()) {
+        isWhole = false;
+        return;
+      }
+      yield piece;
+    }
+  }
+  const logs = files.map((file) => ({
+    file: shortPath(file),
+    records: recordsOf(piecesOf(file), shortPath(file)),
+  }));
+  const opened = openRecords(logs, options, scratch);
+  if (isWhole) return opened;
+  return {
+    ...opened,
+    read(spec) {
+      const read = opened.read(spec);
+      const doubt = (): string => 'the time limit was reached while the logs were read';
+      return { ...read, trace: { ...read.trace, doubt } };
+    },
+  };
+}
+
+function openRecords(
+  logs: readonly (Log & { readonly records: Generator<LogRecord> })[],
+  options: LogOptions & StartOptions,
+  scratch: Scratch,
+): OpenedTrace {
+  const { init, midRun } = options;
+  const start = { ...(init && { init }), ...(midRun && { midRun }) };
   const mapping = mappingOf(options);
-  const header = headerOfLogs(logs, mapping, options.map ?? 'the header');
-  return { header, read: (spec) => readLogs(spec, logs, mapping, header) };
+  const open = (all: readonly Log[]): OpenedTrace =>
+    openLogs(
+      all,
+      { ...mapping, header: { ...mapping.header, ...start } },
+      options.map ?? 'the header',
+      scratch,
+    );
+  const [only] = logs.length === 1 && logFlags(options).length === 0 ? logs : [];
+  const first = only?.records.next().value as LogRecord | undefined;
+  if (only === undefined || first === undefined) return open(logs);
+  if (beginsTraceFile(first)) return openTraceFile(first, only, start, scratch);
+  return open([{ ...only, records: prepended(first, only.records) }]);
+}
+
+function* prepended<T>(first: T, rest: Iterable<T>): Generator<T> {
+  yield first;
+  yield* rest;
 }
 
 /** Options override the mapping file. */

@@ -93,7 +93,7 @@ describe('a trace file', () => {
     const { verdict, events, remarks } = await result('run');
     expect([verdict, events]).toEqual(['ok', 2]);
     expect(remarks).toEqual([
-      expect.stringContaining('incomplete JSON is skipped at run:4'),
+      expect.stringContaining('the last line, run:4, is cut off'),
       expect.stringContaining('time runs backwards at run:3, from 9 to 4'),
     ]);
   });
@@ -214,7 +214,7 @@ describe('order', () => {
 });
 
 describe('lines', () => {
-  test('prefixes, plain text and lines that a crash cut off are skipped and counted', async () => {
+  test('other text, other messages that are cut off, and the cut-off end of a file are counted', async () => {
     const prefix = (second: number) => `2030-01-31T12:00:0${second}.5Z stdout F `;
     write(
       'n1.log',
@@ -229,7 +229,7 @@ describe('lines', () => {
     const { verdict, events, skipped, remarks } = await merged();
     expect([verdict, events, skipped]).toEqual(['ok', 3, 4]);
     expect(remarks.join('\n')).toMatch(
-      /cut off \(3\), not JSON \(1\).*n1.log:4.*n2.log:1, n2.log:2/s,
+      /cut off \(3\), "Starting {debug}" \(1\).*n1.log:4.*n2.log:2/s,
     );
   });
 

@@ -4,10 +4,10 @@
  */
 import { parseJson } from '../../json.ts';
 import { TraceError } from '../trace/header.ts';
-import { type Fields, fieldOf } from './log-records.ts';
+import type { Fields } from './log-records.ts';
 
 /** A line of a trace, with placeholders. It applies to the records whose fields equal those of `where`. */
-interface Rule {
+export interface Rule {
   readonly where: Fields;
   readonly line: Fields;
 }
@@ -19,7 +19,7 @@ export interface LogMapping {
   readonly node?: string | undefined;
   /** The largest difference between two nodes' clocks, in milliseconds. */
   readonly skew?: number | undefined;
-  /** By message. The first rule that applies is used. */
+  /** By message or pattern. The first rule that applies is used. A message without rules is no event. */
   readonly events: ReadonlyMap<string, readonly Rule[]>;
   /** Replacements for the values of fields, by their text. */
   readonly values: ReadonlyMap<string, unknown>;
@@ -29,8 +29,7 @@ export interface LogMapping {
 
 export const noMapping: LogMapping = { events: new Map(), values: new Map(), header: {} };
 
-const messageFields: readonly string[] = ['msg', 'message', 'event', '@m', 'fields.message'];
-const lineFields: readonly string[] = ['action', 'args', 'actions', 'state', 'before'];
+export const lineFields: readonly string[] = ['action', 'args', 'actions', 'state', 'before'];
 const ownFields: readonly string[] = ['message', 'time', 'node', 'skew', 'events', 'values'];
 const headerFields: readonly string[] = [
   'config',
@@ -40,6 +39,8 @@ const headerFields: readonly string[] = [
   'unlogged',
   'unloggedMax',
   'initial',
+  'init',
+  'midRun',
 ];
 
 /** Reads a mapping file. Throws TraceError. */
@@ -50,7 +51,7 @@ export function parseMapping(text: string, file: string): LogMapping {
     if (skew !== undefined && !(typeof skew === 'number' && skew >= 0 && Number.isFinite(skew)))
       throw new TypeError('skew must be a number of milliseconds, at least 0');
     const rules = Object.entries(objectOf(events, 'events')).map(
-      ([name, each]) => [name, [each].flat().map((rule) => ruleOf(rule, name))] as const,
+      ([name, each]) => [name, rulesOf(each, name)] as const,
     );
     return {
       message: nameOf(message, 'message'),
@@ -75,9 +76,13 @@ export function withEvents(mapping: LogMapping, options: readonly string[]): Log
     const [, message, call] = /^(.+)=\s*(\w+\s*(?:\(.*\))?)\s*$/s.exec(option) ?? [];
     if (message === undefined || call === undefined)
       throw new TraceError(`--event ${option}: expected the form 'message=Action(field, ...)'`);
-    events.set(message.trim(), [{ where: {}, line: callOf(call) }]);
+    events.set(message.trim(), rulesOf(call.trim(), message));
   }
   return { ...mapping, events };
+}
+
+function rulesOf(json: unknown, message: string): readonly Rule[] {
+  return json === '_' ? [] : [json].flat().map((rule) => ruleOf(rule, message));
 }
 
 function ruleOf(json: unknown, message: string): Rule {
@@ -117,52 +122,12 @@ function nameOf(json: unknown, what: string): string | undefined {
   throw new TypeError(`${what} must be the name of a field`);
 }
 
-function isTraceLine(fields: Fields): boolean {
+export function isTraceLine(fields: Fields): boolean {
   return ['action', 'actions', 'state', 'before'].some((name) => Object.hasOwn(fields, name));
 }
 
-export function messageOf({ message }: LogMapping, fields: Fields): string | undefined {
-  const values = (message === undefined ? messageFields : [message]).map((name) =>
-    fieldOf(fields, name),
-  );
-  const found = values.find((value) => typeof value === 'string' || typeof value === 'number');
-  return found === undefined ? undefined : String(found).trim();
-}
-
-/**
- * The line of a trace that a record stands for, if any. Without rules, that is a record with the fields of a trace.
- * `node` stands for `{node}`. Throws TypeError if a placeholder names a field that the record lacks.
- */
-export function traceLineOf(
-  mapping: LogMapping,
-  fields: Fields,
-  node: unknown,
-): Fields | undefined {
-  if (mapping.events.size === 0) {
-    const own = Object.entries(fields).filter(([name]) => lineFields.includes(name));
-    return isTraceLine(fields) ? Object.fromEntries(own) : undefined;
-  }
-  const message = messageOf(mapping, fields);
-  const rule = (message === undefined ? undefined : mapping.events.get(message))?.find(
-    ({ where }) =>
-      Object.entries(where).every(
-        ([name, value]) => JSON.stringify(fieldOf(fields, name) ?? null) === JSON.stringify(value),
-      ),
-  );
-  const valueAt = (name: string): unknown => {
-    const value = name === 'node' ? node : fieldOf(fields, name);
-    if (value === undefined)
-      throw new TypeError(
-        `the mapping needs the field ${name}; this line has ${Object.keys(fields).join(', ')}`,
-      );
-    const text = typeof value === 'string' ? value : JSON.stringify(value);
-    return mapping.values.has(text) ? mapping.values.get(text) : value;
-  };
-  return rule && (filled(rule.line, valueAt) as Fields);
-}
-
 /** Replaces placeholders in values, and in paths such as `term[{node}]`. */
-function filled(template: unknown, valueAt: (name: string) => unknown): unknown {
+export function filled(template: unknown, valueAt: (name: string) => unknown): unknown {
   if (typeof template === 'string') {
     const name = /^\{([^{}]+)\}$/.exec(template)?.[1];
     return name === undefined ? template : valueAt(name);

@@ -1,76 +1,187 @@
 /**
- * Finds the JSON objects in the lines of a log. A line may have a prefix, such as a time or a container's name. Lines
- * without an object are counted, and lines that begin one but do not end it are listed.
+ * Splits a log into records, one piece of the file at a time. Every line has the same form, of which any part may be
+ * missing: text, `key=value` pairs, and a JSON object. That covers JSON logs with or without a prefix, logfmt, zap's
+ * console format and plain text. The envelopes of Docker, CRI and journald are opened first. Nothing is dropped here: what
+ * cannot be read becomes a damaged record.
  */
-import { depthMax } from '../../json.ts';
-import { linesOf, parseLine } from '../trace/header.ts';
+import { depthMax, isLongInteger, withQuoted } from '../../json.ts';
+import { parseLine } from '../trace/header.ts';
+import { pairsOf } from './key-values.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
 export interface LogRecord {
   readonly line: number;
-  /** The text before the object, and the object's own. */
-  readonly prefix: string;
   readonly text: string;
+  /** The text before the fields. */
+  readonly head: string;
   readonly fields: Fields;
+  /** The text of the JSON object, if the record has one. */
+  readonly json?: string;
+  /** The fields of the envelope. */
+  readonly outer?: Fields;
+  /** `cut off`: the fields begin, and do not end. */
+  readonly damage?: 'cut off' | 'malformed';
 }
 
-export interface ScannedLog {
-  readonly records: readonly LogRecord[];
-  /** The number of non-blank lines without an object. */
-  readonly textLines: number;
-  /** The lines with an incomplete object. After a restart, a complete one may follow on the same line. */
-  readonly cutOff: readonly number[];
+interface Envelope {
+  readonly outer: Fields;
+  readonly content: string;
+  /** Whether the next envelope of the same stream continues the content. */
+  readonly isPartial: boolean;
 }
 
 const opening = /\{\s*"/g;
 /** Each attempt parses the rest of the line, so their number is limited. */
 const attemptsMax = 8;
+const colour = new RegExp(`${'\x1b'}\\[[\\d;]*m`, 'g');
+/** Docker splits a line after 16 KiB, less the bytes of an incomplete character. */
+const dockerPartBytes = 16_381;
 
-/** Throws TraceError if an object is nested too deeply. */
-export function scanLog(text: string, file: string): ScannedLog {
-  const records: LogRecord[] = [];
-  const cutOff: number[] = [];
-  let textLines = 0;
-  for (const { number, text: line } of linesOf(text)) {
-    const record = recordIn(line, number, file);
-    if (record !== undefined) records.push(record);
-    if ((record?.prefix ?? line).search(opening) >= 0 || line === '{') cutOff.push(number);
-    else if (record === undefined) textLines += 1;
+/** Each piece ends with a line. Throws TraceError if an object is nested too deeply. */
+export function* recordsOf(pieces: Iterable<string>, file: string): Generator<LogRecord> {
+  const partial = new Map<unknown, Envelope & { readonly line: number }>();
+  const opened = ({ content, outer }: Envelope, line: number): readonly LogRecord[] =>
+    content
+      .split('\n')
+      .flatMap((text) => recordsIn(text, line, file).map((each) => ({ ...each, outer })));
+  let number = 0;
+  for (const piece of pieces) {
+    for (const text of (piece.endsWith('\n') ? piece.slice(0, -1) : piece).split('\n')) {
+      number++;
+      const cri = criEnvelope(text);
+      const records = cri === undefined ? recordsIn(text, number, file) : [undefined];
+      for (const record of records) {
+        const envelope = record === undefined ? cri : jsonEnvelope(record.fields);
+        if (envelope === undefined) {
+          yield record as LogRecord;
+          continue;
+        }
+        const { stream } = envelope.outer;
+        const { content = '', line = number } = partial.get(stream) ?? {};
+        const whole = { ...envelope, content: content + envelope.content, line };
+        partial.delete(stream);
+        if (envelope.isPartial) partial.set(stream, whole);
+        else yield* opened(whole, line);
+      }
+    }
   }
-  return { records, textLines, cutOff };
+  for (const rest of partial.values()) yield* opened(rest, rest.line);
+}
+
+export function withoutColours(text: string): string {
+  return text.includes('\x1b') ? text.replace(colour, '') : text;
+}
+
+function criEnvelope(text: string): Envelope | undefined {
+  const found = /^(\d{4}-\S+) (stdout|stderr) ([PF]) /.exec(text);
+  if (found === null) return undefined;
+  const [whole, time, stream, tag] = found;
+  return { outer: { time, stream }, content: text.slice(whole.length), isPartial: tag === 'P' };
+}
+
+function jsonEnvelope(outer: Fields): Envelope | undefined {
+  const { log, MESSAGE, stream, msg, message } = outer;
+  if (typeof MESSAGE === 'string') return { outer, content: MESSAGE, isPartial: false };
+  if (typeof log !== 'string' || stream === undefined || (msg ?? message) !== undefined)
+    return undefined;
+  // Other collectors use these fields too and drop the line break, so its absence does not prove a split.
+  const isPartial =
+    !log.endsWith('\n') &&
+    ((log.startsWith('{') && !log.endsWith('}')) ||
+      new TextEncoder().encode(log).length >= dockerPartBytes);
+  return { outer, content: log, isPartial };
+}
+
+/** A line has several records if a process was restarted in mid-line, or if a line break is missing. */
+function recordsIn(raw: string, line: number, file: string): readonly LogRecord[] {
+  const text = withoutColours(raw).trim();
+  if (text === '') return [];
+  const found = objectIn(text, `${file}:${line}`);
+  if (found === undefined) return [textRecord(text, line)];
+  const { start, end, json, fields } = found;
+  if (start === 0 && end === text.length) return [{ line, text, head: '', fields, json }];
+  const [before, after] = [text.slice(0, start), text.slice(end)];
+  const rest = after.search(opening) >= 0 ? [textRecord(after, line)] : [];
+  if (before.search(opening) >= 0)
+    return [
+      ...recordsIn(before, line, file),
+      { line, text: json, head: '', fields, json },
+      ...rest,
+    ];
+  // The object may be the value of a pair.
+  const isValue = /\w="?$/.test(before.slice(-3));
+  if (isValue) return [textRecord(text, line)];
+  const pairs = pairsOf(before);
+  const all = { ...pairs.fields, ...pairsOf(after).fields, ...fields };
+  return [{ line, text, head: pairs.head, fields: all, json }, ...rest];
+}
+
+function textRecord(text: string, line: number): LogRecord {
+  const { head, fields } = pairsOf(text);
+  const brace = head.search(opening);
+  const count = (mark: string): number => text.split(mark).length - 1;
+  // The second form is the end of an object, as at the start of a file that was cut by size.
+  if (brace >= 0 || (text.endsWith('}') && text.includes('":') && count('{') < count('}'))) {
+    const damage = count('{') > count('}') ? 'cut off' : 'malformed';
+    return { line, text, head: text.slice(0, Math.max(brace, 0)), fields: {}, damage };
+  }
+  if (fields !== undefined || head !== '') return { line, text, head, fields: fields ?? {} };
+  return { line, text, head, fields: {}, damage: count('"') % 2 === 1 ? 'cut off' : 'malformed' };
+}
+
+interface Found {
+  readonly start: number;
+  readonly end: number;
+  readonly json: string;
+  readonly fields: Fields;
 }
 
 /** The first object that reaches to the line's last closing brace. */
-function recordIn(line: string, number: number, file: string): LogRecord | undefined {
+function objectIn(line: string, at: string): Found | undefined {
   const end = line.lastIndexOf('}') + 1;
-  let attempts = 0;
-  for (const { index } of line.matchAll(opening)) {
-    if (index >= end || ++attempts > attemptsMax) break;
-    const text = line.slice(index, end);
-    const fields = objectOf(text, `${file}:${number}`);
+  opening.lastIndex = 0;
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    const start = opening.exec(line)?.index ?? end;
+    if (start >= end) break;
     // An object behind a colon is a field of an incomplete one.
-    const isNested = attempts > 1 && /"\s*:\s*$/.test(line.slice(Math.max(0, index - 16), index));
-    if (fields !== undefined && !isNested)
-      return { line: number, prefix: line.slice(0, index), text, fields };
+    if (attempt > 0 && /"\s*:\s*\[?\s*$/.test(line.slice(Math.max(0, start - 16), start))) continue;
+    const json = line.slice(start, end);
+    const fields = objectOf(json, at);
+    if (fields !== undefined) return { start, end, json, fields };
   }
   return undefined;
 }
 
-function objectOf(text: string, at: string): Fields | undefined {
+/** Numbers that a double cannot hold are kept as text, and so are Python's NaN and Infinity. */
+function objectOf(json: string, at: string): Fields | undefined {
+  const fields = parsed(json, at);
+  if (fields !== undefined && !hasHugeNumber(fields)) return fields;
+  const isInexact = (word: string): boolean =>
+    /^-?(?:NaN|Infinity)$/.test(word) || isLongInteger(word) || Math.abs(Number(word)) === Infinity;
+  return parsed(withQuoted(json, isInexact), at);
+}
+
+function parsed(json: string, at: string): Fields | undefined {
   let fields: Fields;
   try {
-    fields = JSON.parse(text);
+    fields = JSON.parse(json);
   } catch {
     return undefined;
   }
   // Only a long line can exceed the limit on nesting, which `parseLine` enforces.
-  return text.length < 2 * depthMax ? fields : parseLine(text, at);
+  return json.length < 2 * depthMax ? fields : parseLine(json, at);
+}
+
+function hasHugeNumber(value: unknown): boolean {
+  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER;
+  return typeof value === 'object' && value !== null && Object.values(value).some(hasHugeNumber);
 }
 
 /** The value of a field. A name with dots is tried as it is, and then as a path into nested objects and arrays. */
 export function fieldOf(fields: Fields, name: string): unknown {
   if (Object.hasOwn(fields, name)) return fields[name];
+  if (!name.includes('.')) return undefined;
   let value: unknown = fields;
   for (const part of name.split('.')) {
     if (typeof value !== 'object' || value === null || !Object.hasOwn(value, part))
@@ -78,4 +189,9 @@ export function fieldOf(fields: Fields, name: string): unknown {
     value = (value as Fields)[part];
   }
   return value;
+}
+
+/** Equal for a value in JSON and the same value in a line of text. */
+export function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value);
 }

@@ -1,5 +1,6 @@
 /** Reads the timestamps of logs, exactly, as nanoseconds. */
-import { fieldOf, type LogRecord } from './log-records.ts';
+import { isLongInteger } from '../../json.ts';
+import { type Fields, fieldOf, type LogRecord } from './log-records.ts';
 
 export interface Timestamp {
   readonly nanos: bigint;
@@ -17,17 +18,31 @@ export const timeFields: readonly string[] = [
   '@timestamp',
   '@t',
   'asctime',
+  '__REALTIME_TIMESTAMP',
 ];
 
 const dateTime =
   /(\d{4})[-/](\d\d)[-/](\d\d)[Tt ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9})\d*)? ?([Zz]|UTC|[+-]\d\d(?::?\d\d)?)?/;
 const million = 1_000_000n;
 
-/** The record's time: from its field, or else from a date in its prefix. Throws TypeError if the field is no time. */
-export function timeOf({ fields, prefix }: LogRecord, field?: string): Timestamp | undefined {
+/**
+ * The record's time: from its field, from the text before its message, or else from the collector that wrapped it.
+ * Throws TypeError if the field is no time.
+ */
+export function timeOf(
+  { fields, outer = {} }: LogRecord,
+  prefix: string,
+  field?: string,
+): Timestamp | undefined {
+  if (field !== undefined) return timeIn(fields, field) ?? timeIn(outer, field);
+  const column = /^\d[\d.e+]{9,}(?=\t)/.exec(prefix)?.[0];
+  return timeIn(fields) ?? parseTime(column) ?? dateIn(prefix) ?? timeIn(outer);
+}
+
+function timeIn(fields: Fields, field?: string): Timestamp | undefined {
   const name = field ?? timeFields.find((each) => Object.hasOwn(fields, each));
   const value = name === undefined ? undefined : fieldOf(fields, name);
-  if (value === undefined) return field === undefined ? dateIn(prefix) : undefined;
+  if (value === undefined) return undefined;
   const time = parseTime(value);
   if (time !== undefined) return time;
   throw new TypeError(
@@ -38,7 +53,10 @@ export function timeOf({ fields, prefix }: LogRecord, field?: string): Timestamp
 export function parseTime(value: unknown): Timestamp | undefined {
   if (typeof value === 'number') return fromNumber(value);
   if (typeof value !== 'string') return undefined;
-  return /^\d{1,20}(\.\d{1,9})?$/.test(value) ? fromNumber(Number(value)) : dateIn(value);
+  if (!/^\d{1,20}(\.\d+)?(e\+?\d\d?)?$/.test(value)) return dateIn(value);
+  const time = fromNumber(Number(value));
+  const isNanos = time?.kind === 'absolute' && isLongInteger(value);
+  return isNanos ? { ...time, nanos: BigInt(value), resolution: 1n, text: value } : time;
 }
 
 function dateIn(text: string): Timestamp | undefined {
@@ -80,7 +98,24 @@ function fromNumber(value: number): Timestamp | undefined {
   };
 }
 
-/** The indices at which a time is below the one before it. */
-export function backwardSteps(times: readonly Timestamp[]): readonly number[] {
-  return times.flatMap(({ nanos }, i) => (nanos < (times[i - 1]?.nanos ?? nanos) ? [i] : []));
+/** Notices where the time of a log runs backwards. */
+export class BackwardSteps {
+  #last: Timestamp | undefined;
+  #first = '';
+  #count = 0;
+
+  add(time: Timestamp | undefined, file: string, line: number): void {
+    if (time === undefined) return;
+    const last = this.#last ?? time;
+    if (time.nanos < last.nanos && this.#count++ === 0)
+      this.#first = `${file}:${line}, from ${last.text} to ${time.text}`;
+    this.#last = time;
+  }
+
+  remarks(consequence: string): readonly string[] {
+    const more = this.#count > 1 ? `, and at ${this.#count - 1} more` : '';
+    return this.#count === 0
+      ? []
+      : [`time runs backwards at ${this.#first}${more}: ${consequence}`];
+  }
 }

@@ -12,7 +12,7 @@ type Line = Readonly<Record<string, unknown>>;
 interface Parts {
   readonly header: TraceHeader;
   readonly initial: readonly Logged[];
-  readonly events: readonly { readonly after: readonly Logged[] }[];
+  readonly events: Iterable<{ readonly after: readonly Logged[] }>;
 }
 
 const recordedHeader =
@@ -35,7 +35,13 @@ export function addedVariables(spec: Spec, { header, initial, events }: Parts): 
     recordedHeader.test(Object.keys(header).join()) &&
     initial.every(({ place }) => place.steps.length === 0);
   if (!isRecorded) return [];
-  const logged = [...initial, ...events.flatMap(({ after }) => after)];
-  const mentioned = new Set(logged.map(({ place }) => place.variable));
-  return spec.variables.filter((name, i) => !mentioned.has(i) && !header.hidden?.includes(name));
+  const unmentioned = new Set(spec.variables.filter((name) => !header.hidden?.includes(name)));
+  const mention = ({ place }: Logged): boolean =>
+    unmentioned.delete(spec.variables[place.variable] as string);
+  initial.forEach(mention);
+  for (const { after } of events) {
+    if (unmentioned.size === 0) break;
+    after.forEach(mention);
+  }
+  return [...unmentioned];
 }

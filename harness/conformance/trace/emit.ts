@@ -17,8 +17,8 @@ import type { Span } from '../../tla/syntax/ast.ts';
 import { quote } from '../../tla/values/print.ts';
 import { TraceError } from './header.ts';
 import type { Logged } from './logged.ts';
+import { unloggedMaxDefault } from './moves.ts';
 import { onlyText } from './restricted-next.ts';
-import { unloggedMaxDefault } from './search.ts';
 import { type ValueTexts, valueTexts } from './tla-text.ts';
 import { type LoggedAction, type Trace, type TraceEvent, withOpenStutters } from './trace.ts';
 import { traceModule } from './trace-module.ts';
@@ -36,15 +36,20 @@ export function emitTrace(specification: Specification, read: Trace, config: str
     throw new TraceError(
       'a trace for TLC needs one order of events, and the times in these logs allow several',
     );
+  if (read.header.midRun === true)
+    throw new TraceError(
+      'a trace for TLC cannot begin in mid-run; name its first states with --init',
+    );
   const trace = withOpenStutters(read);
+  const events = [...trace.events];
   const module = `Trace${trace.header.module ?? specification.module}`;
   const values = valueTexts(specification);
   const actions = new ActionTexts(specification, values);
-  const log = trace.events.map((event) => lineText(specification, values, actions, event));
+  const log = events.map((event) => lineText(specification, values, actions, event));
   const { unlogged = [], unloggedMax = unloggedMaxDefault } = trace.header;
   const hidden = unlogged.map((name) => actions.hidden(name));
   const hiddenMax = unlogged.length === 0 ? 0 : unloggedMax;
-  const levels = trace.events.reduce(
+  const levels = events.reduce(
     (sum, { actions: all }) => sum + Math.max(1, all?.length ?? 1) + hiddenMax,
     2,
   );
@@ -57,7 +62,7 @@ export function emitTrace(specification: Specification, read: Trace, config: str
     invariants: specification.invariants.map(({ name }) => name),
     isUnchanged: trace.header.unmentioned === 'unchanged',
     isHidden: trace.hidden,
-    init: sourceOf(specification, specification.init),
+    init: trace.header.init ?? sourceOf(specification, specification.init),
     next: sourceOf(specification, specification.next),
     definitions: actions.definitions,
     branches: actions.branches,

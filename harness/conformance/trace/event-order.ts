@@ -8,6 +8,7 @@ import type { Trace, TraceEvent } from './trace.ts';
 export interface Cut {
   /** For each sequence, the number of its events in the set. */
   readonly taken: readonly number[];
+  readonly size: number;
   /** Equal for equal sets. */
   readonly key: string;
 }
@@ -19,28 +20,32 @@ export interface NextEvent {
 }
 
 export function emptyCut({ sequences }: Trace): Cut {
-  return cutOf(sequences?.map(() => 0) ?? [0]);
+  return cutOf(sequences?.map(() => 0) ?? [0], 0);
 }
 
-/** The events that may follow a cut, the earliest first. */
-export function nextEvents({ events, sequences }: Trace, { taken }: Cut): readonly NextEvent[] {
-  const after = (index: number): Cut => cutOf(taken.with(index, (taken[index] as number) + 1));
+/** The events that may follow a cut, the likeliest first. */
+export function nextEvents(
+  { events, sequences }: Trace,
+  { taken, size }: Cut,
+): readonly NextEvent[] {
+  const after = (index: number): Cut =>
+    cutOf(taken.with(index, (taken[index] as number) + 1), size + 1);
   if (sequences === undefined) {
-    const event = events[taken[0] as number];
+    const event = events.at(size);
     return event === undefined ? [] : [{ event, cut: after(0) }];
   }
   const heads = sequences.flatMap((sequence, index) => {
-    const head = sequence[taken[index] as number];
+    const head = sequence.at(taken[index] as number);
     return head === undefined ? [] : [{ head, index }];
   });
   if (heads.length === 0) return [];
   const horizon = heads.reduce((a, b) => (a.head.latest < b.head.latest ? a : b)).head.latest;
   return heads
     .filter(({ head }) => head.earliest < horizon)
-    .sort((a, b) => Number(a.head.earliest - b.head.earliest))
-    .map(({ head, index }) => ({ event: head.event, cut: after(index) }));
+    .sort((a, b) => Number(a.head.likeliest - b.head.likeliest))
+    .map(({ head, index }) => ({ event: head.event(), cut: after(index) }));
 }
 
-function cutOf(taken: readonly number[]): Cut {
-  return { taken, key: taken.join() };
+function cutOf(taken: readonly number[], size: number): Cut {
+  return { taken, size, key: taken.join() };
 }

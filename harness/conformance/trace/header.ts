@@ -33,6 +33,10 @@ export interface TraceHeader {
   readonly unloggedMax?: number;
   /** The known part of the initial state, in the same form as in the lines. */
   readonly initial?: Readonly<Record<string, unknown>>;
+  /** The state predicate that the first state satisfies, in place of the initial predicate. */
+  readonly init?: string;
+  /** Whether the first state is any reachable one, with the values of `initial` put in. */
+  readonly midRun?: boolean;
 }
 
 const kinds: Readonly<Record<keyof TraceHeader, (value: unknown) => boolean>> = {
@@ -48,6 +52,8 @@ const kinds: Readonly<Record<keyof TraceHeader, (value: unknown) => boolean>> = 
   unlogged: isListOfStrings,
   unloggedMax: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
   initial: isObject,
+  init: isString,
+  midRun: (value) => typeof value === 'boolean',
 };
 
 /** The non-blank lines of a trace, with their numbers from 1. */

@@ -9,7 +9,8 @@ import { whyDisabled } from '../mapping/allowed-steps.ts';
 import { differences } from '../mapping/difference.ts';
 import { nextEvents } from './event-order.ts';
 import { type Mismatch, mismatches, withLogged } from './logged.ts';
-import { type Candidate, pathTo, type Searched } from './search.ts';
+import type { Candidate, Fault } from './moves.ts';
+import { beginsLate } from './start-states.ts';
 import { take, unknownArguments } from './steps.ts';
 import { type LoggedAction, placeOf, showLogged, type Trace, type TraceEvent } from './trace.ts';
 import type { RefusedAction, TraceFailure } from './trace-failure.ts';
@@ -19,29 +20,30 @@ const statesMax = 20;
 const notInNext = 'Next never takes it';
 /** The limit on frontier states in the text report. */
 const listedMax = 3;
-/** The number of explained events that the report on merged logs shows. */
-const contextMax = 6;
+const midRunHint = 'If the log begins in mid-run, use --mid-run or --init.';
 
+/** `layer` has the candidates that explain the most events. `isExhaustive`: no order was left untried. */
 export function reportRejection(
   spec: Spec,
   trace: Trace,
-  searched: Searched,
-  reproduce: string | undefined,
+  layer: readonly Candidate[],
+  isExhaustive = true,
 ): TraceFailure {
-  const layer = searched.layers.at(-1) as readonly Candidate[];
   const [end] = layer;
   const refused = end === undefined ? [] : nextEvents(trace, end.cut).map(({ event }) => event);
   const [event] = refused;
-  if (end === undefined || event === undefined)
-    return reportInitialMismatch(spec, trace, reproduce);
+  if (end === undefined || event === undefined) return reportInitialMismatch(spec, trace);
   const frontier = layer.filter((candidate) => candidate.cut.key === end.cut.key);
-  const context = event.file === undefined ? undefined : mergedContext(trace, end, refused);
-  const summary = `no behaviour of ${spec.module} explains ${placeOf(event, trace.file)}, ${describeEvent(event)}`;
+  const context =
+    event.file === undefined ? undefined : mergedContext(trace, end, refused, isExhaustive);
+  const found = isExhaustive ? '' : ' that was tried';
+  const isEarly = event.file !== undefined && end.cut.size === 0 && !beginsLate(trace);
+  const summary = `no behaviour of ${spec.module}${found} explains ${placeOf(event, trace.file)}, ${describeEvent(event)}`;
   const states = frontier
     .map(({ state }) => ({ state, ...refusals(spec, trace, event, state) }))
     .sort((a, b) => a.distance - b.distance)
     .slice(0, statesMax);
-  const head = `${searched.explained} of ${trace.events.length} events are explained; ${
+  const head = `${end.cut.size} of ${trace.events.length} events are explained; ${
     frontier.length === 1 ? 'one state matches' : `${frontier.length} states match`
   } at that point.`;
   const reports = states
@@ -52,7 +54,14 @@ export function reportRejection(
   return {
     kind: 'rejected',
     summary,
-    story: paragraphs([`${summary}.`, head, context, ...reports, ...more, reproduce]),
+    story: paragraphs([
+      `${summary}.`,
+      head,
+      context,
+      ...reports,
+      ...more,
+      isEarly ? midRunHint : undefined,
+    ]),
     ...locationOf(event),
     ...(event.actions?.[0] === undefined ? {} : { name: event.actions[0].name }),
     frontier: states.map(({ state, actions }) => ({ state: stateText(spec, state), actions })),
@@ -64,39 +73,37 @@ function describeEvent({ actions }: TraceEvent): string {
   return names === undefined ? 'a step' : names === '' ? 'a stutter' : names;
 }
 
-function locationOf(event: TraceEvent | undefined): Pick<TraceFailure, 'file' | 'line'> {
+export function locationOf(event: TraceEvent | undefined): Pick<TraceFailure, 'file' | 'line'> {
   return { line: event?.line ?? 1, ...(event?.file === undefined ? {} : { file: event.file }) };
 }
 
 /** The order in which the lines of several logs were taken, which no single file shows. */
-function mergedContext(trace: Trace, end: Candidate, refused: readonly TraceEvent[]): string {
-  const explained = pathTo(end).flatMap(({ event, isHidden }) => (isHidden ? [] : (event ?? [])));
+function mergedContext(
+  trace: Trace,
+  end: Candidate,
+  refused: readonly TraceEvent[],
+  isExhaustive: boolean,
+): string {
   const row = (mark: string) => (event: TraceEvent) =>
     [mark, placeOf(event), event.time ?? [], cut(describeEvent(event))].flat().join('  ');
   const title =
-    trace.sequences === undefined
+    trace.sequences === undefined || !isExhaustive
       ? 'The last events, in order:'
       : 'The times allow several orders, and none explains more events than this one:';
-  return [title, ...explained.slice(-contextMax).map(row(' ')), ...refused.map(row('>'))].join(
-    '\n',
-  );
+  return [title, ...end.recent.map(row(' ')), ...refused.map(row('>'))].join('\n');
 }
 
-function reportInitialMismatch(
-  spec: Spec,
-  trace: Trace,
-  reproduce: string | undefined,
-): TraceFailure {
+function reportInitialMismatch(spec: Spec, trace: Trace): TraceFailure {
   const summary = `no initial state of ${spec.module} matches the initial state of the trace`;
   const near = spec
-    .initialStates()
+    .initialStates(trace.header.init)
     .map((state) => mismatches(trace.initial, state, state))
     .sort((a, b) => a.length - b.length)[0];
   const lines = (near ?? []).map(mismatchText).map((text) => `  ${text}`);
   return {
     kind: 'rejected',
     summary,
-    story: paragraphs([`${summary}.`, lines.join('\n'), reproduce]),
+    story: paragraphs([`${summary}.`, lines.join('\n')]),
     line: 1,
   };
 }
@@ -214,44 +221,36 @@ function mismatchText({ place, logged, found }: Mismatch): string {
   return `${place} = ${cut(found)}, logged ${cut(logged)}`;
 }
 
-/** Reports an invariant that is false on a behaviour that explains the whole trace. */
-export function reportInvariant(
-  spec: Spec,
-  trace: Trace,
-  about: {
-    readonly name: string;
-    readonly state: State;
-    /** The last event before the state. */
-    readonly event: TraceEvent | undefined;
-    readonly others: number;
-  },
-  reproduce: string | undefined,
-): TraceFailure {
-  const { name, state, event, others } = about;
-  const where =
-    event === undefined ? 'before the first event' : `after ${placeOf(event, trace.file)}`;
-  const summary = `invariant ${name} is false ${where}, on a behaviour that explains the whole trace`;
-  const falsehood = spec.explainInvariant(name, state);
+/** Reports an invariant or property that is false on a behaviour that explains the whole trace. */
+export function reportFault(trace: Trace, fault: Fault, certainty: string): TraceFailure {
+  const { spec, kind, name, before, state, event } = fault;
+  const summary = `${describeFault(trace, fault)}, on a behaviour that explains the whole trace`;
+  const falsehood =
+    kind === 'invariant'
+      ? spec.explainInvariant(name, state)
+      : before && spec.explainStepProperty(name, before, state);
   const { conjunct, at, because } = conjunctOf(falsehood);
-  const certainty =
-    others === 0
-      ? 'It is false in every state that matches the trace at that point.'
-      : trace.sequences === undefined
-        ? `It holds in ${others} other matching states; the trace does not determine which state occurred.`
-        : 'The times allow several orders, and an invariant is false in each.';
   return {
-    kind: 'invariant',
+    kind,
     summary,
     story: paragraphs([
       `${summary}.`,
       conjunct === undefined ? undefined : [`${conjunct}  (${at})`, ...because].join('\n  '),
       certainty,
-      stateText(spec, state),
-      reproduce,
+      before === undefined
+        ? stateText(spec, state)
+        : ['The step leads from', stateText(spec, before), 'to', stateText(spec, state)].join('\n'),
     ]),
     ...locationOf(event),
     name,
   };
+}
+
+export function describeFault(trace: Trace, { kind, name, event, error }: Fault): string {
+  const where =
+    event === undefined ? 'before the first event' : `after ${placeOf(event, trace.file)}`;
+  const what = error ? 'an invariant or property has no value' : `${kind} ${name} is false`;
+  return `${what} ${where}`;
 }
 
 function stateReport(

@@ -5,7 +5,6 @@
 import type { Spec, State } from '../../tla/spec.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { allowedSuccessors, isAllowed } from '../mapping/allowed-steps.ts';
-import type { StateTable } from '../mapping/state-table.ts';
 import { agrees, withLogged } from './logged.ts';
 import type { LoggedAction, Trace, TraceEvent } from './trace.ts';
 
@@ -23,26 +22,26 @@ export interface Taken {
   readonly state: State;
   /** Empty: a stutter. */
   readonly by: readonly TakenAction[];
+  /** The states between the actions, if there are several. */
+  readonly via?: readonly State[];
 }
 
 /** Every state that the event can lead to from `before`, consistent with the trace. */
 export function stepsOf(
   spec: Spec,
   trace: Trace,
-  states: StateTable,
   event: TraceEvent,
   before: State,
 ): readonly Taken[] {
+  if (!agrees(event.before, before, before)) return [];
   const fits = fitting(trace, event, before);
-  const canonical = (found: readonly Taken[]): readonly Taken[] =>
-    found.map(({ state, by }) => ({ state: states.canonical(state), by }));
   const { actions } = event;
   if (actions === undefined) {
     const any = spec.successors(before).map(({ action, args, state }) => ({
       state,
       by: [{ name: action, args }],
     }));
-    return canonical([{ state: before, by: [] }, ...any].filter(({ state }) => fits(state)));
+    return [{ state: before, by: [] }, ...any].filter(({ state }) => fits(state));
   }
   const [first] = actions;
   if (first === undefined) return fits(before) ? [{ state: before, by: [] }] : [];
@@ -50,15 +49,18 @@ export function stepsOf(
   let frontier: readonly Taken[] = [{ state: before, by: [] }];
   for (const [index, action] of actions.entries()) {
     const isLast = index === actions.length - 1;
-    const found = frontier.flatMap((from) => {
+    frontier = frontier.flatMap((from) => {
       const next = isLast
         ? lastSteps(spec, action, from.state, exact, fits)
         : take(spec, action, from.state);
       return from.by.length === 0
         ? next
-        : next.map(({ state, by }) => ({ state, by: [...from.by, ...by] }));
+        : next.map(({ state, by }) => ({
+            state,
+            by: [...from.by, ...by],
+            via: [...(from.via ?? []), from.state],
+          }));
     });
-    frontier = canonical(found);
   }
   return frontier;
 }

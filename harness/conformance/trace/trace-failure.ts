@@ -15,11 +15,11 @@ export interface RefusedAction {
 
 /** Why a trace is not a behaviour of the specification. */
 export interface TraceFailure {
-  /** No behaviour explains this line; or all lines are explained but an invariant is false; or evaluation failed. */
-  readonly kind: 'rejected' | 'invariant' | 'evaluation';
+  /** No behaviour explains this line; or all lines are explained but an invariant or property is false; or evaluation failed. */
+  readonly kind: 'rejected' | 'invariant' | 'property' | 'evaluation';
   readonly summary: string;
   readonly story: string;
-  /** The line of the trace file. For an invariant, the line after which it is false. */
+  /** The line of the trace file. For an invariant or property, the line after which it is false. */
   readonly line: number;
   /** The file of that line, if the trace was made from logs. */
   readonly file?: string;

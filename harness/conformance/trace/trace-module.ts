@@ -172,7 +172,7 @@ function formulas(parts: TraceModuleParts): readonly string[] {
     "                 /\\ traceStart' = <<>>",
     "                 /\\ traceLine' = traceLine + 1",
     "  /\\ traceHidden' = 0",
-    "  /\\ traceBroken' = IF traceStep = 1 THEN TraceJudged ELSE traceBroken",
+    "  /\\ traceBroken' = TraceJudged",
     '',
     ...(hidden.length === 0
       ? []

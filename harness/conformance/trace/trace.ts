@@ -8,12 +8,13 @@
  *     {"action": "stutter", "state": {"total": 1}}                        a stuttering step
  *     {"state": {"requests": {"#plus": [{"source": "c1", "id": 2}]}}}     any one step, or none
  */
-import type { Spec } from '../../tla/spec.ts';
+import type { Spec, State } from '../../tla/spec.ts';
 import { show } from '../../tla/values/print.ts';
 import type { Value } from '../../tla/values/value.ts';
 import { addedVariables, isRecordedLine } from './added-variables.ts';
 import { linesOf, parseLine, readHeader, TraceError, type TraceHeader } from './header.ts';
 import { fromTraceJson } from './json.ts';
+import { type List, mapped } from './list.ts';
 import { type Logged, parseLogged } from './logged.ts';
 
 /** A logged action. An argument that was not logged is `undefined`. */
@@ -32,21 +33,36 @@ export interface TraceEvent {
   readonly actions: readonly LoggedAction[] | undefined;
   readonly before: readonly Logged[];
   readonly after: readonly Logged[];
+  /** The same event with other types, if the log does not tell whether a value is a number or a string. */
+  readonly readings?: () => readonly TraceEvent[];
+  /** Why the specification may refuse the event although the system is correct. */
+  readonly caveat?: string;
 }
 
-/** One node's events. Each happened at or after `earliest` and before `latest`, and neither bound ever decreases. */
-export type TimedSequence = readonly {
-  readonly event: TraceEvent;
+/** An event that happened at or after `earliest` and before `latest`, and probably near `likeliest`. */
+export interface TimedEvent {
+  readonly event: () => TraceEvent;
   readonly earliest: bigint;
   readonly latest: bigint;
-}[];
+  readonly likeliest: bigint;
+}
+
+/** The engine never frees a value, so a long search continues now and then with a fresh copy of the specification. */
+export interface Renewal {
+  isDue(): boolean;
+  /** The specification, the trace and these states, with none of the other values. */
+  renew(states: readonly State[]): { spec: Spec; trace: Trace; states: readonly State[] };
+}
 
 export interface Trace {
   readonly file: string;
   readonly header: TraceHeader;
-  readonly events: readonly TraceEvent[];
-  /** The same events by node, if their times allow more than one order. */
-  readonly sequences?: readonly TimedSequence[];
+  readonly events: List<TraceEvent>;
+  /** The same events by node, if their times allow more than one order. Neither bound decreases in a sequence. */
+  readonly sequences?: readonly List<TimedEvent>[];
+  /** Why lines that were not read could change the verdict: a failure at `failed`, or else acceptance. */
+  readonly doubt?: (failed?: TraceEvent) => string | undefined;
+  readonly renewal?: Renewal;
   /** The known part of the initial state. */
   readonly initial: readonly Logged[];
   /** By position of the variable: whether it is never logged. */
@@ -88,7 +104,11 @@ export class LineErrors {
  * @returns The trace, for `validate`.
  * @throws TraceError if the trace is malformed. The message lists the first ten errors with their lines.
  */
-export function readTrace(text: string, spec: Spec, file = 'the trace'): Trace {
+export function readTrace(
+  text: string,
+  spec: Spec,
+  file = 'the trace',
+): Trace & { readonly events: readonly TraceEvent[] } {
   const header = readHeader(text, file);
   const errors = new LineErrors();
   const [first, ...rest] = linesOf(text);
@@ -104,10 +124,15 @@ export function readTrace(text: string, spec: Spec, file = 'the trace'): Trace {
     if (event !== undefined) events.push(event);
   }
   errors.throwAny();
-  const { initial = [] } = start ?? {};
-  const added = isRecorded ? addedVariables(spec, { header, initial, events }) : [];
-  const hidden = spec.variables.map((name, i) => start?.hidden[i] === true || added.includes(name));
-  return { file, header, events, initial, hidden, ...(added.length === 0 ? {} : { added }) };
+  const trace = { file, header, events, ...(start as Pick<Trace, 'initial' | 'hidden'>) };
+  return isRecorded ? withAdded(spec, trace, addedVariables(spec, trace)) : trace;
+}
+
+/** Hides the variables that the specification has gained since the trace was recorded. */
+export function withAdded<T extends Trace>(spec: Spec, trace: T, added: readonly string[]): T {
+  if (added.length === 0) return trace;
+  const hidden = spec.variables.map((name, i) => trace.hidden[i] === true || added.includes(name));
+  return { ...trace, hidden, added };
 }
 
 /** Checks a header against the specification, and returns what it says of the state. Throws TypeError. */
@@ -229,7 +254,7 @@ export function showLogged({ name, args }: LoggedAction): string {
 /** A step that stuttered when it was recorded may now be an action that changes only added variables. */
 export function withOpenStutters(trace: Trace): Trace {
   if (trace.added === undefined) return trace;
-  const events = trace.events.map((event) =>
+  const events = mapped(trace.events, (event) =>
     event.actions?.length === 0 ? { ...event, actions: undefined } : event,
   );
   return { ...trace, events };

@@ -1,5 +1,5 @@
 /** The module Json. File access goes through the host, and fails if the host has none. */
-import { JsonError, parseJson } from '../../json.ts';
+import { JsonError, parseJson, withExactIntegers } from '../../json.ts';
 import { EvaluationError } from '../diagnostic.ts';
 import { asFunction } from '../values/functions.ts';
 import { makeRecord, makeTuple, str } from '../values/make.ts';
@@ -30,7 +30,8 @@ function toJsonObject(value: Value): Value {
 /**
  * Converts JSON as TLC does: a string stays a string even if a model value has that name, and numbers are truncated, so
  * that logs with fractional seconds can be read. TLC keeps only the low 32 bits of a large number. Here it is exact, so
- * that milliseconds since 1970 stay ordered.
+ * that milliseconds since 1970 stay ordered. An integer beyond 2^53 arrives as the string of its digits, so it is an
+ * error only where it is used as a number.
  */
 function fromJson(json: unknown, keys: (string | number)[]): Value {
   const inner = (part: unknown, key: string | number): Value => {
@@ -71,7 +72,7 @@ function fieldOf(keys: readonly (string | number)[]): string {
 /** `line`: the line of the file that `text` is, if the file has one value on each line. */
 function parse(text: string, path: string, operator: string, line?: number): Value {
   try {
-    return fromJson(parseJson(text), []);
+    return fromJson(parseJson(withExactIntegers(text)), []);
   } catch (error) {
     const at = line ?? (error instanceof JsonError ? error.line : undefined);
     const place = at === undefined ? path : `line ${at} of ${path}`;

@@ -1,0 +1,210 @@
+/**
+ * Decides what a record is: an event of the mapping, a line that is certainly none, or a line that may be one and cannot
+ * be read. The last kind makes the verdict unknown, so any doubt is resolved in its favour.
+ */
+import { unescaped } from './key-values.ts';
+import { isTraceLine, type LogMapping, lineFields, type Rule } from './log-mapping.ts';
+import { type Fields, fieldOf, type LogRecord, textOf, withoutColours } from './log-records.ts';
+import { isMentioned, matchOf, type Pattern, patternOf } from './pattern.ts';
+
+export interface EventMeaning {
+  readonly kind: 'event';
+  /** The message or pattern of the mapping. */
+  readonly key: string;
+  /** The template of the trace's line, and the fields for its placeholders. */
+  readonly template: Fields;
+  readonly fields: Fields;
+  /** The text before the message. */
+  readonly prefix: string;
+}
+
+export type Meaning =
+  | EventMeaning
+  | { readonly kind: 'other'; readonly label: string }
+  | { readonly kind: 'unread'; readonly why: string };
+
+interface Entry {
+  readonly key: string;
+  readonly pattern: Pattern;
+  readonly rules: readonly Rule[];
+}
+
+/** A text that may be the message. */
+interface Candidate {
+  readonly message: string;
+  readonly prefix: string;
+}
+
+const messageFields: readonly string[] = ['msg', 'message', 'event', '@m', 'fields.message'];
+const levels = 'TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|FATAL|CRITICAL|DBG|INF|WRN|ERR';
+/** In plain text, a message begins after a separator, a time, a source position or a level. */
+const delimiter = new RegExp(
+  String.raw`\t|\s\s|(?<!["']):\s|[\]|>]\s|\s-\s|:\d[\d.,]*(?:Z| ?[+-]\d\d:?\d\d| UTC)?\s|\b(?:${levels})(?::[\w.]+:|\s)`,
+  'gi',
+);
+const delimitersMax = 16;
+/** zap's console format has tabs between the time, the level, perhaps the logger and the caller, and the message. */
+const zapConsole = /^\S+\t[A-Za-z]+\t/;
+
+export class Messages {
+  readonly #names: readonly string[];
+  readonly #entries: ReadonlyMap<string, Entry>;
+  readonly #patterns: readonly Entry[];
+  /** The entries that have rules. */
+  readonly #events: readonly Entry[];
+
+  constructor({ message, events }: LogMapping) {
+    const entries = [...events].map(([key, rules]) => ({
+      key,
+      pattern: patternOf(cleaned(key)),
+      rules,
+    }));
+    this.#names = message === undefined ? messageFields : [message];
+    this.#entries = new Map(entries.map((entry) => [cleaned(entry.key), entry]));
+    this.#patterns = entries.filter(({ pattern }) => pattern.names.length > 0);
+    this.#events = entries.filter(({ rules }) => rules.length > 0);
+  }
+
+  meaningOf(raw: LogRecord): Meaning {
+    const record = raw.text.includes('\xa0')
+      ? { ...raw, text: cleaned(raw.text), head: cleaned(raw.head) }
+      : raw;
+    const { text, head, damage } = record;
+    if (damage !== undefined)
+      return this.#mayBeEvent(record)
+        ? { kind: 'unread', why: `is ${damage}` }
+        : { kind: 'other', label: damage };
+    const own = this.#messageOf(record);
+    const inHead = candidatesIn(head);
+    const candidates =
+      own === undefined
+        ? [...inHead, ...(head === text || raw.text === raw.json ? [] : candidatesIn(text))]
+        : [{ message: own, prefix: head }, ...inHead];
+    const found = this.#entries.size === 0 ? traceLineOf(record) : this.#lookUp(record, candidates);
+    if (found !== undefined) return found;
+    const isZap = zapConsole.test(head);
+    const message = isZap ? head.trimEnd().split('\t').at(-1) : own;
+    const why = this.#doubtAbout(record, message);
+    return why === undefined ? other(message ?? inHead.at(-1)?.message) : { kind: 'unread', why };
+  }
+
+  #messageOf({ fields, outer }: LogRecord): string | undefined {
+    for (const name of this.#names) {
+      const value = fieldOf(fields, name) ?? (outer && fieldOf(outer, name));
+      if (typeof value === 'string' || typeof value === 'number')
+        return cleaned(String(value)).trim();
+    }
+    return undefined;
+  }
+
+  /** Whole messages come before patterns. A pattern takes as little of a line's prefix as it can. */
+  #lookUp(record: LogRecord, candidates: readonly Candidate[]): Meaning | undefined {
+    for (const candidate of candidates) {
+      const entry = this.#entries.get(candidate.message);
+      if (entry !== undefined) return applied(entry, record, candidate, undefined);
+    }
+    for (const entry of this.#patterns) {
+      for (const candidate of candidates.toReversed()) {
+        const values = matchOf(entry.pattern, candidate.message);
+        if (values !== undefined) return applied(entry, record, candidate, values);
+      }
+    }
+    return undefined;
+  }
+
+  /** Why a record that no rule matches may be an event all the same. `message` is given if its extent is certain. */
+  #doubtAbout({ text, json, fields }: LogRecord, message: string | undefined): string | undefined {
+    if (this.#entries.size === 0)
+      return json === undefined && /\bactions?["']?\s*[:=]/.test(text) ? 'is not JSON' : undefined;
+    const near = this.#events.find(({ key, pattern }) => {
+      if (message === undefined) return isMentioned(pattern, text);
+      if (pattern.names.length > 0 && matchOf(pattern, message, true) !== undefined) return true;
+      if (Math.abs(message.length - key.length) <= 2 && letters(message) === letters(key))
+        return true;
+      if (!text.includes(key)) return false;
+      // The message has further lines, or holds a whole record, or a repeated field has replaced it.
+      const quoted = `"${key}"`;
+      if (message.split(/[\n\t\0]/, 1)[0] === key) return true;
+      if (message.includes(quoted)) return /"\s*:\s*"|="/.test(message);
+      return json?.includes(quoted) === true && !JSON.stringify(fields).includes(quoted);
+    });
+    return near && `resembles the event ${JSON.stringify(near.key)}, but does not match it`;
+  }
+
+  /** A damaged record is harmless only if enough of its message is left to rule out every event. */
+  #mayBeEvent({ text, head }: LogRecord): boolean {
+    if (this.#entries.size === 0) return true;
+    if (this.#events.some(({ pattern }) => isMentioned(pattern, text))) return true;
+    if (zapConsole.test(head)) return false;
+    const pairs = text.matchAll(
+      /(?<![\w@])([\w@]+)"?\s*[:=]\s*"([^"\\]*(?:\\.[^"\\]*)*)(?:("(?![^\s,}])|$)|)/g,
+    );
+    const isMessage = (name = ''): boolean =>
+      name === this.#names[0] || (name === 'message' && this.#names.includes(name));
+    const [, , rest = '', end] = [...pairs].find(([, name]) => isMessage(name)) ?? [];
+    if (end === undefined) return true;
+    const message = unescaped(rest).trim();
+    return this.#events.some(({ pattern }) => {
+      const [first = ''] = pattern.literals;
+      if (end !== '') return matchOf(pattern, message, true) !== undefined;
+      return first.startsWith(message) || message.startsWith(first);
+    });
+  }
+}
+
+/** Removes what a terminal or a web page adds to a message: colours and no-break spaces. */
+function cleaned(text: string): string {
+  return withoutColours(text.includes('\xa0') ? text.replace(/ ?\xa0 ?/g, ' ') : text);
+}
+
+/** Equal for messages that differ only in case, spacing or a final full stop. */
+function letters(message: string): string {
+  return message.toLowerCase().replace(/\s|\.$/g, '');
+}
+
+function other(message: string | undefined): Meaning {
+  const label = message === undefined ? 'no message' : JSON.stringify(message.slice(0, 60));
+  return { kind: 'other', label };
+}
+
+/** The ends of a text, longest first. klog puts the message in quotes. */
+function candidatesIn(text: string): readonly Candidate[] {
+  if (text === '') return [];
+  const starts = [0];
+  for (const { index, 0: found } of text.matchAll(delimiter))
+    if (starts.push(index + found.length) > delimitersMax) break;
+  return starts.flatMap((start) => {
+    const message = text
+      .slice(start)
+      .trim()
+      .replace(/^"([^"]*)"$/, '$1');
+    return message === '' ? [] : [{ message, prefix: text.slice(0, start) }];
+  });
+}
+
+function applied(
+  { key, rules }: Entry,
+  record: LogRecord,
+  { message, prefix }: Candidate,
+  values: Fields | undefined,
+): Meaning {
+  const { outer } = record;
+  const fields =
+    (outer ?? values) === undefined ? record.fields : { ...outer, ...record.fields, ...values };
+  const rule = rules.find(({ where }) =>
+    Object.entries(where).every(
+      ([name, value]) => textOf(fieldOf(fields, name) ?? null) === textOf(value),
+    ),
+  );
+  return rule === undefined
+    ? other(message)
+    : { kind: 'event', key, template: rule.line, fields, prefix };
+}
+
+/** Without rules, a JSON record with the fields of a trace is an event. */
+function traceLineOf({ json, fields, head }: LogRecord): Meaning | undefined {
+  if (json === undefined || !isTraceLine(fields)) return undefined;
+  const names = lineFields.filter((name) => Object.hasOwn(fields, name));
+  const template = Object.fromEntries(names.map((name) => [name, `{${name}}`]));
+  return { kind: 'event', key: '', template, fields, prefix: head };
+}

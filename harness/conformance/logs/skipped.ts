@@ -1,0 +1,94 @@
+/**
+ * Accounts for the lines of logs that did not become events. No verdict may rest on a line that could have been one. The
+ * exception is the end of a file that a crash cut off: the lines before it can still be accepted.
+ */
+import type { TraceEvent } from '../trace/trace.ts';
+import { parseTime } from './timestamps.ts';
+
+/** A line that may be an event. */
+export interface Unread {
+  readonly file: string;
+  readonly line: number;
+  /** Continues the place: `is malformed`. */
+  readonly why: string;
+  /** The time of the event before it in the file, in nanoseconds. */
+  readonly notBefore: bigint | undefined;
+}
+
+/** What is known about the order of events, once all are read. */
+export interface Order {
+  /** Whether the events are taken in the order of one file. */
+  readonly isFileOrder: boolean;
+  /** The files whose times never run backwards. */
+  readonly ascending: ReadonlySet<string>;
+  readonly skewNanos: bigint;
+}
+
+const listedMax = 8;
+/** Messages with values in them are all different, so only so many are counted apart. */
+const labelsMax = 1000;
+
+export class Skipped {
+  count = 0;
+  readonly #labels = new Map<string, number>();
+  /** The first unread line of each file. */
+  readonly #first = new Map<string, Unread>();
+  #unreadCount = 0;
+  readonly #cutOff: Unread[] = [];
+
+  /** A line that is no event. */
+  other(label: string): void {
+    const key = this.#labels.size < labelsMax || this.#labels.has(label) ? label : 'others';
+    this.#labels.set(key, (this.#labels.get(key) ?? 0) + 1);
+    this.count++;
+  }
+
+  unread(line: Unread): void {
+    this.other('unreadable');
+    this.#unreadCount++;
+    if (!this.#first.has(line.file)) this.#first.set(line.file, line);
+  }
+
+  /** The last line of a file, which is incomplete. */
+  cutOff(line: Unread): void {
+    this.other('cut off');
+    this.#cutOff.push(line);
+  }
+
+  /** The labels by frequency. */
+  list(): string {
+    const kinds = [...this.#labels].sort(([, a], [, b]) => b - a);
+    const more = kinds.length > listedMax ? [`and ${kinds.length - listedMax} more`] : [];
+    return [
+      ...kinds.slice(0, listedMax).map(([what, count]) => `${what} (${count})`),
+      ...more,
+    ].join(', ');
+  }
+
+  remarks(): readonly string[] {
+    return [
+      ...(this.count === 0 ? [] : [`skipped lines: ${this.list()}`]),
+      ...this.#cutOff.map(({ file, line }) => cutOffRemark(file, line)),
+    ];
+  }
+
+  /** See `Trace.doubt`. A failure stands if it certainly precedes every line that was not read. */
+  doubt(order: Order, failed?: TraceEvent): string | undefined {
+    const lines = [...this.#first.values(), ...(failed === undefined ? [] : this.#cutOff)];
+    const found = lines.find((line) => failed === undefined || !precedes(failed, line, order));
+    if (found === undefined) return undefined;
+    const more = this.#unreadCount > 1 ? ` (${this.#unreadCount} lines cannot be read)` : '';
+    return `${found.file}:${found.line} ${found.why}, and may be an event that changes the verdict${more}: repair the line, or add a rule for it`;
+  }
+}
+
+function precedes(event: TraceEvent, { file, line, notBefore }: Unread, order: Order): boolean {
+  if (order.isFileOrder && event.file === file) return event.line < line;
+  const time = parseTime(event.time);
+  if (time === undefined || notBefore === undefined || !order.ascending.has(file)) return false;
+  return time.nanos + time.resolution + order.skewNanos <= notBefore;
+}
+
+export function cutOffRemark(file: string, line: number): string {
+  return `the last line, ${file}:${line}, is cut off; the verdict is about the lines before it`;
+}

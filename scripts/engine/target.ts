@@ -66,7 +66,10 @@ export function modelTargets(
     if (spec === undefined || files.has(spec.config)) continue;
     files.set(spec.config, { violation: spec.killedBy });
   }
-  const named = options.config === undefined ? undefined : basename(options.config);
+  const named =
+    options.config === undefined
+      ? undefined
+      : basename(locateConfig(join(folder, basename(options.config))));
   if (named !== undefined && !files.has(named)) files.set(named, undefined);
   return [...files]
     .filter(([file]) => (named === undefined ? isWanted(file, options) : file === named))
@@ -108,7 +111,7 @@ export function namedConfig(spec: string, named: string): string {
   const places = [resolve(named), join(dirname(spec), named)];
   const candidates = places.flatMap((place) => [place, `${place}.cfg`]);
   const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
-  return [...candidates, ...candidates.map(locateConfig)].find(isFile) ?? resolve(named);
+  return candidates.find(isFile) ?? candidates.map(locateConfig).find(isFile) ?? resolve(named);
 }
 
 function isWanted(file: string, { thorough }: TargetOptions): boolean {

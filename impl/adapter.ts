@@ -14,8 +14,14 @@ export interface ListenScope {
   readonly adapter: HttpAdapter | DnsAdapter;
   /** The protocol with the listener's clients added. Default: that of `run`, whose own clients then take the requests. */
   readonly protocol?: (context: ListenContext) => Protocol;
-  /** Operations that run in order before the listener opens, once for a new data folder. */
-  readonly setup?: readonly { readonly node: NodeId; readonly operation: unknown }[];
+  /** Operations that run in order before the listener opens, the first time that a data folder is used with it. */
+  readonly setup?: readonly {
+    readonly node: NodeId;
+    readonly operation: unknown;
+    /** Gets the node's state. It protects data that the folder got while it was used without the listener. */
+    // biome-ignore lint/suspicious/noExplicitAny: nodes have different states.
+    skipIf?(state: any): boolean;
+  }[];
 }
 
 /**

@@ -25,6 +25,7 @@ import {
   openListener,
 } from './cluster/listen.ts';
 import {
+  hasListened,
   type ListenOptions,
   listenAddressOf,
   protocolToServe,
@@ -82,6 +83,7 @@ async function runCluster(
   const folder = clusterFolder(model.word, data);
   const use = folderUse(model, options, places);
   const before = await takeFolder(folder, use);
+  const isNew = !before || !hasListened(folder);
   const listening = address && { secret: secretIn(folder), origin: options.origin };
   const protocol = protocolToServe(model, { servers, tickMillis, listening });
   const stored = storedNodes(folder, use.here ?? use.nodes);
@@ -93,7 +95,8 @@ async function runCluster(
   const changesNodes = mayDiffer && before?.nodes !== undefined;
   const restarts = restarter((node) => cluster.start(node), log);
   const id = randomUUID();
-  const control = await serveControl(id, (question) => answerIn(cluster, question));
+  let isOpen: Promise<boolean> | undefined;
+  const control = await serveControl(id, (question) => answerIn(cluster, question, isOpen));
   const note = (pid: number): void => {
     const { nodes, isKept } = use;
     const starts = [...cluster.starts];
@@ -124,11 +127,11 @@ async function runCluster(
   let monitor: Monitor | undefined;
   let listener: Promise<OpenListener> | undefined;
   try {
-    const isOpen = opened(cluster, folder, new Map(before?.starts)).then(() => true);
+    isOpen = opened(cluster, folder, new Map(before?.starts)).then(() => true);
     if (!(await Promise.race([interrupted, over, isOpen]))) return exitCodes.ok;
     print(`${plain(model.name)} is running in ${shortPath(folder)}; Ctrl-C stops it`);
     monitor = startMonitor(cluster, statusPrinter(cluster, data));
-    listener = address && announcedListener(cluster, { address, tickMillis, isNew: !before });
+    listener = address && announcedListener(cluster, { address, tickMillis, isNew });
     const failures = [over, monitor.failure, ...(listener ? [listener.then(() => over)] : [])];
     await Promise.race([interrupted, ...failures]);
   } finally {

@@ -97,6 +97,8 @@ export interface RunScope {
    * messages.
    */
   readonly outside?: (world: World) => readonly Event[];
+  /** Calls of the operations that the workloads rarely or never offer, so that `lockstep call` knows their fields. */
+  readonly examples?: readonly { readonly node: NodeId; readonly operation: unknown }[];
   /** Inputs that the protocol needs from a failure detector or an operator. They are given as soon as they are returned. */
   readonly operator?: (world: World) => readonly Event[];
   /** How outside programs such as curl and dig reach the cluster, with `lockstep run --listen`. */

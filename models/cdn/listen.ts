@@ -8,8 +8,9 @@ import type {
   Protocol,
 } from 'lockstep/model';
 import { cdn } from '../../impl/cdn/cdn.ts';
-import { ticks } from '../../impl/http-cache/message.ts';
-import { listen as httpCache } from '../http-cache/listen.ts';
+import { type Message, ticks } from '../../impl/http-cache/message.ts';
+import { complete } from '../../impl/lib/effects.ts';
+import { listen as httpCache, originTicks } from '../http-cache/listen.ts';
 import { withScaledTimers } from '../lib/rewritten-effects.ts';
 
 /** The nodes of a real cluster, with or without the listener. */
@@ -20,14 +21,30 @@ export const cluster = {
   clients: ['alice', 'bob', 'carol'],
 };
 
-/** An outside origin may be slow. Each tier waits for two timeouts of the tier above it, or for one at the clients. */
+/** An outside origin may be slow. Each tier waits a second longer than the tier above it. */
 const timeouts = {
-  originTicks: ticks.wait / 2,
-  shieldTicks: ticks.wait + ticks.second,
-  edgeTicks: ticks.wait + 2 * ticks.second,
+  originTicks,
+  shieldTicks: originTicks + 100,
+  edgeTicks: originTicks + 200,
   purgeTicks: ticks.wait / 2,
   attemptsMax: 2,
 };
+
+type Client = ReturnType<Protocol['program']>;
+
+/** A client reports a 5xx response of its last edge only by its status. An outside client needs all of it. */
+function passingErrorsOn(client: Client): Client {
+  return {
+    ...client,
+    receive(state, message: Message, now) {
+      const step = client.receive(state, message, now);
+      if (step === undefined || message.type !== 'Response') return step;
+      const passed = complete({ type: 'ok', output: message.response });
+      const effects = step.effects.map((one) => (one.kind === 'complete' ? passed : one));
+      return { ...step, effects };
+    },
+  };
+}
 
 function protocol(context: ListenContext): Protocol {
   const clients = [...cluster.clients, ...context.clients];
@@ -37,19 +54,17 @@ function protocol(context: ListenContext): Protocol {
     10 / context.tickMillis,
   );
   const origin = httpCache.protocol?.(context).program(cluster.origin);
-  const program = (node: NodeId) => (node === cluster.origin && origin) || scaled.program(node);
+  const program = (node: NodeId) => {
+    if (context.clients.includes(node)) return passingErrorsOn(scaled.program(node));
+    return (node === cluster.origin && origin) || scaled.program(node);
+  };
   return { ...scaled, program };
 }
 
 const proxy = httpCache.adapter as HttpAdapter;
 
-/** A client reports the last 5xx response only by its status. */
-function otherwise({ reason }: { readonly reason: string }): HttpResponse | undefined {
-  const [, status] = /^status (5\d\d)$/.exec(reason) ?? [];
-  return status === undefined
-    ? undefined
-    : { status: Number(status), problem: `the CDN got ${reason}` };
-}
+/** The client has timed out at its last edge. */
+const otherwise = (): HttpResponse => ({ status: 504, problem: 'no edge has responded in time' });
 
 const write = (text: string) => [
   '-X',

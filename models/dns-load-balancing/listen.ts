@@ -6,10 +6,11 @@ import { type DnsRecord, isWithin } from '../../impl/dns-resolution/message.ts';
 import { clusterOf } from './cluster.ts';
 
 const zone = 'example';
+const nameServer = `ns.${zone}`;
 
 function soaOf({ ttl, serial }: DnsRecord): DnsResourceRecord {
   const timers = { refresh: 3600, retry: 600, expire: 86_400, minimum: ttl };
-  const data = { mname: `ns.${zone}`, rname: `hostmaster.${zone}`, serial, ...timers };
+  const data = { mname: nameServer, rname: `hostmaster.${zone}`, serial, ...timers };
   return { name: zone, type: 'SOA', ttl, data };
 }
 
@@ -18,11 +19,14 @@ function responseOf(type: string, records: readonly DnsRecord[]): DnsResponse {
   const soa = soaOf(first);
   const apex: DnsResourceRecord[] = [
     soa,
-    { name: zone, type: 'NS', ttl: soa.ttl, data: `ns.${zone}` },
+    { name: zone, type: 'NS', ttl: soa.ttl, data: nameServer },
   ];
   const addresses = records.flatMap(({ name, ttl, content }): DnsResourceRecord[] =>
     content.type === 'address' ? [{ name, ttl, type: 'A', data: content.value }] : [],
   );
+  // The name server is a node of the cluster, which runs on this host.
+  if (first.name === nameServer)
+    addresses.push({ name: nameServer, type: 'A', ttl: soa.ttl, data: '127.0.0.1' });
   const all = first.name === zone ? apex : addresses;
   const answers = all.filter((record) => type === 'ANY' || record.type === type);
   if (answers.length > 0) return { code: 'NOERROR', answers };

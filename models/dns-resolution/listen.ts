@@ -6,8 +6,10 @@ import type {
   ListenScope,
   Protocol,
 } from 'lockstep/model';
+import type { Primary } from '../../impl/dns-resolution/authority.ts';
 import { dnsResolution } from '../../impl/dns-resolution/dns-resolution.ts';
 import {
+  type Content,
   type DnsRecord,
   isWithin,
   type Operation,
@@ -115,9 +117,14 @@ function responseOf(type: string, records: readonly DnsRecord[]): DnsResponse {
   return { code: exists ? 'NOERROR' : 'NXDOMAIN', answers: aliases, authorities: [soa] };
 }
 
+/** The name may have been published with `lockstep call`, before the folder was first used with the listener. */
+function example(name: string, content: Content) {
+  return { ...publish(content, name), skipIf: ({ served }: Primary) => served.names.has(name) };
+}
+
 export const listen: ListenScope = {
   protocol,
-  setup: [publish(address('192.0.2.1'), 'www.example'), publish(alias('www.example'), 'www.shop')],
+  setup: [example('www.example', address('192.0.2.1')), example('www.shop', alias('www.example'))],
   adapter: {
     type: 'dns',
     role: 'recursive',

@@ -104,7 +104,7 @@ export const model = defineModel({
     settled,
     settings,
   },
-  run,
+  run: { ...run, examples: [{ node: 'alice', operation: { type: 'query', key: 'cart' } }] },
   refine: {
     ...refined,
     config: 'MCDynamoQuorumCodeRefine.cfg',

@@ -120,7 +120,10 @@ export const model = defineModel({
       },
     },
   ],
-  run: { protocol: (count?: number) => failureDetector({ nodes: nodeNames('n', count ?? 5) }) },
+  run: {
+    protocol: (count?: number) => failureDetector({ nodes: nodeNames('n', count ?? 5) }),
+    examples: [{ node: 'n1', operation: { type: 'leave' } }],
+  },
   condition: detectorGuarantees,
   evidence: {
     operations: 120,

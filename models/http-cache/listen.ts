@@ -4,6 +4,7 @@
  */
 import type {
   HttpAdapter,
+  HttpResponse,
   ListenContext,
   ListenScope,
   NodeId,
@@ -12,7 +13,7 @@ import type {
 } from 'lockstep/model';
 import { gatewayTimeout } from '../../impl/http-cache/answer.ts';
 import { httpCache } from '../../impl/http-cache/http-cache.ts';
-import { type Message, type Request, type Response, ticks } from '../../impl/http-cache/message.ts';
+import type { Message, Request, Response } from '../../impl/http-cache/message.ts';
 import { type OriginProgram, originProgram } from '../../impl/http-cache/origin.ts';
 import type { BlockTaken } from '../../impl/lib/client/request-numbers.ts';
 import {
@@ -21,6 +22,8 @@ import {
   sendAttempt,
   startSingleAttempt,
 } from '../../impl/lib/client/single-attempt.ts';
+import { send } from '../../impl/lib/effects.ts';
+import { fieldOf } from '../../impl/lib/http-fields/fields.ts';
 import { withScaledTimers } from '../lib/rewritten-effects.ts';
 import { site, userNames } from './pages.ts';
 
@@ -37,8 +40,9 @@ export const cluster = {
   datesPages: true,
 };
 
-/** The proxy answers within two of its timeouts. */
-const timeoutTicks = 2 * ticks.wait + ticks.second;
+/** A cache waits 25 seconds for an outside origin, so that a stale page can still be served within the listener's 30. */
+export const originTicks = 2_500;
+const timeoutTicks = originTicks + 400;
 
 const passThrough: Program<SingleAttemptClient, Message, BlockTaken, Request> = {
   start: startSingleAttempt,
@@ -55,27 +59,47 @@ const passThrough: Program<SingleAttemptClient, Message, BlockTaken, Request> = 
   timeout: (state) => completeAttempt(state, { type: 'ok', output: gatewayTimeout }),
 };
 
+/** RFC 9110, section 14.5: the bundled origin would take the part for the whole page. */
+function isPartialPut({ method, fields }: Request): boolean {
+  return method === 'PUT' && fieldOf(fields, 'content-range') !== undefined;
+}
+
 /** Outside clients compare `Date` and `Expires` with real time, so this origin reads the wall clock and counts no seconds. */
 function datedOrigin(tickMillis: number): OriginProgram {
   const program = originProgram(site, 0, true);
   return {
     ...program,
-    receive: (state, message, now) =>
-      program.receive(
-        { ...state, date: Math.floor(((now?.wall ?? 0) * tickMillis) / 1000) },
-        message,
-      ),
+    receive(state, message, now) {
+      if (message.type === 'Request' && isPartialPut(message.request)) {
+        const { source: dest, id } = message;
+        const response = { status: 400, fields: [], body: 'a partial PUT is not supported\n' };
+        return { state, effects: [send({ type: 'Response', source: origin, dest, id, response })] };
+      }
+      const date = Math.floor(((now?.wall ?? 0) * tickMillis) / 1000);
+      return program.receive({ ...state, date }, message);
+    },
   };
 }
 
 function protocol({ clients, tickMillis }: ListenContext): Protocol {
-  const plain = httpCache({ ...cluster, clients: [...cluster.clients, ...clients] });
+  const plain = httpCache({
+    ...cluster,
+    clients: [...cluster.clients, ...clients],
+    timeoutTicks: originTicks,
+  });
   const program = (node: NodeId) => {
     if (node === origin) return datedOrigin(tickMillis);
     return clients.includes(node) ? passThrough : plain.program(node);
   };
   // The caches assume ticks of 10 milliseconds.
   return withScaledTimers({ ...plain, readsClock: true, program }, 10 / tickMillis);
+}
+
+/** A cache's own 504 has no fields, and an origin's has at least a `Date`. */
+function responseOf({ status, fields: headers, body }: Response): HttpResponse {
+  if (status === 504 && headers.length === 0)
+    return { status, problem: 'the cache has no usable page, and no response from the origin' };
+  return { status, headers, body };
 }
 
 const adapter: HttpAdapter = {
@@ -97,11 +121,7 @@ const adapter: HttpAdapter = {
       },
       handle: ({ method, target: uri, headers: fields, body }) => ({
         operation: { method, uri, fields, body } satisfies Request,
-        ok: ({ status, fields: headers, body: content }: Response) => ({
-          status,
-          headers,
-          body: content,
-        }),
+        ok: responseOf,
       }),
     },
   ],

@@ -44,6 +44,9 @@ function responseOf({ status, etag, lastModified, body: json }: Response): HttpR
 function handle(request: HttpRequest): ReturnType<HttpRoute['handle']> {
   const { method, parameters, text, header } = request;
   if (text === undefined) return { status: 400, problem: 'the body must be UTF-8' };
+  // RFC 9110, section 14.5: the part would be taken for the whole resource.
+  if (method === 'PUT' && header('Content-Range') !== undefined)
+    return { status: 400, problem: 'a partial PUT is not supported' };
   const given = preconditions.flatMap(([field, key]) => {
     const value = header(field);
     return value === undefined ? [] : [[key, value]];
@@ -115,6 +118,8 @@ export const listen: ListenScope = {
       ...cluster,
       clients: [...clients, ...context.clients],
       secondTicks: 1000 / context.tickMillis,
+      // The listener's own limit of 30 seconds includes the wait for a client.
+      timeoutTicks: Math.ceil(25_000 / context.tickMillis),
     }),
   adapter: {
     type: 'http',

@@ -80,6 +80,9 @@ export const model = defineModel({
     protocol: (collectors?: number) =>
       clusterOf({ ...fixed, collectors: collectors ?? fixed.collectors }),
     workload: workload(Number.POSITIVE_INFINITY),
+    examples: [
+      { node: 'alice', operation: { type: 'trace', traceId: '4bf92f3577b34da6a3ce929d0e0e4736' } },
+    ],
     status,
   },
   condition: truthfulTraces,

@@ -92,9 +92,16 @@ function usage(message: string, hint?: string): CommandError {
   return new CommandError(exitCodes.usage, message, hint);
 }
 
+const secretFile = 'listener-secret';
+
+/** Whether the folder has been used with the listener. */
+export function hasListened(folder: string): boolean {
+  return existsSync(join(folder, secretFile));
+}
+
 /** The secret of a cluster's folder. It is created on first use, and only its owner can read it. */
 export function secretIn(folder: string): string {
-  const path = join(folder, 'listener-secret');
+  const path = join(folder, secretFile);
   if (!existsSync(path)) {
     const text = `${randomBytes(32).toString('base64url')}\n`;
     writeFileSync(`${path}.new`, text, { mode: 0o600, flush: true });

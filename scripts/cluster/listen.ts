@@ -13,7 +13,7 @@ import type { Cluster } from './cluster.ts';
 export interface ListenerOptions {
   readonly address: Address;
   readonly tickMillis: number;
-  /** The data folder is new, so the model's `setup` runs. */
+  /** The data folder has not been used with the listener, so the model's `setup` runs. */
   readonly isNew: boolean;
   readonly onWarning: (text: string) => void;
 }
@@ -34,7 +34,9 @@ export async function openListener(
   // A node that is still starting would make the first requests time out.
   await cluster.seen();
   const clients = poolOf(cluster);
-  for (const { node, operation } of options.isNew ? setup : []) {
+  for (const { node, operation, skipIf } of options.isNew ? setup : []) {
+    const { state } = cluster.members.get(node) ?? {};
+    if (state !== undefined && skipIf?.(state) === true) continue;
     const result = await clients.call(operation, [node]);
     if (result.type !== 'ok')
       throw new CommandError(

@@ -52,10 +52,14 @@ export function kindOf(operation: unknown): string | undefined {
   return isTyped(operation) ? operation.type : undefined;
 }
 
+export function isJson(words: readonly string[]): boolean {
+  return words.length === 1 && /^\s*[[{]/.test(words[0] ?? '');
+}
+
 /** Throws CommandError if the arguments match no example. */
 export function operationOf(words: readonly string[], examples: readonly unknown[]): unknown {
   const [type = '', ...rest] = words;
-  if (/^\s*[[{]/.test(type) && rest.length === 0) return jsonOf(type, 'the operation');
+  if (isJson(words)) return jsonOf(type, 'the operation');
   const alike = examples.filter(isTyped).filter((each) => each.type === type);
   if (alike[0] === undefined) throw refusal(`there is no operation ${type}`, examples);
   const names = Object.keys(alike[0]).filter((name) => name !== 'type');

@@ -8,14 +8,10 @@ import { CommandError, commandErrorOf } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { Cluster } from './cluster.ts';
 import type { Answer, Question } from './control.ts';
+import { type Example, laterOperations } from './later-operations.ts';
 import { isKnown } from './monitor.ts';
-import { kindOf, kindsOf, operationOf, wordsOf } from './operation-arguments.ts';
+import { isJson, kindOf, kindsOf, operationOf, wordsOf } from './operation-arguments.ts';
 import { doing, workloadToRun } from './run-scope.ts';
-
-export interface Example {
-  readonly node: NodeId;
-  readonly operation: unknown;
-}
 
 /** The operations that the workload offers on an empty history. */
 export function examplesIn(cluster: Cluster): readonly Example[] {
@@ -24,6 +20,14 @@ export function examplesIn(cluster: Cluster): readonly Example[] {
   return workloadToRun(cluster.model)(world).flatMap((event) =>
     event.type === 'call' ? [{ node: event.node, operation: event.operation }] : [],
   );
+}
+
+/** Examples of all operations: those of an empty history, and others for the types that it lacks. */
+function allExamplesIn(cluster: Cluster): readonly Example[] {
+  const first = examplesIn(cluster);
+  const kinds = new Set(first.map(({ operation }) => kindOf(operation)));
+  const later = laterOperations(cluster.model, cluster.protocol);
+  return [...first, ...later.filter(({ operation }) => !kinds.has(kindOf(operation)))];
 }
 
 /**
@@ -43,9 +47,15 @@ const millis = 20;
 /** How long to wait for an idle client, or for a node's state, before reporting a timeout. */
 const waitingMillis = 30_000;
 
-export async function answerIn(cluster: Cluster, question: Question): Promise<Answer> {
+/** An operation waits for `opening`, the start of the nodes. */
+export async function answerIn(
+  cluster: Cluster,
+  question: Question,
+  opening?: Promise<unknown>,
+): Promise<Answer> {
   try {
     if (question.words.length === 0) return statusOf(cluster);
+    await opening?.catch(() => {});
     return await called(cluster, question);
   } catch (error) {
     const known = commandErrorOf(error);
@@ -60,7 +70,7 @@ function statusOf(cluster: Cluster): Answer {
     if (!cluster.members.has(node)) return { node, up, doing: 'is on another machine' };
     return { node, up, doing: up ? doing(cluster.model, state) : 'is down' };
   });
-  const examples = [...examplesIn(cluster), ...operatorCommandsIn(cluster)];
+  const examples = [...allExamplesIn(cluster), ...operatorCommandsIn(cluster)];
   const operations = kindsOf(examples.map(({ operation }) => operation));
   const lines = [
     ...nodes.map(({ node, doing: now }) => `${node}: ${now}`),
@@ -72,8 +82,9 @@ function statusOf(cluster: Cluster): Answer {
 async function called(cluster: Cluster, { words, at }: Question): Promise<Answer> {
   if (!(await becomesKnown(cluster)))
     return { kind: 'refused', exitCode: exitCodes.unknown, message: 'a node does not respond' };
-  const examples = examplesIn(cluster);
-  const orders = operatorCommandsIn(cluster);
+  const [first, orders] = [examplesIn(cluster), operatorCommandsIn(cluster)];
+  const isListed = [...first, ...orders].some(({ operation }) => kindOf(operation) === words[0]);
+  const examples = isListed || isJson(words) ? first : allExamplesIn(cluster);
   const operation = operationOf(
     words,
     [...examples, ...orders].map((example) => example.operation),

@@ -59,6 +59,7 @@ const modelShape = {
   'run?': {
     'protocol?': 'function',
     'outside?': 'function',
+    'examples?': 'list',
     'operator?': 'function',
     'doing?': 'function',
   },

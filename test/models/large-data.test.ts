@@ -1,5 +1,6 @@
 /** Stores are given more data than a frame carries. No message, record or compacted record may exceed a frame. */
 import { expect, test } from 'vitest';
+import { offersOf } from '../../harness/conformance/replay/offers.ts';
 import { applyDetailed } from '../../harness/simulation/apply.ts';
 import { pendingSyncs } from '../../harness/simulation/disk.ts';
 import type { Event } from '../../harness/simulation/event.ts';
@@ -8,7 +9,7 @@ import type { World } from '../../harness/simulation/world.ts';
 import { encodedBytesMax } from '../../impl/runtime/cbor.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { isWhole } from '../effort.ts';
-import { contentOf, offersOf, withContent } from './offers.ts';
+import { contentOf, withContent } from './offers.ts';
 
 const megabyte = 'v'.repeat(1e6);
 const valueFields = new Set(['value', 'body', 'text', 'elem']);

@@ -5,16 +5,20 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Scope } from '../../harness/conformance/model.ts';
+import { type Given, type Offer, offersOf } from '../../harness/conformance/replay/offers.ts';
 import { apply, applyAll } from '../../harness/simulation/apply.ts';
 import type { Event } from '../../harness/simulation/event.ts';
 import { settle } from '../../harness/simulation/settle.ts';
 import { createWorld } from '../../harness/simulation/start.ts';
 import type { World } from '../../harness/simulation/world.ts';
 import type { Effect, Protocol, Step } from '../../impl/protocol.ts';
+import { laterOperations } from '../../scripts/cluster/later-operations.ts';
+import { kindOf } from '../../scripts/cluster/operation-arguments.ts';
+import { protocolToRun, workloadToRun } from '../../scripts/cluster/run-scope.ts';
 import { locateModel } from '../../scripts/models/located-model.ts';
 import { cases } from '../effort.ts';
 import { models } from './models.ts';
-import { contentOf, type Given, type Offer, offersOf, withContent } from './offers.ts';
+import { contentOf, withContent } from './offers.ts';
 
 function problemOf(protocol: Protocol, event: Given): string | undefined {
   const validate = event.type === 'call' ? protocol.validateOperation : protocol.validateInput;
@@ -135,6 +139,21 @@ describe.each(models)('$name', (model) => {
       offersOf(scope, 1).flatMap(({ event }) => problemOf(scope.protocol, event) ?? []),
     );
     expect(problems).toEqual([]);
+  });
+
+  test('`lockstep call` knows every type of operation that a client accepts', () => {
+    const real = protocolToRun(model);
+    const first = workloadToRun(model)(createWorld(real, model.replay.options));
+    const examples = [
+      ...first.filter((event) => event.type === 'call'),
+      ...laterOperations(model, real),
+    ];
+    const known = examples.map(({ operation }) => kindOf(operation));
+    // The refusal of an unknown type lists the known ones.
+    const refusals = real.clients.map((node) => real.validateOperation?.({ type: '?' }, node));
+    const listed = refusals.map((text) => /type must be (.*), not /.exec(text ?? '')?.[1] ?? '');
+    const types = [...listed.join().matchAll(/"([^"]+)"/g)].map(([, type]) => type);
+    expect(types.filter((type) => !known.includes(type))).toEqual([]);
   });
 
   test('a malformed one is refused with a cause, or no node throws', () => {

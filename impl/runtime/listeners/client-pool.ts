@@ -29,7 +29,7 @@ interface Pending {
   node?: NodeId | undefined;
 }
 
-const pendingMax = 1024;
+export const pendingMax = 1024;
 /** How long a client that has declined an operation is left alone. */
 const retryMillis = 20;
 

@@ -11,9 +11,11 @@ import {
   validateHeaderName,
   validateHeaderValue,
 } from 'node:http';
+import type { Duplex } from 'node:stream';
 import type { HttpAdapter, HttpRequest, HttpResponse, HttpRoute } from '../../adapter.ts';
 import { type Fields, fieldOf } from '../../lib/http-fields/fields.ts';
 import { messageOf } from '../file-calls.ts';
+import { pendingMax } from './client-pool.ts';
 import {
   bodyBytesMax,
   headerBytesMax,
@@ -21,6 +23,7 @@ import {
   readBody,
   withoutFraming,
 } from './http-message.ts';
+import { Pipeline } from './http-pipeline.ts';
 import { findRoute } from './http-routes.ts';
 import { problemMediaType, withDescription } from './openapi.ts';
 import { bind, type Failure, responseTo, type Service, type ServiceOptions } from './service.ts';
@@ -40,7 +43,7 @@ const failureStatus = { invalid: 400, busy: 503, fail: 503, info: 504 } as const
 
 /** Rejects with the system's error if the address cannot be bound. */
 export function listenHttp(adapter: HttpAdapter, options: HttpOptions): Promise<Service> {
-  const { title, address, onWarning, receiveMillis = 10_000 } = options;
+  const { title, address, clients, onWarning, receiveMillis = 10_000 } = options;
   const routes = withDescription(title, adapter.routes);
   const limits = {
     maxHeaderSize: headerBytesMax,
@@ -49,25 +52,59 @@ export function listenHttp(adapter: HttpAdapter, options: HttpOptions): Promise<
     connectionsCheckingInterval: receiveMillis / 10,
     keepAliveTimeout: 5_000,
   };
-  const server = createServer(limits, async (message, out) => {
-    try {
-      send(out, await respond(message, routes, options));
-    } catch (error) {
-      onWarning(`the adapter failed on ${message.method} ${message.url}: ${messageOf(error)}`);
-      send(out, { status: 500, problem: 'the adapter has failed' });
-    }
+  const pipelines = new WeakMap<Duplex, Pipeline>();
+  let waiting = 0;
+  const serve = (message: IncomingMessage, out: ServerResponse): void =>
+    pipelines.get(message.socket)?.add(out, async (turn) => {
+      try {
+        const read = await readRequest(message, routes, options.tickMillis);
+        if (read === 'incomplete') return;
+        if (!('route' in read)) return send(out, read);
+        if (waiting >= pendingMax)
+          return send(out, { status: 503, problem: `${pendingMax} requests are waiting` });
+        waiting += 1;
+        const mayRun = await turn();
+        waiting -= 1;
+        if (mayRun) send(out, await responseTo(read.route.handle(read.request), clients, failed));
+      } catch (error) {
+        onWarning(`the adapter failed on ${message.method} ${message.url}: ${messageOf(error)}`);
+        send(out, { status: 500, problem: 'the adapter has failed' });
+      }
+    });
+  const server = createServer({ ...limits, requireHostHeader: false }, serve);
+  server.on('connection', (socket) => pipelines.set(socket, new Pipeline()));
+  server.on('checkExpectation', (_, out) =>
+    send(out, { status: 417, problem: 'the only supported expectation is 100-continue' }),
+  );
+  server.on('clientError', (error, socket) => {
+    // Otherwise the end of the input would close the connection before the error is sent.
+    socket.pause();
+    pipelines.get(socket)?.fail((isAnswered) => {
+      if (isAnswered || !socket.writable) socket.destroy();
+      else socket.end(rawResponse(parseProblem(error, receiveMillis)), () => socket.destroy());
+    });
   });
+  // A client may close its sending side, and still wait for its responses (RFC 9112, section 9.6).
+  Object.assign(server, { httpAllowHalfOpen: true });
   server.timeout = silenceMillis;
   // By default, fields beyond a count are dropped silently. The size limit bounds them.
   server.maxHeadersCount = 0;
   return bind(server, address, onWarning);
 }
 
-async function respond(
+interface RoutedRequest {
+  readonly route: HttpRoute;
+  readonly request: HttpRequest;
+}
+
+/** The request with its route, or the response that refuses it. If the body is cut off, `clientError` responds. */
+async function readRequest(
   message: IncomingMessage,
   routes: readonly HttpRoute[],
-  { clients, tickMillis }: HttpOptions,
-): Promise<HttpResponse> {
+  tickMillis: number,
+): Promise<RoutedRequest | HttpResponse | 'incomplete'> {
+  const refusal = headerProblem(message);
+  if (refusal !== undefined) return refusal;
   const { method = '', url = '' } = message;
   // The authority of an absolute target is ignored: the listener is no forward proxy (RFC 9112, section 3.2.2).
   const target = url.replace(/^https?:\/\/[^/?]*\/?/i, '/');
@@ -78,7 +115,7 @@ async function respond(
   const body = isTooLarge ? 'too large' : await readBody(message);
   if (body === 'too large')
     return { status: 413, problem: `a body may have at most ${bodyBytesMax} bytes` };
-  if (body === 'incomplete') return { status: 400, problem: 'the body is incomplete' };
+  if (body === 'incomplete') return body;
   const headers = headersOf(message);
   const query = new URLSearchParams(target.slice(path.length));
   const request: HttpRequest = {
@@ -92,7 +129,44 @@ async function respond(
     header: (name) => fieldOf(headers, name.toLowerCase()),
     query: (name) => query.get(name) ?? undefined,
   };
-  return responseTo(found.route.handle(request), clients, failed);
+  return { route: found.route, request };
+}
+
+/** RFC 9112, sections 3.2 and 6.1. */
+function headerProblem({
+  headersDistinct,
+  httpVersion,
+}: IncomingMessage): HttpResponse | undefined {
+  const { host = [], 'transfer-encoding': codings } = headersDistinct;
+  if (host.length > 1 || (host.length === 0 && httpVersion !== '1.0'))
+    return { status: 400, problem: 'a request must have exactly one Host field' };
+  if (codings !== undefined && codings.join().toLowerCase() !== 'chunked')
+    return { status: 501, problem: 'the only supported transfer coding is chunked' };
+  return undefined;
+}
+
+function parseProblem(
+  { code, message }: NodeJS.ErrnoException,
+  receiveMillis: number,
+): HttpResponse {
+  if (code === 'ERR_HTTP_REQUEST_TIMEOUT')
+    return { status: 408, problem: `a request must arrive within ${receiveMillis / 1000} seconds` };
+  if (code === 'HPE_HEADER_OVERFLOW')
+    return { status: 431, problem: `a header may have at most ${headerBytesMax} bytes` };
+  return { status: code === 'HPE_CHUNK_EXTENSIONS_OVERFLOW' ? 413 : 400, problem: message };
+}
+
+/** The last response of a connection, for a request that node:http could not parse. */
+function rawResponse(response: HttpResponse): Buffer {
+  const [content, mediaType] = contentOf(response);
+  const head = [
+    `HTTP/1.1 ${response.status} ${STATUS_CODES[response.status]}`,
+    `Date: ${new Date().toUTCString()}`,
+    `Content-Type: ${mediaType}`,
+    `Content-Length: ${content.length}`,
+    'Connection: close',
+  ];
+  return Buffer.concat([Buffer.from(`${head.join('\r\n')}\r\n\r\n`), content]);
 }
 
 function failed({ type, reason }: Failure): HttpResponse {

@@ -37,3 +37,19 @@ test('a burst costs the origin one request, and every edge serves the old page u
   expect((await fetch(url, { method: 'PURGE' })).status).toBe(200);
   expect([await burst(), requests]).toEqual([['second'], 2]);
 });
+
+test("an origin's 503 arrives with its body and Retry-After", async () => {
+  const origin = createServer((_, response) =>
+    response.writeHead(503, { 'Retry-After': '7' }).end('maintenance'),
+  ).listen(0, '127.0.0.1');
+  onTestFinished(() => void origin.close());
+  await once(origin, 'listening');
+  const { port } = origin.address() as AddressInfo;
+  const served = await serve('cdn', { origin: `http://127.0.0.1:${port}` });
+  onTestFinished(served.close);
+  for (const method of ['GET', 'POST']) {
+    const response = await fetch(`${served.url}/news`, { method });
+    const seen = [response.status, response.headers.get('retry-after'), await response.text()];
+    expect(seen).toEqual([503, '7', 'maintenance']);
+  }
+});

@@ -33,6 +33,7 @@ test('node:dns distinguishes a missing name, a missing type and another zone', a
   expect(await codeOf(resolver.resolve6('db.example'))).toBe('ENODATA');
   expect(await codeOf(resolver.resolve4('db.test'))).toBe('EREFUSED');
   expect(await resolver.resolveSoa('example')).toMatchObject({ nsname: 'ns.example', minttl: 5 });
+  expect(await resolver.resolve4('ns.example')).toEqual(['127.0.0.1']);
 });
 
 test.skipIf(isMissing('dig'))('the printed dig commands get an authoritative answer', async () => {

@@ -22,6 +22,9 @@ const long = 'x'.repeat(700);
 await publish('six.example', { type: 'AAAA', value: '2001:db8::1' });
 await publish('long.example', { type: 'TXT', value: long });
 await publish('six.example', address('192.0.2.6'));
+await publish('a.b.example', address('192.0.2.7'));
+await publish('a.gone.example', address('192.0.2.8'));
+await publish('a.gone.example', { type: 'none' });
 await publish('loop.example', alias('loop.example'));
 await publish('dangling.example', alias('missing.shop'));
 
@@ -34,6 +37,12 @@ describe('node:dns', () => {
     expect((await resolver.resolveTxt('long.example')).flat().join('')).toBe(long);
     expect(await resolver.resolveSoa('example')).toMatchObject({ nsname: 'ns.example', minttl: 5 });
     expect(await resolver.resolveNs('shop')).toEqual(['ns.example', 'ns2.example']);
+  });
+
+  test('an empty non-terminal exists as long as a name below it does', async () => {
+    expect(await codeOf(resolver.resolve4('b.example'))).toBe('ENODATA');
+    expect(await codeOf(resolver.resolve4('gone.example'))).toBe('ENOTFOUND');
+    expect(await codeOf(resolver.resolve4('a.example'))).toBe('ENOTFOUND');
   });
 
   test('distinguishes a missing name, a missing type and a failure', async () => {

@@ -43,6 +43,13 @@ describe('with the bundled origin', async () => {
       );
   });
 
+  test('a partial PUT is refused', async () => {
+    const headers = { 'Content-Range': 'bytes 1-1/2' };
+    const response = await fetch(`${served.url}/part`, { method: 'PUT', headers, body: 'Z' });
+    expect(response.status).toBe(400);
+    expect((await fetch(`${served.url}/part`)).status).toBe(404);
+  });
+
   test('a page with many placeholders stays small', async () => {
     await request('/echo', { method: 'PUT', body: '{a}'.repeat(1_000) });
     const text = await (await request('/echo', { headers: { a: 'x'.repeat(1_000) } })).text();

@@ -72,3 +72,11 @@ test('concurrent requests are handled at the same time, and each is applied once
   const stored = (await (await request('/resources/many')).json()) as string[];
   expect(stored.toSorted()).toEqual(texts.toSorted());
 });
+
+test('a partial PUT is refused, and changes nothing', async () => {
+  const url = `${served.url}/resources/whole`;
+  await fetch(url, { method: 'POST', body: 'ab' });
+  const headers = { 'If-Match': '*', 'Content-Range': 'bytes 1-1/2' };
+  expect((await fetch(url, { method: 'PUT', headers, body: 'Z' })).status).toBe(400);
+  expect(await (await fetch(url)).json()).toEqual(['ab']);
+});

@@ -1,7 +1,9 @@
 /** The HTTP listener with a small adapter of its own: routing, outcomes, malformed requests and limits. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { afterAll, expect, test } from 'vitest';
+import { text as textOf } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import type { HttpRoute } from '../../../impl/adapter.ts';
 import type { CallResult } from '../../../impl/runtime/listeners/client-pool.ts';
 import { listenHttp } from '../../../impl/runtime/listeners/http-listener.ts';
@@ -82,6 +84,7 @@ test.each([
   expect((await request(`/outcome/${type}`)).status).toBe(status);
 });
 
+const problem = /application\/problem\+json.*"detail":"[^"]/s;
 const end = 'HTTP/1.1\r\nHost: a\r\n';
 
 test.each([
@@ -91,6 +94,14 @@ test.each([
   ['bad percent-encoding', `GET /outcome/%ff ${end}\r\n`, /^HTTP\/1.1 400/],
   ['text that is not HTTP', 'hello\r\n\r\n', /^HTTP\/1.1 400/],
   ['no Host', 'GET /header HTTP/1.1\r\n\r\n', /^HTTP\/1.1 400/],
+  ['no Host in HTTP/1.0', 'GET /header HTTP/1.0\r\n\r\n', /^HTTP\/1.1 200/],
+  ['two Hosts', `GET /header ${end}Host: b\r\n\r\n`, /^HTTP\/1.1 400/],
+  [
+    'another transfer coding',
+    `POST /size ${end}Transfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n`,
+    /^HTTP\/1.1 501/,
+  ],
+  ['an unknown expectation', `GET /header ${end}Expect: tea\r\n\r\n`, /^HTTP\/1.1 417/],
   [
     'two framings',
     `POST /size ${end}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n`,
@@ -108,7 +119,9 @@ test.each([
     /^HTTP\/1.1 413/,
   ],
 ])('%s gets its status', async (_, text, expected) => {
-  expect(await answerTo(text)).toMatch(expected);
+  const answer = await answerTo(text);
+  expect(answer).toMatch(expected);
+  expect(problem.test(answer)).toBe(!answer.startsWith('HTTP/1.1 200'));
 });
 
 test('a body at the limit is read whole', async () => {
@@ -118,7 +131,7 @@ test('a body at the limit is read whole', async () => {
 
 test('a request that does not arrive in time gets 408', async () => {
   const impatient = await start(100);
-  expect(await answerTo('GET /hea', impatient)).toMatch(/^HTTP\/1.1 408/);
+  expect(await answerTo('GET /hea', impatient)).toMatch(/^HTTP\/1.1 408.*within 0.1 seconds/s);
   expect(await answerTo(`POST /size ${end}Content-Length: 2\r\n\r\nx`, impatient)).toMatch(
     /^HTTP\/1.1 408/,
   );
@@ -146,3 +159,44 @@ test('the check against the description notices a wrong status and a wrong body'
   await expect(request('/wrong/status')).rejects.toThrow('201 is not described');
   await expect(request('/wrong/schema')).rejects.toThrow('{}');
 });
+
+/** Sends requests at once and closes the sending side. Earlier operations take longer. */
+async function pipelined(...requests: readonly string[]) {
+  const log: string[] = [];
+  const handle: HttpRoute['handle'] = ({ parameters }) => ({
+    operation: parameters.name,
+    ok: () => ({ status: 204 }),
+  });
+  const call = async (name: unknown): Promise<CallResult> => {
+    await sleep(Math.max(1, 40 - 10 * log.push(`+${name}`)));
+    log.push(`-${name}`);
+    return { type: 'ok', output: null };
+  };
+  const own = await listenHttp(
+    { type: 'http', routes: [route('*', '/{name}', handle)], examples: [] },
+    {
+      title: 'test',
+      tickMillis: 10,
+      address: { host: '127.0.0.1', port: 0 },
+      clients: { call },
+      onWarning: (text) => log.push(text),
+    },
+  );
+  onTestFinished(own.close);
+  const sent = requests.map((line) => (line.includes('\n') ? line : `${line} ${end}\r\n`));
+  const answers = await textOf(connect({ ...own.address, allowHalfOpen: true }).end(sent.join('')));
+  return { log: log.join(' '), statuses: answers.match(/(?<=HTTP\/1.1 )\d+/g)?.join(' ') };
+}
+
+test('only safe requests of a connection run in parallel, and a half-closed client gets all responses', async () => {
+  const { log, statuses } = await pipelined('POST /a', 'PUT /b', 'GET /c', 'GET /d', 'DELETE /e');
+  expect(log).toMatch(/^\+a -a \+b -b \+c \+d -[cd] -[cd] \+e -e$/);
+  expect(statuses).toBe('204 204 204 204 204');
+});
+
+test.each(['hello\r\n\r\n', `POST /b ${end}Content-Length: 2\r\n\r\nx`])(
+  'the error for %j follows the response to an earlier write',
+  async (broken) => {
+    expect(await pipelined('POST /a', broken)).toEqual({ log: '+a -a', statuses: '204 400' });
+  },
+);

@@ -127,6 +127,8 @@ export interface SettingsDefinition<Setting> {
   draw(fc: FastCheck): Arbitrary<Setting>;
   /** The protocol of a setting, the specification's constants for it, and whatever else depends on it. */
   scope(setting: Setting): SettingScope;
+  /** Changeable options on which the workload or the checks of a history depend. A restart with other options keeps them. */
+  readonly keptOptions?: readonly string[];
   /** The number of histories with a drawn setting. They run after the fixed ones. Default: `replay.histories`. */
   readonly histories?: number;
 }

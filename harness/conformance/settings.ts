@@ -13,6 +13,8 @@ export type FastCheck = typeof fastCheck;
 export interface Variation {
   /** The drawn setting. */
   readonly setting?: unknown;
+  /** The setting whose options a node has after a crash. All nodes then restart before the run ends. */
+  readonly restartSetting?: unknown;
   /** The nodes that stay down while the run settles. */
   readonly down?: readonly NodeId[];
 }

@@ -61,7 +61,9 @@ export interface Performed {
 
 /** Runs one handler. Throws ProgramError if it throws or, with `strict`, if two calls give different results. */
 export function ask(world: World, self: NodeId, handler: Handler): Answer {
-  const program = world.protocol.program(self);
+  const { restarted } = world.options;
+  const isRestarted = restarted !== undefined && nodeOf(world, self).crashes > 0;
+  const program = (isRestarted ? restarted : world.protocol).program(self);
   const now = handlerTime(world, self);
   const answer = run(self, program, now, handler);
   if (world.options.strict !== true) return answer;

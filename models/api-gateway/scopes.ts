@@ -30,6 +30,7 @@ import { timedOf } from './timed.ts';
 import { deploy, login, rotateKey, signed, target } from './workload.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['routes', 'secondTicks'],
   draw: drawSetting,
   scope(drawn) {
     const own = settingsFor(drawn);

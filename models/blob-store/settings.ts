@@ -13,6 +13,7 @@ const onRaft = {
 } as const;
 
 export const settings = defineSettings({
+  keptOptions: ['deadScans', 'graceScans', 'scanExtents'],
   histories: 30,
   draw: (fc) =>
     fc.record({

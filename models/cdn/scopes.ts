@@ -128,6 +128,7 @@ export const drawTuning = (fc: FastCheck) =>
   });
 
 export const settings = defineSettings({
+  keptOptions: ['site'],
   draw: (fc) =>
     fc.record({
       tuning: drawTuning(fc),

@@ -4,6 +4,7 @@ import { timedOf } from './properties.ts';
 import { clusterOf, replayed } from './scopes.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['limits'],
   draw: (fc) =>
     fc.record({
       // Each distinct choice compiles the specification again, so the limits come in a few combinations.

@@ -38,6 +38,7 @@ export function survivesOf({ stores }: Cluster): readonly (readonly string[])[] 
 }
 
 export const settings = defineSettings({
+  keptOptions: ['entriesMax'],
   draw: drawCluster,
   histories: 70,
   scope: (cluster) => ({

@@ -22,6 +22,7 @@ const callsInAll = 26;
 const clocks = Array.from({ length: 100 }, (_, index) => index - 10);
 
 export const settings = defineSettings({
+  keptOptions: ['periodTicks'],
   histories: 20,
   draw: (fc) =>
     fc.record({

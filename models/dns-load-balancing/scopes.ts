@@ -22,6 +22,7 @@ export function dispensable({ enactors }: Settings): readonly (readonly string[]
 }
 
 export const settings = defineSettings({
+  keptOptions: ['plansKept'],
   draw: drawSetting,
   scope(drawn) {
     const own = settingsFor(drawn);

@@ -10,6 +10,7 @@ import { timedOf } from './timed.ts';
 import { address, anything, each, none, oneName, publish, resolve, withCycle } from './workload.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['ttl', 'negativeTtl', 'staleMax', 'secondTicks', 'timeout', 'queriesMax'],
   draw: (fc) =>
     fc.record({
       servers: fc.constantFrom(

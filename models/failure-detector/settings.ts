@@ -41,6 +41,7 @@ function heartbeatScope({ size, ...options }: Sized<HeartbeatOptions>): SettingS
 }
 
 export const settings = defineSettings({
+  keptOptions: ['windowBeats', 'doubtMax', 'incarnationMax'],
   histories: 16,
   draw: (fc) =>
     fc.oneof(

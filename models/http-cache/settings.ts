@@ -24,6 +24,7 @@ export const siteWith = (uri: string): typeof site => [
 ];
 
 export const settings = defineSettings({
+  keptOptions: ['site', 'timeoutTicks', 'datesPages'],
   draw: (fc) =>
     fc
       .record({

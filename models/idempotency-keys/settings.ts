@@ -13,6 +13,7 @@ export const drawTicks = (fc: FastCheck) =>
   );
 
 export const settings = defineSettings({
+  keptOptions: ['keysMax', 'daysMax'],
   histories: 80,
   draw: (fc) =>
     fc.record({

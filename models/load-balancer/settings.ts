@@ -4,6 +4,7 @@ import { timedOf } from './properties.ts';
 import { scope } from './scopes.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['queueMax'],
   draw: (fc) =>
     fc.record({
       pool: fc.constantFrom(

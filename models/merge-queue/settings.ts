@@ -63,6 +63,7 @@ export function clusterOf(setting: Setting): Protocol {
 }
 
 export const settings = defineSettings({
+  keptOptions: ['batchMax'],
   draw: (fc) =>
     fc
       .record({

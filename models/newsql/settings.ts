@@ -56,6 +56,7 @@ export function survivedBy({ options }: Layout): readonly (readonly string[])[] 
 }
 
 export const settings = defineSettings({
+  keptOptions: ['clock'],
   histories: 37,
   draw: (fc) =>
     fc.record({

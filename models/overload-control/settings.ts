@@ -5,6 +5,7 @@ import { clusterOf, replayed, type Setup, stagesWith } from './scopes.ts';
 import { timedOf } from './timed.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['lineMax'],
   draw: (fc) =>
     fc.record({
       // Each distinct choice compiles the specifications again, so the sizes come in a few combinations.

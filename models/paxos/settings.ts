@@ -49,6 +49,7 @@ const singleDecree = (fc: FastCheck) =>
   });
 
 export const settings = defineSettings({
+  keptOptions: ['collectTicks'],
   histories: 48,
   draw: (fc) =>
     fc.oneof({ weight: 2, arbitrary: casPaxos(fc) }, { weight: 1, arbitrary: singleDecree(fc) }),

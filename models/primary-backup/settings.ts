@@ -41,6 +41,7 @@ const clusters = [
 ] as const;
 
 export const settings = defineSettings({
+  keptOptions: ['lagMax', 'epochMax'],
   draw: (fc) =>
     fc.record({
       cluster: fc.constantFrom(...clusters),

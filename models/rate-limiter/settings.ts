@@ -5,6 +5,7 @@ import { clusterOf, replayed, type Setup } from './scopes.ts';
 import { timedOf } from './timed.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['rate', 'alone', 'reportTicks'],
   draw: (fc) =>
     fc.record({
       // Each distinct choice compiles the specification again, so the limits come in a few combinations.

@@ -5,6 +5,7 @@ import { timedOf } from './timed.ts';
 import { asks } from './workload.ts';
 
 export const settings = defineSettings({
+  keptOptions: ['fronts'],
   draw: (fc) =>
     fc.record({
       // Each distinct choice compiles the specifications again, so budgets and servers come in a few combinations.

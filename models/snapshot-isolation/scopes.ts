@@ -74,6 +74,7 @@ const similarTxs = txsOf(similarSessions);
 
 /** Messages are also reordered and duplicated, names are nearly alike, and some histories run on a clock. */
 export const settings = defineSettings({
+  keptOptions: ['attemptsMax'],
   draw: (fc) =>
     fc.record({
       mode: fc.constantFrom<Mode>('OCC', 'SI', 'SSI', 'SSI'),

@@ -8,6 +8,7 @@ import { bulk, cooperating, endpointsOf, idOf, reusedIn } from './workload.ts';
 export const firstIsns = [2 ** 31 - 1, 2 ** 31 - 3, 2 ** 31 - 12, 2 ** 31 - 203, -9];
 
 export const settings = defineSettings({
+  keptOptions: ['tickMillis'],
   histories: 72,
   draw: (fc) =>
     fc.record({

@@ -43,6 +43,7 @@ export const replayed = {
 } as const;
 
 export const settings = defineSettings({
+  keptOptions: ['today', 'unreadBytes', 'recordBytes', 'recordsPerKey', 'idleTicks'],
   draw: (fc) =>
     fc.record({
       capacity: fc.constantFrom(6, 1, 2),

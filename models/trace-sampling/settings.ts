@@ -23,6 +23,15 @@ export function clusterOf({ services, collectors, ...limits }: Setting): Protoco
 }
 
 export const settings = defineSettings({
+  keptOptions: [
+    'batchMax',
+    'attemptsMax',
+    'outboxMax',
+    'headPercent',
+    'activeMax',
+    'slowTicks',
+    'tailPercent',
+  ],
   draw: (fc) =>
     fc
       .record({

@@ -32,6 +32,7 @@ export function transactionFor({ writers, readers, cooperative }: Setting): Tran
 }
 
 export const settings = defineSettings({
+  keptOptions: ['cooperative'],
   histories: 45,
   draw: drawTransaction,
   scope(setting) {

@@ -69,6 +69,7 @@ const woundWaitSettings = new Map<string, Setting>([
 
 /** Messages are also reordered and duplicated. */
 export const settings = defineSettings({
+  keptOptions: ['attemptsMax'],
   draw: (fc) =>
     fc.record({
       clientsCrash: fc.boolean(),

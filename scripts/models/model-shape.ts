@@ -50,7 +50,12 @@ const modelShape = {
     histories: 'number',
     eventsMax: 'number',
     'settleEventsMax?': 'number',
-    'settings?': { draw: 'function', scope: 'function', 'histories?': 'number' },
+    'settings?': {
+      draw: 'function',
+      scope: 'function',
+      'histories?': 'number',
+      'keptOptions?': 'list',
+    },
     'survives?': 'list',
     'downMax?': 'number',
     'isRecovering?': 'function',

@@ -21,7 +21,7 @@ export interface StoredRun extends Provenance, Variation {
   readonly events: readonly Event[];
 }
 
-/** The JSON of a run: `{ protocol, revision, setting, down, events }`, or the list alone if it has no other field. */
+/** The JSON of a run: `{ protocol, revision, ...variation, events }`, or the list alone if it has no other field. */
 export function textOfRun(run: StoredRun, separator = '\n'): string {
   const events = run.events.map((event) => JSON.stringify(event)).join(`,${separator}`);
   const list = `[${separator}${events}${separator}]`;
@@ -56,12 +56,12 @@ export function parseRun(text: string, from: string): StoredRun {
   const data = dataOf(text, from);
   if (typeof data !== 'object' || data === null || !('events' in data))
     return { events: eventsIn(data, from) };
-  const { events, protocol, revision, setting, down, ...others } = data as Readonly<
+  const { events, protocol, revision, setting, restartSetting, down, ...others } = data as Readonly<
     Record<string, unknown>
   >;
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) {
-    const message = `${from} is not a list of events: beside \`events\` it may have \`protocol\`, \`revision\`, \`setting\` and \`down\`, but not \`${unknown}\``;
+    const message = `${from} is not a list of events: beside \`events\` it may have \`protocol\`, \`revision\`, \`setting\`, \`restartSetting\` and \`down\`, but not \`${unknown}\``;
     throw new CommandError(exitCodes.usage, message);
   }
   const isNodes = Array.isArray(down) && down.every((node) => typeof node === 'string');
@@ -74,7 +74,7 @@ export function parseRun(text: string, from: string): StoredRun {
   return {
     ...(protocol === undefined ? {} : { protocol }),
     ...(revision === undefined ? {} : { revision }),
-    ...variationOf({ setting, down } as Variation),
+    ...variationOf({ setting, restartSetting, down } as Variation),
     events: eventsIn(events, from),
   };
 }

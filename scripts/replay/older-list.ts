@@ -45,8 +45,10 @@ export async function openList(located: LocatedModel, stored: StoredRun): Promis
   const foreign = provenanceProblem(located, stored);
   if (foreign !== undefined) throw new CommandError(exitCodes.usage, `the event list ${foreign}`);
   const revisions = revisionsSince(located, stored);
-  const setting = await blamed(located, async () => currentSetting(revisions, stored.setting));
-  const variation = variationOf({ ...stored, setting });
+  const [setting, restartSetting] = await blamed(located, async () =>
+    [stored.setting, stored.restartSetting].map((each) => currentSetting(revisions, each)),
+  );
+  const variation = variationOf({ ...stored, setting, restartSetting });
   const problem = variationProblem(located, variation);
   if (problem !== undefined)
     throw new CommandError(exitCodes.usage, `the event list does not fit the model: ${problem}`);

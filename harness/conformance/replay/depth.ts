@@ -3,6 +3,7 @@
  * and fairness. A check that never applied proves nothing, and makes the verdict `vacuous`.
  */
 import type { Model } from '../model.ts';
+import { changedOptions } from './other-options.ts';
 import type { Run } from './run.ts';
 
 /** Counts over all histories and scenarios of a replay. Each field is absent if the model does not use the check. */
@@ -19,6 +20,8 @@ export interface Depth {
     readonly distinct: number;
     readonly values: Readonly<Record<string, readonly unknown[]>>;
   };
+  /** The histories that restarted with other options, and the options that changed in any of them. */
+  readonly restarts?: { readonly histories: number; readonly options: readonly string[] };
   /** The number of histories that settled with nodes down for good. */
   readonly survived?: number;
   /** The number of histories that came to rest and were checked for enabled fair actions. */
@@ -36,6 +39,8 @@ export class DepthMeter {
   readonly #properties = new Map<string, number>();
   readonly #modules = new Map<string, number>();
   readonly #settings: unknown[] = [];
+  readonly #changed = new Set<string>();
+  #restarts = 0;
   #keptDown = false;
   #varied = 0;
   #survived = 0;
@@ -68,6 +73,10 @@ export class DepthMeter {
     if (variation.down?.some((node) => run.world.nodes.get(node)?.up === false))
       this.#survived += 1;
     if (variation.down !== undefined) this.#keptDown = true;
+    const { protocol, options } = model.replay;
+    if (options.restarted === undefined) return;
+    this.#restarts += 1;
+    for (const name of changedOptions(protocol, options.restarted)) this.#changed.add(name);
   }
 
   #warn({ found, checkAtRest }: Run): void {
@@ -85,6 +94,9 @@ export class DepthMeter {
       ...(this.#modules.size > 0 ? { modules: Object.fromEntries(this.#modules) } : {}),
       ...(this.#varied > 0 ? { varied: this.#varied } : {}),
       ...(replay.settings === undefined ? {} : { settings: settingsOf(this.#settings) }),
+      ...(this.#restarts > 0
+        ? { restarts: { histories: this.#restarts, options: [...this.#changed].sort() } }
+        : {}),
       ...(survives ? { survived: this.#survived } : {}),
       ...(fairness !== undefined ? { atRest: this.#atRest } : {}),
       ...(this.#warnings.size > 0 ? { warnings: [...this.#warnings.values()] } : {}),
@@ -140,7 +152,7 @@ export function depthShortfalls(depth: Depth): readonly string[] {
 
 /** The lines of a terminal report. With `details`, also the counts of properties and the values of settings. */
 export function depthLines(depth: Depth = {}, details = false): readonly string[] {
-  const { properties, modules, settings, survived, atRest, warnings = [] } = depth;
+  const { properties, modules, settings, restarts, survived, atRest, warnings = [] } = depth;
   const counts = (of: Readonly<Record<string, number>>) =>
     Object.entries(of).map(([name, count]) => `${name}: ${count.toLocaleString('en')}`);
   const detail = (lines: readonly string[]) => (details ? lines.map((line) => `  ${line}`) : []);
@@ -155,6 +167,11 @@ export function depthLines(depth: Depth = {}, details = false): readonly string[
     const title = `settings: ${settings.distinct} distinct in ${settings.histories} histories`;
     lines.push(title, ...detail(values));
   }
+  if (restarts !== undefined)
+    lines.push(
+      `histories that restarted with other options: ${restarts.histories}`,
+      ...detail([restarts.options.join(', ')]),
+    );
   if (survived !== undefined) lines.push(`histories that settled with nodes down: ${survived}`);
   if (details && atRest !== undefined)
     lines.push(`histories checked for fairness at rest: ${atRest}`);

@@ -250,7 +250,7 @@ export function* histories(
     yield play(session, checks, { plan, coverage }, true);
 }
 
-/** Yields all histories of `replay`, the varied ones too, each with its stage. */
+/** Yields the histories of `replay` that the mapping describes, each with its stage: all but those with two settings. */
 export function* allHistories(
   model: Model,
   session: Session,
@@ -260,7 +260,11 @@ export function* allHistories(
   const checks = judged ? checksOf(model) : unchecked(checksOf(model));
   for (const run of histories(model, session, options)) yield { session, checks, run };
   const count = variedCount(model, options.histories);
-  yield* variedHistories(model, { spec: session.spec, fixed: session }, { seed, count, judged });
+  const stages = { spec: session.spec, fixed: session };
+  for (const staged of variedHistories(model, stages, { seed, count, judged })) {
+    if (staged.checks.model.replay.variation?.restartSetting !== undefined) return;
+    yield staged;
+  }
 }
 
 const eventTriesMax = 2_000;

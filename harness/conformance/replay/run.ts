@@ -24,7 +24,7 @@ import { checkAtRest } from './at-rest.ts';
 import { type StartMonitor, startMonitors } from './monitor.ts';
 import { checkCompaction, checkNodeStep, checkNodes } from './node-properties.ts';
 import { toHistory } from './operations.ts';
-import { settleWithNodesDown } from './settle-down.ts';
+import { settleWithNodesDown, settleWithRestart } from './settle-down.ts';
 import { orThrown, StepChecker } from './step-checker.ts';
 
 /** The checks that apply to a run. */
@@ -49,8 +49,10 @@ export interface Checks {
 export function checksOf(model: Model): Checks {
   const { object, condition, replay } = model;
   const { settled = allOperationsComplete, eventsMax } = replay;
-  const monitors = timedMonitors(model.timed ?? []);
-  const all = { steps: true, invariants: true, nodes: true, atRest: true };
+  // The specification and the properties describe one setting. A run with two is checked by what its clients see.
+  const isOn = replay.variation?.restartSetting === undefined;
+  const monitors = timedMonitors(isOn ? (model.timed ?? []) : []);
+  const all = { steps: isOn, invariants: isOn, nodes: isOn, atRest: isOn };
   return { ...all, monitors, object, condition, settled, model, eventsMax };
 }
 
@@ -170,9 +172,10 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
   };
   const finish = (settles: boolean): Run => {
     const chosen = steps.length;
-    const down = model.replay.variation?.down;
+    const { down, restartSetting } = model.replay.variation ?? {};
     if (settles && found === undefined) {
-      if (down === undefined) settleAndCheck({});
+      if (restartSetting !== undefined) settleWithRestart(open, scope);
+      else if (down === undefined) settleAndCheck({});
       else settleWithNodesDown(open, scope, down);
     }
     if (found === undefined) ({ found, unjudged } = checkClients(checks, { world, steps }));

@@ -49,8 +49,9 @@ export function play(
 ): Played {
   const run = startRun(session, checks);
   const refused: Event[] = [];
-  // The nodes that are to stay down need their share of the crashes.
-  const reserved = checks.model.replay.variation?.down?.length ?? 0;
+  // The nodes that are to stay down, or to restart at the end, need their share of the crashes.
+  const { down = [], restartSetting } = checks.model.replay.variation ?? {};
+  const reserved = (restartSetting === undefined ? down : session.scope.protocol.nodes).length;
   const crashesMax = Math.max(0, session.scope.crashesMax - reserved);
   const scope = reserved === 0 ? session.scope : { ...session.scope, crashesMax };
   for (const event of chosenEvents(scope, plan, run, coverage)) {

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { MappingError } from '../mapping/dictionary.ts';
 import type { Model } from '../model.ts';
 import type { Variation } from '../settings.ts';
+import { changedOptions } from './other-options.ts';
 import { inVariation } from './variation.ts';
 
 const samples = 2_000;
@@ -13,16 +14,27 @@ const samples = 2_000;
 const occurrencesMin = 10;
 
 /** Describes why the model cannot run in this variation; undefined if it can. */
-export function variationProblem(model: Model, { setting, down }: Variation): string | undefined {
+export function variationProblem(
+  model: Model,
+  { setting, restartSetting, down }: Variation,
+): string | undefined {
   const { settings } = model.replay;
-  if (setting !== undefined) {
+  if (setting !== undefined || restartSetting !== undefined) {
     if (settings === undefined) return `it has a setting, but ${model.name} has no replay.settings`;
     const drawn = fc.sample(fc.noBias(settings.draw(fc)), { seed: 1, numRuns: samples });
-    const problem = mismatch(setting, drawn, 'setting');
+    const problem =
+      mismatch(setting, drawn, 'setting') ??
+      mismatch(restartSetting ?? setting, drawn, 'restartSetting');
     if (problem !== undefined) return problem;
   }
   try {
-    const { survives = [] } = inVariation(model, { setting }).replay;
+    const {
+      survives = [],
+      protocol,
+      options,
+    } = inVariation(model, { setting, restartSetting }).replay;
+    if (options.restarted !== undefined && changedOptions(protocol, options.restarted).length === 0)
+      return 'restartSetting must change some changeable options, and no others';
     if (down === undefined || survives.some((set) => down.every((node) => set.includes(node))))
       return undefined;
     return `it keeps ${down.join(', ')} down, which replay.survives does not allow`;

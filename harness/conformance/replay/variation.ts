@@ -1,6 +1,6 @@
 /**
- * Variations of the replay scope: a drawn setting, and nodes that stay down. A variation turns a model into another
- * model, which everything else treats like a fixed one.
+ * Variations of the replay scope: a drawn setting, a second one for restarts, and nodes that stay down. A variation turns
+ * a model into another model, which everything else treats like a fixed one.
  */
 import { callModel, ModelError } from '../mapping/dictionary.ts';
 import type { Model, SettingScope } from '../model.ts';
@@ -12,8 +12,8 @@ export function varies({ replay }: Model): boolean {
 }
 
 /** Only the fields of a variation, from a failure or a stored list. */
-export function variationOf({ setting, down }: Variation = {}): Variation {
-  return { ...(setting === undefined ? {} : { setting }), ...(down === undefined ? {} : { down }) };
+export function variationOf({ setting, restartSetting, down }: Variation = {}): Variation {
+  return defined({ setting, restartSetting, down });
 }
 
 /** The model in a variation. Scenarios belong to the fixed scope, and are left out. Throws ModelError. */
@@ -29,8 +29,20 @@ export function inVariation(model: Model, given: Variation = {}): Model {
     ...model,
     ...defined({ mapping, object, condition, invariants, stepProperties, timed }),
     scenarios: [],
-    replay: { ...replay, options: { ...replay.options, ...{ [settingKey]: setting } } },
+    replay: withRestarts(model, {
+      ...replay,
+      options: { ...replay.options, ...{ [settingKey]: setting } },
+    }),
   };
+}
+
+/** With a second setting, each node gets one more crash, for the restart of the whole cluster. */
+function withRestarts(model: Model, replay: Model['replay']): Model['replay'] {
+  const setting = replay.variation?.restartSetting;
+  if (setting === undefined) return replay;
+  const { protocol: restarted = model.replay.protocol } = scopeOf(model, setting);
+  const crashesMax = replay.crashesMax + replay.protocol.nodes.length;
+  return { ...replay, crashesMax, options: { ...replay.options, restarted } };
 }
 
 function scopeOf({ name, replay: { settings } }: Model, setting: unknown): SettingScope {
@@ -43,9 +55,16 @@ function defined(fields: object): object {
 }
 
 /** The lines of a report that state the variation. */
-export function variationLines({ setting, down }: Variation = {}): readonly string[] {
+export function variationLines({
+  setting,
+  restartSetting,
+  down,
+}: Variation = {}): readonly string[] {
   return [
     ...(setting === undefined ? [] : [`Setting: ${JSON.stringify(setting)}`]),
+    ...(restartSetting === undefined
+      ? []
+      : [`Setting after a crash: ${JSON.stringify(restartSetting)}`]),
     ...(down === undefined ? [] : [`Not restarted when the faults stop: ${down.join(', ')}`]),
   ];
 }

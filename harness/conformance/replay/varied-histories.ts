@@ -13,6 +13,7 @@ import { createSessionCache, type Session, type SessionCache } from '../mapping/
 import type { Model } from '../model.ts';
 import type { Variation } from '../settings.ts';
 import { type BeforeHistory, Coverage } from './coverage.ts';
+import { restartSettingOf } from './other-options.ts';
 import { type Plan, plans } from './plan.ts';
 import { checksOf, type Run, runEvents, unchecked } from './run.ts';
 import { type Played, play, type Stage, stageOf, strict } from './stage.ts';
@@ -28,7 +29,30 @@ export function variedCount(model: Model, fixed: number): number {
   const { settings, histories } = model.replay;
   if (!varies(model)) return 0;
   if (settings === undefined) return Math.ceil(fixed / 4);
-  return Math.ceil((fixed * (settings.histories ?? histories)) / Math.max(1, histories));
+  const count = Math.ceil((fixed * (settings.histories ?? histories)) / Math.max(1, histories));
+  return count + (hasChangeableOptions(model) ? Math.ceil(count / historiesPerRestart) : 0);
+}
+
+/** After the histories with one setting, there is one that restarts with other options for this many of them. */
+const historiesPerRestart = 8;
+/** The settings that are tried for such a restart. If none changes an option, the history is left out. */
+const otherSettingsMax = 5;
+
+function hasChangeableOptions({ replay: { settings, protocol, faults } }: Model): boolean {
+  const names = Object.keys(protocol.options?.changeable ?? {});
+  return settings !== undefined && names.length > 0 && faults.includes('crash');
+}
+
+function restartVariation(model: Model, draw: Draw): Variation | undefined {
+  const setting = asJson(draw.setting);
+  for (const other of fc.sample(drawsOf(model), {
+    seed: draw.planSeed,
+    numRuns: otherSettingsMax,
+  })) {
+    const restartSetting = restartSettingOf(model, setting, asJson(other.setting));
+    if (restartSetting !== undefined) return { setting, restartSetting };
+  }
+  return undefined;
 }
 
 /** The random decisions of one varied history, other than its plan, which depends on the scope. */
@@ -110,10 +134,13 @@ export function* variedHistories(
   if (count === 0) return;
   const covered = new Coverage();
   const draws = fc.sample(drawsOf(model), { seed: seed + 1, numRuns: count });
+  const restarts = hasChangeableOptions(model) ? Math.ceil(count / (historiesPerRestart + 1)) : 0;
   for (const [index, draw] of draws.slice(0, only).entries()) {
     const coverage = beforeHistory(covered);
     if (coverage === undefined) continue;
-    const varied = inVariation(model, variationFor(model, draw));
+    const variation = (index < count - restarts ? variationFor : restartVariation)(model, draw);
+    if (variation === undefined) continue;
+    const varied = inVariation(model, variation);
     const isSkipped = only !== undefined && index + 1 < only;
     const stage = judged && !isSkipped ? stageOf(varied, spec, cache) : unbound(varied, fixed);
     const plan = planOf(varied, draw.planSeed);
@@ -152,7 +179,7 @@ export function shrinkVariation(
     return found !== undefined;
   };
   if (current().down !== undefined) failsIn(() => ({ setting: current().setting }));
-  if (current().setting === undefined) return best;
+  if (current().setting === undefined || current().restartSetting !== undefined) return best;
   let tries = -1;
   // The same seed draws the same settings, and fast-check shrinks the first one for which the property fails.
   const holds = (draw: Draw): boolean => {

@@ -1,10 +1,9 @@
-/** The options of `openNode`. */
+/** The options of `openNode`, which node.ts exports as `NodeOptions`. */
 import type { Envelope, NodeId, Protocol } from '../protocol.ts';
 import type { Address } from './connection.ts';
 import type { FileCalls } from './file-calls.ts';
 
-/** The configuration of one node of a real cluster, for `openNode`. */
-export interface NodeOptions {
+export interface Configuration {
   readonly protocol: Protocol;
   readonly self: NodeId;
   /** The node's data folder. It is created if needed, locked until `close`, and refused if it belongs to another node. */

@@ -15,12 +15,13 @@ import { now } from './greeting.ts';
 import { type Input, Journal } from './journal.ts';
 import { Link, type Place } from './link.ts';
 import { type Listener, listen } from './listener.ts';
-import type { NodeOptions } from './node-options.ts';
+import type { Configuration } from './node-options.ts';
 import type { Compaction } from './record-file.ts';
 import { openStorage, type Storage } from './storage.ts';
 import { realTimers, type Timers } from './timers.ts';
 
-export type { NodeOptions } from './node-options.ts';
+/** The configuration of one node of a real cluster, for `openNode`. */
+export type NodeOptions = Configuration;
 
 /** The addresses of the nodes that are up. */
 export type Ports = ReadonlyMap<NodeId, Place>;

@@ -59,8 +59,8 @@ const messagesPerOperation = ({ retryTicks }: Setting): number =>
   ((changeMessages + (3 * downtimeTicks) / retryTicks) * operationTicks) /
     (changeTicks * clients.length);
 
-/** Beside each success, the three messages of an attempt that fails. */
-const messagesWithFault = (setting: Setting): number => messagesPerOperation(setting) + 3;
+/** Beside each success, the three messages of an attempt that fails, and one for the attempts of the recovery. */
+const messagesWithFault = (setting: Setting): number => messagesPerOperation(setting) + 4;
 
 /** The names of two nodes, a type, and a request or one change with its field names. */
 const messageBytes = 150;

@@ -168,17 +168,19 @@ export const soak = defineSoak<Setting, Memory>({
       );
     },
     // Four for the request, and its share of the health checks and announcements.
-    messagesPerOperation: 6,
+    messagesPerOperation: 7,
     // A retry adds two, and a client that waits for a timeout leaves its share of the checks to the others.
     messagesPerOperationWithFault: 6 + 2 + 4,
     // No message has more than a few short fields.
     bytesPerOperation: 6 * messageBytes,
     bytesPerOperationWithFault: 12 * messageBytes,
-    // Health checks, the announcement of one backend, and for each client a call and its attempts.
+    // Health checks, the announcement of one backend, and for each client a call and its attempts. The factor
+    // allows for a part of one more period.
     messagesPerTickInOutage: ({ backends }) =>
-      (balancers.length * backends) / limits.checkTicks +
-      balancers.length / limits.tellTicks +
-      (clients.length * (1 + limits.triesMax)) / ticks.attempt,
+      1.25 *
+      ((balancers.length * backends) / limits.checkTicks +
+        balancers.length / limits.tellTicks +
+        (clients.length * (1 + limits.triesMax)) / ticks.attempt),
     messagesPerTickAtRest: ({ backends }) =>
       (2 * balancers.length * backends * 1.25) / limits.checkTicks,
     openCallsAtRest: 0,

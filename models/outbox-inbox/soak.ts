@@ -34,9 +34,12 @@ function lag({ state }: SoakView): number {
 const idleRate = ({ relays, ticks }: Cluster, others = 1): number =>
   (relays + others) / ticks.again;
 
-/** Two for the call; for each relay four to publish and three to deliver; and the idle requests while a client thinks. */
+/**
+ * Two for the call; for each relay four to publish and three to deliver; and the idle requests while a client thinks. A
+ * phase has only about twenty successes, so the factor allows for the work of calls that lie outside it.
+ */
 const messagesOf = (cluster: Cluster): number =>
-  2 + 7 * cluster.relays + (idleRate(cluster) * thinkTicks(cluster)[1]) / clients.length;
+  1.25 * (2 + 7 * cluster.relays + (idleRate(cluster) * thinkTicks(cluster)[1]) / clients.length);
 
 /** A relay whose events are not confirmed repeats a read and a publication in each interval. */
 const messagesWithFault = (cluster: Cluster): number =>

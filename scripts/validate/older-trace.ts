@@ -11,7 +11,7 @@ import {
   revisionsSince,
 } from '../../harness/conformance/revision.ts';
 import { TraceError, type TraceHeader } from '../../harness/conformance/trace/header.ts';
-import type { LoadedSpec } from '../../harness/tla/engine.ts';
+import type { Spec } from '../../harness/tla/spec.ts';
 
 /** The result for a trace that the current specification cannot read. */
 const unread = {
@@ -30,7 +30,7 @@ const unread = {
 } as const;
 
 /** Gives the variables of a specification the names that they have in the trace. */
-export type AsRecorded = (spec: LoadedSpec) => LoadedSpec;
+export type AsRecorded = <S extends Spec>(spec: S) => S;
 
 type Result = ValidateResult & { readonly skipped: number; readonly older?: RevisionGap };
 
@@ -68,7 +68,7 @@ export async function inItsRevision(
   }
 }
 
-function withOldNames(spec: LoadedSpec, revisions: readonly Revision[]): LoadedSpec {
+function withOldNames<S extends Spec>(spec: S, revisions: readonly Revision[]): S {
   const renamed = revisions.flatMap(({ variables = {} }) => Object.keys(variables));
   if (renamed.length === 0) return spec;
   const variables = spec.variables.map(

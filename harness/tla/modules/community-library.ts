@@ -47,7 +47,7 @@ One == Fraction(1, 1)
 IsDyadicRational(r) == \E i \in 0 .. r.den : 2 ^ i = r.den
 Add(p, q) ==
   LET den == IF p.den > q.den THEN p.den ELSE q.den
-  IN Lowest(p.num * (den \div p.den) + q.num * (den \div q.den), den)
+  IN IF p = Zero THEN q ELSE Lowest(p.num * (den \div p.den) + q.num * (den \div q.den), den)
 Half(p) == Lowest(p.num, 2 * p.den)
 PrettyPrint(p) ==
   CASE p = Zero -> "0"
@@ -87,6 +87,7 @@ QuorumSystem(S) ==
      /\ \A Q \in QS, R \in QS : Q \cap R # {}
      /\ \A Q \in QS : \A R \in SUBSET S : Q \subseteq R => R \in QS}`;
 
+/** `Gen` and `Guess` are placeholders, which apalache.ts replaces. */
 const apalache = String.raw`
 LOCAL INSTANCE Integers
 LOCAL INSTANCE Sequences
@@ -100,7 +101,7 @@ Guess(S) == CHOOSE x \in S : TRUE
 MkSeq(n, F(_)) == [i \in 1 .. n |-> F(i)]
 Repeat(F(_, _), N, x) ==
   LET RECURSIVE After(_)
-      After(i) == IF i = 0 THEN x ELSE F(After(i - 1), i)
+      After(i) == IF i <= 0 THEN x ELSE F(After(i - 1), i)
   IN After(N)
 ApaFoldSet(op(_, _), base, S) ==
   LET RECURSIVE Over(_, _)
@@ -111,7 +112,8 @@ ApaFoldSeqLeft(op(_, _), base, seq) ==
   LET RECURSIVE Upto(_)
       Upto(i) == IF i = 0 THEN base ELSE op(Upto(i - 1), seq[i])
   IN Upto(Len(seq))
-FunAsSeq(f, len, capacity) == [i \in 1 .. len |-> f[i]]
+FunAsSeq(f, len, capacity) ==
+  SubSeq([i \in 1 .. (IF len < capacity THEN len ELSE capacity) |-> f[i]], 1, len)
 SetAsFun(S) ==
   LET D == {p[1] : p \in S}
   IN [x \in D |-> (CHOOSE p \in S : p[1] = x)[2]]`;
@@ -125,13 +127,21 @@ VariantGetUnsafe(tag, v) == v.value
 VariantGetOrElse(tag, v, default) == IF v.tag = tag THEN v.value ELSE default
 VariantMatch(tag, v, Then(_), Else(_)) == IF v.tag = tag THEN Then(v.value) ELSE Else(v)`;
 
-const option = `
+const option = String.raw`
 Some(value) == Variant("Some", value)
 None == Variant("None", UNIT)
 IsSome(o) == o.tag = "Some"
 IsNone(o) == o.tag = "None"
 OptionCase(o, caseSome(_), caseNone(_)) == IF IsSome(o) THEN caseSome(o.value) ELSE caseNone(UNIT)
-OptionGetOrElse(o, default) == IF IsSome(o) THEN o.value ELSE default`;
+OptionGetOrElse(o, default) == IF IsSome(o) THEN o.value ELSE default
+OptionFlatMap(f(_), o) == IF IsSome(o) THEN f(o.value) ELSE None
+OptionMap(f(_), o) == IF IsSome(o) THEN Some(f(o.value)) ELSE None
+OptionFunApp(f, o) == IF IsSome(o) THEN Some(f[o.value]) ELSE None
+OptionToSeq(o) == IF IsSome(o) THEN <<o.value>> ELSE <<>>
+OptionToSet(o) == IF IsSome(o) THEN {o.value} ELSE {}
+OptionGuess(S) == IF S = {} THEN None ELSE Some(Guess(S))
+OptionPartialFun(f, holes) ==
+  [x \in holes \cup DOMAIN f |-> IF x \notin holes THEN Some(f[x]) ELSE None]`;
 
 /** The timers of real-time specifications. They cannot be model-checked, but modules that use them can be loaded. */
 const realTime = String.raw`
@@ -154,7 +164,7 @@ export const communityLibrary: ReadonlyMap<string, string> = new Map([
   textModule('BagsExt', '', bagsExt),
   textModule('Combinatorics', 'Naturals', combinatorics),
   textModule('DyadicRationals', '', dyadicRationals),
-  textModule('Option', 'Variants', option),
+  textModule('Option', 'Apalache, Variants', option),
   textModule('Quorum', '', quorum),
   textModule('RealTime', 'Reals', realTime),
   textModule('UndirectedGraphs', '', undirectedGraphs),

@@ -8,7 +8,7 @@ import { add, multiply } from '../values/numbers.ts';
 import { show } from '../values/print.ts';
 import { bigUnion, difference, union } from '../values/sets.ts';
 import type { Value } from '../values/value.ts';
-import { foldOnto, foldRight } from './folds.ts';
+import { foldOnto } from './folds.ts';
 import {
   asBoolean,
   binary,
@@ -68,7 +68,7 @@ export const finiteSetsExt: NativeModule = {
     SumSet: unary((S) => elementsOf(S).reduce((sum: number, x) => add(x, sum), 0)),
     ProductSet: unary((S) => elementsOf(S).reduce((product: number, x) => multiply(x, product), 1)),
     ReduceSet: higherOrder([2, 0, 0], (op: Operator, S: Value, base: Value) =>
-      foldRight(op, elementsOf(S), base),
+      foldOnto(op, base, elementsOf(S)),
     ),
     MapThenSumSet: higherOrder([1, 0], (op: Operator, S: Value) =>
       elementsOf(S).reduce((sum: number, x) => add(op(x), sum), 0),

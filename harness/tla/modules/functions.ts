@@ -13,6 +13,7 @@ import {
   asBoolean,
   binary,
   higherOrder,
+  type Native,
   type NativeModule,
   type Operator,
   ternary,
@@ -72,6 +73,11 @@ function foldOnSet(op: Operator, base: Value, f: Value, indices: Value): Value {
   );
 }
 
+/** `FoldFunction`, and its other name `FoldSeq`. */
+export const foldFunction: Native = higherOrder([2, 0, 0], (op: Operator, base: Value, f: Value) =>
+  foldOnSet(op, base, f, domainOf(f)),
+);
+
 function sumOnSet(f: Value, indices: Value): number {
   return elementsOf(indices).reduce((sum: number, i) => add(applyFunction(f, i), sum), 0);
 }
@@ -110,9 +116,7 @@ export const functions: NativeModule = {
     ),
     ExistsBijection: binary((S, T) => sizeOf(S) === sizeOf(T)),
     FoldFunctionOnSet: higherOrder([2, 0, 0, 0], foldOnSet),
-    FoldFunction: higherOrder([2, 0, 0], (op: Operator, base: Value, f: Value) =>
-      foldOnSet(op, base, f, domainOf(f)),
-    ),
+    FoldFunction: foldFunction,
     SumFunctionOnSet: binary(sumOnSet),
     SumFunction: unary((f) => sumOnSet(f, domainOf(f))),
   },

@@ -9,8 +9,8 @@ import { interval } from '../values/numbers.ts';
 import { show } from '../values/print.ts';
 import { bigUnion } from '../values/sets.ts';
 import type { Tuple, Value } from '../values/value.ts';
-import { foldLeft, foldOnto, foldRight } from './folds.ts';
-import { rangeOf } from './functions.ts';
+import { foldLeft, foldRight } from './folds.ts';
+import { foldFunction, rangeOf } from './functions.ts';
 import {
   asBoolean,
   binary,
@@ -268,9 +268,7 @@ const changing: Readonly<Record<string, Native>> = {
 };
 
 const folding: Readonly<Record<string, Native>> = {
-  FoldSeq: higherOrder([2, 0, 0], (op: Operator, base: Value, s: Value) =>
-    foldOnto(op, base, sequenceItems(s, 'FoldSeq')),
-  ),
+  FoldSeq: foldFunction,
   FoldLeft: higherOrder([2, 0, 0], (op: Operator, base: Value, s: Value) =>
     foldLeft(op, base, sequenceItems(s, 'FoldLeft')),
   ),

@@ -29,14 +29,12 @@ const r = String.raw;
 export const cases: Cases = {
   Apalache: {
     ':=': '(1 := 1) /\\ ~(1 := 2)',
-    // Apalache's own definition for TLC.
-    Gen: 'Gen(3) = {}',
     Skolem: 'Skolem(4) = 4',
     Expand: 'Expand({4}) = {4}',
     ConstCardinality: 'ConstCardinality(4) = 4',
     Guess: 'Guess({4}) = 4',
     MkSeq: 'MkSeq(2, LAMBDA i : 3 * i) = <<3, 6>>',
-    Repeat: 'Repeat(LAMBDA x, i : 10 * x + i, 2, 7) = 712',
+    Repeat: 'Repeat(LAMBDA x, i : 10 * x + i, 2, 7) = 712 /\\ Repeat(+, -1, 7) = 7',
     ApaFoldSet: 'ApaFoldSet(+, 1, {2, 4}) = 7',
     ApaFoldSeqLeft: 'ApaFoldSeqLeft(-, 9, <<2, 4>>) = 3',
     FunAsSeq: 'FunAsSeq(<<7, 8, 9>>, 2, 3) = <<7, 8>>',
@@ -65,7 +63,7 @@ export const cases: Cases = {
     Zero: 'Zero = Ratio(0, 1)',
     One: 'One = Ratio(1, 1)',
     IsDyadicRational: 'IsDyadicRational(Ratio(3, 8)) /\\ ~IsDyadicRational(Ratio(1, 6))',
-    Add: 'Add(Ratio(3, 8), Ratio(1, 8)) = Ratio(1, 2)',
+    Add: 'Add(Ratio(3, 8), Ratio(1, 8)) = Ratio(1, 2) /\\ Add(Zero, Ratio(2, 4)) = Ratio(2, 4)',
     Half: 'Half(Ratio(3, 4)) = Ratio(3, 8)',
     PrettyPrint: 'PrettyPrint(Ratio(3, 8)) = "3/8"',
   },
@@ -97,6 +95,13 @@ export const cases: Cases = {
     IsNone: 'IsNone(None) /\\ ~IsNone(Some(1))',
     OptionCase: 'OptionCase(Some(1), LAMBDA x : x + 1, LAMBDA u : 0) = 2',
     OptionGetOrElse: 'OptionGetOrElse(None, 5) = 5 /\\ OptionGetOrElse(Some(1), 5) = 1',
+    OptionMap: r`OptionMap(Len, Some("ab")) = Some(2) /\ OptionMap(Len, None) = None`,
+    OptionFlatMap: r`OptionFlatMap(OptionGuess, Some({})) = None /\ OptionFlatMap(Some, Some(2)) = Some(2) /\ OptionFlatMap(Some, None) = None`,
+    OptionFunApp: r`OptionFunApp(Sack, Some(5)) = Some(1) /\ OptionFunApp(Sack, None) = None`,
+    OptionToSeq: r`OptionToSeq(Some(4)) = MkSeq(1, LAMBDA i : 4) /\ OptionToSeq(None) = <<>>`,
+    OptionToSet: r`OptionToSet(Some(4)) = {4} /\ OptionToSet(None) = {}`,
+    OptionGuess: r`OptionGuess({4}) = Some(4) /\ OptionGuess({}) = None`,
+    OptionPartialFun: 'OptionPartialFun(Sack, {5, 6}) = (2 :> Some(2) @@ 5 :> None @@ 6 :> None)',
   },
   Quorum: { QuorumSystem: 'QuorumSystem({1, 2}) = {{{1, 2}}, {{1}, {1, 2}}, {{2}, {1, 2}}}' },
   Statistics: {
@@ -159,6 +164,7 @@ export const cases: Cases = {
 };
 
 export const refusedOperators: Readonly<Record<string, string>> = {
+  Apalache: 'Gen',
   GraphViz: 'DotDiGraph',
   IOUtils: 'IOSerialize IODeserialize IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate',
   ShiViz: 'Host Clock',

@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { apalacheChoices } from '../../../../harness/tla/modules/apalache.ts';
 import { communityLibrary } from '../../../../harness/tla/modules/community-library.ts';
 import { nativeModules } from '../../../../harness/tla/modules/standard.ts';
 import { filesWith } from '../../../../scripts/engine/spec-files.ts';
@@ -70,7 +71,7 @@ it.each(computed)('%s!%s has its value', (module, _, formula) => {
 });
 
 it.each(refused)('%s!%s is refused by name', (module, name) => {
-  const { parameters = [] } = nativeModules.get(module)?.operators[name] ?? {};
+  const { parameters = [] } = (nativeModules.get(module) ?? apalacheChoices).operators[name] ?? {};
   const args = parameters.map((arity) => (arity === 0 ? '1' : 'ToString'));
   const call = args.length === 0 ? name : `${name}(${args.join(', ')})`;
   expect(assume(module, `${call} = 1`).violation?.error?.message).toContain(
@@ -89,6 +90,7 @@ it.each([
     'Deserialize("o", [Txt EXCEPT !.charset = "UTF-16"])',
     'does not support the charset UTF-16',
   ],
+  ['Apalache', 'FunAsSeq(<<7, 8, 9>>, 3, 2)', 'SubSeq'],
   ['Statistics', 'ChiSquare(<<1, 0>>, <<1, 1>>, "0.05")', 'first argument of ChiSquare'],
   ['Statistics', 'ChiSquare(<<1, 1>>, <<1, 1>>, "0.9")', 'third argument of ChiSquare'],
   ['TLCExt', 'PickSuccessor(FALSE)', 'PickSuccessor is not supported'],
@@ -119,6 +121,30 @@ it.each([
 ])('ChiSquare(%s) accepts %s and rejects %s', (expected, near, far, alpha) => {
   const test = (actual: string): string => `ChiSquare(${expected}, ${actual}, "${alpha}")`;
   expect(assume('Statistics', `${test(near)} /\\ ~${test(far)}`).report).toBe('');
+});
+
+describe("Apalache's nondeterministic operators", () => {
+  const queue = `EXTENDS Sequences, Apalache
+VARIABLE queue
+Short(n) == <<>>
+Init == queue = Gen(2)
+Next == UNCHANGED queue`;
+
+  it.each([{}, { Apalache: 'Gen(n) == {}' }])('Gen yields no state, with the files %o', (files) => {
+    const { violation } = run(queue, 'INIT Init NEXT Next', files);
+    expect(violation?.error?.message).toContain('Gen is not supported');
+  });
+
+  it('a configuration can replace Gen', () => {
+    expect(run(queue, 'INIT Init NEXT Next CONSTANT Gen <- Short').verdict).toBe('ok');
+  });
+
+  it('a remark says that Guess left elements out', () => {
+    expect(assume('Apalache', 'Guess({8}) = 8').remarks).toBeUndefined();
+    expect(assume('Apalache', 'Guess({9, 8}) = 8').remarks).toEqual([
+      expect.stringContaining('Guess took only the first element'),
+    ]);
+  });
 });
 
 describe('files', () => {

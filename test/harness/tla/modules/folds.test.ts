@@ -7,6 +7,8 @@ import { run } from '../run.ts';
 
 const claims = {
   'FoldSet(Pair, 0, {3, 1, 2})': '<<3, <<2, <<1, 0>>>>>>',
+  'ReduceSet(Pair, {3, 1, 2}, 0)': '<<3, <<2, <<1, 0>>>>>>',
+  'FoldSeq(Pair, 0, (7 :> 2 @@ 5 :> 1))': '<<2, <<1, 0>>>>',
   'FoldFunction(Pair, 0, [i \\in 1 .. 3 |-> 10 * i])': '<<30, <<20, <<10, 0>>>>>>',
   'FoldFunctionOnSet(Pair, 0, [i \\in 1 .. 3 |-> 10 * i], {1, 3})': '<<30, <<10, 0>>>>',
   'FoldSeq(Pair, 0, <<4, 5, 6>>)': '<<6, <<5, <<4, 0>>>>>>',

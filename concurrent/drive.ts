@@ -7,10 +7,10 @@ import { atLeast, checkOptions, oneOf } from './check-options.ts';
 import { type Control, noCall, withControl } from './control/control.ts';
 import { watchTurns } from './control/watchdog.ts';
 import { copy } from './data.ts';
-import { type Finding, unknown, violation } from './finding.ts';
+import { type Finding, uncaught, unknown, violation } from './finding.ts';
 import { loadTla } from './oracles/load-tla.ts';
 import type { Behaviours, Move } from './oracles/tla.ts';
-import { defaultTimeoutMillis, uncaught } from './run/run.ts';
+import { defaultTimeoutMillis } from './run/run.ts';
 
 /** Connects one instance of the code to a specification. */
 export interface Driver {

@@ -3,7 +3,6 @@
  * bugs hide on both sides: a write that is not awaited takes effect late, and a read is stale by the time it is answered.
  */
 import { AsyncResource } from 'node:async_hooks';
-import { EventEmitter } from 'node:events';
 import { isDeepStrictEqual } from 'node:util';
 import { checkWrapOptions } from '../check-options.ts';
 import { type Control, noCall, type Owner } from '../control/control.ts';
@@ -12,9 +11,11 @@ import { sourceLine } from '../control/source-line.ts';
 import { copy, isThenable, show, showCall } from '../data.ts';
 import { unknown } from '../finding.ts';
 import type { Fault, WrapOptions } from '../options.ts';
+import { Handles, isLocal } from './handles.ts';
 import type { RealRequests } from './real-requests.ts';
 import type { Recording } from './recording.ts';
 import type { Scheduler } from './scheduler.ts';
+import { watched } from './watched-promise.ts';
 
 /** The parts of one run. */
 export interface RunParts {
@@ -37,6 +38,9 @@ interface Request {
   readonly options: WrapOptions;
   /** The asynchronous context of the caller, in which the target runs. */
   readonly context: AsyncResource;
+  /** A member that the code asked its promise for, although promises do not have it. */
+  missing?: { readonly key: string | symbol; readonly where: string | undefined };
+  isPerformed?: boolean;
   resolve(value: unknown): void;
   reject(error: unknown): void;
 }
@@ -50,16 +54,25 @@ export class Requests {
   readonly injected = new Set<unknown>();
   /** The calls with a request that had a fault. */
   readonly faultedCalls = new Set<number>();
+  /** The requests with a `missing` member that have not taken effect. */
+  suspects = 0;
   readonly #parts: RunParts;
   readonly #counts = new Map<number, number>();
   /** Objects that a target returned. They may be handles, such as connections, whose identity matters. */
-  readonly #handles = new Set<unknown>();
+  readonly #returned = new Set<unknown>();
+  readonly #handles: Handles;
+  #total = 0;
 
   constructor(parts: RunParts) {
     this.#parts = parts;
+    this.#handles = new Handles(parts.recording, this.#send.bind(this), () => this.#total);
   }
 
   wrap<T extends object>(name: string, target: T, given: WrapOptions = {}): T {
+    return this.#handles.exempt(this.#wrap(name, this.#handles.original(target), given));
+  }
+
+  #wrap<T extends object>(name: string, target: T, given: WrapOptions): T {
     if (typeof name !== 'string' || Object(target) !== target || isThenable(target))
       throw new TypeError(
         'env.wrap takes a name, and then a function or an object that is not a promise',
@@ -79,13 +92,14 @@ export class Requests {
     return new Proxy({} as T, {
       getPrototypeOf: () => Reflect.getPrototypeOf(target),
       has: (_, key) => key in target,
-      get(_, key) {
+      get: (_, key) => {
         const member: unknown = Reflect.get(target, key);
-        if (typeof member !== 'function' || key === 'constructor') return member;
+        if (typeof member !== 'function')
+          return this.#handles.expose(member, { name: `${name}.${String(key)}`, options });
+        if (key === 'constructor') return member;
         const method = member.bind(target);
-        const isLocal = typeof key === 'symbol' || key in Object.prototype;
-        if (isLocal || member === Reflect.get(EventEmitter.prototype, key)) return method;
-        return (...args: unknown[]) => send(`${name}.${key}`, method, args, options);
+        if (isLocal(key, member)) return method;
+        return (...args: unknown[]) => send(`${name}.${String(key)}`, method, args, options);
       },
       set: (_, key, value) => Reflect.set(target, key, value),
     });
@@ -111,6 +125,7 @@ export class Requests {
   #nextId({ call }: Owner): string {
     const count = (this.#counts.get(call) ?? 0) + 1;
     this.#counts.set(call, count);
+    this.#total++;
     return `${call}.${count}`;
   }
 
@@ -132,9 +147,10 @@ export class Requests {
     const [id, where] = [this.#nextId(owner), this.#where()];
     const context = new AsyncResource('WrappedRequest');
     // A real client serialises its arguments at once, so the caller may reuse an array before the effect.
-    const sent = args.map((arg) => (this.#handles.has(arg) ? arg : copy(arg)));
-    return new Promise((resolve, reject) => {
-      const request: Request = {
+    const sent = args.map((arg) => (this.#isHandle(arg) ? arg : copy(arg)));
+    let request!: Request;
+    const promise = new Promise((resolve, reject) => {
+      request = {
         id,
         owner,
         where,
@@ -155,6 +171,33 @@ export class Requests {
         { faults: options.faults, lane: options.ordered ? options : undefined },
       );
     });
+    return watched(promise, (key) => this.#suspect(request, key));
+  }
+
+  #isHandle(value: unknown): boolean {
+    return this.#returned.has(value) || this.#handles.original(value) !== value;
+  }
+
+  #suspect(request: Request, key: string | symbol): void {
+    if (request.isPerformed || request.missing !== undefined) return;
+    request.missing = { key, where: sourceLine() };
+    this.suspects++;
+  }
+
+  /** Decides whether the `missing` member is the wrapper's fault. `response` is what the target returned, before any `await`. */
+  #examine(request: Request, response: unknown): void {
+    const { name, missing, isPerformed } = request;
+    request.isPerformed = true;
+    if (missing === undefined || isPerformed) return;
+    this.suspects--;
+    if (response === undefined || response === null || !(missing.key in Object(response))) return;
+    const use = typeof missing.key === 'string' ? `asks it for ${missing.key}` : 'iterates over it';
+    const text =
+      `A wrapped method returns a promise, but ${missing.where ?? 'the code'} takes the result of ${name} without await and ${use}. ` +
+      'Builders, iterators and streams are not under control: wrap a function of your own that does the whole chain.';
+    const { recording } = this.#parts;
+    recording.finding = unknown('not scheduled', text);
+    recording.isClosed = true;
   }
 
   #note(request: Request, what: () => string, isMergeable = true): void {
@@ -185,6 +228,8 @@ export class Requests {
     if (fault === 'no answer') this.#perform(request, () => {});
     else if (fault === 'error after effect') this.#perform(request, fail);
     else fail();
+    // The target is never called, so it has no response to examine.
+    if (fault === 'error before effect') this.#examine(request, undefined);
     if (fault !== 'effect after error') return;
     const fire = () => {
       this.#note(request, () => 'takes effect late', false);
@@ -193,15 +238,30 @@ export class Requests {
     scheduler.offer('effect', `l${request.id}`, fire);
   }
 
-  #perform({ name, target, args, sent, options, context }: Request, deliver: Deliver): void {
+  #perform(request: Request, deliver: Deliver): void {
+    const { name, target, args, sent, options, context } = request;
     const { control, real } = this.#parts;
     // An unchanged argument keeps its identity.
-    const given = args.map((arg, at) =>
+    const current = args.map((arg, at) =>
       arg === sent[at] || isDeepStrictEqual(arg, sent[at]) ? arg : sent[at],
     );
+    const [given, finish] = this.#handles.lend(current, { name, options });
+    const call = (): unknown => {
+      let response: unknown;
+      try {
+        response = target(...given);
+        return response;
+      } finally {
+        this.#examine(request, response);
+      }
+    };
+    const end: Deliver = (hasFailed, value) => {
+      finish();
+      deliver(hasFailed, value);
+    };
     context.runInAsyncScope(() => {
       if (options.real) {
-        const response = control.outside(async () => target(...given));
+        const response = control.outside(async () => call());
         return real.add({
           response,
           isBlocked: options.isBlocked,
@@ -210,20 +270,20 @@ export class Requests {
         });
       }
       try {
-        const response = target(...given);
-        if (!isThenable(response)) return deliver(false, response);
+        const response = call();
+        if (!isThenable(response)) return end(false, response);
         Promise.resolve(response).then(
-          (value) => deliver(false, value),
-          (error) => deliver(true, error),
+          (value) => end(false, value),
+          (error) => end(true, error),
         );
       } catch (error) {
-        deliver(true, error);
+        end(true, error);
       }
     });
   }
 
   #answer(request: Request, hasFailed: boolean, value: unknown, isMergeable = true): void {
-    if (isObject(value)) this.#handles.add(value);
+    if (isObject(value)) this.#returned.add(value);
     const fire = () => {
       const verb = hasFailed ? 'throws' : 'answers';
       this.#note(
@@ -231,8 +291,9 @@ export class Requests {
         () => (value === undefined ? verb : `${verb} ${show(value)}`),
         isMergeable,
       );
+      const route = { name: `${request.name}()`, options: request.options, isReturned: true };
       if (hasFailed) request.reject(value);
-      else request.resolve(value);
+      else request.resolve(this.#handles.expose(value, route));
     };
     const lane = request.options.ordered ? request.options : undefined;
     this.#parts.scheduler.offer('answer', `a${request.id}`, fire, { lane });

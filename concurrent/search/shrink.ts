@@ -23,8 +23,11 @@ interface Candidate {
   readonly isSimpler?: boolean;
 }
 
+const isTimer = ({ label }: Step): boolean => label.startsWith('t');
+
 /** The id of the call that a step belongs to, or NaN for a timer. */
-const callOf = ({ label }: Step): number => Number.parseInt(label.slice(1), 10);
+const callOf = (step: Step): number =>
+  isTimer(step) ? Number.NaN : Number.parseInt(step.label.slice(1), 10);
 
 /** Calls, faults, shared turns, clients, steps, and switches between calls, in order of importance. */
 function sizeOf({ program, recording: { steps } }: Trial): readonly number[] {
@@ -48,11 +51,14 @@ export async function shrink(test: Test, first: Trial, attempt: Attempt): Promis
   let [best, runs, steps] = [first, 0, 0];
   search: for (;;) {
     for (const { program, chooser, isSimpler } of candidates(test, best)) {
+      // A run without calls can fail only for another reason.
+      if (program.clients.flat().length === 0) continue;
       if (runs++ >= runsMax || steps >= stepsMax) return best;
       const trial = await attempt(program, chooser);
       steps += trial.recording.steps.length;
-      if (trial.finding?.verdict !== 'violation' || trial.finding.kind !== first.finding?.kind)
-        continue;
+      const { verdict, kind, origin } = trial.finding ?? {};
+      if (verdict !== 'violation' || kind !== first.finding?.kind) continue;
+      if (origin !== first.finding?.origin) continue;
       if (compare(trial, best) >= (isSimpler ? 1 : 0)) continue;
       best = trial;
       continue search;
@@ -106,7 +112,7 @@ function* simplerPlans(plan: readonly Step[]): Generator<readonly Step[]> {
   for (const [at, step] of plan.entries()) {
     if (step.fault !== undefined) yield plan.with(at, { ...step, fault: undefined });
     if (step.gap !== undefined) yield plan.with(at, { ...step, gap: undefined });
-    if (step.label === 't') yield plan.toSpliced(at, 1);
+    if (isTimer(step)) yield plan.toSpliced(at, 1);
     // Bring two steps of one call together, by moving either of them.
     const before = plan.findLastIndex(
       (other, index) => index < at && callOf(other) === callOf(step),

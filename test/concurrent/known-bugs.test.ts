@@ -66,7 +66,7 @@ const poolTest = ({ createPool }: Untyped): Options<Untyped> => ({
   refusals: /pool is draining/,
 });
 
-const breakerOptions = { errorThresholdPercentage: 1, resetTimeout: 250, timeout: 1e9 };
+const breakerOptions = { errorThresholdPercentage: 1, resetTimeout: 250 };
 
 /** nodeshift/opossum #382: a late success closes an open breaker. */
 const breakerTest = ({ default: Breaker }: Untyped): Options<Untyped> => ({
@@ -77,6 +77,8 @@ const breakerTest = ({ default: Breaker }: Untyped): Options<Untyped> => ({
       if (isHealthy) return caller;
       throw new Error('unavailable');
     }, breakerOptions);
+    // The specification has no timeouts, and the constructor replaces 0 with its default.
+    breaker.options.timeout = 0;
     breaker.on('success', (caller: string) => env.step('Succeed', caller));
     breaker.on('failure', (...event: Untyped[]) => env.step('Fail', event[2][0]));
     breaker.on('reject', () => env.step('Reject'));

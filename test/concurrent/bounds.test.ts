@@ -1,0 +1,119 @@
+/** The bounds of the search and of shrinking do not hide a bug. */
+import { describe, expect, test } from 'vitest';
+import type { Env } from '../../concurrent/concurrent.ts';
+import { check, sleep, summary } from './support.ts';
+
+async function work(env: Env, times: number): Promise<void> {
+  for (let done = 0; done < times; done++) await env.work();
+}
+
+const heartbeats: Readonly<Record<string, (env: Env) => unknown>> = {
+  'an interval': () => setInterval(() => {}, 50),
+  'a loop of sleeps and requests': async (env) => {
+    for (;;) await sleep(50).then(() => env.work('ping'));
+  },
+};
+
+describe.each(Object.entries(heartbeats))('beside %s', (_, beat) => {
+  const create = (env: Env) => {
+    beat(env);
+    return {
+      async upload() {
+        await work(env, 15);
+        const timer = setTimeout(() => env.assert(false, `late at ${Date.now() - start}`), 3.6e6);
+        const start = Date.now();
+        await env.work();
+        clearTimeout(timer);
+      },
+    };
+  };
+
+  test("an hour's timeout fires before an answer, on time, and the run can be replayed", async () => {
+    const options = { create, calls: { upload: {} }, clients: 1, callsMax: 1, runs: 300 };
+    const { story, token = '' } = await check(options);
+    expect(story).toMatch(/a timer fires at \d*50 ms.*late at 3600000/s);
+    expect((await check({ ...options, replay: token })).story).toBe(story);
+  });
+});
+
+test('a stall keeps the order of timers, and a scenario has every stall', async () => {
+  const create = (env: Env) => ({
+    async act() {
+      const fired: number[] = [];
+      const timers = [90_000, 30_000, 60_000].map((millis) =>
+        setTimeout(() => fired.push(millis), millis),
+      );
+      timers.push(setInterval(() => {}, 7));
+      await env.work();
+      for (const timer of timers) clearTimeout(timer);
+      seen.add(fired.join());
+    },
+  });
+  const seen = new Set<string>();
+  await check({ create, scenario: [[{ type: 'act' }]], earlyTimersMax: 1 });
+  expect([...seen].sort()).toEqual(['', '30000', '30000,60000', '30000,60000,90000']);
+});
+
+describe('a long delay', () => {
+  /** The report is lost if it arrives after the whole batch. */
+  const create = (length: number, isSafe: boolean) => (env: Env) => {
+    let done = 0;
+    return {
+      async report() {
+        const before = done;
+        await env.work('report');
+        env.assert(isSafe || done - before < length, 'overtaken');
+      },
+      async batch() {
+        for (; done < length; done++) await env.work();
+      },
+    };
+  };
+  const scenario = [[{ type: 'report' }], [{ type: 'batch' }]] as const;
+
+  test('is among the schedules of a scenario', async () => {
+    const options = { scenario, shrink: false };
+    expect((await check({ ...options, create: create(53, false) })).kind).toBe('assert overtaken');
+  });
+
+  test('leaves the scenario incomplete if fairness ends it', async () => {
+    const options = { scenario, create: create(53, true), stepsMax: 1000 };
+    const result = await check(options);
+    expect(result.isComplete).toBe(false);
+    expect(summary(result)).toMatch(/^\[unknown] The scenario is not complete.*raise stepsMax/);
+  });
+});
+
+describe('shrinking', () => {
+  /** Two deposits lose one. With fewer, the audit throws for another reason. */
+  const create = (env: Env) => {
+    const [entries, bank] = [[] as { amount: number }[], { total: 0 }];
+    const deposit = async () => {
+      const { total } = bank;
+      await env.work();
+      bank.total = total + 1;
+      entries.push({ amount: 1 });
+    };
+    return { deposit, isBalanced: () => entries[1]!.amount * entries.length === bank.total };
+  };
+  const options = { create, calls: { deposit: {} }, seed: 2 };
+
+  test('does not turn a false result into an error', async () => {
+    const result = await check({ ...options, atEnd: ({ isBalanced }) => isBalanced() });
+    expect(result).toMatchObject({ calls: 2, story: expect.stringContaining('returned false') });
+  });
+
+  test('does not turn one error into another', async () => {
+    const result = await check({
+      ...options,
+      atEnd({ isBalanced }) {
+        if (!isBalanced()) throw new RangeError('unbalanced');
+      },
+    });
+    expect(result).toMatchObject({ calls: 2, story: expect.stringContaining('unbalanced') });
+  });
+
+  test('keeps one call', async () => {
+    expect((await check({ ...options, atEnd: () => false })).calls).toBe(1);
+  });
+});

@@ -29,7 +29,8 @@ class CatalogueFirst extends BaseSequencer {
 export default defineConfig(({ mode }) => {
   // The test processes inherit these. See test/effort.ts.
   if (mode === 'all') Object.assign(process.env, { CI: 'true', NIGHTLY: '1' });
-  const namesFiles = parseCLI(['vitest', ...process.argv.slice(2)]).filter.length > 0;
+  const namesFiles =
+    parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true }).filter.length > 0;
   const isShort = !isCi() && !namesFiles;
   const unselected = protocolNames().filter((name) => !selectedProtocols.includes(name));
   const reporters = isShort ? ['minimal', new ProgressByProtocol()] : ['default'];

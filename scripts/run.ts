@@ -110,9 +110,8 @@ async function runCluster(
       isKept,
     });
   };
-  const onStart = (): void => note(process.pid);
   const { over, onEnd } = supervisor(model, restarts.restart, () => cluster.members.size);
-  const listeners = { onStart, onEnd, onWarning: log };
+  const listeners = { onStart: () => note(process.pid), onEnd, onWarning: log };
   const cluster: Cluster = new Cluster(model, {
     tickMillis,
     servers,

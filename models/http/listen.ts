@@ -120,6 +120,9 @@ export const listen: ListenScope = {
       secondTicks: 1000 / context.tickMillis,
       // The listener's own limit of 30 seconds includes the wait for a client.
       timeoutTicks: Math.ceil(25_000 / context.tickMillis),
+      limitTicks: Math.ceil(20_000 / context.tickMillis),
+      // A POST that crosses the closing of an idle connection has an unknown outcome, so connections last a day.
+      idleTicks: Math.ceil(86_400_000 / context.tickMillis),
     }),
   adapter: {
     type: 'http',

@@ -1,5 +1,6 @@
 /** The specification that `validate` checks against: a .tla file, or that of a protocol. A trace's header adjusts it. */
 import { basename, dirname, join } from 'node:path';
+import { specInScope } from '../../harness/conformance/mapping/constants.ts';
 import type { TraceHeader } from '../../harness/conformance/trace/header.ts';
 import { grammarFiles, locateConfig } from '../../harness/files.ts';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
@@ -76,10 +77,16 @@ async function loadOfModel(
   const root = rootModule(path);
   const adjustments = { constants: constantsOf(header), invariants: [] };
   const { config } = adjustConfig(readSpecText(path), basename(root, '.tla'), adjustments);
-  return {
-    spec: await loadSpecText(root, { text: config, file: shortPath(path) }, folder),
-    config,
-  };
+  const spec = await loadSpecText(root, { text: config, file: shortPath(path) }, folder);
+  if (named !== undefined || !isFromReplay(model, header)) return { spec, config };
+  return { spec: specInScope(spec, model.mapping, model.replay) as typeof spec, config };
+}
+
+/** `replay --record` runs with the constants of the replay scope, which its header does not list. */
+function isFromReplay({ replay }: LocatedModel, header: TraceHeader): boolean {
+  const { config, constants, unmentioned, initial } = header;
+  const isWhole = unmentioned === 'unchanged' && initial !== undefined;
+  return isWhole && config === replay.config && constants === undefined;
 }
 
 function constantsOf({ constants = {} }: TraceHeader): readonly string[] {

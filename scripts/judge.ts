@@ -4,8 +4,8 @@ import { needsMemoryGuard, runWithMemoryGuard } from './command/memory-guard.ts'
 import { bracket, command, plain, print, printJson } from './command/output.ts';
 import { checkHistory, type JudgeOptions } from './judge/check-history.ts';
 import { convertHistory } from './judge/convert-history.ts';
-import { flagsOf } from './judge/history-report.ts';
-import { estimatedBytes, historyPaths, openHistory } from './judge/history-source.ts';
+import { flagsOf, withGaps } from './judge/history-report.ts';
+import { estimatedBytes, gapsIn, historyPaths, openHistory } from './judge/history-source.ts';
 
 /** Returns the exit code. */
 export async function judge(words: readonly string[], options: JudgeOptions): Promise<number> {
@@ -15,8 +15,12 @@ export async function judge(words: readonly string[], options: JudgeOptions): Pr
     return runWithMemoryGuard(['judge', ...flags, '--', ...words]);
   }
   const source = openHistory(paths);
-  if (options.convert !== undefined) return convertHistory(source, options.convert, options);
-  const report = await checkHistory(source, options);
+  const gaps = gapsIn(words, source);
+  if (options.convert !== undefined) {
+    for (const gap of gaps) process.stderr.write(`${plain(gap)}\n`);
+    return convertHistory(source, options.convert, options);
+  }
+  const report = withGaps(await checkHistory(source, options), gaps);
   const { verdict } = report;
   const exitCode = exitCodeOf(verdict);
   if (options.json === true) {

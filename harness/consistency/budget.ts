@@ -36,6 +36,10 @@ export class Budget {
     return this.#reason;
   }
 
+  get stepsLeft(): number {
+    return this.#stepsMax - this.steps;
+  }
+
   /** Counts at least one step, and reads the clock: for work that comes in large pieces. */
   spendMany(steps: number): boolean {
     for (let left = Math.max(steps, 1); left > 0; left--) if (!this.spend()) return false;

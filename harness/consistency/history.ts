@@ -89,6 +89,19 @@ export interface Growth<State, Input, Output> {
   resets(input: Input): boolean;
 }
 
+/** Amounts by name, such as the balances of a bank. An absent name stands for 0. */
+export type Amounts = Readonly<Record<string, number>>;
+
+/** Describes an object whose state is a few amounts, to which updates add. */
+export interface Additive<State, Input, Output> {
+  /** `undefined` for a state that stands for several, such as a bank before its first read. */
+  amounts(state: State): Amounts | undefined;
+  /** What the operation adds if it takes effect; it changes one amount, or moves a sum from one to another. `output` may be unknown. */
+  adds(input: Input, output: Output | undefined): Amounts;
+  /** The whole state before the operation, if its output shows it. */
+  shows(input: Input, output: Output): Amounts | undefined;
+}
+
 /** An operation whose output no linearization explains. Indices refer to the given history. */
 export interface Impossible {
   readonly operation: number;
@@ -156,6 +169,8 @@ export interface SequentialObject<State = unknown, Input = unknown, Output = unk
   asRegister?(input: Input, output: Output | undefined): RegisterAccess | undefined;
   /** Declares the object a collection, which enables log-linear algorithms if every value is inserted once. */
   readonly collection?: CollectionHint<State, Input, Output>;
+  /** Lets the search go from read to read, which copes with many indeterminate updates. */
+  readonly additive?: Additive<State, Input, Output>;
   /**
    * A quick check of one partition before the search, for an operation that is wrong in every order. It need not find
    * every such operation, but must never report a correct one, even with indeterminate operations. `initial` is the

@@ -9,7 +9,7 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 import type { HistoryReport } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
-import { judgeUniqueIds } from './judge-findings.ts';
+import { judgeStateless, statelessChecks } from './judge-findings.ts';
 import { judgeObjectFile } from './judge-object.ts';
 import { isReplicated, judgeReplicatedFile } from './judge-replicated.ts';
 import { judgeTransactionFile, type LevelOptions } from './judge-transactions.ts';
@@ -28,7 +28,7 @@ export async function checkHistory(
   const { object } = options;
   if (object === undefined || Object.hasOwn(vocabularies, object)) refuseKafka(source);
   if (object === undefined) return judgeTransactionFile(ofTransactions(source), options);
-  if (object === 'unique-ids') return judgeUniqueIds(source, options);
+  if (statelessChecks.has(object)) return judgeStateless(source, object, options);
   if (isReplicated(object)) return judgeReplicatedFile(source, object, options);
   return judgeObjectFile(source, object, options);
 }

@@ -12,6 +12,7 @@ import { exitCodes } from '../command/exit-codes.ts';
 import { type JudgeOptions, ofTransactions } from './check-history.ts';
 import { formatNamed, readHistoryFile } from './history-file.ts';
 import type { HistorySource } from './history-source.ts';
+import { statelessChecks } from './judge-findings.ts';
 import { isReplicated } from './judge-replicated.ts';
 import { readTransactionFile } from './judge-transactions.ts';
 import { objectNamed } from './objects.ts';
@@ -29,7 +30,7 @@ export async function convertHistory(
     return written(format, () => formatTransactions(history, { format, faults }));
   }
   const { vocabulary } =
-    object === 'unique-ids' || isReplicated(object)
+    statelessChecks.has(object) || isReplicated(object)
       ? { vocabulary: vocabularies[object] }
       : await objectNamed(object, options.initial);
   const { history, faults } = readHistoryFile(source, vocabulary, options.format);

@@ -57,7 +57,7 @@ function notesOf({ name, files }: HistorySource, notes: readonly string[] = []):
   return files.length > 1 ? notes : notes.map((note) => `${name}: ${note}`);
 }
 
-/** All files must have one format. Empty ones, of clients that did nothing, are ignored. */
+/** All files must have one format. An empty one has none. */
 export function formatOf({ files }: HistorySource, asked: string | undefined): FormatName {
   if (asked !== undefined) return formatNamed(asked);
   const filled = files.filter(({ start }) => /\S/.test(start));

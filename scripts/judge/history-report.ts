@@ -15,6 +15,20 @@ export interface HistoryReport {
   readonly flags: readonly string[];
 }
 
+/** Missing operations can hide a violation, and a missing write can cause one, so either verdict becomes `unknown`. */
+export function withGaps(report: HistoryReport, gaps: readonly string[]): HistoryReport {
+  if (gaps.length === 0) return report;
+  const reason = [...gaps, `The rest of the history gives the verdict ${report.verdict}.`].join(
+    '\n',
+  );
+  return {
+    ...report,
+    verdict: 'unknown',
+    data: () => ({ ...report.data(), strongest: null, weakestViolated: null, reason }),
+    explanation: () => [...report.explanation(), reason],
+  };
+}
+
 /** The named options that are set, as words of a command line. */
 export function flagsOf<Options extends object>(
   options: Options,

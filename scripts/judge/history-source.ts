@@ -1,7 +1,7 @@
 /** Resolves the arguments of `judge` to files: files themselves, `-` for standard input, or a store folder. */
 import { readdirSync, type Stats, statSync } from 'node:fs';
-import { join } from 'node:path';
-import { withoutPrefixes } from '../../harness/consistency/formats/log-prefix.ts';
+import { basename, dirname, join } from 'node:path';
+import { mentionsRecord, withoutPrefixes } from '../../harness/consistency/formats/log-prefix.ts';
 import { detectFormat } from '../../harness/consistency/formats/read-history.ts';
 import { type TextFile, textFile } from '../../harness/consistency/formats/source.ts';
 import { readData, readPieces } from '../../harness/files.ts';
@@ -25,6 +25,42 @@ export function historyPaths(words: readonly string[]): readonly string[] {
   const twice = paths.find((path, index) => paths.indexOf(path) !== index);
   if (twice === undefined) return paths;
   throw new CommandError(exitCodes.usage, `${twice} is named twice`);
+}
+
+/** Why the files may not be the whole history: one of them is empty, or a folder has records in a file that is not read. */
+export function gapsIn(words: readonly string[], { files }: HistorySource): readonly string[] {
+  const isEmpty = ({ start }: TextFile) => !/\S/.test(start);
+  const empty = (files.every(isEmpty) ? [] : files.filter(isEmpty)).map(
+    ({ name }) =>
+      `${name} is empty, so the operations of a client may be missing. If it had none, leave the file out.`,
+  );
+  const folders = words.filter((word) => statsOf(word)?.isDirectory() === true);
+  const paths = historyPaths(words);
+  const unread = folders.flatMap(othersIn).filter((path) => !paths.includes(path));
+  const advice = 'has operations too, but was not read. Name the files instead of the folder.';
+  return [...empty, ...unread.map((path) => `${shortPath(path)} ${advice}`)];
+}
+
+/** The files with records beside those that stand for the folder, such as a rotated one. */
+function othersIn(folder: string): readonly string[] {
+  const first = historiesIn(folder)[0]!;
+  // A store also has the history in other formats, and results that quote it.
+  const isCandidate = storedNames.includes(basename(first))
+    ? (name: string) => /\.(ndjson|jsonl)\b/i.test(name) && !storedNames.includes(name)
+    : (name: string) => /\.(ndjson|jsonl?|edn)\b/i.test(name);
+  return readdirSync(dirname(first))
+    .filter(isCandidate)
+    .map((name) => join(dirname(first), name))
+    .filter((path) => statsOf(path)?.isFile() === true && mayHaveRecords(path));
+}
+
+function mayHaveRecords(path: string): boolean {
+  try {
+    const [start = ''] = readPieces(path, path);
+    return mentionsRecord(start);
+  } catch {
+    return true;
+  }
 }
 
 /** A typical ratio of gzip for histories. */

@@ -1,4 +1,5 @@
-/** The checks of `lockstep judge` that need no search: eventual consistency of sets and counters, and unique identifiers. */
+/** The checks of `lockstep judge` that need no search: eventual consistency of sets and counters, unique identifiers and echoes. */
+import { checkEchoes } from '../../harness/consistency/collections/echoes.ts';
 import { checkUniqueIds } from '../../harness/consistency/collections/unique-ids.ts';
 import type { Recording } from '../../harness/consistency/formats/ndjson.ts';
 import { vocabularies } from '../../harness/consistency/formats/vocabulary.ts';
@@ -63,13 +64,23 @@ export function convergenceAdvice(name: string, history: History): string | unde
   return 'The final reads have every acknowledged update, so this history satisfies --level eventual.';
 }
 
-export function judgeUniqueIds(source: HistorySource, options: LevelOptions): HistoryReport {
-  const name = 'unique-ids';
+/** The objects without state, by the value of `--object`. */
+export const statelessChecks = new Map([
+  ['unique-ids', { level: 'unique', noun: 'generator', check: checkUniqueIds }],
+  ['echo', { level: 'echo', noun: 'server', check: checkEchoes }],
+]);
+
+export function judgeStateless(
+  source: HistorySource,
+  name: string,
+  options: LevelOptions,
+): HistoryReport {
+  const { level, check } = statelessChecks.get(name)!;
   const [extra] = flagsOf(options, ['level', 'all', 'initial']);
   if (extra !== undefined) throw new CommandError(exitCodes.usage, `${name} takes no ${extra}`);
   const { history, faults } = readHistoryFile(source, vocabularies[name], options.format);
-  const subject = { name, level: 'unique', history, begin: performance.now() };
-  return reportOf(checkUniqueIds(history, faults), subject, options);
+  const subject = { name, level, history, begin: performance.now() };
+  return reportOf(check(history, faults), subject, options);
 }
 
 interface Subject {
@@ -80,7 +91,7 @@ interface Subject {
   readonly begin: number;
 }
 
-function reportOf(
+export function reportOf(
   found: Finding,
   { name, level, history, begin }: Subject,
   options: LevelOptions,
@@ -105,7 +116,7 @@ function reportOf(
       if (found.verdict === 'unknown') return [found.reason];
       return verdict === 'vacuous' ? [lackOfEvidence(history)] : [];
     },
-    summary: `${level}: ${plural(history.length, 'operation')} on a ${name === 'unique-ids' ? 'generator' : name} in ${duration(seconds)}`,
+    summary: `${level}: ${plural(history.length, 'operation')} on a ${statelessChecks.get(name)?.noun ?? name} in ${duration(seconds)}`,
     flags: ['--object', name, ...flagsOf(options, ['format', 'initial', 'level'])],
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Advice after a violation: another initial state, or another object. Advice is given only if the
+ * Advice after a violation: another initial state, object or outcome. Advice is given only if the
  * whole history was checked again with it and is linearizable.
  */
 
@@ -12,7 +12,7 @@ import {
 } from '../../harness/consistency/linearizability/linearizability.ts';
 import { command } from '../command/output.ts';
 import { fittedTo } from './fitted-object.ts';
-import { initialObjects } from './initial-objects.ts';
+import { initialObjects, parsedInitial } from './initial-objects.ts';
 
 /** What `--budget` and `--seconds` leave for a search. */
 export interface Limits {
@@ -34,8 +34,29 @@ const roundsMax = 8;
 const initialLengthMax = 60;
 
 export function adviceFor(violation: Violation, asked: Asked): string | undefined {
+  if (!Object.hasOwn(initialObjects, asked.name)) return undefined;
+  const hints = [otherSetting(violation, asked), otherOutcomes(violation, asked)];
+  return hints.filter((hint) => hint !== undefined).join('\n\n') || undefined;
+}
+
+/** New clients often record a timeout as a failure. */
+function otherOutcomes({ stuck, impossible }: Violation, asked: Asked): string | undefined {
+  const { history, options } = asked;
+  // The explanation names the failed operation already.
+  if (impossible?.others?.some((index) => history[index]!.outcome === 'fail')) return undefined;
+  if (!history.some((one) => one.outcome === 'fail' && one.invoke <= history[stuck]!.return))
+    return undefined;
+  const relaxed = history.map((one) =>
+    one.outcome === 'fail' ? { ...one, outcome: 'info' as const, return: Infinity } : one,
+  );
+  const verdict = retried({ ...asked, history: relaxed }, parsedInitial(options.initial));
+  if (verdict?.verdict !== 'ok') return undefined;
+  return 'If operations that are recorded as :fail can have taken effect, this history is linearizable.\nA timeout must be recorded as :info.';
+}
+
+function otherSetting(violation: Violation, asked: Asked): string | undefined {
   const { name, options } = asked;
-  if (options.initial !== undefined || !Object.hasOwn(initialObjects, name)) return undefined;
+  if (options.initial !== undefined) return undefined;
   if (name === 'lock' && retried({ ...asked, name: 'mutex' }, undefined)?.verdict === 'ok')
     return 'Only its holder can release a lock. As a mutex, which anybody may release, this history is\nlinearizable: --object mutex';
   const initially = violation.impossible?.initially;
@@ -79,7 +100,11 @@ function workingInitial(
 function retried({ name, history, limits }: Asked, initial: unknown): Verdict | undefined {
   const object = initialObjects[name]!.from(initial);
   if (object === undefined || limits.millisLeft() === 0) return undefined;
-  const judged = fittedTo({ object, vocabulary: vocabularies[name] }, history);
+  const judged = fittedTo(
+    { object, vocabulary: vocabularies[name] },
+    history,
+    JSON.stringify(initial),
+  );
   return checkLinearizable(history, judged.object, {
     afterInfo: 'go on',
     stepsMax: limits.stepsMax ?? 2_000_000 + 100 * history.length,

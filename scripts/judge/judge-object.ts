@@ -8,6 +8,7 @@ import type { History } from '../../harness/consistency/history.ts';
 import { explainContradiction } from '../../harness/consistency/linearizability/explain.ts';
 import {
   checkLinearizable,
+  type Unknown,
   type Verdict,
 } from '../../harness/consistency/linearizability/linearizability.ts';
 import {
@@ -15,6 +16,7 @@ import {
   shrinkViolation,
 } from '../../harness/consistency/linearizability/shrink.ts';
 import { drawViolation } from '../../harness/consistency/pictures/linearizability-page.ts';
+import { registerLevels } from '../../harness/consistency/registers/register-levels.ts';
 import { type Untied, untied } from '../../harness/consistency/ties.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -26,6 +28,7 @@ import { fittedTo } from './fitted-object.ts';
 import { readHistoryFile, withRepliesOf } from './history-file.ts';
 import { flagsOf, type HistoryReport } from './history-report.ts';
 import type { HistorySource } from './history-source.ts';
+import { jepsenAdvice, judgeAmounts, levelsOfAmounts } from './judge-amounts.ts';
 import { convergenceAdvice, convergentTypes, judgeConvergence } from './judge-findings.ts';
 import { adviceFor, type Limits } from './judge-hints.ts';
 import { judgeRegisterLevels } from './judge-registers.ts';
@@ -46,10 +49,24 @@ export async function judgeObjectFile(
   const ordered = untied(asWritten);
   if (options.level === 'eventual' && convergentTypes.has(name))
     return judgeConvergence(name, { history: ordered.history, faults }, options);
+  const levels = levelsOfAmounts.get(name);
+  if (levels !== undefined && options.level !== undefined) {
+    // Ties count as overlaps, which is all that these levels need.
+    const history =
+      ordered.loose?.map((one, index) => ({ ...one, process: `${one.process} (${index + 1})` })) ??
+      ordered.history;
+    if (levels.includes(options.level))
+      return judgeAmounts(name, { history, object, faults }, options);
+    if (!Object.hasOwn(registerLevels, options.level)) {
+      const names = ['linearizable', ...levels, ...(convergentTypes.has(name) ? ['eventual'] : [])];
+      const message = `a ${name} has no level ${JSON.stringify(options.level)}`;
+      throw new CommandError(exitCodes.usage, message, `Levels: ${names.join(', ')}`);
+    }
+  }
   if (options.level !== undefined || options.all === true) {
     const isCertain = ordered.loose === undefined;
-    const levels = { history: isCertain ? ordered.history : asWritten, object, faults };
-    return judgeRegisterLevels(name, levels, options);
+    const subject = { history: isCertain ? ordered.history : asWritten, object, faults };
+    return judgeRegisterLevels(name, subject, options);
   }
   const begin = performance.now();
   // One deadline for the verdict, the explanation, the advice and the picture.
@@ -152,8 +169,16 @@ function explanationOf(report: Report): string {
     verdict.partition,
     faults,
   );
-  const advice = adviceFor(verdict, report) ?? convergenceAdvice(report.name, history);
+  const advice =
+    adviceFor(verdict, report) ??
+    convergenceAdvice(report.name, history) ??
+    jepsenAdvice(report.name, history, judged.object);
   return advice === undefined ? words : `${words}\n\n${advice}`;
+}
+
+function reasonOf({ name, history, judged }: Report, { reason }: Unknown): string {
+  const advice = jepsenAdvice(name, history, judged.object);
+  return advice === undefined ? reason : `${reason}\n${advice}`;
 }
 
 const level = 'linearizable';
@@ -183,14 +208,17 @@ function dataOf(report: Report): object {
     strongest: finalVerdict === 'ok' ? level : null,
     weakestViolated: finalVerdict === 'violation' ? level : null,
     witness,
-    ...(verdict.verdict === 'unknown' && { reason: verdict.reason, problems: verdict.problems }),
+    ...(verdict.verdict === 'unknown' && {
+      reason: reasonOf(report, verdict),
+      problems: verdict.problems,
+    }),
   };
 }
 
 function linesOf(report: Report): readonly string[] {
   const { history, verdict } = report;
   if (verdict.verdict === 'violation') return [`${explanationOf(report)}\n`];
-  if (verdict.verdict === 'unknown') return [verdict.reason];
+  if (verdict.verdict === 'unknown') return [reasonOf(report, verdict)];
   return verdictOf(report) === 'vacuous' ? [lackOfEvidence(history)] : [];
 }
 

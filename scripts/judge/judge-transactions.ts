@@ -14,6 +14,12 @@ import {
   transactionalLevels,
 } from '../../harness/consistency/levels.ts';
 import { drawTransactions } from '../../harness/consistency/pictures/transactions-page.ts';
+import {
+  type ElleLevel,
+  elleLevel,
+  verdictOn,
+} from '../../harness/consistency/transactions/elle-levels.ts';
+import { explainWitness } from '../../harness/consistency/transactions/explain.ts';
 import { explainLevel } from '../../harness/consistency/transactions/explain-level.ts';
 import {
   unwrittenValue,
@@ -61,19 +67,27 @@ const strongestOfAll = 'strict-serializable';
 const strongestUntimed = 'strong-session-serializable';
 
 export function judgeTransactionFile(source: HistorySource, options: LevelOptions): HistoryReport {
-  const asked = options.level === undefined ? undefined : levelNamed(options.level);
+  const named = options.level === undefined ? undefined : levelNamed(options.level);
   const { history, faults } = readTransactionFile(source, options);
-  const level = asked ?? (history.isUntimed ? strongestUntimed : strongestOfAll);
+  const wanted = named ?? levelNamed(history.isUntimed ? strongestUntimed : strongestOfAll);
+  const [asked, level] = [named?.weaker, wanted.weaker];
   const begin = performance.now();
   const line = progressLine('judge');
   const [total, unit] = [Object.keys(transactionalLevels).length, 'levels at most'];
   let done = 0;
   const progress = (detail: string) => line.update({ done: done++, total, unit, detail });
-  const judgement = judgeTransactions(history, { ...limitsOf(options), wanted: level, progress });
+  const judgement = judgeTransactions(history, {
+    ...limitsOf(options),
+    wanted: wanted.stronger,
+    progress,
+  });
   line.clear();
   const seconds = (performance.now() - begin) / 1000;
-  const verdict = verdictWithEvidence(judgement.levels[level].verdict, history.transactions);
+  const found = verdictOn(wanted, judgement, history.isUntimed);
+  const effective = history.transactions.filter(({ accesses }) => accesses.length > 0);
+  const verdict = verdictWithEvidence(found.verdict, effective);
   const report = new Report(history, judgement, faults);
+  const own = report.beyond(wanted, found);
   const page = options.html === undefined ? undefined : report.page(asked);
   if (options.html !== undefined && page !== undefined) writePage(options.html, page);
   const operations = history.transactions.length;
@@ -83,10 +97,12 @@ export function judgeTransactionFile(source: HistorySource, options: LevelOption
       operations,
       seconds,
       ...report.json(asked, level),
+      ...own?.data,
       ...(verdict === 'vacuous' && { strongest: null }),
     }),
     explanation() {
       const lines = [report.text(asked, level, options.all === true)];
+      if (own !== undefined) lines.unshift(`${own.text}\n`);
       if (history.isUntimed)
         lines.push(
           'The history has no invocation times, so levels that need real-time order are not checked.',
@@ -94,11 +110,13 @@ export function judgeTransactionFile(source: HistorySource, options: LevelOption
       const hints = [
         options.initial === undefined && report.hint(),
         levelNameHint(asked, judgement),
+        judgement.findings.some(({ anomaly }) => anomaly === 'G1a') &&
+          'If the aborted transaction only timed out, record it as :info, not :fail.',
       ];
       for (const hint of hints) if (hint) lines.push(`\n${hint}\n`);
-      return verdict === 'vacuous' ? [...lines, lackOfEvidence(history.transactions)] : lines;
+      return verdict === 'vacuous' ? [...lines, lackOfEvidence(effective)] : lines;
     },
-    summary: `${level}: ${plural(operations, 'transaction')} (${history.model}) in ${duration(seconds)}`,
+    summary: `${wanted.name}: ${plural(operations, 'transaction')} (${history.model}) in ${duration(seconds)}`,
     page: page === undefined ? undefined : options.html,
     flags: flagsOf(options, ['format', 'initial', 'level']),
   };
@@ -115,11 +133,12 @@ export function limitsOf({ budget, seconds }: LevelOptions): {
   };
 }
 
-function levelNamed(name: string): LevelName {
-  if (Object.hasOwn(transactionalLevels, name)) return name as LevelName;
+function levelNamed(name: string): ElleLevel {
+  const level = elleLevel(name);
+  if (level !== undefined) return level;
   const names = Object.keys(transactionalLevels).join(', ');
   const message = `there is no level ${JSON.stringify(name)} of transactions`;
-  throw new CommandError(exitCodes.usage, message, `Levels: ${names}`);
+  throw new CommandError(exitCodes.usage, message, `Levels: ${names}, and Elle's names`);
 }
 
 export function readTransactionFile(
@@ -190,6 +209,18 @@ class Report {
   #reason(level: LevelName): LevelName {
     const verdict = this.#judgement.levels[level];
     return verdict.verdict === 'violation' && verdict.by !== undefined ? verdict.by : level;
+  }
+
+  /** What there is to say about one of Elle's further levels, if the level below it holds. */
+  beyond({ name, weaker }: ElleLevel, found: LevelVerdict) {
+    const { levels, compiled } = this.#judgement;
+    if (found === levels[weaker] || found.verdict === 'ok') return undefined;
+    if (found.verdict === 'unknown')
+      return { text: `unknown: ${found.reason}`, data: { reason: found.reason } };
+    const { anomaly, transactions } = found.witness!;
+    const words = explainWitness(this.#history, compiled!, found.witness!, this.#faults);
+    const witness = { level: name, anomaly, transactions, words };
+    return { text: `${name} is violated\n${words}`, data: { witness } };
   }
 
   /** Suggests --initial if a read returned a value that no transaction wrote. */

@@ -40,7 +40,7 @@ export async function objectNamed(name: string, initial: string | undefined): Pr
   throw new CommandError(
     exitCodes.usage,
     message,
-    `Objects: ${names}, unique-ids, or a file that exports one`,
+    `Objects: ${names}, unique-ids, echo, or a file that exports one`,
   );
 }
 

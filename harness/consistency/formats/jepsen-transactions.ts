@@ -24,6 +24,7 @@ import type { FormatProblem, Parsed } from './format-problem.ts';
 import { readNdjson } from './ndjson.ts';
 import { type FormatName, readEvents } from './read-history.ts';
 import { located, locatedProblems, type Source } from './source.ts';
+import { vocabularies } from './vocabulary.ts';
 
 type Model = TransactionalHistory['model'];
 
@@ -153,6 +154,11 @@ function isOfLists({ value }: Pick<HistoryEvent, 'value'>): boolean {
 const nameOf = (word: unknown) => (typeof word === 'string' ? word.replace(/^:/, '') : '');
 const isRead = (word: unknown) => ['r', 'read'].includes(nameOf(word));
 
+/** A value of nil means something in the operations of objects, such as :read. */
+const ofObjects = new Set(
+  Object.values(vocabularies).flatMap(({ words }) => Object.values(words).flatMap(({ f }) => f)),
+);
+
 function toTransaction(
   invocation: HistoryEvent,
   completion: HistoryEvent | undefined,
@@ -161,6 +167,9 @@ function toTransaction(
   const { process, f, value: invoked } = invocation;
   const outcome = completion?.type === 'invoke' ? 'info' : (completion?.type ?? 'info');
   const answered = outcome === 'ok' ? completion!.value : invoked;
+  // As in Elle, an operation without a value, such as :init, is a transaction that does nothing.
+  const isEmpty = (invoked ?? answered ?? null) === null && f !== '' && !ofObjects.has(f);
+  if (isEmpty) return { process, outcome, accesses: [] };
   if (!Array.isArray(invoked) || !Array.isArray(answered)) {
     const value = JSON.stringify(Array.isArray(invoked) ? answered : invoked) ?? 'missing';
     return `${f || 'this'} is not a transaction: its value is ${value}, not a list of micro-operations such as [[:r 1 nil]]`;

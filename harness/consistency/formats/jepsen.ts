@@ -62,12 +62,12 @@ function stream<T>(source: Source, consume: Consume<T>): Consumed<T> | undefined
         if (problems.push(event) === problemsMax) throw new HistoryFormatError(problems);
         continue;
       }
-      const { process, type, f, value } = event;
-      if (!isNumber(process) && !isClient.has(process)) isClient.set(process, type !== 'info');
+      const { process, f, value } = event;
+      if (!isNumber(process) && !isClient.has(process)) isClient.set(process, isOfClient(event));
       if (isNumber(process) || isClient.get(process)) {
         count++;
         yield event;
-      } else if (type === 'info') nemesis.push({ after: count - 1, f, value });
+      } else if (!isOfClient(event)) nemesis.push({ after: count - 1, f, value });
       else return;
     }
     if (problems.length > 0) throw new HistoryFormatError(problems);
@@ -84,7 +84,7 @@ export function recorded(all: readonly (HistoryEvent | FormatProblem)[]): Parsed
   const problems: FormatProblem[] = [];
   const names = new Set<string>();
   for (const event of all)
-    if ('process' in event && event.type !== 'info' && !isNumber(event.process))
+    if ('process' in event && isOfClient(event) && !isNumber(event.process))
       names.add(event.process);
   for (const event of all) {
     if (!('process' in event)) problems.push(event);
@@ -96,7 +96,8 @@ export function recorded(all: readonly (HistoryEvent | FormatProblem)[]): Parsed
   return { ok: true, value: { events, nemesis } };
 }
 
-/** A process is a client if its name is a number or if it invokes an operation. */
+/** A process is a client if its name is a number, or if it has an event that a nemesis does not. */
+const isOfClient = ({ type, f }: HistoryEvent) => type !== 'info' || f === 'txn';
 const isNumber = (process: string) => process.charCodeAt(0) <= 57 && process.charCodeAt(0) >= 48;
 const isNemesis = (process: string) => /^:?nemesis\b/.test(process);
 

@@ -151,6 +151,7 @@ export const vocabularies: Readonly<Record<string, Vocabulary>> = {
     },
   },
   'unique-ids': { words: { generate: take('generate') } },
+  echo: { words: { echo: { ...put('echo'), answer: 'value' } } },
   bank: {
     words: {
       balances: { ...read, f: ['read'] },

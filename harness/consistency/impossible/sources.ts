@@ -3,9 +3,10 @@
  * returned, and a removal of a value that was never inserted. Each operation is examined once. Indeterminate operations
  * cost nothing extra: any operation that may have written a value counts as its source.
  */
-import type { History, Impossible } from '../history.ts';
+import type { History, Impossible, Operation } from '../history.ts';
 import { text } from '../objects/value.ts';
 import { mapKey } from '../plain.ts';
+import { lineText } from '../whereabouts.ts';
 
 export interface Sources<Input, Output> {
   /** The values that the operation writes if it takes effect. `output` is absent if it is unknown. */
@@ -46,6 +47,11 @@ export function withoutSource<Input, Output>(
       const shown = text(value);
       const initially = invoke <= replaced ? sources.initially(value) : undefined;
       const found = { operation: index, ...(initially && { initially }) };
+      const failed = failedSource(history, sources, { value, before: returned });
+      if (failed !== undefined) {
+        const why = `the operation that ${sources.verb} ${shown}${placeOf(history[failed]!)} is recorded as :fail, which means that it had no effect. A timeout must be recorded as :info`;
+        return { ...found, why, others: [failed] };
+      }
       if (source === undefined) return { ...found, why: `no operation ${sources.verb} ${shown}` };
       const why = `no operation had ${participle(sources.verb)} ${shown} by then`;
       return { ...found, why, others: [source] };
@@ -53,6 +59,24 @@ export function withoutSource<Input, Output>(
   }
   return undefined;
 }
+
+/** The last failed operation that would have been a source of the value. */
+function failedSource<Input, Output>(
+  history: History<Input, Output>,
+  { brings }: Sources<Input, Output>,
+  { value, before }: { readonly value: unknown; readonly before: number },
+): number | undefined {
+  const index = history.findLastIndex(
+    ({ input, outcome, invoke }) =>
+      outcome === 'fail' &&
+      invoke <= before &&
+      brings(input, undefined).some((one) => mapKey(one ?? null) === mapKey(value)),
+  );
+  return index < 0 ? undefined : index;
+}
+
+const placeOf = (operation: Operation) =>
+  operation.line === undefined ? '' : ` (${lineText(operation)})`;
 
 /** The time by which the initial value was certainly overwritten. */
 function firstReplaced<Input, Output>(

@@ -7,6 +7,7 @@
 import { Budget, type BudgetOptions } from '../budget.ts';
 import type { History, Impossible } from '../history.ts';
 import { type Problem, problemText, type ValidateOptions, validateHistory } from '../validate.ts';
+import { searchByReads } from './read-to-read.ts';
 import { search } from './search.ts';
 import { judgeFast } from './special-kinds.ts';
 import type { AnyObject } from './steps.ts';
@@ -94,6 +95,18 @@ export function checkLinearizable(
   return { verdict: 'ok', linearizations, steps };
 }
 
+/** Only the object's quick check, `impossible`, on each partition. */
+export function checkQuickly(history: History, object: AnyObject): Violation | undefined {
+  for (const [partition, operations] of partitions(history, object)) {
+    const found = object.impossible?.(
+      operations.map((index) => history[index]!),
+      object.initial,
+    );
+    if (found !== undefined) return { ...violationBy(found, operations), partition, steps: 0 };
+  }
+  return undefined;
+}
+
 /** Sorts small partitions first, so that their violations are found even if a large partition exhausts the budget. */
 export function partitions(history: History, object: AnyObject): [string, readonly number[]][] {
   if (object.partition === undefined && history.length > 0)
@@ -162,7 +175,10 @@ function diagnosed(
 }
 
 /** `found` has indices into `operations`. */
-function violationBy(found: Impossible, operations: readonly number[]): PartitionVerdict {
+function violationBy(
+  found: Impossible,
+  operations: readonly number[],
+): Omit<Violation, 'partition' | 'steps'> {
   const inHistory = (indices: readonly number[] = []) => indices.map((index) => operations[index]!);
   const stuck = operations[found.operation]!;
   const [together, others] = [inHistory(found.together), inHistory(found.others)];
@@ -170,13 +186,19 @@ function violationBy(found: Impossible, operations: readonly number[]): Partitio
   return { verdict: 'violation', operations, stuck, core: [...together, stuck], impossible };
 }
 
+/** Up to this many operations, the general search alone is faster. */
+const shortLength = 100;
+
 function checkBySearch(
   history: History,
   operations: readonly number[],
-  { object, budget }: Setting,
+  { object, budget, options }: Setting,
 ): PartitionVerdict {
   const part = operations.map((index) => history[index]!);
   const inHistory = (indices: readonly number[]) => indices.map((index) => operations[index]!);
+  const isLong = options.algorithm !== 'search' && part.length > shortLength;
+  const order = isLong ? searchByReads(part, object, budget) : undefined;
+  if (order !== undefined) return { verdict: 'ok', order: inHistory(order) };
   const outcome = search(part, object, budget, { deadEndsMax: 0 });
   if (outcome.type === 'order') return { verdict: 'ok', order: inHistory(outcome.order) };
   if (outcome.type === 'unknown') return { verdict: 'unknown', reason: outcome.reason };

@@ -25,7 +25,7 @@ export interface DeadEnd {
 }
 
 export type Outcome =
-  | { readonly type: 'order'; readonly order: readonly number[] }
+  | { readonly type: 'order'; readonly order: readonly number[]; readonly state: unknown }
   /** `stuck` is the operation that no partial linearization gets past; `deadEnds` are those that reach it. */
   | {
       readonly type: 'none';
@@ -56,7 +56,7 @@ export function search(
   const first = new Search({ history, line, object, budget });
   const found = first.run();
   if (budget.exhausted !== undefined) return { type: 'unknown', reason: budget.exhausted };
-  if (found) return { type: 'order', order: first.order() };
+  if (found) return { type: 'order', ...first.here() };
   const stuck = line.source[line.stops[first.furthest]!]!;
   if (deadEndsMax === 0) return { type: 'none', stuck, deadEnds: [] };
   const second = new Search({ history, line, object, budget });
@@ -140,7 +140,7 @@ class Search {
       object.growth && new GrowthPruning({ history, line, growth: object.growth, steps });
   }
 
-  /** Returns true if a linearization was found (see `order`), and false if there is none or the budget is exhausted. */
+  /** Returns true if a linearization was found (see `here`), and false if there is none or the budget is exhausted. */
   run(): boolean {
     if (this.#enter(-1, -1)) return true;
     while (this.#depth > 0 && this.#budget.exhausted === undefined) {
@@ -172,10 +172,6 @@ class Search {
     this.#checkpointAt = checkpointAt;
     this.#deadEndsMax = deadEndsMax;
     this.run();
-  }
-
-  order(): number[] {
-    return this.#at.order().map((operation) => this.#line.source[operation]!);
   }
 
   #take(): boolean {
@@ -212,7 +208,7 @@ class Search {
     if (reach > this.furthest) this.furthest = reach;
     if (!this.#visited.add(at.stop, at.state, at.open, at.unknowns.used)) return false;
     this.#met[at.stop] = Math.min(2, this.#met[at.stop]! + 1);
-    if (at.stop === this.#checkpointAt) this.checkpoint = this.#here();
+    if (at.stop === this.#checkpointAt) this.checkpoint = this.here();
     if (reach > at.stop) {
       this.#noteDeadEnd(reach);
       return false;
@@ -300,10 +296,11 @@ class Search {
 
   #noteDeadEnd(stop: number): void {
     if (stop !== this.#collectAt || this.deadEnds.length >= this.#deadEndsMax) return;
-    this.deadEnds.push(this.#here());
+    this.deadEnds.push(this.here());
   }
 
-  #here(): DeadEnd {
-    return { order: this.order(), state: this.#steps.stateOf(this.#at.state) };
+  here(): DeadEnd {
+    const order = this.#at.order().map((operation) => this.#line.source[operation]!);
+    return { order, state: this.#steps.stateOf(this.#at.state) };
   }
 }

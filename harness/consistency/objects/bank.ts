@@ -1,7 +1,7 @@
 /** A bank: transfers between accounts, and a read of all balances. The total is constant, and no transfer may overdraw. */
 import type { Answer, SequentialObject } from '../history.ts';
 import { contentKey } from '../plain.ts';
-import { lostMoney, overdrawn, totalOf } from './lost-money.ts';
+import { totalOf, wrongRead } from './lost-money.ts';
 import { phrase } from './value.ts';
 
 export type BankInput =
@@ -34,7 +34,16 @@ export function bank(initial: Balances): SequentialObject<Balances, BankInput, B
     apply: (state, input) => [answer(state, input)],
     key: contentKey,
     isRead: (input, output) => input.type === 'balances' || output === false,
-    impossible: (history, first) => lostMoney(history, totalOf(first)) ?? overdrawn(history, first),
+    additive: {
+      amounts: (balances) => balances,
+      adds: (input, output) =>
+        input.type === 'balances' || output === false || input.from === input.to
+          ? {}
+          : { [input.from]: -input.amount, [input.to]: input.amount },
+      shows: (input, output) =>
+        input.type === 'balances' ? (Object(output) as Balances) : undefined,
+    },
+    impossible: (history, first) => wrongRead(history, totalOf(first), first),
     describe(input, output, outcome) {
       if (input.type === 'balances') return phrase(['balances'], { output, outcome, tells: true });
       const words = ['transfer', input.amount, input.from, 'to', input.to];

@@ -27,6 +27,12 @@ export const counter: SequentialObject<number, CounterInput, CounterOutput> = {
   },
   key: String,
   isRead: (input) => input.type === 'read',
+  additive: {
+    amounts: (count) => ({ count }),
+    adds: (input) => ({ count: amountOf(input) }),
+    shows: (input, output) =>
+      input.type === 'add' ? undefined : { count: Number(output) - amountOf(input) },
+  },
   impossible: outOfReach,
   diagnose: goesBack,
   describe(input, output, outcome) {
@@ -35,15 +41,19 @@ export const counter: SequentialObject<number, CounterInput, CounterOutput> = {
   },
 };
 
+function amountOf(input: CounterInput): number {
+  return input.type === 'read' ? 0 : input.amount;
+}
+
 /** Finds a count that no subset of the additions can produce, whatever the indeterminate ones did. */
 function outOfReach(
   history: History<CounterInput, CounterOutput>,
   initial: number,
 ): Impossible | undefined {
-  const sums = new Sums(history, (input) => (input.type === 'read' ? 0 : input.amount));
+  const sums = new Sums(history, amountOf);
   for (const [index, { input, output, outcome }] of history.entries()) {
     if (outcome !== 'ok' || input.type === 'add' || typeof output !== 'number') continue;
-    const before = output - (input.type === 'read' ? 0 : input.amount);
+    const before = output - amountOf(input);
     const { least, most } = sums.around(index);
     if (before >= initial + least && before <= initial + most) continue;
     const found = `process ${history[index]!.process} ${input.type === 'read' ? 'read' : 'added to'} ${before}`;

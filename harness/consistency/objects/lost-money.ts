@@ -1,8 +1,17 @@
-/** The first check of Jepsen's bank workload: transfers preserve the total, so a read with another total is wrong. */
-import type { History, Impossible } from '../history.ts';
+/** The conditions of Jepsen's bank workload, which concern one read at a time: its accounts, its total, and no overdraft. */
+import type { Amounts, History, Impossible } from '../history.ts';
+import { contentKey } from '../plain.ts';
 
-/** Checks one bank. The default `total` is that of the first read. */
-export function lostMoney(history: History, total?: number): Impossible | undefined {
+/** Checks one bank. The default `total` is that of the first read. `initial`: the opening balances, if they are known. */
+export function wrongRead(
+  history: History,
+  total?: number,
+  initial?: Amounts,
+): Impossible | undefined {
+  return lostMoney(history, total) ?? wrongBalance(history, initial);
+}
+
+function lostMoney(history: History, total: number | undefined): Impossible | undefined {
   const reads = [...history.keys()].filter(
     (index) =>
       history[index]!.outcome === 'ok' &&
@@ -22,16 +31,18 @@ export function lostMoney(history: History, total?: number): Impossible | undefi
   };
 }
 
-/** Finds a balance below zero, or below the account's initial debt. */
-export function overdrawn(
-  history: History,
-  initial: Readonly<Record<string, number>> = {},
-): Impossible | undefined {
-  for (const [operation, { output }] of history.entries()) {
-    if (typeof output !== 'object' || output === null) continue;
+function wrongBalance(history: History, initial: Amounts | undefined): Impossible | undefined {
+  for (const [operation, { input, outcome, output }] of history.entries()) {
+    if (outcome !== 'ok' || (input as { type?: unknown }).type !== 'balances') continue;
+    if (typeof output !== 'object' || output === null)
+      return { operation, why: 'it has no balances' };
     for (const [account, balance] of Object.entries(output)) {
-      const floor = Object.hasOwn(initial, account) ? Math.min(0, initial[account]!) : 0;
-      if (balance < floor)
+      if (initial !== undefined && !Object.hasOwn(initial, account))
+        return { operation, why: `there is no account ${account}` };
+      if (typeof balance !== 'number')
+        return { operation, why: `the balance of account ${account} is ${contentKey(balance)}` };
+      // An account may have been opened with a debt.
+      if (balance < Math.min(0, initial?.[account] ?? 0))
         return {
           operation,
           why: `account ${account} is at ${balance}, and no transfer may overdraw`,

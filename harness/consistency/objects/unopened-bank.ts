@@ -5,7 +5,7 @@
 import type { Answer, History, SequentialObject } from '../history.ts';
 import { contentKey } from '../plain.ts';
 import { type Balances, type BankInput, type BankOutput, bank } from './bank.ts';
-import { lostMoney, overdrawn, totalOf } from './lost-money.ts';
+import { totalOf, wrongRead } from './lost-money.ts';
 
 /** Before the first read. */
 interface Moved {
@@ -41,7 +41,11 @@ export function unopenedBank(
         .map((balances) => ({ state: { balances }, output: balances }));
     },
     key: contentKey,
-    impossible: (part) => lostMoney(part, total) ?? overdrawn(part),
+    additive: {
+      ...open.additive!,
+      amounts: (state) => ('balances' in state ? state.balances : undefined),
+    },
+    impossible: (part) => wrongRead(part, total),
     describe: open.describe,
   };
 }

@@ -4,7 +4,7 @@ import type { AnomalyName } from './anomalies.ts';
 import type { Forced } from './clocks.ts';
 import { type Compiled, initial } from './compiled.ts';
 import { anyCycle, cyclicPart, type Step } from './cycles.ts';
-import { addReads, addSessions, addWrites, kinds } from './dependencies.ts';
+import { addReads, addRealTime, addSessions, addWrites, kinds } from './dependencies.ts';
 import { addForced, type ForcedLevel, forcedOrders } from './forced.ts';
 import { Edges } from './graph.ts';
 import {
@@ -42,13 +42,7 @@ function isForced(level: LevelName): level is ForcedLevel {
 
 /** Assumes that there are no findings against the level (compiled.ts). */
 export function weakLevel(compiled: Compiled, level: LevelName): WeakResult {
-  const edges = new Edges();
-  addWrites(compiled.known, edges);
-  compiled.open.forEach((open, key) => {
-    const last = compiled.known[key]!.at(-1);
-    if (last !== undefined) for (const writer of open) edges.add(last, writer, kinds.ww);
-  });
-  if (level !== 'read-uncommitted') addReads(compiled, edges);
+  const edges = knownEdges(compiled, level);
   if (level === 'causal') addSessions(compiled, edges);
   const forced = ordersOf(compiled, level);
   if (forced === 'unknown') return 'unknown';
@@ -61,6 +55,27 @@ export function weakLevel(compiled: Compiled, level: LevelName): WeakResult {
     ? sessionCycle(compiled, level, { base: edges, forced })
     : forcedCycle(compiled, edges, forced);
   return cycle === undefined ? 'ok' : weakWitness(compiled, { cycle, forced, level });
+}
+
+/** Read uncommitted or read committed, with session or real-time order (`kinds`) as further edges. Returns a cycle. */
+export function orderedLevel(
+  compiled: Compiled,
+  level: LevelName,
+  order: number,
+): Witness | undefined {
+  const edges = knownEdges(compiled, level);
+  const { length } = compiled.committed;
+  if (order === kinds.session) addSessions(compiled, edges);
+  const returns = order === kinds.realTime ? addRealTime(compiled, edges) : 0;
+  const found = cyclicPart(length + returns, edges, -1);
+  return found && witnessOf(anyCycle(found)!, length);
+}
+
+function knownEdges(compiled: Compiled, level: LevelName): Edges {
+  const edges = new Edges();
+  addWrites(compiled.known, edges, compiled.open);
+  if (level !== 'read-uncommitted') addReads(compiled, edges);
+  return edges;
 }
 
 function ordersOf(compiled: Compiled, level: LevelName): Forced[] | 'unknown' {

@@ -5,7 +5,7 @@ import { unreadIn } from '../../../harness/consistency/formats/unread.ts';
 import type { SystemCommand } from '../../../harness/system.ts';
 import type { DrivenSystem } from '../system/deployment.ts';
 import type { Exchange, MaelstromWorkload } from './maelstrom-workloads.ts';
-import { definiteCodes, exactJson } from './messages.ts';
+import { definiteCodes, errorCodes, exactJson } from './messages.ts';
 import { Router } from './router.ts';
 
 export function maelstromSystem(
@@ -45,6 +45,7 @@ export function maelstromSystem(
       return { invoke: (input) => ask(workload.exchange(input)), close() {} };
     },
     isDefinite: ({ code }) => definiteCodes.has(code),
+    isAbsent: ({ code }) => code === errorCodes.keyDoesNotExist,
   };
 }
 
@@ -54,13 +55,10 @@ function asker(
   client: string,
   node: string,
 ): (exchange: Exchange) => Promise<unknown> {
-  return async ({ request, field, convert = (result) => result, answers }) => {
+  return async ({ request, field, convert = (result) => result }) => {
     const reply = await router.request(client, node, request);
     const { type, code, text = 'error' } = reply;
-    if (type === 'error') {
-      if (answers?.has(code)) return answers.get(code);
-      throw Object.assign(new Error(`${code} ${text}`), { code });
-    }
+    if (type === 'error') throw Object.assign(new Error(`${code} ${text}`), { code });
     const result = field === undefined ? true : convert(reply[field]);
     if (type === `${request.type}_ok` && result !== undefined && unreadIn(result) === undefined)
       return result;

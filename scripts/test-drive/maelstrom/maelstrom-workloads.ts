@@ -2,7 +2,7 @@
 import { unreadIn } from '../../../harness/consistency/formats/unread.ts';
 import type { SystemInput } from '../../../harness/system.ts';
 import { type CreateWorkload, counter, workloads } from '../system/workloads.ts';
-import { type Body, errorCodes, exactJson } from './messages.ts';
+import { type Body, exactJson } from './messages.ts';
 
 /** One request in Maelstrom's terms. */
 export interface Exchange {
@@ -10,8 +10,6 @@ export interface Exchange {
   /** The field of the reply that has the result. Without one, the result is `true`. */
   readonly field?: string;
   readonly convert?: (result: unknown) => unknown;
-  /** The error codes that are answers, with the result that each stands for. */
-  readonly answers?: ReadonlyMap<unknown, unknown>;
 }
 
 export interface MaelstromWorkload {
@@ -23,19 +21,12 @@ export interface MaelstromWorkload {
   exchange(input: SystemInput): Exchange;
 }
 
-const absent = new Map([[errorCodes.keyDoesNotExist, null]]);
-const unequal = new Map<number, boolean>([
-  [errorCodes.keyDoesNotExist, false],
-  [errorCodes.preconditionFailed, false],
-]);
-
 function ofStore(input: SystemInput): Exchange {
   if (!('key' in input)) throw new TypeError(`a store has no ${input.type}`);
   const key = Number(input.key.slice(1));
-  if (input.type === 'get')
-    return { request: { type: 'read', key }, field: 'value', answers: absent };
+  if (input.type === 'get') return { request: { type: 'read', key }, field: 'value' };
   if (input.type === 'put') return { request: { type: 'write', key, value: input.value } };
-  return { request: { type: 'cas', key, from: input.from, to: input.to }, answers: unequal };
+  return { request: { type: 'cas', key, from: input.from, to: input.to } };
 }
 
 const ofTransactions = (input: SystemInput): Exchange => ({
@@ -59,7 +50,25 @@ function convergent(
   };
 }
 
+/** Only Maelstrom nodes get this request, so it is not among the inputs that users' systems handle. */
+const echo: CreateWorkload = () => {
+  let count = 0;
+  return {
+    object: 'echo',
+    step: (client) =>
+      client.call({ type: 'echo', value: `message ${++count}` } as unknown as SystemInput),
+    finalReads: () => [],
+  };
+};
+
 export const maelstromWorkloads: Readonly<Record<string, MaelstromWorkload>> = {
+  echo: {
+    create: echo,
+    exchange: (input) => ({
+      request: { type: 'echo', echo: Reflect.get(input, 'value') },
+      field: 'echo',
+    }),
+  },
   'lin-kv': { create: workloads['cas-register'], exchange: ofStore },
   'txn-list-append': { create: workloads['list-append'], exchange: ofTransactions },
   'txn-rw-register': { create: workloads['rw-register'], exchange: ofTransactions },

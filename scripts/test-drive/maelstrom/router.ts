@@ -83,8 +83,9 @@ export class Router {
       this.#deliver(node, exactJson({ id: ++this.#ids, src: dest, dest: src, body: reply }));
     } else if (this.#nodes.includes(dest)) {
       this.messages++;
+      const numbered = exactJson({ id: ++this.#ids, ...message });
       if (!network.isPartitioned(node, dest))
-        setTimeout(() => this.#deliver(dest, line), Math.random() * latencyMillis);
+        setTimeout(() => this.#deliver(dest, numbered), Math.random() * latencyMillis);
     } else if (/^c\d+$/.test(dest)) {
       const waiting = this.#waiting.get(dest);
       if (waiting === undefined || waiting.id !== body.in_reply_to) return;

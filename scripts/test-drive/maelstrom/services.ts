@@ -90,17 +90,21 @@ function lastWriteWinsStore(random: () => number): Service {
     keys.set(keyOf(request), replicas);
     const [from, to, serving] = [anyReplica(), anyReplica(), anyReplica()];
     if ((replicas[from]?.time ?? 0) > (replicas[to]?.time ?? 0)) replicas[to] = replicas[from];
-    const { reply, written } = apply(request, replicas[serving]);
+    // Maelstrom's store does not know this option.
+    const { reply, written } = apply(
+      { ...request, create_if_not_exists: false },
+      replicas[serving],
+    );
     if (written !== undefined) replicas[serving] = { time: ++clock, ...written };
     return reply;
   };
 }
 
 function timestampOracle(): Service {
-  let last = 0;
+  let next = 0;
   return ({ type }) =>
     type === 'ts'
-      ? { type: 'ts_ok', ts: ++last }
+      ? { type: 'ts_ok', ts: next++ }
       : error(errorCodes.notSupported, `lin-tso has no request ${type}`);
 }
 

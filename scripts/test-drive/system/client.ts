@@ -55,8 +55,14 @@ export class Client {
     const isDefinite = (error: unknown): boolean =>
       deployment.system.isDefinite?.(Object(error)) === true;
     const perform = async (): Promise<unknown> => {
-      const reply = await connection.invoke(structuredClone(input));
-      return withoutReply.has(input.type) && reply !== false ? null : reply;
+      try {
+        const reply = await connection.invoke(structuredClone(input));
+        return withoutReply.has(input.type) && reply !== false ? null : reply;
+      } catch (error) {
+        if (isFinal && input.type === 'get' && deployment.system.isAbsent?.(Object(error)))
+          return null;
+        throw error;
+      }
     };
     const options = { isDefinite, isRead: isRead(input), timeoutMillis, isFinal, node: this.node };
     try {

@@ -10,6 +10,8 @@ import { NodeProcesses } from './processes.ts';
 
 /** A system that may route its nodes' messages itself, over their standard input and output. */
 export interface DrivenSystem extends System {
+  /** Whether the error says that the key does not exist. A final read takes that for an answer, and so notices lost data. */
+  isAbsent?(error: { readonly code?: unknown }): boolean;
   readonly router?: {
     /** Called after every start of a node. `fail` ends the test drive with an error. */
     attach(node: string, child: ChildProcess, network: Network, fail: (error: Error) => void): void;

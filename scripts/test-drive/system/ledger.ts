@@ -25,7 +25,7 @@ export function keyOf(input: SystemInput): string {
   return input.type === 'txn' ? String(input.accesses[0]![1]) : 'key' in input ? input.key : '';
 }
 
-/** The writes of an operation that took effect or may have. For a lock or an identifier, the grant counts as one. */
+/** The writes of an operation that took effect or may have. A grant, an identifier and an echo count as one. */
 export function writesOf(operation: Operation): Write[] {
   const { outcome, output } = operation;
   const input = operation.input as SystemInput;
@@ -34,7 +34,8 @@ export function writesOf(operation: Operation): Write[] {
     return input.accesses.flatMap(([type, key, value]) =>
       type === 'r' ? [] : [{ key: String(key), value, operation, isAppend: type === 'append' }],
     );
-  const isGrant = (input.type === 'acquire' && output !== null) || input.type === 'generate';
+  const isGrant =
+    (input.type === 'acquire' && output !== null) || ['generate', 'echo'].includes(input.type);
   if (!isGrant && !['put', 'cas', 'add', 'enqueue', 'write'].includes(input.type)) return [];
   const value = 'to' in input ? input.to : 'value' in input ? input.value : undefined;
   return [{ key: keyOf(input), value, operation, isAppend: false }];

@@ -2,9 +2,11 @@
 import { basename, join } from 'node:path';
 import { transactionalLevels } from '../../../harness/consistency/levels.ts';
 import { registerLevels } from '../../../harness/consistency/registers/register-levels.ts';
+import { elleLevel } from '../../../harness/consistency/transactions/elle-levels.ts';
 import type { System, SystemSettings } from '../../../harness/system.ts';
 import { CommandError } from '../../command/command-error.ts';
 import { exitCodes } from '../../command/exit-codes.ts';
+import { statelessChecks } from '../../judge/judge-findings.ts';
 import { loadOwnModule } from '../../models/own-module.ts';
 import { outFolder } from '../../repository.ts';
 import { maelstromSystem } from '../maelstrom/maelstrom-system.ts';
@@ -100,7 +102,7 @@ function maelstromSubject(
   { bin = '', workload: name, nodes = 3 }: SystemOptions,
   seed: number,
 ): Subject {
-  if (name === 'kafka' || name === 'echo')
+  if (name === 'kafka')
     refuse(
       `Lockstep has no checker for Maelstrom's ${name} workload`,
       `Workloads: ${Object.keys(maelstromWorkloads).join(', ')}`,
@@ -192,7 +194,9 @@ function shapeProblem(system: System | undefined): string | undefined {
 function levelOf(level: string | undefined, { object }: Workload): string | undefined {
   const strongest = object === undefined ? 'strict-serializable' : 'linearizable';
   if (level === undefined) return undefined;
-  if (object === 'unique-ids') refuse('unique-ids takes no --level');
+  if (statelessChecks.has(object ?? '')) refuse(`${object} takes no --level`);
+  const known = object === undefined ? elleLevel(level)?.name : undefined;
+  if (known !== undefined) return known === strongest ? undefined : known;
   const levels =
     object === undefined || object === 'kv'
       ? Object.keys(object === 'kv' ? registerLevels : transactionalLevels)

@@ -37,7 +37,7 @@ const pair = (process: number, f: string, value: string, result = value, more = 
 describe('several files', () => {
   const writer = write('clients/writer.ndjson', [ok('w', put(7), 0), ok('w', put(8), 10)]);
   const reader = write('clients/reader.ndjson', [ok('r', get, 20, 7)]);
-  write('clients/idle.ndjson', []);
+  write('clients/idle.ndjson', ['# no operations']);
 
   test.each([[[writer, reader]], [['clients']]])('%j is one history', async (files) => {
     const { status, stdout } = await judge(...files, '--object', 'kv');

@@ -27,7 +27,9 @@ test('a broadcast with retries converges after partitions', async () => {
 
 describe.runIf(isWhole)('nodes', () => {
   test.each([
+    ['echo', ''],
     ['lin-kv', ''],
+    ['lin-kv', 'refuses'],
     ['txn-list-append', ''],
     ['txn-rw-register', ''],
     ['g-set', 'set'],
@@ -41,7 +43,9 @@ describe.runIf(isWhole)('nodes', () => {
   const isEnough = ({ verdict }: Driven): boolean => verdict === 'violation';
 
   test.each([
+    ['echo', 'shouts', []],
     ['lin-kv', 'stale', []],
+    ['lin-kv', 'forgets', []],
     ['unique-ids', 'same-ids', []],
     ['broadcast', 'no-retries', [...partitions, '--recovery', '1']],
   ])('%s finds the bug %s', async (workload, bug, flags) => {
@@ -78,4 +82,11 @@ test.each([
   const { levels } = judgeRegisters(history, kv);
   if (satisfied !== undefined) expect(levels[satisfied].verdict).toBe('ok');
   if (violated !== undefined) expect(levels[violated].verdict).toBe('violation');
+});
+
+test("lin-tso starts at 0, and lww-kv creates no key by compare-and-set, as Maelstrom's do", () => {
+  const services = createServices();
+  expect(services.get('lin-tso')!({ type: 'ts' }, 'n0').ts).toBe(0);
+  const cas = { type: 'cas', key: 1, from: 0, to: 1, create_if_not_exists: true };
+  expect(services.get('lww-kv')!(cas, 'n0').code).toBe(20);
 });

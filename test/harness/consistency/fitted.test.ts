@@ -3,7 +3,7 @@ import type { History } from '../../../harness/consistency/history.ts';
 import { checkLinearizable } from '../../../harness/consistency/linearizability/linearizability.ts';
 import { type BankInput, bank } from '../../../harness/consistency/objects/bank.ts';
 import { fitted } from '../../../harness/consistency/objects/fitted.ts';
-import { lostMoney, totalOf } from '../../../harness/consistency/objects/lost-money.ts';
+import { totalOf, wrongRead } from '../../../harness/consistency/objects/lost-money.ts';
 import { queue } from '../../../harness/consistency/objects/queue.ts';
 import { register } from '../../../harness/consistency/objects/register.ts';
 import { set } from '../../../harness/consistency/objects/set.ts';
@@ -100,13 +100,13 @@ describe('a bank of which nobody says what it held at first', () => {
   });
 
   it('is said to lose or make money by the first read that adds up to another total', () => {
-    expect(lostMoney([seen(0, 8, 2), seen(2, 9, 2)])).toMatchObject({
+    expect(wrongRead([seen(0, 8, 2), seen(2, 9, 2)])).toMatchObject({
       operation: 1,
       together: [0],
       why: 'the balances add up to 11, but transfers preserve a total of 10',
     });
-    expect(lostMoney([seen(0, 8, 2), seen(2, 7, 3)])).toBeUndefined();
-    expect(lostMoney([seen(0, 8, 2)], 12)?.why).toContain('transfers preserve a total of 12');
+    expect(wrongRead([seen(0, 8, 2), seen(2, 7, 3)])).toBeUndefined();
+    expect(wrongRead([seen(0, 8, 2)], 12)?.why).toContain('transfers preserve a total of 12');
     const verdictOf = (...reads: [string, number][]) => {
       const history = reads.map(([key, b], at) =>
         ok(`${at}`, [0, 1], { type: 'balances', key }, { a: 8, b }),

@@ -1,0 +1,99 @@
+/**
+ * The levels of banks and counters below linearizability: `--level jepsen`, the conditions of Jepsen's own checkers, which
+ * need no search, and a bank's snapshot isolation.
+ */
+import type { Recording } from '../../harness/consistency/formats/ndjson.ts';
+import type { History, Operation } from '../../harness/consistency/history.ts';
+import { explainViolation } from '../../harness/consistency/linearizability/explain.ts';
+import { checkQuickly } from '../../harness/consistency/linearizability/linearizability.ts';
+import { checkSerializable } from '../../harness/consistency/linearizability/serial-order.ts';
+import type { AnyObject } from '../../harness/consistency/linearizability/steps.ts';
+import type { Finding } from '../../harness/consistency/replicated/convergence.ts';
+import { listOperations } from '../../harness/consistency/report-text.ts';
+import { problemText, validateHistory } from '../../harness/consistency/validate.ts';
+import type { HistoryReport } from './history-report.ts';
+import { reportOf } from './judge-findings.ts';
+import { type LevelOptions, limitsOf } from './judge-transactions.ts';
+
+/** By the value of `--object`. */
+export const levelsOfAmounts: ReadonlyMap<string, readonly string[]> = new Map([
+  ['bank', ['jepsen', 'snapshot-isolation', 'serializable']],
+  ['counter', ['jepsen']],
+]);
+
+const conditions: Readonly<Record<string, string>> = {
+  bank: 'every read has the right total, and no balance is negative',
+  counter: 'every read lies between the acknowledged and the attempted additions',
+};
+
+interface Subject extends Recording {
+  readonly object: AnyObject;
+}
+
+export function judgeAmounts(name: string, subject: Subject, options: LevelOptions): HistoryReport {
+  const { level = 'jepsen' } = options;
+  const begin = performance.now();
+  const quick = jepsenFinding(subject);
+  const found =
+    level === 'jepsen' || quick.verdict !== 'ok' ? quick : serialFinding(subject, options);
+  const report = reportOf(found, { name, level, history: subject.history, begin }, options);
+  if (found.verdict !== 'ok' || hasRead(subject)) return report;
+  return {
+    ...report,
+    verdict: 'vacuous',
+    data: () => ({ ...report.data(), strongest: null }),
+    explanation: () => ['No read completed successfully.'],
+  };
+}
+
+/** For a history that was not found to be linearizable: says so if Jepsen would accept it. */
+export function jepsenAdvice(
+  name: string,
+  history: History,
+  object: AnyObject,
+): string | undefined {
+  const subject = { history, object, faults: [] };
+  if (!levelsOfAmounts.has(name) || !hasRead(subject) || jepsenFinding(subject).verdict !== 'ok')
+    return undefined;
+  const snapshots =
+    name === 'bank' ? '\nIf reads may see old snapshots, check --level snapshot-isolation.' : '';
+  return holds(name) + snapshots;
+}
+
+const holds = (name: string): string =>
+  `Jepsen's weaker condition holds (--level jepsen):\n${conditions[name]}.`;
+
+function hasRead({ history, object }: Subject): boolean {
+  return history.some(
+    ({ input, outcome, output }) =>
+      outcome === 'ok' && object.additive?.shows(input, output) !== undefined,
+  );
+}
+
+function jepsenFinding({ history, object, faults }: Subject): Finding {
+  const reason = problemText(validateHistory(history, { afterInfo: 'go on' }));
+  if (reason !== '') return { verdict: 'unknown', reason };
+  const violation = checkQuickly(history, object);
+  if (violation === undefined) return { verdict: 'ok' };
+  const words = explainViolation(history, object, violation, { faults });
+  return { verdict: 'violation', words, operations: violation.core! };
+}
+
+function serialFinding({ history, object, faults }: Subject, options: LevelOptions): Finding {
+  const found = checkSerializable(history, object, limitsOf(options));
+  if (found.verdict === 'ok') return { verdict: 'ok' };
+  if (found.verdict !== 'violation')
+    return {
+      verdict: 'unknown',
+      reason: `No order of the transfers that explains every read was found within the limits.\n${holds(object.name)}`,
+    };
+  const describe = ({ input, output, outcome }: Operation) =>
+    object.describe(input, output, outcome);
+  const lines = [
+    'bank: every read has the right total, but no order of the transfers explains them all, however old',
+    'their snapshots are. No order gets past this operation:',
+    '',
+    ...listOperations([history[found.stuck]!], describe, faults),
+  ];
+  return { verdict: 'violation', words: lines.join('\n'), operations: [found.stuck] };
+}

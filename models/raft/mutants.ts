@@ -147,7 +147,7 @@ export const mutants: readonly Mutant[] = [
          return { ...step, effects: [...removals, ...step.effects] };`,
       ),
     ],
-    shownBy: 'the name of the control file is not durable, and the log stays until it is',
+    shownBy: 'a restart does not write the store again, and its log is known to be complete',
   },
   {
     name: 'a deposed leader answers reads',

@@ -57,9 +57,13 @@ export function createNewHistories(
       beforeHistory(coverage) {
         transcript?.nextSegment();
         coverages.push(new Coverage(coverage));
+        // A history may still be left out after this call, and then counts nothing.
+        counts.push({ offers: {}, actions: {} });
         return coverage;
       },
-      onHistory: (run) => counts.push(countsOf(run)),
+      onHistory(run) {
+        counts[counts.length - 1] = countsOf(run);
+      },
     });
     return known;
   };

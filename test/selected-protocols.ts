@@ -1,4 +1,4 @@
-/** The protocols that test/models and the site's test cover: all of them, or those listed in `ONLY`, such as `ONLY=raft,tcp`. */
+/** The protocols that the slow tests of every protocol cover: all of them, or those listed in `ONLY`, such as `ONLY=raft,tcp`. */
 import { protocolNames } from '../scripts/repository.ts';
 
 const all = protocolNames();

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { locateModel } from '../../scripts/models/located-model.ts';
-import { protocolNames } from '../../scripts/repository.ts';
 import { isWhole } from '../effort.ts';
+import { selectedProtocols } from '../selected-protocols.ts';
 import { OwnFolder } from './own-folder.ts';
 
 let own: OwnFolder;
@@ -45,7 +45,7 @@ test.each(['sage', '../specs', 'lib'])(
   },
 );
 
-test.each(isWhole ? protocolNames() : ['snapshot-isolation'])(
+test.each(isWhole ? selectedProtocols : ['snapshot-isolation'])(
   'a copy of %s loads, and has every file that its mutants patch',
   async (name) => {
     await own.run('new', name, '--copy');

@@ -6,9 +6,10 @@ import { text } from 'node:stream/consumers';
 import { afterAll, describe, expect, test } from 'vitest';
 import { createWorld } from '../../../harness/simulation/start.ts';
 import { locateModel } from '../../../scripts/models/located-model.ts';
-import { protocolNames, root } from '../../../scripts/repository.ts';
+import { root } from '../../../scripts/repository.ts';
 import { judgeRound, underFaults } from '../../../scripts/test-drive/judge-round.ts';
 import { isWhole } from '../../effort.ts';
+import { selectedProtocols } from '../../selected-protocols.ts';
 import { OwnFolder } from '../own-folder.ts';
 
 const own = new OwnFolder();
@@ -93,8 +94,7 @@ const driveAside = async (name: string, seconds: number) => {
 };
 
 describe.runIf(isWhole)('every protocol', () => {
-  const names = protocolNames();
-  test.concurrent.each(names)(
+  test.concurrent.each(selectedProtocols)(
     '%s keeps its guarantees while its nodes are killed',
     async (name) => {
       let result = await driveAside(name, 5);

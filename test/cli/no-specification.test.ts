@@ -25,7 +25,7 @@ test('verify passes, and every report says that no specification was checked', a
 test('verify finds a bug by the client history, and its last line replays it', async () => {
   own.change('tally/tally.ts', "{ kind: 'persist', record: id }, ", '');
   const { status, stdout, stderr } = await own.run('verify', 'tally', '--jobs', '1');
-  expect([status, stderr]).toEqual([12, '']);
+  expect([status, stderr]).toEqual([12, expect.stringMatching(/^tally fails in replay: /)]);
   expect(stdout).not.toMatch(/spec action|every step was allowed/);
   const [, , ...again] = stdout.trimEnd().split('\n').at(-1)?.split(' ') ?? [];
   expect([again[0], (await own.run(...again)).status]).toEqual(['replay', 12]);

@@ -29,7 +29,7 @@ function withLeaves(value: unknown, change: (leaf: unknown) => unknown): unknown
 
 export interface Reading {
   readonly values: Fields;
-  /** A value that looks like a number, and is none of TLA+. */
+  /** A value that looks like a number, but is not a TLA+ number. */
   readonly odd: string | undefined;
 }
 

@@ -108,6 +108,8 @@ function checkLoaded(
       ...(home.host === undefined ? {} : { host: home.host }),
       ...(statesMax === undefined ? {} : { statesMax }),
       explains,
+      // A model records which property fails, and the length of the counterexample in the complete graph.
+      defersLiveness: true,
       onProgress({ distinct, generated, depth, queue }) {
         const detail = `${distinct} distinct, depth ${depth}, ${queue} on the queue`;
         onProgress?.({ done: generated, unit: 'states', detail });

@@ -65,6 +65,7 @@ export async function check(
       dump: tlc?.files[0],
       userFile: tlc?.userFile,
       postCondition: tlc?.postCondition,
+      invlevel: tlc?.levelMax,
     },
     ['config', 'thorough', 'json', 'update'],
     'for a protocol: its model defines how it is checked',
@@ -154,6 +155,7 @@ async function checkOne(target: Target, { json, workers }: CheckOptions): Promis
   const result = await runEngine(spec, config, {
     onProgress: line.update,
     interruptible: true,
+    defersLiveness: expected !== undefined,
     workers: workerCount(workers),
   });
   line.clear();

@@ -1,6 +1,5 @@
-/** Checks temporal properties after a complete search, and reports a fair counterexample or why there is no verdict. */
+/** Checks temporal properties on a state graph, and reports a fair counterexample or why there is no verdict. */
 import { evaluationFailure } from './diagnostic.ts';
-import type { SearchResult } from './explore/breadth-first.ts';
 import { type Limits, limitBehind, OverLimit, overLimit } from './explore/limits.ts';
 import { because, type Violation } from './explore/violation.ts';
 import { type Host, host, withHost, withoutWrites } from './modules/host.ts';
@@ -36,11 +35,10 @@ export interface LivenessFinding {
 }
 
 /** A search result, with the data that liveness checking needs. */
-export interface Searched extends SearchResult, Found {
+export interface Searched extends Found {
+  readonly bytes: number;
   /** Absent for a depth-first search, and where the specification never calls TLCGet. */
-  readonly recording: Recording | undefined;
-  /** `TLCSet("exit", TRUE)` ended it: the graph has only the states that were expanded. */
-  readonly isPartial: boolean;
+  readonly recording?: Recording | undefined;
 }
 
 /** Thrown if a formula calls TLCGet and the value that TLC would return is unknown. */
@@ -98,8 +96,7 @@ function searchForCounterexample(
   };
   try {
     const result = withHost({ get }, () => checkLiveness(spec, plan, { ...found, onState }, watch));
-    // A part of the graph may well have no fair behaviour.
-    if (result.kind === 'ok' || (result.kind === 'vacuous' && found.isPartial)) return undefined;
+    if (result.kind === 'ok') return undefined;
     if (result.kind === 'merged') return merged(result.name);
     return result.kind === 'vacuous' ? vacuous(spec) : violated(spec, result.violation);
   } catch (thrown) {

@@ -34,10 +34,11 @@ export async function checkFile(
   refuseOutputs(options);
   await loadGrammar(grammarFiles);
   const { input, adjusted, remarks, isEmpty } = inputOf(spec, options);
+  const settings = engineOptions(options);
   if (options.loadTrace !== undefined) return judgeTraceFile(input, options.loadTrace, options);
   const line = progressUnless(tool !== undefined || options.json, `check ${input.config.file}`);
   const run = await runFile(input, {
-    ...engineOptions(options),
+    ...settings,
     ...behavioursOf(options),
     host: { ...filesWith(options), print: printerOf(options, tool) },
     observer: tool,
@@ -51,14 +52,15 @@ export async function checkFile(
   const result = withRefused(resultOf(run, { remarks: all, isEmpty }, options), refused);
   if (tool !== undefined) return tool.finish(run, result);
   // TLC 1.7.4 reads neither Toolbox models nor CONFIG sections.
-  const isForTlc = !/\.(launch|tla)( |$)/.test(input.config.file);
+  const isForTlc =
+    options.inductive === undefined && !/\.(launch|tla)( |$)/.test(input.config.file);
   const larger = isForTlc ? largerModels(spec, options) : undefined;
   if (options.json === true) printJson(result);
   else report(run, result, input.config.file, larger);
   if (isEmpty && pluscal.length === 0 && options.json !== true)
     print('  nothing to check: the module has no Spec, no Init and Next, and no ASSUME');
   if (options.json !== true && result.exitCode !== exitCodes.ok) {
-    if (adjusted !== undefined) printAdjusted(adjusted);
+    if (adjusted !== undefined && options.inductive === undefined) printAdjusted(adjusted);
     print(reproduce(spec, options));
   }
   return result.exitCode;

@@ -27,6 +27,9 @@ export interface TlcExtras {
   readonly postCondition?: string;
   /** TLC's `-coverage` only counts, and does not make the verdict vacuous. */
   readonly onlyCounts?: true;
+  /** The first behaviour with this many states is reported as a violation. */
+  readonly levelMax?: number;
+  readonly defersLiveness?: true;
   readonly noWarnings?: true;
   /** The given flags that have no effect. */
   readonly idle: readonly FlagName[];
@@ -60,6 +63,11 @@ function extraOf({ name, format = '', value = '' }: TypedFlag): Part | undefined
       };
     case '-dumpTrace':
       return { files: [{ kind: 'trace', file: value, format: kinds }] };
+    case '-invlevel':
+      return { levelMax: Number(value) };
+    case '-lncheck':
+      return /final$/i.test(value) ? { defersLiveness: true } : undefined;
+    case '-generate':
     case '-simulate': {
       const prefix = settingOf(format, 'file');
       return prefix === undefined ? undefined : { behaviours: prefix };
@@ -87,7 +95,9 @@ export function forCheck(read: Read): {
   const flags: readonly TypedFlag[] =
     words.length < read.words.length ? [...read.flags, { name: '-tool' }] : read.flags;
   if (flags.length === 0) return { words, extras: undefined };
-  const simulates = words.includes('--simulate') || flags.some(({ name }) => name === '-simulate');
+  const simulates =
+    words.includes('--simulate') ||
+    flags.some(({ name }) => name === '-simulate' || name === '-generate');
   const own: string[] = [...seedOf(flags)];
   const idle: FlagName[] = [];
   const typed: string[] = [];
@@ -114,6 +124,7 @@ function optionOf(
 ): readonly string[] | undefined {
   switch (name) {
     case '-config':
+    case '-inv':
     case '-workers':
       return [`-${name}`, value];
     case '-deadlock':
@@ -131,6 +142,7 @@ function optionOf(
     case '-seed':
     case '-aril':
       return [];
+    case '-generate':
     case '-simulate': {
       const count = settingOf(format, 'num');
       return ['--simulate', ...(count === undefined ? [] : ['--count', count])];

@@ -10,8 +10,9 @@ import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { loadSpecification } from '../../harness/tla/specification.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
+import { refuseIgnored } from '../command/ignored-flags.ts';
 import { command } from '../command/output.ts';
-import { type AdjustedConfig, adjustConfig } from '../engine/adjusted-config.ts';
+import { type AdjustedConfig, adjustConfig, namedInvariants } from '../engine/adjusted-config.ts';
 import { findConfig } from '../engine/config-source.ts';
 import { type EngineInput, type EngineOptions, filesOfInput } from '../engine/engine.ts';
 import { shortPath } from '../repository.ts';
@@ -33,7 +34,8 @@ export interface CheckInput {
  */
 export function inputOf(spec: string, options: CheckOptions): CheckInput {
   const source = findConfig(spec, options.config);
-  const { const: constants = [], inv: invariants = [], deadlock = true } = options;
+  const { const: constants = [], deadlock = true } = options;
+  const invariants = invariantsOf(options);
   const found = source.input === undefined ? behaviourOf(spec, options) : undefined;
   if (found !== undefined) refuseMissing(spec, found, constants, source.remarks);
   const idle = [...ineffectiveFlags(options), ...ineffectiveLibraries(options)];
@@ -69,6 +71,46 @@ export function inputOf(spec: string, options: CheckOptions): CheckInput {
     adjusted: { ...adjusted, ...module },
     ...common,
   };
+}
+
+/** The invariants of the command line, the inductive one first. */
+function invariantsOf({
+  inductive,
+  inv = [],
+  simulate,
+  dfs,
+  tlc,
+}: CheckOptions): readonly string[] {
+  const given = [inductive ?? [], inv].flat();
+  if (tlc?.levelMax === undefined) return given;
+  // As in TLC 1.7.4, an invariant in a breadth-first search sees the level of the state's predecessor.
+  const bound = tlc.levelMax <= 1 ? 0 : tlc.levelMax - (simulate === true || dfs === true ? 0 : 1);
+  return [
+    ...given,
+    `LET TLC_ == INSTANCE TLC  Nat_ == INSTANCE Naturals IN Nat_!<(TLC_!TLCGet("level"), ${bound})`,
+  ];
+}
+
+function inductionOf(options: CheckOptions): Pick<EngineOptions, 'induction' | 'workers'> {
+  if (options.inductive === undefined) return {};
+  const { dfs, simulate, coverage, dumpGraph, loadTrace, tlc } = options;
+  const dump = tlc?.files.find(({ kind }) => kind !== 'trace');
+  refuseIgnored(
+    {
+      dfs,
+      simulate,
+      coverage,
+      dumpGraph,
+      loadTrace,
+      dump,
+      continue: options.continue,
+      invlevel: tlc?.levelMax,
+    },
+    ['config', 'const', 'inv', 'states', 'seconds', 'memory', 'dumpTrace'],
+    'with --inductive',
+  );
+  const [invariant = '', ...implied] = namedInvariants(invariantsOf(options)).names;
+  return { induction: { invariant, implied }, workers: 1 };
 }
 
 /**
@@ -175,7 +217,9 @@ export function engineOptions(options: CheckOptions): EngineOptions {
     keepGoing: options.continue === true,
     unsound: options.unsound === true,
     coverage: options.coverage === true,
+    defersLiveness: options.tlc?.defersLiveness === true,
     libraries: options.library ?? [],
+    ...inductionOf(options),
   };
 }
 
@@ -187,6 +231,7 @@ export function reproduce(spec: string, options: CheckOptions): string {
   const words: string[] = [];
   if (options.config !== undefined) words.push('--config', shortPath(resolve(options.config)));
   for (const each of options.const ?? []) words.push('--const', each);
+  if (options.inductive !== undefined) words.push('--inductive', options.inductive);
   for (const each of options.inv ?? []) words.push('--inv', each);
   for (const each of options.library ?? []) words.push('--library', each);
   for (const each of options.allowRead ?? []) words.push('--allow-read', each);

@@ -8,6 +8,7 @@ export interface CheckOptions {
   /** The following options apply only to a .tla file. */
   readonly const?: readonly string[];
   readonly inv?: readonly string[];
+  readonly inductive?: string;
   readonly library?: readonly string[];
   /** `--no-deadlock` makes it false; otherwise the configuration decides. */
   readonly deadlock?: boolean;

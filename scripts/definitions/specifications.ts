@@ -98,6 +98,10 @@ function withModes(command: Command): Command {
   return command
     .option('--const <name=value>', 'a constant, as in a .cfg (repeatable)', repeated)
     .option('--inv <expression>', 'an invariant: a name or an expression (repeatable)', repeated)
+    .option(
+      '--inductive <expression>',
+      'check that this invariant is inductive, and implies each --inv',
+    )
     .option('--library <folder>', 'another folder to search for modules (repeatable)', repeated)
     .option('--no-deadlock', 'do not check for deadlock (TLC: -deadlock)')
     .option('--workers <n>', "search with n threads, or with all cores for 'auto' (default: 1)")

@@ -37,13 +37,7 @@ export function adjustConfig(
   let text = config;
   for (const constant of constants) text = withConstant(text, constant);
   if (!deadlock) text = withoutDeadlock(text);
-  const definitions: string[] = [];
-  const names = invariants.map((invariant) => {
-    if (word.test(invariant.trim())) return invariant.trim();
-    const name = `CheckInv${definitions.length + 1}`;
-    definitions.push(`${name} ==\n  ${invariant.trim()}`);
-    return name;
-  });
+  const { names, definitions } = namedInvariants(invariants);
   if (names.length > 0) text = appended(text, `INVARIANT ${names.join(' ')}`);
   const [operator, ...home] = (postcondition ?? '').split('!').reverse();
   if (postcondition !== undefined) text = appended(text, `POSTCONDITION ${operator}`);
@@ -51,6 +45,21 @@ export function adjustConfig(
   if (definitions.length === 0 && modules.length === 1) return { config: text };
   const name = `${specModule}Check`;
   return { config: text, module: { name, text: moduleText(name, modules, definitions) } };
+}
+
+/** The name of each invariant, and the definitions of those that are expressions. */
+export function namedInvariants(
+  invariants: readonly string[],
+): Record<'names' | 'definitions', string[]> {
+  const definitions: string[] = [];
+  const names = invariants.map((invariant) => {
+    const text = invariant.trim();
+    if (word.test(text) && text !== 'TRUE' && text !== 'FALSE') return text;
+    const name = `CheckInv${definitions.length + 1}`;
+    definitions.push(`${name} ==\n  ${text}`);
+    return name;
+  });
+  return { names, definitions };
 }
 
 function moduleText(

@@ -14,7 +14,9 @@ import {
 import { type Diagnostic, DiagnosticError } from '../../harness/tla/diagnostic.ts';
 import { type LoadedSpec, loadSpec } from '../../harness/tla/engine.ts';
 import type { SearchProgress } from '../../harness/tla/explore/breadth-first.ts';
+import { checkInductive, type Induction } from '../../harness/tla/induction.ts';
 import type { Host } from '../../harness/tla/modules/host.ts';
+import { limitAllowance } from '../../harness/tla/partial-liveness.ts';
 import type { FileResolver } from '../../harness/tla/resolver.ts';
 import type { Spec } from '../../harness/tla/spec.ts';
 import {
@@ -36,6 +38,8 @@ import { specFiles } from './spec-files.ts';
 export interface EngineOptions extends Omit<CheckOptions, 'onProgress' | 'threads'> {
   /** The number of threads that search. Default: 1. */
   readonly workers?: number | undefined;
+  /** Replaces the search of the reachable states. It needs one worker. */
+  readonly induction?: Induction;
   readonly onProgress?: OnProgress;
   /** Folders with modules, besides the specification's own. */
   readonly libraries?: readonly string[];
@@ -120,10 +124,13 @@ export function runTexts(files: SpecificationFiles, options: EngineOptions): Eng
       const detail = `${count(distinct)} distinct, depth ${depth}, ${count(queue)} queued`;
       options.onProgress?.({ done: generated, unit: 'states', detail });
     };
-    const { secondsMax } = options;
+    const { secondsMax, induction } = options;
+    const all = { memory, ...options, ...threads, host, onProgress };
+    const allowance = specification.liveness.length > 0 ? limitAllowance : 1;
     const guarded = options.interruptible === true ? untilInterrupted : before;
-    const found = guarded(secondsMax === undefined ? undefined : secondsMax + graceSeconds, () =>
-      check(specification, { memory, ...options, ...threads, host, onProgress }),
+    const found = guarded(
+      secondsMax === undefined ? undefined : secondsMax * allowance + graceSeconds,
+      () => (induction ? checkInductive(specification, induction, all) : check(specification, all)),
     );
     if (found !== tooLate && found !== interrupted) return { specification, outcome: found };
     leaveBrokenStream();

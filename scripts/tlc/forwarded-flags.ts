@@ -27,7 +27,10 @@ const incomparable = [
   '-aril',
   '-continue',
   '-dfid',
+  '-generate',
   '-generateSpecTE',
+  '-inv',
+  '-invlevel',
   '-loadTrace',
   '-maxSetSize',
   '-postCondition',
@@ -70,7 +73,7 @@ export function forwardedFlags(flags: readonly TypedFlag[], jar: Jar): Forwarded
 
 function withWholePath(flag: TypedFlag): readonly string[] {
   const { name, format, value } = flag;
-  if (name === '-simulate' && format !== undefined) {
+  if ((name === '-simulate' || name === '-generate') && format !== undefined) {
     const settings = format.replace(/(^|,)file=([^,]+)/, (_, sign, file) => {
       return `${sign}file=${resolve(file)}`;
     });

@@ -7,7 +7,7 @@ import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
 
 /** The type of a flag's argument. */
-type Kind = 'number' | 'workers' | 'share' | 'word' | 'file';
+type Kind = 'number' | 'workers' | 'share' | 'word' | 'file' | 'formula' | 'codes';
 
 interface Flag {
   readonly takes?: Kind;
@@ -16,6 +16,8 @@ interface Flag {
   /** A format is required before the argument. */
   readonly format?: true;
 }
+
+const simulationSettings = /^(file|num|stats|sched)=/;
 
 /** The flags of release 1.7.4, followed by those of later releases. */
 const table = {
@@ -43,7 +45,7 @@ const table = {
   '-nowarning': {},
   '-recover': { takes: 'file' },
   '-seed': { takes: 'number' },
-  '-simulate': { maybe: /^(file|num|stats|sched)=/ },
+  '-simulate': { maybe: simulationSettings },
   '-terse': {},
   '-tool': {},
   '-userFile': { takes: 'file' },
@@ -51,12 +53,17 @@ const table = {
   '-workers': { takes: 'workers' },
   '-debugger': { maybe: /^(port=\d+|nosuspend|nohalt)(,|$)/ },
   '-dumpTrace': { takes: 'file', format: true },
+  '-generate': { maybe: simulationSettings },
+  '-inv': { takes: 'formula' },
+  '-invlevel': { takes: 'number' },
   '-loadTrace': { takes: 'file', format: true },
+  '-messagesAsErrors': { takes: 'codes' },
   '-noGenerateSpecTE': {},
   '-noGenerateSpecTEBin': {},
   '-noTE': {},
   '-noTEBin': {},
   '-postCondition': { takes: 'word' },
+  '-suppressMessages': { takes: 'codes' },
   '-teSpecOutDir': { takes: 'file' },
 } as const satisfies Readonly<Record<string, Flag>>;
 
@@ -71,16 +78,7 @@ export interface TypedFlag {
 }
 
 /** The flags that release 1.7.4 does not know. */
-const later: readonly FlagName[] = [
-  ...([
-    '-debugger',
-    '-dumpTrace',
-    '-loadTrace',
-    '-noGenerateSpecTE',
-    '-noGenerateSpecTEBin',
-  ] as const),
-  ...(['-noTE', '-noTEBin', '-postCondition', '-teSpecOutDir'] as const),
-];
+const later = Object.keys(table).slice(Object.keys(table).indexOf('-debugger'));
 
 export const isLater = ({ name }: TypedFlag): boolean => later.includes(name);
 
@@ -93,6 +91,8 @@ const shapes: Readonly<Record<Kind, { readonly of: RegExp; readonly words: strin
   workers: { of: /^(\d+|auto)$/i, words: "a whole number, or 'auto'" },
   share: { of: /^\d*\.?\d+$/, words: 'a number' },
   word: { of: /./, words: 'a word' },
+  formula: { of: /\S/, words: 'a formula' },
+  codes: { of: /^\d+( *, *\d+)*$/, words: 'message codes, separated by commas' },
   file: { of: /./, words: 'a file' },
 };
 
@@ -132,9 +132,9 @@ export function readTlcFlags(typed: readonly string[]): Read {
   return { words, flags };
 }
 
-/** `--inv`, `--const`: an expression may begin with a minus. */
+/** An expression may begin with a minus. */
 function isOwnWithValue(word: string): boolean {
-  return word === '--inv' || word === '--const';
+  return word === '--inv' || word === '--inductive' || word === '--const';
 }
 
 function refuseUnfit(name: FlagName, kind: Kind, value: string | undefined, after: boolean): void {

@@ -55,7 +55,7 @@ async function ask({ spec, config }: Target): Promise<CheckResult> {
 describe.skipIf(!isWhole)('TLC and the engine agree', () => {
   test.concurrent.for(cases)('$name', async (target, { skip }) => {
     const { spec, config, expected, records, recorded, isAsked } = target;
-    const ours = await runEngine(spec, config);
+    const ours = await runEngine(spec, config, { defersLiveness: true });
     expect(withExpectation(ours, expected).differences ?? []).toEqual([]);
     const theirs = isAsked ? await ask(target) : recorded;
     if (theirs === undefined) return skip('TLC was never asked, and is not here');

@@ -143,6 +143,7 @@ function builtinAction(
     case '=':
       return assignEqual(expr, context, path, then);
     case '\\in':
+    case '\\subseteq':
       return assignMember(expr, context, path, then);
     case 'UNCHANGED':
       return unchanged(a, context, path, then);

@@ -10,13 +10,17 @@ import { levelOf } from '../semantics/levels.ts';
 import { noLocals, unionOf } from '../semantics/local-sets.ts';
 import { parts } from '../semantics/walk.ts';
 
-/** Built-in operators that are nondeterministic or have side effects. They are never memoized. */
-const impure = new Set([
+const random = [
   'RandomElement',
   'RandomSubset',
   'RandomSetOfSubsets',
   'RandomSubsetSet',
   'TestRandomSetOfSubsets',
+];
+
+/** Built-in operators that are nondeterministic or have side effects. They are never memoized. */
+const impure = new Set([
+  ...random,
   'TLCGet',
   'TLCSet',
   'Print',
@@ -72,15 +76,14 @@ function isPureDefinition(definition: Definition): boolean {
   return pure;
 }
 
-const asking = new Map<number, boolean>();
-
 /**
  * Whether the expression calls TLCGet, and so is not constant despite its level. Random values are still chosen once,
  * as in TLC.
  */
-export function callsTlcGet(expr: Expr): boolean {
-  return parts(expr).some(callsTlcGet) || calledBy(expr).some(definitionCallsTlcGet);
-}
+export const callsTlcGet = callsAnyOf(runQueries);
+
+/** Whether a second evaluation in the same states may give another value. */
+export const isUnrepeatable = callsAnyOf(new Set([...runQueries, ...random]));
 
 /** The called definition, or the one that overrides a constant, and the definitions passed as arguments. */
 function calledBy(expr: Expr): Definition[] {
@@ -92,18 +95,22 @@ function calledBy(expr: Expr): Definition[] {
   return called;
 }
 
-function definitionCallsTlcGet(definition: Definition): boolean {
-  if (definition.native !== undefined && definition.override === undefined)
-    return runQueries.has(definition.name);
-  const known = asking.get(definition.id);
-  if (known !== undefined) return known;
-  asking.set(definition.id, false);
-  const target = definition.override ?? definition;
-  const asks =
-    target.kind === 'definition' &&
-    (target === definition ? callsTlcGet(definition.body()) : definitionCallsTlcGet(target));
-  asking.set(definition.id, asks);
-  return asks;
+function callsAnyOf(natives: ReadonlySet<string>): (expr: Expr) => boolean {
+  const known = new Map<number, boolean>();
+  const inExpr = (expr: Expr): boolean =>
+    parts(expr).some(inExpr) || calledBy(expr).some(inDefinition);
+  const inDefinition = (definition: Definition): boolean => {
+    const { id, native, override } = definition;
+    if (native !== undefined && override === undefined) return natives.has(definition.name);
+    if (!known.has(id)) {
+      known.set(id, false);
+      const target = override ?? definition;
+      if (target === definition) known.set(id, inExpr(definition.body()));
+      else if (target.kind === 'definition') known.set(id, inDefinition(target));
+    }
+    return known.get(id) === true;
+  };
+  return inExpr;
 }
 
 const freeCache = new WeakMap<Expr, ReadonlySet<Local>>();

@@ -195,7 +195,7 @@ export function assignEqual(expr: Builtin, context: Context, path: Path, then: C
   return then.emit(context, assign(path, target, 'yes'));
 }
 
-/** `x' \\in S` */
+/** `x' \in S`, and `x' \subseteq S`, which later versions of TLC read as `x' \in SUBSET S`. */
 export function assignMember(
   expr: Builtin,
   context: Context,
@@ -206,9 +206,11 @@ export function assignMember(
   const target = targetOf(a, context);
   if (target === undefined || path.assigned[target] !== 'no')
     return test(expr, context, path, then);
+  const set: Expr =
+    expr.name === '\\in' ? b : { kind: 'builtin', name: 'SUBSET', args: [b], span: b.span };
   const item = context.builder.fresh('x');
   context.out.push(
-    `for (const ${item} of walked(${context.builder.expr(b, context)})) {`,
+    `for (const ${item} of walked(${context.builder.expr(set, context)})) {`,
     `p${target} = ${item}; pn++;`,
   );
   then.emit(context, assign(path, target, 'yes'));

@@ -42,7 +42,7 @@ class Reader {
       case 'builtin':
         if (expr.name === "'") return this.prime(expr.args[0] as Expr);
         if (expr.name === 'UNCHANGED') return this.unchanged(expr.args[0] as Expr);
-        if (this.ofAction && (expr.name === '=' || expr.name === '\\in')) {
+        if (this.ofAction && ['=', '\\in', '\\subseteq'].includes(expr.name)) {
           const target = primedVariable(expr.args[0] as Expr);
           if (target === undefined) break;
           this.assigned.add(target);

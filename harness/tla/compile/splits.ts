@@ -50,7 +50,7 @@ export function splits(expr: Expr, initial: boolean): boolean {
       if (expr.name === '=>') return splits(expr.args[1] as Expr, initial);
       // This includes UNCHANGED of a constant, on which TLC fails (assignment.ts).
       if (expr.name === 'UNCHANGED' && !initial) return true;
-      if (!['=', '\\in', 'UNCHANGED'].includes(expr.name)) return false;
+      if (!['=', '\\in', '\\subseteq', 'UNCHANGED'].includes(expr.name)) return false;
       // A parameter may stand for a variable or for the prime of one.
       return levelOf(expr) >= level || expr.args[0]?.kind === 'local';
     default:

@@ -38,6 +38,14 @@ export interface SearchResources {
   readonly onExpanded?: (() => void) | undefined;
   /** Polled before each state, because the specification may end the search. */
   readonly isOver?: () => boolean;
+  readonly checkpoints?: Checkpoints | undefined;
+}
+
+/** Pauses of a search, each after a number of expanded states. */
+export interface Checkpoints {
+  readonly first: number;
+  /** Returns the number for the next pause, or throws OverLimit to end the search. */
+  readonly reach: (found: Pick<SearchResult, 'table' | 'initialStates' | 'bytes'>) => number;
 }
 
 export interface NamedEntry {
@@ -140,6 +148,8 @@ export class BreadthFirstSearch {
   depth = 0;
   /** The first row of the next level. */
   levelEnd = Number.POSITIVE_INFINITY;
+  /** The row before which the search pauses next, or -1. */
+  checkpoint: number;
   private readonly plan: SearchPlan;
   private readonly resources: SearchResources;
   private readonly options: SearchOptions;
@@ -158,6 +168,7 @@ export class BreadthFirstSearch {
     this.resources = resources;
     this.table = resources.table;
     this.options = options;
+    this.checkpoint = resources.checkpoints?.first ?? -1;
     this.taken = new Array<number>(plan.program.labels.length + 1).fill(0);
     this.fresh = [...this.taken];
     this.failing = predicatesOf(plan.program).failing;
@@ -215,6 +226,10 @@ export class BreadthFirstSearch {
   /** Starts a new level if the next row is in one. Throws OverLimit at the limits on depth and states. */
   beforeState(): void {
     const { depthMax, statesMax } = this.options;
+    if (this.parent === this.checkpoint) {
+      const found = { table: this.table, initialStates: this.initialStates, bytes: this.bytes() };
+      this.checkpoint = this.resources.checkpoints?.reach(found) ?? -1;
+    }
     if (this.parent === this.levelEnd) {
       this.levelEnd = this.table.size;
       if (depthMax !== undefined && this.depth >= depthMax)

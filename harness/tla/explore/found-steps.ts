@@ -37,15 +37,16 @@ export class FoundSteps {
     return this.starts.bytes + this.targets.bytes + this.seenFrom.length * 4;
   }
 
-  /** Call this after the search. If it ended early, edges to unexpanded states are omitted. */
-  digraph(): Digraph {
-    this.starts.push(this.targets.size);
-    const starts = this.starts.toArray();
-    const targets = this.targets.toArray();
+  /** The graph of the first `size` states, which must have been expanded. Edges to other states are omitted. */
+  digraph(size = this.starts.size): Digraph {
+    const startOf = (state: number): number =>
+      state < this.starts.size ? this.starts.at(state) : this.targets.size;
+    const starts = new Int32Array(size + 1);
+    const targets = new Int32Array(startOf(size));
     let kept = 0;
-    for (let state = 0, edge = 0; state <= this.state; state++) {
-      for (const end = starts[state + 1] as number; edge < end; edge++)
-        if ((targets[edge] as number) <= this.state) targets[kept++] = targets[edge] as number;
+    for (let state = 0, edge = 0; state < size; state++) {
+      for (const end = startOf(state + 1); edge < end; edge++)
+        if (this.targets.at(edge) < size) targets[kept++] = this.targets.at(edge);
       starts[state + 1] = kept;
     }
     return { starts, targets: targets.subarray(0, kept) };

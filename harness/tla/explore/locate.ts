@@ -309,7 +309,11 @@ function insideAction(
     case 'builtin': {
       if (expr.name === '/\\') return inConjunction(expr.args, place, scene, mode);
       if (expr.name === '\\/') return firstAction(expr.args, place, scene, mode);
-      if (expr.name === '=' || expr.name === '\\in')
+      if (
+        expr.name === '=' ||
+        expr.name === '\\in' ||
+        (expr.name === '\\subseteq' && (mode === 'initial' || levelOf(expr) > 1))
+      )
         return inValue(expr.args[1] as Expr, place, scene);
       return levelOf(expr) <= 1 ? inValue(expr, place, scene) : undefined;
     }

@@ -40,6 +40,8 @@ export interface SimulationStatistics {
 
 export interface SimulationSettings extends SearchOptions, SimulationOptions {
   readonly seed: number;
+  /** Called with each behaviour that violates nothing, as far as it is within the constraints. */
+  readonly onSafeTrace?: ((rows: readonly Int32Array[]) => void) | undefined;
 }
 
 export interface Simulated {
@@ -85,6 +87,8 @@ export class Simulation {
   private readonly rows: Int32Array;
   private random: () => number = () => 0;
   private phase: Phase = 'initial';
+  /** Whether the constraints exclude the last state or step. */
+  private isOutside = false;
 
   /** `initial`: the initial states, if another simulation of the same program collects them. */
   constructor(
@@ -151,8 +155,10 @@ export class Simulation {
   /** Tries the behaviours before number `end`. */
   tryUntil(end: number): void {
     while (this.traces < end && !this.isDone()) {
-      this.behaviour(this.traces++);
+      const isClean = this.behaviour(this.traces++);
       this.options.onTrace?.(this.trace());
+      if (isClean)
+        this.options.onSafeTrace?.(this.trace().slice(0, this.isOutside ? -1 : undefined));
       this.poll(this.traces % 16 === 0);
     }
   }
@@ -285,7 +291,8 @@ export class Simulation {
     this.phase = 'constraint';
     const outside =
       failing(plan.constraints) ?? (isFirst ? undefined : failing(plan.actionConstraints));
-    return outside === undefined ? 'on' : 'end';
+    this.isOutside = outside !== undefined;
+    return this.isOutside ? 'end' : 'on';
   }
 
   private report(violation: SearchViolation): 'violation' {

@@ -179,6 +179,7 @@ export class ExpansionJob implements Job {
     const { taken } = search;
     // The search must stop at the same state as with one worker.
     if (states.size + length / (2 + key.length) > this.statesMax) return false;
+    if (from < search.checkpoint && search.checkpoint < to) return false;
     search.beforeState();
     search.poll();
     let at = 0;

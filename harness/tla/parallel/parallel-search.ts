@@ -30,6 +30,8 @@ export function whySequential(spec: Specification, request: Request): string | u
   if (request.mode === 'depthFirst') return 'a depth-first search is sequential';
   if (request.coverage === true) return 'coverage counts every evaluation';
   if (spec.possible.length > 0) return '_POSSIBLE observes every state';
+  if (request.mode === 'simulate' && spec.liveness.length > 0)
+    return 'temporal properties are checked on the simulated behaviours';
   if (request.mode === 'simulate')
     return request.onBehaviour === undefined ? undefined : 'every behaviour is written';
   if (spec.liveness.length === 0) return undefined;

@@ -119,7 +119,7 @@ const stride = 1024;
 
 /** Generates every step again and records its target. Targets outside the constraints are omitted. */
 export function edgesOf(
-  table: StateTable,
+  { table, prefix = table.size }: { readonly table: StateTable; readonly prefix?: number },
   { program, next, inModel }: Steps,
   watch: Watch,
 ): Digraph {
@@ -129,7 +129,7 @@ export function edgesOf(
     if (row >= 0) found.add(row);
   };
   const run = program.entries[next] as () => void;
-  for (let state = 0; state < table.size; state++) {
+  for (let state = 0; state < prefix; state++) {
     if (state % stride === 0)
       watch(found.bytes, () => `with ${found.size} steps from ${state} states in the graph`);
     found.begin();

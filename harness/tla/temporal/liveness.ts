@@ -1,5 +1,5 @@
 /**
- * Liveness checking: after a complete search, looks for a fair behaviour that violates a property. Each negated
+ * Liveness checking: searches the state graph for a fair behaviour that violates a property. Each negated
  * property and the specification's assumptions are split into cases (cases.ts), and each case is searched in the
  * product of the state graph and an automaton. A counterexample is replayed before it is reported.
  */
@@ -74,10 +74,12 @@ export function planLiveness(spec: Specification, scene: Scene): LivenessPlan | 
   return { init, next, atoms: table.atoms, variables, fairness, other, questions };
 }
 
-/** The result of a search that visited all reachable states. */
+/** The result of a search. */
 export interface Found {
   readonly table: StateTable;
   readonly initialStates: number;
+  /** If the search is incomplete: how many of the first states to check. */
+  readonly prefix?: number;
   /** If the edges were not recorded, they are generated again. */
   readonly steps?: FoundSteps | undefined;
   /** Called before formulas are evaluated on a state, with its row; undefined for a state that has none. */
@@ -96,7 +98,10 @@ export function checkLiveness(
     if (word === 'merged') return { kind: 'merged', name };
     if (word !== undefined) return { kind: 'violation', violation: { name, ...word } };
   }
-  return { kind: search.isSatisfiable(plan.other) ? 'ok' : 'vacuous' };
+  // A part of the graph may well have no fair behaviour.
+  return {
+    kind: found.prefix !== undefined || search.isSatisfiable(plan.other) ? 'ok' : 'vacuous',
+  };
 }
 
 /** The integers stored per node by the component search and the product. */
@@ -116,18 +121,14 @@ class LivenessSearch {
   private readonly rows = new WeakMap<Int32Array, number>();
   private checker: FlawOf | undefined;
 
-  constructor(
-    spec: Specification,
-    plan: LivenessPlan,
-    { table, initialStates, steps, onState = () => undefined }: Found,
-    watch: Watch,
-  ) {
+  constructor(spec: Specification, plan: LivenessPlan, found: Found, watch: Watch) {
+    const { table, initialStates, steps, prefix, onState = () => undefined } = found;
     this.watch = watch;
     this.spec = spec;
     this.plan = plan;
     this.table = table;
     this.onState = onState;
-    const edges = steps?.digraph() ?? edgesOf(table, stepsOf(spec, plan), watch);
+    const edges = steps?.digraph(prefix) ?? edgesOf(found, stepsOf(spec, plan), watch);
     this.graph = new StateGraph(table, edges, plan, onState);
     this.initialStates = Math.min(initialStates, this.graph.size);
   }

@@ -3,7 +3,7 @@
  * each step is allowed, and that the translated formulas hold on the infinite word by their definitions. It does not
  * use the graph, the automaton or the search.
  */
-import { callsTlcGet } from '../compile/analysis.ts';
+import { isUnrepeatable } from '../compile/analysis.ts';
 import type { Entry } from '../compile/entry.ts';
 import { compileProgram, type Program } from '../compile/program.ts';
 import type { Expr, Variable } from '../semantics/ir.ts';
@@ -37,8 +37,8 @@ export function lassoChecker(
     { kind: 'predicate', expr: next, reading: 'current', parameters: [] },
   ];
   const ofSteps = compileProgram(entries, variables);
-  // Init and Next saw TLCGet in the middle of an expansion, which cannot be repeated.
-  const checksSteps = !callsTlcGet(init) && !callsTlcGet(next);
+  // Random values, and TLCGet in the middle of an expansion, cannot be repeated.
+  const checksSteps = !isUnrepeatable(init) && !isUnrepeatable(next);
   const ofAtoms = compileAtoms(atomSet);
   return (word, formula) => {
     const steps = new Replay(word, ofSteps, onState);

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { grammarFiles } from '../../../../harness/files.ts';
-import { type CheckOutcome, check } from '../../../../harness/tla/check.ts';
+import { type CheckOptions, type CheckOutcome, check } from '../../../../harness/tla/check.ts';
 import { DiagnosticError } from '../../../../harness/tla/diagnostic.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
 import { tapes } from '../../../../scripts/dev/fuzz/choices.ts';
@@ -17,10 +17,10 @@ import { counterexampleOf, eventualitiesIn, isSatisfiable, stepsOf, truths } fro
 
 await loadGrammar(grammarFiles);
 
-function outcomeOf(system: System): CheckOutcome {
+function outcomeOf(system: System, options: CheckOptions = {}): CheckOutcome {
   const spec = load(filesOf(system));
   if (spec instanceof DiagnosticError) throw spec;
-  return check(spec);
+  return check(spec, options);
 }
 
 /** Is the counterexample a behaviour of the system that satisfies what is assumed, and not the property? */
@@ -55,4 +55,18 @@ it('the engine finds a counterexample if and only if there is one, and it is one
   );
   expect(seen.ok).toBeGreaterThan(cases(30, 8));
   expect(seen.violation).toBeGreaterThan(cases(30, 8));
+});
+
+it.each<CheckOptions>([
+  { statesMax: 2 },
+  { mode: 'depthFirst', depthMax: 2 },
+  { mode: 'simulate', simulation: { traces: 3, depth: 4 } },
+])('a lasso that is found with %j is a counterexample', (options) => {
+  let lassos = 0;
+  for (const system of fc.sample(tapes(80), { seed: 8, numRuns: 40 }).map(systemOf)) {
+    const outcome = outcomeOf(system, options);
+    if (outcome.loop !== undefined) lassos++;
+    expect(isCounterexample(system, outcome)).toBe(true);
+  }
+  expect(lassos).toBeGreaterThan(2);
 });

@@ -1,0 +1,30 @@
+/** The caveats on the verdict of a check that follow from its configuration and mode. */
+import type { StateTable } from './explore/state-table.ts';
+import type { Specification } from './specification.ts';
+import { refuseMerged } from './temporal/merging.ts';
+
+/** The remarks for every verdict, including runs that were refused or had only assumptions. */
+export function remarksOn(spec: Specification, mode: string): readonly string[] {
+  const remarks = [...spec.remarks];
+  if (mode === 'simulate' && spec.postconditions.length + spec.possible.length > 0)
+    remarks.push('POSTCONDITION and _POSSIBLE are not checked in simulation mode');
+  if (spec.liveness.length === 0) return remarks;
+  if (spec.constraints.length + spec.actionConstraints.length > 0)
+    remarks.push('temporal properties were checked on the constrained state graph only');
+  return remarks;
+}
+
+export function remarksOnMerging(
+  spec: Specification,
+  table: StateTable,
+  unsound = false,
+): readonly string[] {
+  const remarks: string[] = [];
+  if (spec.symmetry !== undefined && !table.isReduced)
+    remarks.push(
+      `SYMMETRY ${spec.symmetry.name} is not used: TLC ignores a set of permutations that is written as an enumeration or has only one element`,
+    );
+  if (table.hasMerged && unsound && refuseMerged(spec) !== undefined)
+    remarks.push('unsound: temporal properties were checked on merged states');
+  return remarks;
+}

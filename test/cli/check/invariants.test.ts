@@ -1,0 +1,49 @@
+/** Invariants on the command line: `--inductive`, and TLC's `-inv` and `-invlevel`. */
+import { expect, test } from 'vitest';
+import { checkInductive } from '../../../harness/tla/induction.ts';
+import type { OutcomeJson } from '../../../harness/tla/trace/outcome-json.ts';
+import { root } from '../../../scripts/repository.ts';
+import { counts, load, run } from '../../harness/tla/run.ts';
+import { lockstep } from '../command.ts';
+
+test.each<[string[], number, number, string]>([
+  [['--inductive', 'InductiveInv', '--inv', 'ConsistentInv'], 0, 0, '=> ConsistentInv holds'],
+  [['--inductive', 'TypeOK /\\ ConsistentInv'], 12, 2, 'counterexample to induction'],
+  [['--inductive', 'TypeOK /\\ sent = RM'], 12, 1, 'Init => CheckInv1 is false'],
+  [['--inductive', 'TypeOK', '-inv', 'ConsistentInv'], 12, 1, 'TypeOK => ConsistentInv is false'],
+  [['--inductive', 'ConsistentInv'], 75, 0, 'a finite range'],
+  [['-invlevel', '3', '-suppressMessages', '2149,2132'], 12, 3, '-suppressMessages has no effect'],
+  [['-invlevel', '3', '-generate', '-messagesAsErrors', '2149'], 12, 3, 'has no effect'],
+])('%j exits with %i and a trace of %i states', async (flags, exitCode, states, remark) => {
+  const { stdout } = await lockstep(
+    ['check', 'examples/inductive-invariant/Voting.tla', '--json', ...flags],
+    root,
+  );
+  const result: OutcomeJson = JSON.parse(stdout);
+  expect([result.exitCode, result.trace.length]).toEqual([exitCode, states]);
+  expect(result.remarks?.at(-1)).toContain(remark);
+});
+
+test.each(['CONSTRAINT Init', 'VIEW Parity'])(
+  '%s hides no counterexample to induction',
+  (entry) => {
+    const body = String.raw`EXTENDS Naturals VARIABLE x
+Init == x = 0  Next == x' = 2 * x  Inv == x \in {0, 2}  Parity == x % 2`;
+    const spec = load(body, `INIT Init NEXT Next INVARIANT Inv ${entry}`);
+    expect(checkInductive(spec, { invariant: 'Inv', implied: [] }, {}).exitCode).toBe(12);
+  },
+);
+
+test('\\subseteq assigns like \\in SUBSET, in Init, Next and ENABLED', () => {
+  const body = (within: string): string => String.raw`VARIABLES x, y
+Below(v, s) == v ${within} s
+Init == x ${within} {1, 2, 3} /\ Below(y, x) /\ x ${within} {1, 2}
+Next == x' ${within} (y \cup {4}) /\ Below(y', x') /\ y' ${within} x
+Inv == ENABLED Next`;
+  const [ours, plain] = ['\\subseteq', '\\in SUBSET'].map((within) => {
+    const outcome = run(body(within), 'INIT Init NEXT Next INVARIANT Inv');
+    return `${outcome.verdict} ${counts(outcome)}`;
+  });
+  expect(ours).toBe(plain);
+  expect(ours).toMatch(/^ok 27 /);
+});

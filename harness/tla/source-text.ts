@@ -3,7 +3,8 @@ import type { Span } from './syntax/ast.ts';
 
 export function sourceText(texts: ReadonlyMap<string, string>): (span: Span) => string {
   const lines = new Map<string, readonly string[]>();
-  return ({ file, line, column, endLine, endColumn }) => {
+  return ({ file, line, column, endLine, endColumn, generated }) => {
+    if (generated !== undefined) return generated.replace(/\n\s*/g, ' ');
     let split = lines.get(file);
     if (split === undefined) {
       split = (texts.get(file) ?? '').split(/\r?\n/);

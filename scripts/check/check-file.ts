@@ -47,7 +47,7 @@ export async function checkFile(
   });
   line.clear();
   const { late, refused } = writeFiles(run, options);
-  const pluscal = pluscalOf(run, { file: shortPath(spec), text }, isEmpty);
+  const pluscal = pluscalOf(run, shortPath(spec), text);
   const all = [...remarks, ...late, ...pluscal];
   const result = withRefused(resultOf(run, { remarks: all, isEmpty }, options), refused);
   if (tool !== undefined) return tool.finish(run, result);
@@ -67,17 +67,11 @@ export async function checkFile(
 }
 
 /** Remarks on PlusCal in every loaded module, or only in the root module if loading failed. */
-function pluscalOf(
-  run: EngineRun,
-  root: { readonly file: string; readonly text: string },
-  isEmpty: boolean,
-): readonly string[] {
-  if ('diagnostics' in run) {
-    const lacksNames = run.exitCode === exitCodes.config;
-    return pluscalRemarks(root.file, root.text, lacksNames);
-  }
-  return [...run.specification.texts].flatMap(([file, text]) =>
-    pluscalRemarks(file, text, isEmpty && file === root.file),
+function pluscalOf(run: EngineRun, rootFile: string, rootText: string): readonly string[] {
+  if ('diagnostics' in run) return pluscalRemarks(rootFile, rootText);
+  const { texts, translated } = run.specification;
+  return [...texts].flatMap(([file, text]) =>
+    pluscalRemarks(file, text, translated.includes(file)),
   );
 }
 

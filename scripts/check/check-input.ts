@@ -7,6 +7,7 @@ import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, resolve } from 'node:path';
 import { DiagnosticError } from '../../harness/tla/diagnostic.ts';
+import { defaultValue } from '../../harness/tla/pluscal/ast.ts';
 import { loadSpecification } from '../../harness/tla/specification.ts';
 import { CommandError } from '../command/command-error.ts';
 import { exitCodes } from '../command/exit-codes.ts';
@@ -150,7 +151,7 @@ function behaviourOf(spec: string, options: CheckOptions): Found {
   try {
     const input = { specPath: spec, config: { text: '', file: '' } };
     const { resolver, specPath } = filesOfInput(input, options.library ?? []);
-    const { resolved } = loadSpecification({ resolver, specPath });
+    const { resolved, translated } = loadSpecification({ resolver, specPath });
     const defines = (name: string) => {
       const entity = resolved.scope.find(name);
       return entity?.kind === 'definitionEntity' && entity.definition.parameters.length === 0;
@@ -163,7 +164,9 @@ function behaviourOf(spec: string, options: CheckOptions): Found {
     const what = text === '' ? 'only assumptions are checked' : text.trim().replace('\n', ', ');
     return {
       text,
-      constants: resolved.constants.map(({ name }) => name),
+      constants: resolved.constants
+        .map(({ name }) => name)
+        .filter((name) => name !== defaultValue || translated.length === 0),
       remarks: [`${none}: ${what}`],
       isEmpty: text === '' && resolved.assumptions.every(({ isAxiom }) => isAxiom),
     };

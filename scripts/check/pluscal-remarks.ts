@@ -6,19 +6,24 @@ import { findAlgorithm } from '../../harness/tla/pluscal/algorithm.ts';
 import { driftOf } from '../../harness/tla/pluscal/drift.ts';
 import { command } from '../command/output.ts';
 
-/** `untranslated`: the module has nothing to run, so a missing translation is the likely cause. */
+/** `isInMemory`: whether the algorithm was translated in memory; undefined if the module could not be loaded. */
 export function pluscalRemarks(
   file: string,
   text: string,
-  untranslated: boolean,
+  isInMemory?: boolean,
 ): readonly string[] {
   const algorithm = findAlgorithm(text);
   if (algorithm === undefined) return [];
   const { name, line, translation } = algorithm;
   const what = `the PlusCal algorithm ${name} (${file}:${line})`;
   const translate = command('npx', 'lockstep', 'translate', file);
-  if (translation === undefined)
-    return untranslated ? [`${what} has no translation; translate it with: ${translate}`] : [];
+  if (translation === undefined) {
+    const used =
+      isInMemory === undefined
+        ? ''
+        : `, and was ${isInMemory ? 'translated in memory' : 'taken for a comment'}`;
+    return [`${what} has no translation${used}; write one with: ${translate}`];
+  }
   const drift = driftOf(algorithm.text, translation.text);
   return [
     ...(drift === undefined

@@ -59,8 +59,8 @@ export function addModelChecking(program: Command, { extras, flags = [] }: TlcWo
 
 export function addTranslate(program: Command, { translator = [] }: TlcWords): void {
   jsonCommand(program, 'translate <spec>', 'write the TLA+ translation of a PlusCal algorithm')
-    .option('--jar <file>', 'tla2tools.jar (default: TLA2TOOLS_JAR, the cache, or a download)')
-    .option('--java <file>', 'the java command (default: from JAVA_HOME or the PATH)')
+    .option('--jar <file>', 'run pcal.trans from this tla2tools.jar instead')
+    .option('--java <file>', 'run pcal.trans with this java command instead')
     .addHelpText(
       'after',
       '\nThe options of pcal.trans are also accepted: -wf, -termination, -nocfg, ...',

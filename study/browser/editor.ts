@@ -17,6 +17,7 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { transpile } from '../../harness/conformance/mutants/transpile.ts';
+import { keywords } from '../../harness/tla/pluscal/tokens.ts';
 import { meaningOf, operatorPattern } from '../page/tla-operators.ts';
 import { isSpecification } from '../player/edits.ts';
 
@@ -39,18 +40,21 @@ declare global {
 }
 
 const tla = StreamLanguage.define({
-  startState: () => ({ depth: 0 }),
+  // `code`: the depth of comments at which text is code, which is above 0 in a PlusCal algorithm.
+  startState: () => ({ depth: 0, code: 0 }),
   token(stream, comments) {
     if (stream.match('(*')) comments.depth += 1;
-    else if (comments.depth === 0) {
+    else if (comments.depth > 0 && stream.match('*)')) {
+      if (--comments.depth < comments.code) comments.code = 0;
+    } else if (stream.match(/^--(?=(fair +)?algorithm\b)/)) comments.code = comments.depth;
+    else if (comments.depth === comments.code) {
       if (stream.match(/^\\\*.*|^[-=]{4,}/)) return 'comment';
       if (stream.match(/^"[^"]*"/)) return 'string';
       if (stream.sol() && stream.match(/^\w+(?=(\(.*\))? *==)/)) return 'heading';
       if (stream.match(operatorPattern)) return 'keyword';
       if (!stream.match(/^\w+/)) stream.next();
-      return null;
-    } else if (stream.match('*)')) comments.depth -= 1;
-    else stream.next();
+      return comments.code > 0 && keywords.has(stream.current()) ? 'keyword' : null;
+    } else stream.next();
     return 'comment';
   },
 });

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readTranslatorFlags } from '../../scripts/tlc/translator-flags.ts';
-import { availableTlc } from '../models/available-tlc.ts';
 import { lockstep } from './command.ts';
 
 let folder = '';
@@ -16,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const purse = (body: string, end = '\n') =>
   ['---- MODULE Purse ----', `(* --algorithm purse ${body} *)`, '====', ''].join(end);
 
-describe('what the translator writes', () => {
+describe('what the official translator writes', () => {
   /** `translate` with a Java that runs this script in the translator's place. */
   async function translate(script: string, ...flags: string[]) {
     const java = join(folder, 'java');
@@ -73,8 +72,7 @@ test('without a module, or without Java, it says so', async () => {
   expect([none.status, none.stderr]).toEqual([69, expect.stringContaining('Java was not found')]);
 });
 
-const found = await availableTlc();
-test.skipIf(found === undefined)('the official translator and check work together', async () => {
+test('translate and check work together', async () => {
   writeFileSync(
     join(folder, 'Purse.tla'),
     purse('variable coins = 1; begin Pay: coins := 2; end algorithm'),
@@ -85,3 +83,27 @@ test.skipIf(found === undefined)('the official translator and check work togethe
   expect([status, stdout]).toEqual([0, expect.stringMatching(/^\[ok\] Purse\.cfg {2}2 distinct/)]);
   expect(stdout).not.toContain('PlusCal');
 });
+
+test.each([
+  ['latin1', ''],
+  ['utf8', '\ufeff'],
+  ['utf16le', '\ufeff'],
+] as const)(
+  'a module in %s keeps its other bytes, and a second translation changes nothing',
+  async (encoding, mark) => {
+    const before = mark + purse('variable coins; (* \u00e9 *) begin skip; end algorithm', '\r\n');
+    writeFileSync(join(folder, 'Purse.tla'), before, encoding);
+    writeFileSync(join(folder, 'Purse.cfg'), 'SPECIFICATION Spec');
+    await lockstep(['translate', 'Purse', '-termination'], folder);
+    const after = readFileSync(join(folder, 'Purse.tla'), encoding);
+    expect(after.split(/\\\* BEGIN.*WF_vars.*END TRANSLATION\r\n/s)).toEqual(
+      before.split(/(?=====)/),
+    );
+    expect(readFileSync(join(folder, 'Purse.cfg'), 'utf8')).toBe(
+      'SPECIFICATION Spec\nPROPERTY Termination\nCONSTANT defaultInitValue = defaultInitValue\n',
+    );
+    expect((await lockstep(['translate', 'Purse', '-termination'], folder)).stdout).toContain(
+      'up to date',
+    );
+  },
+);

@@ -238,6 +238,21 @@ function testEditor(page: () => Page): void {
     await page().click('#reset');
   });
 
+  test('checks a module that is written in PlusCal', async () => {
+    const algorithm = `EXTENDS Naturals
+CONSTANT RM
+(* --algorithm Count { variable n = 0; { Add: while (TRUE) n := n + 1 } } *)
+TypeOK == n < 3  ConsistentInv == TRUE  ClientOutcomeInv == TRUE  StableProp == [][n' > n]_n`;
+    await follow(
+      page(),
+      editLink('specs/two-phase-commit/MCTCommit.tla', 'EXTENDS TCommit', algorithm),
+    );
+    await page().click('[data-agree]');
+    expect(await check(page())).toBe('violation');
+    expect(await textOf(page(), '#results .verdict')).toMatch(/TypeOK.* is violated/);
+    await page().click('#reset');
+  });
+
   test('runs edited code from a link only after the reader agrees', async () => {
     await follow(
       page(),

@@ -10,6 +10,8 @@ export interface Algorithm {
   readonly isFair: boolean;
   /** The line of its first word, from 1. */
   readonly line: number;
+  /** The offset of its two dashes. */
+  readonly start: number;
   /** The text from its name on. */
   readonly text: string;
   readonly translation?: Translation;
@@ -58,6 +60,7 @@ export function findAlgorithm(text: string): Algorithm | undefined {
     return {
       name: name.text,
       isFair,
+      start: index,
       line: text.slice(0, index).split(/\r\n|\r|\n/).length,
       text: text.slice(index + 2 + name.start),
       ...(translation === undefined ? {} : { translation }),
@@ -69,10 +72,16 @@ export function findAlgorithm(text: string): Algorithm | undefined {
 const begin = /\bBEGIN\s+TRANSLATION\b/;
 const end = /\bEND\s+TRANSLATION\b/;
 
-/** Also returns `undefined` if there is nothing between the markers. */
-function translationIn(lines: readonly string[]): Translation | undefined {
+/** The indices of the lines around the translation, or -1. */
+export function markersIn(lines: readonly string[]): Record<'first' | 'last', number> {
   const first = lines.findIndex((line) => begin.test(line));
   const last = lines.findIndex((line, i) => i > first && end.test(line));
+  return { first, last };
+}
+
+/** Also returns `undefined` if there is nothing between the markers. */
+function translationIn(lines: readonly string[]): Translation | undefined {
+  const { first, last } = markersIn(lines);
   if (first < 0 || last < 0) return undefined;
   const between = lines.slice(first + 1, last);
   if (between.every((line) => line.trim() === '')) return undefined;

@@ -4,39 +4,7 @@
  * and so is a number, string or variable that only the translation has. A moved statement is not detected. No checksum
  * is used: old translations have none, and translator releases compute different ones.
  */
-import { type Token, tokensIn } from './tokens.ts';
-
-const statementWords = [
-  'algorithm',
-  'assert',
-  'await',
-  'begin',
-  'call',
-  'define',
-  'do',
-  'either',
-  'else',
-  'elsif',
-
-  'end',
-  'fair',
-  'goto',
-  'if',
-  'macro',
-  'or',
-  'print',
-  'procedure',
-  'process',
-  'return',
-  'skip',
-  'then',
-  'variable',
-  'variables',
-  'when',
-  'while',
-  'with',
-];
-const statements = new Set(statementWords);
+import { keywords, type Token, tokensIn } from './tokens.ts';
 
 /** Tokens that start a separate expression. */
 const openers = new Set([':=', 'assert', 'await', 'elsif', 'if', 'print', 'when', 'while']);
@@ -158,7 +126,7 @@ const declarers = new Set(['process', 'variable', 'variables', 'with']);
 /** The initial values in a declaration such as `x = 1, y \in S;`. */
 function* valuesFrom(tokens: readonly Token[], start: number): Generator<readonly Token[]> {
   let i = tokens[start]?.text === '(' ? start + 1 : start;
-  while (tokens[i]?.kind === 'name' && !statements.has(tokens[i]?.text ?? '')) {
+  while (tokens[i]?.kind === 'name' && !keywords.has(tokens[i]?.text ?? '')) {
     const sign = tokens[i + 1]?.text ?? '';
     const value = sign === '=' || sign === '\\in' ? expressionAt(tokens, i + 2) : [];
     if (value.length > 0) yield value;
@@ -216,7 +184,7 @@ function untilEnd(tokens: readonly Token[]): readonly Token[] {
 /** `bound`: a quantifier has begun, to which the next colon and commas belong. */
 function isEnd(tokens: readonly Token[], i: number, bound: boolean): boolean {
   const { text, kind } = tokens[i] as Token;
-  if (kind === 'name') return statements.has(text) || (!bound && tokens[i + 1]?.text === ':');
+  if (kind === 'name') return keywords.has(text) || (!bound && tokens[i + 1]?.text === ':');
   return [';', '||', '}', ')'].includes(text) || (text === ',' && !bound);
 }
 

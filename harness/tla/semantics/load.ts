@@ -4,9 +4,10 @@ import { communityLibrary } from '../modules/community-library.ts';
 import type { NativeModule } from '../modules/native.ts';
 import { proofLibrary } from '../modules/proof-library.ts';
 import { nativeModules } from '../modules/standard.ts';
+import { type ParsedFile, parseWithPlusCal } from '../pluscal/in-memory.ts';
+import type { Translated } from '../pluscal/translate.ts';
 import type { FileResolver } from '../resolver.ts';
 import type { Identifier, Module, Span, Unit } from '../syntax/ast.ts';
-import { type ParseResult, parse } from '../syntax/parse.ts';
 import type { ModuleSource } from './module-source.ts';
 
 export interface LoadedModules {
@@ -14,6 +15,8 @@ export interface LoadedModules {
   readonly source: ModuleSource;
   /** The text of each file that was read, for showing source positions. */
   readonly texts: ReadonlyMap<string, string>;
+  /** The files whose PlusCal algorithm was translated in memory. */
+  readonly translations: ReadonlyMap<string, Translated>;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -22,9 +25,10 @@ export function loadModules(path: string, resolver: FileResolver): LoadedModules
   const modules = new Map<string, Module>();
   const natives = new Map<string, NativeModule>(nativeModules);
   const texts = new Map<string, string>();
+  const translations = new Map<string, Translated>();
   const diagnostics: Diagnostic[] = [];
   const wanted: { name: Identifier; from: string }[] = [];
-  const files = new Map<string, ParseResult>();
+  const files = new Map<string, ParsedFile>();
 
   const read = (file: string, span: Span, builtIn?: string): Module | undefined => {
     const text = builtIn ?? resolver.read(file);
@@ -35,6 +39,7 @@ export function loadModules(path: string, resolver: FileResolver): LoadedModules
     texts.set(file, text);
     const parsed = parseOnce(text, file);
     files.set(file, parsed);
+    if (parsed.translated !== undefined) translations.set(file, parsed.translated);
     diagnostics.push(...parsed.diagnostics);
     const [first] = parsed.modules;
     if (first === undefined) return undefined;
@@ -77,17 +82,25 @@ export function loadModules(path: string, resolver: FileResolver): LoadedModules
     const module = read(file, name.span, builtIn);
     if (module?.name === name.name) modules.set(name.name, module);
   }
-  return { root, source: { modules, natives }, texts, diagnostics };
+  return { root, source: { modules, natives }, texts, translations, diagnostics };
+}
+
+/** The translations whose definitions the root module has under their own names. */
+export function extendedTranslations({ root, source, translations }: LoadedModules): Translated[] {
+  const modules = new Set([root]);
+  for (const module of modules)
+    for (const { name } of module?.extends ?? []) modules.add(source.modules.get(name));
+  return [...modules].flatMap((module) => translations.get(module?.span.file ?? '') ?? []);
 }
 
 /** Caches syntax trees, because many configurations of one specification are loaded in a row. */
-const cache = new Map<string, { readonly text: string; readonly parsed: ParseResult }>();
+const cache = new Map<string, { readonly text: string; readonly parsed: ParsedFile }>();
 const cacheMax = 64;
 
-function parseOnce(text: string, file: string): ParseResult {
+function parseOnce(text: string, file: string): ParsedFile {
   const known = cache.get(file);
   if (known?.text === text) return known.parsed;
-  const parsed = parse(text, file);
+  const parsed = parseWithPlusCal(text, file);
   cache.delete(file);
   cache.set(file, { text, parsed });
   for (const [oldest] of cache) {

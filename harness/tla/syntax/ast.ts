@@ -10,6 +10,8 @@ export interface Span {
   readonly column: number;
   readonly endLine: number;
   readonly endColumn: number;
+  /** For a PlusCal algorithm that was translated in memory: the TLA+ that stands for this part of it. */
+  readonly generated?: string;
 }
 
 interface Node {

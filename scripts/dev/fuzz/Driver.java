@@ -25,6 +25,7 @@ import util.UniqueString;
  *
  *   values FOLDER SPEC   evaluates every ASSUME of the module by itself: one line `V text` or `X error` each, then `.`
  *   check FOLDER SPEC    runs TLC on SPEC.tla and SPEC.cfg as its command line would: `C exitcode output`
+ *   pcal FOLDER SPEC     runs the PlusCal translator on SPEC.tla: `V module` or `X output`
  *
  * TLC was made to run once. Its table of names (which decides the order of strings) is put back after each request.
  */
@@ -44,6 +45,7 @@ public final class Driver {
         switch (words[0]) {
           case "values": values(words[1], words[2]); break;
           case "check": check(words[1], words[2]); break;
+          case "pcal": translate(words[1], words[2]); break;
           case "keep": keepNames(); answers.println("."); break;
           default: answers.println("E unknown request");
         }
@@ -119,6 +121,18 @@ public final class Driver {
     int exit = EC.ExitStatus.errorConstantToExitStatus(tlc.process());
     delete(meta);
     answers.println("C " + exit + " " + escape(output.toString("UTF-8")));
+  }
+
+  private static void translate(String folder, String spec) throws Exception {
+    ByteArrayOutputStream output = capture(folder);
+    // In any other mode the translator exits the JVM.
+    ToolIO.setMode(ToolIO.TOOL);
+    Path file = Paths.get(folder, spec + ".tla");
+    Method run = Class.forName("pcal.trans").getMethod("runMe", String[].class);
+    run.setAccessible(true);
+    run.invoke(null, (Object) new String[] {"-nocfg", file.toString()});
+    String said = output.toString("UTF-8") + String.join("\n", ToolIO.getAllMessages());
+    answers.println(said.contains("New file") ? "V " + escape(Files.readString(file)) : "X " + escape(said));
   }
 
   private static void delete(File file) {

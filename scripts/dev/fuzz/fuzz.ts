@@ -7,7 +7,6 @@
  *
  * Exit code 0 when all agree, 1 when they do not, 2 when there is no JDK or no jar.
  */
-import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { grammarFiles } from '../../../harness/files.ts';
 import { loadGrammar } from '../../../harness/tla/syntax/grammar.ts';
@@ -20,7 +19,7 @@ import { expressionOf } from './expressions.ts';
 import { judge, verdictOn } from './judge.ts';
 import { moduleOf } from './modules.ts';
 import { difference, isEvaluation, kindOfExit, readTlc } from './runs.ts';
-import { type Files, findJar, NoAnswer, Tlc } from './tlc.ts';
+import { type Files, findJar, hasJdk, NoAnswer, Tlc } from './tlc.ts';
 
 const options = scriptCommand('fuzz:tla', 'random expressions and modules: the engine against TLC')
   .option('--expressions <n>', 'how many', natural, 4_000)
@@ -190,15 +189,6 @@ async function fuzzModules(tlc: Tlc, count: number, seed: number): Promise<Tally
 
 function progress(text: string): void {
   console.error(text);
-}
-
-function hasJdk(): boolean {
-  try {
-    execFileSync('javac', ['-version'], { stdio: 'ignore' });
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 async function main(): Promise<number> {

@@ -27,6 +27,15 @@ export function findJar(given: string | undefined): string | undefined {
   return places.find((place) => place !== undefined && existsSync(place));
 }
 
+export function hasJdk(): boolean {
+  try {
+    execFileSync('javac', ['-version'], { stdio: 'ignore' });
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Thrown where TLC did not answer in time or its JVM ended. */
 export class NoAnswer extends Error {
   override readonly name = 'NoAnswer';
@@ -70,6 +79,16 @@ export class Tlc {
   /** Exit code and output, with -tool, of a run of TLC. */
   check(files: Files): Promise<{ readonly exit: number; readonly output: string } | string> {
     return this.inTurn(() => this.askCheck(files));
+  }
+
+  /** The module as the PlusCal translator rewrites it, or the translator's error. */
+  translate(module: string, spec: string): Promise<Answer> {
+    return this.inTurn(async () => {
+      this.write({ module, spec, config: '' });
+      const line = await this.ask(`pcal ${this.folder} ${module}`);
+      const text = unescaped(line.slice(2));
+      return line.startsWith('V ') ? { value: text } : { error: text };
+    });
   }
 
   /**

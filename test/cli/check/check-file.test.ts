@@ -150,18 +150,13 @@ describe('PlusCal', () => {
     '\\* END TRANSLATION',
   ];
 
-  test('without a translation is said, with the command that writes it', async () => {
+  test('without a translation is translated in memory, with or without a .cfg', async () => {
     const { status, stdout } = await pluscal('Bare');
-    expect(status).toBe(3);
-    expect(stdout).toContain('the PlusCal algorithm pay (Bare.tla:3) has no translation');
+    expect(status).toBe(0);
+    expect(stdout).toContain('pay (Bare.tla:3) has no translation, and was translated in memory');
     expect(stdout).toContain('npx lockstep translate Bare.tla\n');
-    expect(stdout).not.toContain('nothing to check');
-    expect(stdout).not.toContain('Equivalent .cfg');
     writeFileSync(join(folder, 'Bare.cfg'), 'SPECIFICATION Spec');
-    expect(await json('Bare')).toMatchObject({
-      exitCode: 151,
-      remarks: [expect.stringContaining('has no translation')],
-    });
+    expect(await json('Bare', { inv: ['coins < 5'] })).toMatchObject({ exitCode: 12 });
   });
 
   test('that changed since its translation, and a translation that did, are said', async () => {

@@ -6,7 +6,6 @@
  *
  * Exit code 0 when all agree, 1 when they do not, 2 when there is no JDK or no jar.
  */
-import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { grammarFiles } from '../../../../harness/files.ts';
 import { loadGrammar } from '../../../../harness/tla/syntax/grammar.ts';
@@ -15,7 +14,7 @@ import { scriptCommand } from '../../../command/script-command.ts';
 import { type Tape, tapes } from '../choices.ts';
 import { type Run, run, runWithWorkers } from '../engine.ts';
 import { readTlc } from '../runs.ts';
-import { findJar, NoAnswer, Tlc } from '../tlc.ts';
+import { findJar, hasJdk, NoAnswer, Tlc } from '../tlc.ts';
 import { filesOf } from './as-text.ts';
 import { asTlcReads } from './as-tlc-reads.ts';
 import { systemOf } from './systems.ts';
@@ -139,15 +138,6 @@ async function main(): Promise<number> {
     return agree ? 0 : 1;
   } finally {
     tlc.stop();
-  }
-}
-
-function hasJdk(): boolean {
-  try {
-    execFileSync('javac', ['-version'], { stdio: 'ignore' });
-    return true;
-  } catch {
-    return false;
   }
 }
 

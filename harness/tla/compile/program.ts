@@ -355,6 +355,7 @@ class ProgramBuilder implements Builder {
 function sameSpan(a: Expr['span'], b: Expr['span']): boolean {
   return (
     a.file === b.file &&
+    a.generated === b.generated &&
     a.line === b.line &&
     a.column === b.column &&
     a.endLine === b.endLine &&

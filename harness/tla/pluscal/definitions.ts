@@ -48,7 +48,10 @@ export class DefinitionWriter {
     const endless = routines.filter(
       ({ kind, body }) => kind !== 'procedure' && isEndless(body[0]) && body.length === 1,
     );
-    this.hasPc = jumps.length > 0 || all.filter(({ label }) => label).length > endless.length;
+    this.hasPc =
+      jumps.length > 0 ||
+      all.some(({ label }) => label?.fairness) ||
+      all.filter(({ label }) => label).length > endless.length;
     this.hasTermination = endless.length === 0 || jumps.includes('Done');
     this.names = new Names(program, this.hasPc);
     this.global = new Scope(this.names);

@@ -16,7 +16,7 @@ import {
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
+import { buildCommonJs, buildLightPackage } from './build-concurrent.js';
 import { bundle, bundleAddress } from './bundle.js';
 import { studyFiles } from './study.js';
 
@@ -39,7 +39,8 @@ writeFileSync(
 );
 writeFileSync(join(dist, 'model.d.cts'), await typesForRequire('harness/model-api'));
 writeFileSync(join(dist, 'concurrent.d.cts'), await typesForRequire('concurrent/concurrent'));
-await bundleConcurrent();
+await buildCommonJs(root);
+await buildLightPackage(root);
 
 // `lockstep/protocols/<name>`. Other folders of impl/, such as the runtime, are no protocols.
 mkdirSync(join(dist, 'protocols'));
@@ -90,31 +91,4 @@ async function typesForRequire(entry, ...included) {
     `export type { ${types.join(', ')} } ${from}`,
   ];
   return `${lines.join('\n')}\n`;
-}
-
-/**
- * `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module. The TLA+ engine is not bundled. It is
- * loaded on demand by Node's own `require`, which can.
- */
-async function bundleConcurrent() {
-  const contents = `
-    import { realProcess } from '../control/globals.ts';
-    export async function loadTla() {
-      return realProcess.getBuiltinModule('node:module').createRequire(__filename)('./concurrent/oracles/tla.js');
-    }`;
-  const setup = ({ onLoad }) => onLoad({ filter: /load-tla\.ts$/ }, () => ({ contents }));
-  await build({
-    absWorkingDir: root,
-    entryPoints: {
-      concurrent: 'concurrent/concurrent.ts',
-      'concurrent-setup': 'concurrent/setup.ts',
-    },
-    outdir: dist,
-    outExtension: { '.js': '.cjs' },
-    bundle: true,
-    packages: 'external',
-    platform: 'node',
-    target: 'node20',
-    plugins: [{ name: 'load-tla', setup }],
-  });
 }

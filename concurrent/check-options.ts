@@ -1,7 +1,14 @@
 /** Validates options. A misspelt or mistyped option would silently check less, so each one is refused by name. */
 import { types } from 'node:util';
 import { show } from './data.ts';
-import type { Fault, Test, WrapOptions } from './options.ts';
+import type {
+  DatabaseOptions,
+  Fault,
+  HostFault,
+  HostOptions,
+  Test,
+  WrapOptions,
+} from './options.ts';
 
 export type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
 
@@ -26,14 +33,14 @@ const listOf =
   (value: unknown): boolean =>
     Array.isArray(value) && value.every(accepts);
 
+const areCalls = listOf((call) => isObject(call) && 'type' in call && isString(call.type));
+
 const testRules: Readonly<Record<keyof Test, Rule>> = {
   create: aFunction,
   cleanup: aFunction,
   calls: ['an object with a method', (value) => isObject(value) && Object.keys(value).length > 0],
-  scenario: [
-    'a list of clients, each a list of { type, ...arguments }',
-    listOf(listOf((call) => isObject(call) && 'type' in call && isString(call.type))),
-  ],
+  scenario: ['a list of clients, each a list of { type, ...arguments }', listOf(areCalls)],
+  finalCalls: ['a list of { type, ...arguments }', areCalls],
   object: [
     'a sequential object, a class, or the path of a .tla file',
     (value) =>
@@ -66,10 +73,20 @@ export const allFaults: readonly Fault[] = [
   'no answer',
 ];
 
-const [faultNames, isFault] = oneOf(...allFaults);
+export const allHostFaults: readonly HostFault[] = [
+  'crash',
+  'power loss',
+  'disconnect',
+  'partition',
+];
+
+function someOf(choices: readonly string[]): Rule {
+  const [names, accepts] = oneOf(...choices);
+  return [`a list of ${names}`, listOf(accepts)];
+}
 
 const wrapRules: Readonly<Record<keyof WrapOptions, Rule>> = {
-  faults: [`a list of ${faultNames}`, listOf(isFault)],
+  faults: someOf(allFaults),
   error: aFunction,
   ordered: aBoolean,
   real: aBoolean,
@@ -93,6 +110,24 @@ export function checkWrapOptions(options: WrapOptions): void {
   checkOptions(options, wrapRules);
   if (options.isBlocked !== undefined && options.real !== true)
     throw new TypeError('isBlocked needs real: true');
+}
+
+export function checkHostOptions(options: HostOptions, isHost: (value: unknown) => boolean): void {
+  checkOptions(options, { faults: someOf(allHostFaults), diskOf: ['a host of this run', isHost] });
+}
+
+export function checkDatabaseOptions(url: string, options: DatabaseOptions | undefined): void {
+  // The message leaves the URL out, because it may contain a password.
+  if (typeof url !== 'string' || !/^(postgres(ql)?|redis):\/\/(?:[^/]|.*[?&]host=)/.test(url))
+    throw new TypeError(
+      'env.database takes a URL that begins with postgres:// or redis://, and names a host',
+    );
+  if (options?.reset === undefined)
+    throw new TypeError('env.database needs the option reset: the commands that clean the data');
+  checkOptions(options, {
+    reset: ['a string', isString],
+    faults: someOf(['disconnect', 'partition']),
+  });
 }
 
 export function checkTest(test: Test): void {

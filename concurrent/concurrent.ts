@@ -5,7 +5,17 @@
 
 export { assertConcurrent, checkConcurrent, type Result } from './check.ts';
 export { type DriveOptions, type DriveOutcome, type Driver, driveBySpec } from './drive.ts';
-export type { Calls, Env, Fault, Options, WrapOptions } from './options.ts';
+export type {
+  Calls,
+  DatabaseOptions,
+  Env,
+  Fault,
+  Host,
+  HostFault,
+  HostOptions,
+  Options,
+  WrapOptions,
+} from './options.ts';
 export { blocked } from './oracles/class-object.ts';
 export { client, unique } from './search/programs.ts';
 

@@ -84,3 +84,14 @@ export function errorText(error: unknown): string {
   const { name = 'Error', message } = (error ?? {}) as Partial<Error>;
   return typeof message === 'string' ? `${name}: ${message}` : inspect(error);
 }
+
+/** An error, its causes, and the errors that they aggregate. */
+export function causesOf(error: unknown): readonly unknown[] {
+  const found = new Set([error]);
+  for (const one of found) {
+    const { cause, errors } = Object(one) as Partial<AggregateError>;
+    for (const inner of [cause, ...(Array.isArray(errors) ? errors : [])])
+      if (inner !== undefined) found.add(inner);
+  }
+  return [...found];
+}

@@ -1,4 +1,4 @@
-/** Prints a run as a table, with one column for each client and the source line of each step. */
+/** Prints a run as a table, with one column for each client and host, and the source line of each step. */
 import type { Row } from './run/recording.ts';
 
 /** A longer table shows only its first and last rows. */
@@ -25,18 +25,17 @@ export function table(allRows: readonly Row[]): string {
   const omitted = all.length - headRows - tailRows;
   const ellipsis: Row = { column: undefined, text: () => `... ${omitted} more rows ...` };
   const rows = omitted > 1 ? all.toSpliced(headRows, omitted, ellipsis) : all;
-  const columns = Array.from(
-    { length: Math.max(0, ...rows.map(({ column = 0 }) => column)) + 1 },
-    (_, at) => at,
-  );
+  const used = [...new Set(rows.map(({ column = 0 }) => column))];
+  const length = Math.max(0, ...used.filter((column) => typeof column === 'number')) + 1;
+  const columns = [...Array(length).keys(), ...used.filter((column) => typeof column === 'string')];
   const lines = [
-    [...columns.map((column) => `c${column + 1}`), ''],
+    [...columns.map((column) => (typeof column === 'string' ? column : `c${column + 1}`)), ''],
     ...rows.map((row) => [
       ...columns.map((column) => (row.column === column ? row.text() : '')),
       noteOf(row),
     ]),
   ];
-  const widths = columns.map((column) => Math.max(...lines.map((cells) => cells[column]!.length)));
+  const widths = columns.map((_, at) => Math.max(...lines.map((cells) => cells[at]!.length)));
   return lines
     .map((cells) =>
       cells

@@ -228,6 +228,24 @@ describe.runIf(isWhole).each(['tarball', 'git'])('installed from %s', (way) => {
   });
 });
 
+test.runIf(isWhole).each([
+  ['tarball', 'lockstep/concurrent'],
+  ['light', 'lockstep-concurrent'],
+])('installed as %s, %s simulates hosts, imported and required, and has types', (way, name) => {
+  const folder = join(home, way);
+  const example = readFileSync(join(root, 'examples/services/torn-file.ts'), 'utf8');
+  const text = `import '${name}/setup';
+    import { checkConcurrent } from '${name}';
+    ${example.replace('lockstep/concurrent', name)}
+    checkConcurrent(tornFileTest(false)).then(({ story }) => console.log(story));`;
+  write(folder, { 'torn.mts': text, 'torn.cts': text });
+  const types = ['--typeRoots', join(root, 'node_modules/@types'), '--types', 'node'];
+  const options = ['--strict', '--target', 'es2022', '--module', 'nodenext', ...types];
+  expect(tsc(folder, ...options, 'torn.mts', 'torn.cts')).toBe('');
+  for (const file of ['torn.mjs', 'torn.cjs'])
+    expect(succeed(folder, process.execPath, file)).toMatch(/rename .* torn\..js:\d+.*power loss/s);
+});
+
 describe.runIf(isWhole)('a bundled protocol, copied into an empty project', () => {
   const folder = () => join(home, 'copy');
   const lockstep = (...words: string[]) =>

@@ -4,18 +4,30 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { seededRandom } from '../../harness/tla/modules/host.ts';
+import { derivationSubstitutes, interceptComputations } from './computations.ts';
 import { areTimersReal, type Escape, watchEscapes } from './escapes.ts';
-import { active, interceptGlobals, realProcess } from './globals.ts';
+import { active, interceptGlobals, type Lookup, realProcess } from './globals.ts';
+import { Imports, isLoader } from './imports.ts';
 import { randomSubstitutes } from './seeded-random.ts';
+import { sourceLine, stackFrames, withoutOwn } from './source-line.ts';
 import { VirtualTime } from './virtual-time.ts';
 import { countTurn } from './watchdog.ts';
+
+const importMillisMax = 30_000;
+
+/** A simulated process. */
+export interface Life {
+  readonly isAlive: boolean;
+  readonly onCrash: Set<() => void>;
+}
 
 /** The call on whose behalf code runs. */
 export interface Owner {
   /** 0 for `create`, `always`, `atEnd` and `cleanup`. */
   readonly call: number;
   /** The client's column in the report. */
-  readonly column?: number;
+  readonly column?: number | undefined;
+  readonly process?: Life;
 }
 
 export const noCall: Owner = { call: 0 };
@@ -28,6 +40,11 @@ export interface Listener {
 
 export class Control {
   readonly time = new VirtualTime();
+  /** The substitutes for I/O, once a run has hosts or databases. */
+  lookupIo: Lookup | undefined;
+  readonly imports = new Imports(() => this.owner !== undefined && this.isLoaderRunning());
+  /** The work on the thread pool that the current turn has started. */
+  readonly #computations: Promise<() => void>[] = [];
   readonly #owners = new AsyncLocalStorage<Owner | undefined>();
   readonly #setImmediate = setImmediate;
   readonly #restorers: (() => void)[] = [];
@@ -47,13 +64,19 @@ export class Control {
         'Fake timers are installed, and Lockstep needs its own. Call vi.useRealTimers(), jest.useRealTimers() or mock.timers.reset() first.',
       );
     }
+    const context = {
+      isUnderTest: () => this.owner !== undefined,
+      outside: this.outside.bind(this),
+    };
     this.#restorers.push(
       interceptGlobals(),
+      ...interceptComputations({ ...context, extendTurn: (work) => this.#computations.push(work) }),
       watchEscapes({
-        isUnderTest: () => this.owner !== undefined,
-        outside: (body) => this.outside(body),
+        ...context,
         onEscape: (found) => this.#listener?.onEscape(found),
+        isImport: (frames) => this.imports.claims(withoutOwn(frames)),
       }),
+      () => this.imports.end(),
       this.#catch('unhandledRejection', 'unhandled rejection'),
       this.#catch('uncaughtException', 'uncaught exception'),
     );
@@ -82,22 +105,43 @@ export class Control {
   /** Resolves when all microtasks and `nextTick` callbacks have run, and unhandled rejections have been reported. */
   endOfTurn(): Promise<void> {
     countTurn();
-    return new Promise((resolve) => this.#setImmediate(resolve));
+    return new Promise((resolve) =>
+      this.#setImmediate(() =>
+        resolve(
+          this.imports.isActive || this.#computations.length > 0 ? this.#finishWork() : undefined,
+        ),
+      ),
+    );
   }
 
-  /**
-   * Fires the next timer before the turn ends, or with `jumpMillis` all that are due by then. The callback is called from
-   * the event loop and not from a microtask, so that `nextTick` has its usual priority.
-   */
-  fireTimer(jumpMillis?: number): void {
+  /** Calls `body` before the turn ends, from the event loop and not from a microtask, so that `nextTick` has its usual priority. */
+  inTurn(body: () => void, kindOfError = 'uncaught exception'): void {
     this.#setImmediate(() => {
       try {
-        if (jumpMillis === undefined) this.time.fireNext();
-        else this.time.jump(jumpMillis);
+        body();
       } catch (error) {
-        this.#listener?.onUncaught('error in a timer', error);
+        this.#listener?.onUncaught(kindOfError, error);
       }
     });
+  }
+
+  /** Fires the next timer, or with `jumpMillis` all that are due by then. */
+  fireTimer(jumpMillis?: number): void {
+    const fire = () =>
+      jumpMillis === undefined ? this.time.fireNext() : this.time.jump(jumpMillis);
+    this.inTurn(fire, 'error in a timer');
+  }
+
+  isLoaderRunning(): boolean {
+    return isLoader(withoutOwn(this.outside(stackFrames)));
+  }
+
+  /** The code uses something that belongs to a process which has ended. */
+  reportStale(type: string): void {
+    if (this.owner === undefined || this.owner.process?.isAlive === false) return;
+    const where = sourceLine(this.outside(stackFrames), true);
+    const text = `${type} of an earlier run or of a crashed host is used at ${where}. Create clients and pools in create or in the host's function, not in a module.`;
+    this.#listener?.onEscape({ type, text, isFatal: true });
   }
 
   /** Waits in real time until the condition holds. Returns false after `millisMax`. */
@@ -113,20 +157,44 @@ export class Control {
     return true;
   }
 
+  onRelease(...restorers: readonly (() => void)[]): void {
+    this.#restorers.push(...restorers);
+  }
+
   release(): void {
     for (const restore of this.#restorers.toReversed()) restore();
     active.lookup = undefined;
     this.#owners.disable();
   }
 
+  async #finishWork(): Promise<void> {
+    const deadline = performance.now() + importMillisMax;
+    while (!this.imports.isIdle && performance.now() < deadline) {
+      countTurn();
+      await new Promise((resolve) => setTimeout(resolve, 1));
+    }
+    if (!this.imports.isIdle) {
+      const text =
+        'A dynamic import did not finish. If the module awaits I/O or a timer, import it before the check.';
+      this.#listener?.onEscape({ type: 'import', text, isFatal: true });
+    }
+    this.imports.end();
+    for (const work of this.#computations.splice(0)) (await work)();
+    return this.endOfTurn();
+  }
+
   #substitute(): void {
-    const substitutes = { ...this.time.substitutes(), ...randomSubstitutes(() => this.#random()) };
+    const substitutes = {
+      ...this.time.substitutes(),
+      ...derivationSubstitutes,
+      ...randomSubstitutes(() => this.#random()),
+    };
     active.lookup = (name, args) => {
       // A timer is cleared on the clock that created it, whichever code clears it.
       const isVirtual = name.startsWith('clear')
         ? this.time.isVirtual(args[0])
         : this.owner !== undefined;
-      return isVirtual ? substitutes[name] : undefined;
+      return isVirtual ? (substitutes[name] ?? this.lookupIo?.(name, args)) : undefined;
     };
   }
 

@@ -6,7 +6,7 @@ import { AsyncResource, createHook } from 'node:async_hooks';
 import { Socket as DatagramSocket } from 'node:dgram';
 import { Socket } from 'node:net';
 import { MessagePort } from 'node:worker_threads';
-import { type AnyFunction, realProcess, replace } from './globals.ts';
+import { around, realProcess } from './globals.ts';
 import { sourceLine, stackFrames } from './source-line.ts';
 
 export interface Escape {
@@ -16,6 +16,8 @@ export interface Escape {
   readonly text: string;
   /** Set for a request that calls back exactly once, unlike a connection. */
   readonly requestId?: number;
+  /** Not even `create` may do this. */
+  readonly isFatal?: boolean;
 }
 
 export interface EscapeObserver {
@@ -23,10 +25,20 @@ export interface EscapeObserver {
   /** Calls a function as code that is not under test. */
   outside<T>(body: () => T): T;
   onEscape(found: Escape): void;
+  /** Whether the work with this stack belongs to a dynamic import. */
+  isImport(frames: readonly string[]): boolean;
 }
 
 /** Resources that finish within the current turn, or that start nothing. */
-const harmless = new Set(['PROMISE', 'TickObject', 'Microtask', 'KEYOBJECT']);
+const harmless = new Set([
+  'PROMISE',
+  'TickObject',
+  'Microtask',
+  'KEYOBJECT',
+  'ZLIB',
+  'HTTPINCOMINGMESSAGE',
+  'HTTPCLIENTREQUEST',
+]);
 
 /** Synchronous functions of crypto, zlib and child_process create resources too. Their names contain `Sync`. */
 function isSynchronous(frames: readonly string[]): boolean {
@@ -42,22 +54,33 @@ function isSynchronous(frames: readonly string[]): boolean {
 function describe(type: string, frames: readonly string[]): string {
   const where = sourceLine(frames, true) ?? 'an unknown line';
   if (type !== 'Timeout' && type !== 'Immediate')
-    return `Real I/O is not under control: ${type} at ${where}. Pass it through env.wrap, with { real: true } for a real client.`;
+    return `Real I/O is not under control: ${type} at ${where}. Use env.host or env.database and open connections in create, or pass it through env.wrap with { real: true }.`;
   return (
     `A real timer is not under control: ${type} at ${where}. If that module saves the timer function when it is imported, ` +
     "import 'lockstep/concurrent/setup' before it."
   );
 }
 
+function parentChannel(): readonly object[] {
+  return Object.getOwnPropertySymbols(realProcess)
+    .filter(({ description }) => description === 'kChannelHandle')
+    .flatMap((key) => Reflect.get(realProcess, key) ?? []);
+}
+
 /** Starts watching, and returns a function that stops. */
-export function watchEscapes({ isUnderTest, outside, onEscape }: EscapeObserver): () => void {
+export function watchEscapes({
+  isUnderTest,
+  outside,
+  onEscape,
+  isImport,
+}: EscapeObserver): () => void {
   const timers: NodeJS.Timeout[] = [];
   const hook = createHook({
     init(id, type, _, resource) {
       if (type === 'PROMISE' || harmless.has(type)) return;
       if (resource instanceof AsyncResource || !isUnderTest()) return;
       const frames = outside(stackFrames);
-      if (isSynchronous(frames)) return;
+      if (isSynchronous(frames) || isImport(frames)) return;
       if (type === 'Timeout') timers.push(resource as NodeJS.Timeout);
       // An unreferenced timer, such as the idle timer of a socket, belongs to a connection.
       const isRequest =
@@ -65,16 +88,11 @@ export function watchEscapes({ isUnderTest, outside, onEscape }: EscapeObserver)
       onEscape({ type, text: describe(type, frames), ...(isRequest ? { requestId: id } : {}) });
     },
   }).enable();
-  const around = (owner: object, key: string, call: (original: () => unknown) => unknown) => {
-    const real: AnyFunction = Reflect.get(owner, key);
-    return replace(owner, key, function (this: unknown, ...args: unknown[]) {
-      return call(() => real.apply(this, args));
-    });
-  };
   // A write to a connection that is already open creates no resource.
   const watch = (owner: object, key: string, type: string) =>
     around(owner, key, (original) => {
-      if (isUnderTest()) onEscape({ type, text: describe(type, outside(stackFrames)) });
+      const frames = isUnderTest() ? outside(stackFrames) : undefined;
+      if (frames && !isImport(frames)) onEscape({ type, text: describe(type, frames) });
       return original();
     });
   // Logging is I/O too, but nothing waits for it. Test runners forward it with timers and messages.
@@ -87,6 +105,15 @@ export function watchEscapes({ isUnderTest, outside, onEscape }: EscapeObserver)
     watch(Socket.prototype, 'write', 'a write to a socket'),
     watch(DatagramSocket.prototype, 'send', 'a datagram'),
     watch(MessagePort.prototype, 'postMessage', 'a message to a thread'),
+    // Vitest asks its parent process for modules, through a `process.send` that it has saved.
+    ...parentChannel().flatMap((channel) =>
+      ['writeBuffer', 'writeUtf8String'].map((key) =>
+        around(channel, key, (original) => {
+          if (isUnderTest()) isImport(outside(stackFrames));
+          return original();
+        }),
+      ),
+    ),
   ];
   return () => {
     hook.disable();

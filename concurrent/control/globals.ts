@@ -1,8 +1,11 @@
 /**
- * Intercepts the sources of time and randomness. An interceptor uses a substitute only for the code under test. All other
+ * Intercepts the sources of time, randomness and I/O. An interceptor uses a substitute only for the code under test. All other
  * code, such as the test runner and real database clients, keeps the real function.
  */
 import crypto from 'node:crypto';
+import dgram from 'node:dgram';
+import dns from 'node:dns';
+import fs from 'node:fs';
 import timers from 'node:timers';
 import timerPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -27,6 +30,18 @@ const timerNames = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
   `clear${kind}`,
 ]);
 
+export const derivations: readonly string[] = ['pbkdf2', 'scrypt', 'hkdf'];
+
+/** The names of an object's own functions, without its classes. */
+export function methodsOf(owner: object): readonly string[] {
+  return Object.getOwnPropertyNames(owner).filter(
+    (key) => /^(?!constructor)[a-z]/.test(key) && typeof Reflect.get(owner, key) === 'function',
+  );
+}
+
+const queriesOf = (owner: object): readonly string[] =>
+  methodsOf(owner).filter((key) => /^(lookup|resolve|reverse)/.test(key));
+
 /** The intercepted functions: their owner, the prefix of their names in a `Lookup`, and their keys. */
 function sources(): readonly (readonly [owner: object, prefix: string, keys: readonly string[]])[] {
   return [
@@ -43,11 +58,23 @@ function sources(): readonly (readonly [owner: object, prefix: string, keys: rea
     [Math, 'Math.', ['random']],
     [crypto, 'crypto.', ['randomUUID', 'randomBytes', 'randomInt', 'randomFillSync']],
     [crypto.webcrypto, 'crypto.', ['randomUUID', 'getRandomValues']],
+    [crypto, 'crypto.', derivations],
+    [globalThis, '', 'fetch' in globalThis ? ['fetch'] : []],
+    [dgram, 'dgram.', ['createSocket']],
+    ...[dns, dns.Resolver.prototype].map((one) => [one, 'dns.', queriesOf(one)] as const),
+    ...[dns.promises, dns.promises.Resolver.prototype].map(
+      (one) => [one, 'dns.promises.', queriesOf(one)] as const,
+    ),
+    [fs.realpath, 'fs.realpath.', ['native']],
+    [fs.realpathSync, 'fs.realpathSync.', ['native']],
+    // Streams call the other functions.
+    [fs, 'fs.', methodsOf(fs).filter((key) => !/^(create|unwatch|graceful)/.test(key))],
+    [fs.promises, 'fs.promises.', methodsOf(fs.promises)],
   ];
 }
 
 /** Replaces a property, and returns a function that restores it. */
-export function replace(owner: object, key: string, value: unknown): () => void {
+function replace(owner: object, key: string, value: unknown): () => void {
   const before = Object.getOwnPropertyDescriptor(owner, key);
   const enumerable = before?.enumerable ?? false;
   Object.defineProperty(owner, key, { value, enumerable, writable: true, configurable: true });
@@ -57,11 +84,32 @@ export function replace(owner: object, key: string, value: unknown): () => void 
   };
 }
 
+/** Wraps a method, and returns a function that restores it. */
+export function around<Self>(
+  owner: object,
+  key: string,
+  call: (original: () => unknown, self: Self, args: unknown[]) => unknown,
+): () => void {
+  const real: AnyFunction = Reflect.get(owner, key);
+  return replace(owner, key, function (this: Self, ...args: unknown[]) {
+    return call(() => real.apply(this, args), this, args);
+  });
+}
+
 function interceptor(name: string, real: AnyFunction): AnyFunction {
   function intercepted(this: unknown, ...args: unknown[]): unknown {
     return (active.lookup?.(name, args) ?? real).apply(this, args);
   }
   Object.assign(intercepted, real);
+  // Symbols tell `promisify` the names of a callback's results.
+  for (const key of Object.getOwnPropertySymbols(real))
+    Reflect.set(intercepted, key, Reflect.get(real, key));
+  if (name === 'fs.exists')
+    Reflect.set(
+      intercepted,
+      promisify.custom,
+      (path: unknown) => new Promise((resolve) => intercepted(path, resolve)),
+    );
   // `promisify(setTimeout)` returns this property.
   const promised = timerNames.includes(name) ? Reflect.get(real, promisify.custom) : undefined;
   if (promised !== undefined)

@@ -26,6 +26,31 @@ function ownPath(): string {
 
 let own: string | undefined;
 
+export function withoutOwn(frames: readonly string[]): readonly string[] {
+  own ??= ownPath();
+  return frames.filter((frame) => {
+    const { path = '' } = locationOf(frame) ?? {};
+    return !path.startsWith(own!) && !/\/@sinonjs\/|\/concurrent-setup\.cjs$/.test(path);
+  });
+}
+
+function placesOf(
+  frames: readonly string[],
+): readonly { inPackage: string | undefined; text: string }[] {
+  return withoutOwn(frames).flatMap((frame) => {
+    const { path = '', line } = locationOf(frame) ?? {};
+    if (!path.includes('/') || path.startsWith('node:')) return [];
+    const inPackage = /.*\/node_modules\/(.*)/.exec(path)?.[1];
+    return [{ inPackage, text: `${inPackage ?? path.slice(path.lastIndexOf('/') + 1)}:${line}` }];
+  });
+}
+
+/** The innermost line of the project that is running, and not only awaiting the running code. */
+export function projectLine(frames: readonly string[]): string | undefined {
+  const running = frames.filter((frame) => !/^\s*at async |node_modules|[( ]node:/.test(frame));
+  return placesOf(running)[0]?.text;
+}
+
 /**
  * The innermost frame that is neither Lockstep's nor Node's: `cache.ts:18`, or `p-limit/index.js:31` in a package. With
  * `withCaller`, a frame in a package is followed by the project's own line that called the package.
@@ -34,16 +59,7 @@ export function sourceLine(
   frames: readonly string[] = stackFrames(),
   withCaller = false,
 ): string | undefined {
-  own ??= ownPath();
-  const places = frames.flatMap((frame) => {
-    const { path = '', line } = locationOf(frame) ?? {};
-    const isForeign =
-      !path.includes('/') || path.startsWith('node:') || path.includes('/@sinonjs/');
-    if (isForeign || path.startsWith(own as string) || path.endsWith('/concurrent-setup.cjs'))
-      return [];
-    const inPackage = /.*\/node_modules\/(.*)/.exec(path)?.[1];
-    return [{ inPackage, text: `${inPackage ?? path.slice(path.lastIndexOf('/') + 1)}:${line}` }];
-  });
+  const places = placesOf(frames);
   const [first] = places;
   const caller = withCaller ? places.find(({ inPackage }) => inPackage === undefined) : first;
   return caller === undefined || caller === first

@@ -121,7 +121,10 @@ function checkWaiting(recording: Recording, object: AnyObject | undefined): Find
       : ` ${object.name} would answer${calls.length > 1 ? ' at least one' : ''}.`;
   return violation(
     'hang',
-    `Hang: ${calls.join(' and ')} never ${calls.length > 1 ? 'return' : 'returns'}.${reason}`,
+    [
+      `Hang: ${calls.join(' and ')} never ${calls.length > 1 ? 'return' : 'returns'}.${reason}`,
+      ...recording.waits,
+    ].join('\n'),
   );
 }
 

@@ -13,11 +13,18 @@ function traceJson(_: string, value: unknown): unknown {
   return typeof value === 'bigint' ? { '#bigint': String(value) } : value;
 }
 
-export function createEnv({ control, recording }: RunParts, test: Test, requests: Requests): Env {
+export function createEnv(
+  { control, recording }: RunParts,
+  test: Test,
+  requests: Requests,
+  services: () => Pick<Env, 'host' | 'database'>,
+): Env {
   const note = (text: () => string) =>
     recording.add(control.owner?.column, text, recording.isDetailed ? sourceLine() : undefined);
   return {
     wrap: (name, target, options) => requests.wrap(name, target, options),
+    host: (name, main, options) => services().host(name, main, options),
+    database: (url, options) => services().database(url, options),
     work(name = 'work', caller) {
       const number = /^c([1-9]\d?)$/.exec(caller ?? '')?.[1];
       return requests.work(name, number === undefined ? undefined : Number(number) - 1);
@@ -31,7 +38,7 @@ export function createEnv({ control, recording }: RunParts, test: Test, requests
       note(() => `  FAILED: ${message}`);
       // Shrinking changes the numbers in a message.
       recording.fail(
-        violation(`assert ${message.replace(/\d+/g, '')}`, `Assertion failed: ${message}`),
+        violation(`assert ${message.replace(/\d+(,\d+)*/g, '')}`, `Assertion failed: ${message}`),
       );
     },
     step(action, ...args) {

@@ -9,6 +9,8 @@ import { type Finding, unknown } from '../finding.ts';
 export interface RealRequest {
   readonly response: Promise<unknown>;
   readonly isBlocked: (() => Promise<boolean>) | undefined;
+  /** What to do if there is no answer. */
+  readonly advice?: string;
   describe(): string;
   /** Called at a point that the schedule determines, not when the response happens to arrive. */
   deliver(hasFailed: boolean, value: unknown): void;
@@ -59,7 +61,10 @@ export class RealRequests {
     while (!(await this.#control.waitUntil(() => this.#open().length === 0, askAfterMillis))) {
       if (await this.#areBlocked(deadline)) break;
       if (performance.now() < deadline) continue;
-      return this.#giveUp('If it waits for a lock, give env.wrap the option isBlocked.');
+      return this.#giveUp(
+        this.#open()[0]?.request.advice ??
+          'If it waits for a lock, give env.wrap the option isBlocked.',
+      );
     }
     const entries = this.#entries;
     this.#entries = this.#open();

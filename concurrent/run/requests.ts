@@ -5,6 +5,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { isDeepStrictEqual } from 'node:util';
 import { checkWrapOptions } from '../check-options.ts';
+import type { AsyncLines } from '../control/async-lines.ts';
 import { type Control, noCall, type Owner } from '../control/control.ts';
 import type { AnyFunction } from '../control/globals.ts';
 import { sourceLine } from '../control/source-line.ts';
@@ -23,6 +24,8 @@ export interface RunParts {
   readonly recording: Recording;
   readonly scheduler: Scheduler;
   readonly real: RealRequests;
+  /** Only in the run for the report. */
+  readonly lines: AsyncLines | undefined;
 }
 
 interface Request {
@@ -54,6 +57,8 @@ export class Requests {
   readonly injected = new Set<unknown>();
   /** The calls with a request that had a fault. */
   readonly faultedCalls = new Set<number>();
+  /** Whether a fault of a host or a database explains an error. */
+  isExplained: ((error: unknown) => boolean) | undefined;
   /** The requests with a `missing` member that have not taken effect. */
   suspects = 0;
   readonly #parts: RunParts;
@@ -111,7 +116,8 @@ export class Requests {
     const where = this.#where();
     recording.add(column ?? owner.column, () => `  ${name} begins`, where);
     return new Promise((resolve) => {
-      scheduler.offer('answer', `a${this.#nextId(owner)}`, () => {
+      scheduler.offer('answer', `a${this.nextId(owner)}`, () => {
+        if (owner.process?.isAlive === false) return;
         recording.add(column ?? owner.column, () => `  ${name} ends`, where);
         resolve();
       });
@@ -122,7 +128,7 @@ export class Requests {
     return this.#parts.recording.isDetailed ? sourceLine() : undefined;
   }
 
-  #nextId({ call }: Owner): string {
+  nextId({ call }: Owner): string {
     const count = (this.#counts.get(call) ?? 0) + 1;
     this.#counts.set(call, count);
     this.#total++;
@@ -144,8 +150,12 @@ export class Requests {
     options: WrapOptions,
   ): Promise<unknown> {
     const owner = this.#owner(name);
-    const [id, where] = [this.#nextId(owner), this.#where()];
-    const context = new AsyncResource('WrappedRequest');
+    const [id, where] = [this.nextId(owner), this.#where()];
+    // The target is not part of the caller's host, and survives its crash.
+    const context = this.#parts.control.enter(
+      { call: owner.call, column: owner.column },
+      () => new AsyncResource('WrappedRequest'),
+    );
     // A real client serialises its arguments at once, so the caller may reuse an array before the effect.
     const sent = args.map((arg) => (this.#isHandle(arg) ? arg : copy(arg)));
     let request!: Request;
@@ -285,6 +295,7 @@ export class Requests {
   #answer(request: Request, hasFailed: boolean, value: unknown, isMergeable = true): void {
     if (isObject(value)) this.#returned.add(value);
     const fire = () => {
+      if (request.owner.process?.isAlive === false) return;
       const verb = hasFailed ? 'throws' : 'answers';
       this.#note(
         request,

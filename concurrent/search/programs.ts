@@ -31,16 +31,23 @@ export function among<T>(random: () => number, list: readonly T[]): T {
 export function signaturesOf({
   calls = {},
   scenario = [],
+  finalCalls = [],
 }: Test): readonly { type: string; names: readonly string[] }[] {
   return [
     ...Object.entries(calls).map(([type, args]) => ({ type, names: Object.keys(args) })),
-    ...scenario.flat().map(({ type, ...args }) => ({ type, names: Object.keys(args) })),
+    ...[...scenario.flat(), ...finalCalls].map(({ type, ...args }) => ({
+      type,
+      names: Object.keys(args),
+    })),
   ];
 }
 
 /** The origin of an argument is its client and its position. */
-export function scenarioProgram({ scenario = [], seed = 1 }: Test): Program {
-  let id = 0;
+export function scenarioProgram(
+  { scenario = [], seed = 1 }: Pick<Test, 'scenario' | 'seed'>,
+  lastId = 0,
+): Program {
+  let id = lastId;
   const marked = (value: unknown) =>
     value === unique ? placeholders.unique : value === client ? placeholders.client : value;
   const clients = scenario.map((calls, column) =>

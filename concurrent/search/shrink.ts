@@ -5,7 +5,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { seededRandom } from '../../harness/tla/modules/host.ts';
 import type { Test } from '../options.ts';
-import type { Call, Chooser, Program, Step } from '../run/events.ts';
+import { type Call, type Chooser, isFault, type Program, type Step } from '../run/events.ts';
+import type { Recording } from '../run/recording.ts';
 import { planChooser, randomChooser } from './choosers.ts';
 import { simplerValues } from './programs.ts';
 import { isJson } from './token.ts';
@@ -23,18 +24,19 @@ interface Candidate {
   readonly isSimpler?: boolean;
 }
 
-const isTimer = ({ label }: Step): boolean => label.startsWith('t');
+/** A timer, a fault of a host, or a recovery. */
+const isOfNoCall = ({ label }: Step): boolean => /^[tfr]/.test(label);
 
-/** The id of the call that a step belongs to, or NaN for a timer. */
+/** The id of the call that a step belongs to, or NaN. */
 const callOf = (step: Step): number =>
-  isTimer(step) ? Number.NaN : Number.parseInt(step.label.slice(1), 10);
+  isOfNoCall(step) ? Number.NaN : Number.parseInt(step.label.slice(1), 10);
 
 /** Calls, faults, shared turns, clients, steps, and switches between calls, in order of importance. */
 function sizeOf({ program, recording: { steps } }: Trial): readonly number[] {
   const count = (counts: (step: Step, at: number) => boolean) => steps.filter(counts).length;
   return [
     program.clients.flat().length,
-    count(({ fault }) => fault !== undefined),
+    count(isFault),
     count(({ gap }) => gap !== undefined),
     program.clients.length,
     steps.length,
@@ -55,7 +57,7 @@ export async function shrink(test: Test, first: Trial, attempt: Attempt): Promis
       if (program.clients.flat().length === 0) continue;
       if (runs++ >= runsMax || steps >= stepsMax) return best;
       const trial = await attempt(program, chooser);
-      steps += trial.recording.steps.length;
+      steps += trial.recording.steps.length * trial.recording.stepCost;
       const { verdict, kind, origin } = trial.finding ?? {};
       if (verdict !== 'violation' || kind !== first.finding?.kind) continue;
       if (origin !== first.finding?.origin) continue;
@@ -70,16 +72,11 @@ export async function shrink(test: Test, first: Trial, attempt: Attempt): Promis
 function* candidates(test: Test, { program, recording }: Trial): Generator<Candidate> {
   const plan = planOf(recording);
   const ids = program.clients.flat().map(({ id }) => id);
-  const without = (...removed: readonly number[]): Program => {
-    const clients = program.clients.map((calls) => calls.filter(({ id }) => !removed.includes(id)));
-    return {
-      ...program,
-      clients: clients.filter(({ length }) => length > 0 || test.scenario !== undefined),
-    };
-  };
+  const without = (...removed: readonly number[]): Program => withoutCalls(test, program, removed);
   for (const id of ids) yield { program: without(id), chooser: planChooser(plan) };
   for (const a of ids)
     for (const b of ids) if (a < b) yield { program: without(a, b), chooser: planChooser(plan) };
+  if (recording.stepCost > 1) yield* smallerRuns(test, program, recording);
   for (const simpler of simplerPlans(plan)) yield { program, chooser: planChooser(simpler) };
   if (test.scenario === undefined)
     for (const merged of fewerClients(program, recording.steps))
@@ -91,18 +88,52 @@ function* candidates(test: Test, { program, recording }: Trial): Generator<Candi
   const wholeTurns = {
     ...test,
     microtasks: false,
-    faultsMax: plan.filter(({ fault }) => fault).length,
+    faultsMax: plan.filter(isFault).length,
   };
   const hasGaps = plan.some(({ gap }) => gap !== undefined);
   for (let round = 0; round < reschedules; round++) {
     for (const id of ids)
       yield {
         program: without(id),
-        chooser: randomChooser(random, { ...wholeTurns, microtasks: hasGaps }),
+        chooser: randomChooser(random, { ...wholeTurns, microtasks: hasGaps }, 0, plan.length),
       };
     for (let more = hasGaps ? 4 : 1; more > 0; more--)
-      yield { program, chooser: randomChooser(random, wholeTurns) };
+      yield { program, chooser: randomChooser(random, wholeTurns, 0, plan.length) };
   }
+}
+
+/**
+ * Calls share connections, so the removal of one renumbers the packets of the others, and the plan no longer fits. A new
+ * search among fewer calls gets further. Faults and outages go first, since their steps are most of a long run.
+ */
+function* smallerRuns(test: Test, program: Program, recording: Recording): Generator<Candidate> {
+  const plan = planOf(recording);
+  yield { program, chooser: planChooser(plan.filter(({ label }) => !label.startsWith('t'))) };
+  for (const [at, { label }] of plan.entries()) {
+    if (!label.startsWith('f')) continue;
+    const recovery = { label: `r${Number.parseInt(label.slice(1), 10)}` };
+    yield { program, chooser: planChooser(plan.toSpliced(at, 1)) };
+    yield { program, chooser: planChooser(plan.toSpliced(at + 1, 0, recovery)) };
+  }
+  const random = seededRandom(recording.steps.length);
+  const calls = program.clients.flat();
+  const options = { ...test, microtasks: false, faultsMax: plan.filter(isFault).length };
+  for (let round = 0; round < 10 * (calls.length - 1); round++) {
+    const removed = calls.filter(() => random() < 0.4).map(({ id }) => id);
+    const length = recording.steps.length * (1 - removed.length / calls.length);
+    yield {
+      program: withoutCalls(test, program, removed),
+      chooser: randomChooser(random, options, 0, length),
+    };
+  }
+}
+
+function withoutCalls({ scenario }: Test, program: Program, removed: readonly number[]): Program {
+  const clients = program.clients.map((calls) => calls.filter(({ id }) => !removed.includes(id)));
+  return {
+    ...program,
+    clients: clients.filter(({ length }) => length > 0 || scenario !== undefined),
+  };
 }
 
 function* simplerPlans(plan: readonly Step[]): Generator<readonly Step[]> {
@@ -112,7 +143,7 @@ function* simplerPlans(plan: readonly Step[]): Generator<readonly Step[]> {
   for (const [at, step] of plan.entries()) {
     if (step.fault !== undefined) yield plan.with(at, { ...step, fault: undefined });
     if (step.gap !== undefined) yield plan.with(at, { ...step, gap: undefined });
-    if (isTimer(step)) yield plan.toSpliced(at, 1);
+    if (isOfNoCall(step)) yield plan.toSpliced(at, 1);
     // Bring two steps of one call together, by moving either of them.
     const before = plan.findLastIndex(
       (other, index) => index < at && callOf(other) === callOf(step),

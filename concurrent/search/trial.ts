@@ -1,5 +1,6 @@
-/** A run together with its verdict. */
-import type { Finding } from '../finding.ts';
+/** A run together with its verdict, and whether two runs are the same. */
+import { contentKey } from '../../harness/consistency/plain.ts';
+import { type Finding, unknown } from '../finding.ts';
 import type { Chooser, Program, Step } from '../run/events.ts';
 import type { Recording } from '../run/recording.ts';
 
@@ -15,4 +16,34 @@ export type Attempt = (program: Program, chooser: Chooser, isDetailed?: boolean)
 /** The steps that repeat a run. */
 export function planOf({ steps, decisive }: Recording): readonly Step[] {
   return steps.slice(0, decisive);
+}
+
+/** Everything that two runs of the same calls and plan must agree on. */
+export function fingerprint({ recording: { steps, history }, finding }: Trial): string {
+  return contentKey([
+    finding?.kind,
+    steps,
+    history.map(({ outcome, output }) => [outcome, output]),
+  ]);
+}
+
+export const leakQuestion = 'Is state kept outside of create, such as in a module or on a server?';
+export const notRepeatable = unknown(
+  'not repeatable',
+  `The same calls and schedule gave a different run. ${leakQuestion}`,
+);
+
+/** `notRepeatable`, with the first rows that differ. */
+export function differenceOf(one: Trial, other: Trial): Finding {
+  if (other.finding?.verdict === 'unknown' && other.recording.isOverruled) return other.finding;
+  const [first = [], second = []] = [one, other].map(({ recording }) => [
+    ...recording.rows.map((row) => row.text().trim()),
+    'the end',
+  ]);
+  const at = first.findIndex((text, index) => text !== second[index]);
+  if (at < 0) return notRepeatable;
+  return unknown(
+    notRepeatable.kind,
+    `${notRepeatable.explain()}\nThe first difference:\n  ${first[at]}\n  ${second[at]}`,
+  );
 }

@@ -1,11 +1,11 @@
 /** Time, randomness and asynchronous context are under control, and whatever is not gives `unknown` with its line. */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
-import { pbkdf2, pbkdf2Sync, randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { generatePrime, pbkdf2, pbkdf2Sync, randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { readFile, stat } from 'node:fs/promises';
 import { scheduler, setInterval as ticks, setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { gzipSync } from 'node:zlib';
+import { gunzip, gzip, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { type Env, unique } from '../../concurrent/concurrent.ts';
@@ -47,9 +47,7 @@ describe('what escapes control gives unknown', () => {
   });
 
   test('work on the thread pool', async () => {
-    expect(await run(() => pbkdf2('a', 'b', 1, 8, 'sha256', () => {}))).toMatch(
-      at('PBKDF2REQUEST'),
-    );
+    expect(await run(() => generatePrime(8, () => {}))).toMatch(at('RANDOMPRIMEREQUEST'));
   });
 
   test('a timer function that was saved at import', async () => {
@@ -104,6 +102,37 @@ describe('what escapes control gives unknown', () => {
     });
     expect(result).toBe('[ok]');
   });
+});
+
+test.each<[string, () => Promise<unknown>, unknown]>([
+  [
+    'Web Crypto',
+    async () => (await crypto.subtle.digest('SHA-256', new Uint8Array(1))).byteLength,
+    32,
+  ],
+  [
+    'an error of Web Crypto',
+    () => crypto.subtle.digest('none', new Uint8Array(1)).catch(({ name }) => name),
+    'NotSupportedError',
+  ],
+  [
+    'pbkdf2',
+    () => promisify(pbkdf2)('a', 'b', 1, 8, 'sha256'),
+    pbkdf2Sync('a', 'b', 1, 8, 'sha256'),
+  ],
+  [
+    'zlib',
+    async () => (await promisify(gunzip)(await promisify(gzip)(Buffer.alloc(40_000)))).length,
+    40_000,
+  ],
+  ['an error of zlib', () => promisify(gunzip)('text').catch(({ code }) => code), 'Z_DATA_ERROR'],
+  [
+    'a dynamic import',
+    async () => typeof (await import(`${new URL('support.ts', thisFile)}?again`)).sleep,
+    'function',
+  ],
+])('%s is deterministic work', async (_, work, result) => {
+  expect(await run(async () => expect(await work()).toEqual(result))).toBe('[ok]');
 });
 
 describe('state outside of create gives unknown', () => {
@@ -192,6 +221,17 @@ describe('time is virtual', () => {
       await sleep(5);
       env.assert(order.join() === 'tick,promise', order.join());
     });
+    expect(result).toBe('[ok]');
+  });
+
+  test('immediates keep their order', async () => {
+    const numbers = [...Array(25).keys()];
+    const result = await run(async () => {
+      const order: number[] = [];
+      for (const number of numbers) setImmediate(() => order.push(number));
+      await sleep(5);
+      expect(order).toEqual(numbers);
+    }, 3);
     expect(result).toBe('[ok]');
   });
 

@@ -27,6 +27,7 @@ test('the entry does not import the TLA+ engine statically', () => {
     external: ['./tla.ts'],
     packages: 'external',
     platform: 'node',
+    format: 'esm',
     bundle: true,
     write: false,
     metafile: true,

@@ -1,8 +1,10 @@
 /** What the tests of `lockstep/concurrent` share. */
 import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
+import { expect } from 'vitest';
 import {
   checkConcurrent,
+  type Env,
   kv,
   type Options,
   type Result,
@@ -28,4 +30,27 @@ export function sleep(millis: number): Promise<void> {
 /** The verdict and the report as one text, so that a failing test shows both. */
 export function summary({ verdict, story }: Result): string {
   return story === undefined ? `[${verdict}]` : `[${verdict}] ${story}`;
+}
+
+/** Runs `body` as the `create` of a few runs. It has the default schedule, and whatever it throws fails the test. */
+export async function simulate(body: (env: Env) => Promise<unknown>): Promise<string> {
+  const create = (env: Env) => body(env).then(() => ({ act: () => env.work() }));
+  const { verdict, story } = await check({ create, calls: { act: {} }, runs: 1 });
+  return verdict === 'ok' || verdict === 'vacuous' ? '[ok]' : `[${verdict}] ${story}`;
+}
+
+/** The bug is found, has a short report and replays, and the fix passes. Returns the report. */
+export async function expectBugAndFix<T>(
+  example: (isFixed: boolean) => Options<T>,
+  report: RegExp,
+): Promise<string> {
+  const result = await checkConcurrent(example(false));
+  expect(summary(result)).toMatch(report);
+  expect(result.verdict).toBe('violation');
+  expect(result.rows).toBeLessThanOrEqual(25);
+  expect((await checkConcurrent({ ...example(false), replay: result.token! })).kind).toBe(
+    result.kind,
+  );
+  expect(summary(await checkConcurrent({ ...example(true), runs: result.runs + 20 }))).toBe('[ok]');
+  return result.story!;
 }

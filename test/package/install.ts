@@ -36,7 +36,7 @@ export function succeed(cwd: string, file: string, ...words: readonly string[]):
   return stdout;
 }
 
-/** A folder with the folders `tarball` and `git`, in each of which the package was installed that way. */
+/** A folder with the folders `tarball` and `git`, in each of which the package was installed that way, and `light` with `lockstep-concurrent`. */
 export function installBothWays(): string {
   const home = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
   const source = join(home, 'source');
@@ -49,10 +49,11 @@ export function installBothWays(): string {
   // Only now: git would take the link for a file.
   symlinkSync(join(root, 'node_modules'), join(source, 'node_modules'));
   succeed(source, 'npm', 'run', 'build');
-  succeed(source, 'npm', 'pack', '--pack-destination', home);
+  succeed(source, 'npm', 'pack', '.', './out/lockstep-concurrent', '--pack-destination', home);
   const { version } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
   const from = {
     tarball: join(home, `lockstep-${version}.tgz`),
+    light: join(home, `lockstep-concurrent-${version}.tgz`),
     git: `git+file://${source}`,
   };
   for (const [way, address] of Object.entries(from)) {

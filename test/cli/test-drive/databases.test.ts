@@ -1,17 +1,14 @@
 /** The examples give the verdicts that docs/systems.md lists, on real servers. A test is skipped if its server is missing. */
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { isInstalled } from '../../../scripts/dev/bench/databases.ts';
 import { root } from '../../../scripts/repository.ts';
 import { isWhole } from '../../effort.ts';
 import { type Driven, driver, leftoversOf } from './drive.ts';
 
 const { drive } = driver();
 
-function has(program: string): boolean {
-  const look = `command -v ${program} || ls /usr/lib/postgresql/*/bin/${program}`;
-  return isWhole && process.platform === 'linux' && spawnSync('sh', ['-c', look]).status === 0;
-}
+const has = (program: string): boolean => isWhole && isInstalled(program);
 
 /** A run that should show a violation is repeated until it does. Any other is repeated only while it is vacuous. */
 async function expectVerdict(

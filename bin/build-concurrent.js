@@ -1,0 +1,107 @@
+/**
+ * Builds `lockstep/concurrent` as CommonJS, because Jest's `require` cannot load an ES module, and the package
+ * `lockstep-concurrent`, which is that entry alone. Both need the compiled files in dist/.
+ */
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { build } from 'esbuild';
+
+/** `loadTla` is the body of the function that loads the TLA+ engine, which is never bundled. */
+function bundle(root, loadTla, options) {
+  const contents = `
+    import { realProcess } from '../control/globals.ts';
+    export async function loadTla() { ${loadTla} }`;
+  const setup = ({ onLoad }) => onLoad({ filter: /load-tla\.ts$/ }, () => ({ contents }));
+  return build({
+    absWorkingDir: root,
+    entryPoints: {
+      concurrent: 'concurrent/concurrent.ts',
+      'concurrent-setup': 'concurrent/setup.ts',
+    },
+    outExtension: { '.js': '.cjs' },
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+    define: { 'import.meta.url': '__filename' },
+    plugins: [{ name: 'load-tla', setup }],
+    ...options,
+  });
+}
+
+/** Node's own `require` can load the engine, although it is an ES module. */
+export function buildCommonJs(root) {
+  const loadTla = `return realProcess.getBuiltinModule('node:module').createRequire(__filename)('./concurrent/oracles/tla.js');`;
+  return bundle(root, loadTla, { outdir: 'dist', packages: 'external' });
+}
+
+/** memfs is bundled, because it installs 14 MB of which the entry needs a fortieth. */
+export async function buildLightPackage(root) {
+  const outdir = join(root, 'out/lockstep-concurrent');
+  const external = ['@sinonjs/fake-timers', 'fast-check'];
+  const loadTla = `throw new TypeError('A TLA+ specification needs the package lockstep, which has the engine');`;
+  rmSync(outdir, { recursive: true, force: true });
+  const { metafile } = await bundle(root, loadTla, { outdir, external, metafile: true });
+  copyTypes(join(root, 'dist'), outdir);
+  const read = (path) => readFileSync(join(root, path), 'utf8');
+  const full = JSON.parse(read('package.json'));
+  const shared = [
+    'version',
+    'license',
+    'type',
+    'engines',
+    'peerDependencies',
+    'peerDependenciesMeta',
+  ];
+  const manifest = {
+    name: 'lockstep-concurrent',
+    description: 'Finds races and crash bugs in unchanged async code and Node services',
+    ...pick(full, shared),
+    exports: {
+      '.': {
+        types: { require: './concurrent.d.cts', default: './concurrent/concurrent.d.ts' },
+        default: './concurrent.cjs',
+      },
+      './setup': './concurrent-setup.cjs',
+      './package.json': './package.json',
+    },
+    dependencies: pick(full.dependencies, external),
+  };
+  const renamed = (path) => read(path).replaceAll('lockstep/concurrent', manifest.name);
+  const files = {
+    'package.json': `${JSON.stringify(manifest, undefined, 2)}\n`,
+    'concurrent.cjs': renamed('out/lockstep-concurrent/concurrent.cjs'),
+    'concurrent.md': renamed('docs/concurrent.md'),
+    'README.md': renamed('docs/services.md'),
+    LICENSE: [read('LICENSE'), ...licences(root, Object.keys(metafile.inputs))].join('\n\n'),
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(outdir, name), text);
+}
+
+function pick(object, keys) {
+  return Object.fromEntries(keys.map((key) => [key, object[key]]));
+}
+
+/** Copies the entry's declarations, and those that they import. */
+function copyTypes(from, to) {
+  const paths = new Set(['concurrent.d.cts']);
+  for (const path of paths) {
+    cpSync(join(from, path), join(to, path));
+    const text = readFileSync(join(from, path), 'utf8');
+    for (const [, name] of text.matchAll(/(?:from |import\()['"](\.[^'"]*)\.[jt]s['"]/g))
+      paths.add(join(dirname(path), `${name}.d.ts`));
+  }
+}
+
+function licences(root, inputs) {
+  const folders = inputs.flatMap((path) => path.match(/.*node_modules\/(?:@[^/]+\/)?[^/]+/) ?? []);
+  return [...new Set(folders)].map((folder) => {
+    const read = (name) => readFileSync(join(root, folder, name), 'utf8');
+    const { name, version, license } = JSON.parse(read('package.json'));
+    const texts = readdirSync(join(root, folder)).filter((file) =>
+      /^(licen[cs]e|notice)/i.test(file),
+    );
+    return [`concurrent.cjs includes ${name} ${version} (${license}).`, ...texts.map(read)].join(
+      '\n\n',
+    );
+  });
+}

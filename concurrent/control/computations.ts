@@ -1,0 +1,82 @@
+/**
+ * Cryptography and compression. Node runs them on its thread pool, but their results do not depend on timing. Each
+ * finishes within the turn that started it, and is delivered by a virtual timer.
+ */
+import { AsyncResource } from 'node:async_hooks';
+import crypto from 'node:crypto';
+import zlib from 'node:zlib';
+import { type AnyFunction, around, derivations, methodsOf } from './globals.ts';
+
+interface Context {
+  isUnderTest(): boolean;
+  outside<T>(body: () => T): T;
+  /** The turn lasts until the promise has resolved. The functions that it yields are called in the order of the requests. */
+  extendTurn(work: Promise<() => void>): void;
+}
+
+/** The substitutes, by the names of globals.ts. */
+export const derivationSubstitutes: Readonly<Record<string, AnyFunction>> = Object.fromEntries(
+  derivations.map((name) => [
+    `crypto.${name}`,
+    (...args) => {
+      const callback = args.pop();
+      setTimeout(callback, 1, null, Reflect.get(crypto, `${name}Sync` as string)(...args));
+    },
+  ]),
+);
+
+function interceptWebCrypto({ isUnderTest, outside, extendTurn }: Context): (() => void)[] {
+  const prototype = Object.getPrototypeOf(crypto.webcrypto.subtle);
+  return methodsOf(prototype).map((key) =>
+    around(prototype, key, (original) => {
+      if (!isUnderTest()) return original();
+      const result = outside(original) as Promise<unknown>;
+      return new Promise((resolve) => {
+        const deliver = AsyncResource.bind(() => void setTimeout(resolve, 1, result));
+        extendTurn(Promise.allSettled([result]).then(() => deliver));
+      });
+    }),
+  );
+}
+
+interface ZlibHandle {
+  onerror: AnyFunction;
+  writeSync: AnyFunction;
+}
+
+let zlibPrototypes: readonly object[] | undefined;
+
+/** All functions and streams of zlib end in the `write` of a native handle, which has a synchronous twin. */
+function interceptZlib({ isUnderTest }: Context): (() => void)[] {
+  zlibPrototypes ??= methodsOf(zlib)
+    .filter((name) => /^create(Inflate$|Brotli|Zstd)/.test(name))
+    .map((name) => {
+      const stream = Reflect.get(zlib, name)();
+      const prototype = Object.getPrototypeOf(stream._handle);
+      stream.close();
+      return prototype;
+    });
+  const callbacks = new WeakMap<object, AnyFunction>();
+  return zlibPrototypes.flatMap((prototype) => [
+    around(prototype, 'init', (original, handle: ZlibHandle, args) => {
+      callbacks.set(handle, args.find((arg) => typeof arg === 'function') as AnyFunction);
+      return original();
+    }),
+    around(prototype, 'write', (original, handle: ZlibHandle, args) => {
+      const [callback, { onerror }] = [callbacks.get(handle), handle];
+      if (callback === undefined || !isUnderTest()) return original();
+      let finish = (): unknown => callback.call(handle);
+      handle.onerror = (...error) => {
+        finish = () => onerror.apply(handle, error);
+      };
+      handle.writeSync(...args);
+      handle.onerror = onerror;
+      return void setTimeout(finish, 1);
+    }),
+  ]);
+}
+
+/** Returns the functions that undo it. */
+export function interceptComputations(context: Context): readonly (() => void)[] {
+  return [...interceptWebCrypto(context), ...interceptZlib(context)];
+}

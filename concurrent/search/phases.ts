@@ -1,0 +1,41 @@
+/**
+ * Places the faults and long delays of a run with hosts or databases. They are possible at every step, so a choice among
+ * equals would spend them all on the first handshake. Each gets a random position in the expected length of the run instead.
+ */
+import type { Event } from '../run/events.ts';
+import { outageStepsMax } from '../run/scheduler.ts';
+import { among } from './programs.ts';
+
+/** Returns a function that picks the rare event of a step, if it has one. */
+export function phases(
+  random: () => number,
+  faultsMax: number,
+  length: number,
+): (rare: readonly Event[], step: number) => Event | undefined {
+  const positions = (count: number): number[] =>
+    Array.from({ length: count }, () => random() * length).sort((a, b) => a - b);
+  const due = {
+    fault: positions(random() < 0.15 ? 0 : Math.ceil(random() * faultsMax)),
+    timer: positions(among(random, [0, 0, 1, 1, 2, 4])),
+  };
+  // Most outages are shorter than the run would be without them. Retries make the long ones expensive.
+  const outageMax = random() < 0.1 ? outageStepsMax : length;
+  const ends = new Map<Event, number>();
+  return (rare, step) => {
+    for (const event of rare.filter(({ kind }) => kind === 'recovery')) {
+      // Outages of every order of magnitude are equally likely.
+      if (!ends.has(event)) ends.set(event, step - 2 + outageMax ** random());
+      if (step < ends.get(event)!) continue;
+      // Recovery code is the least tested, so the next fault often interrupts it.
+      if (due.fault.length > 0 && random() < 0.3) due.fault[0] = step + random() * 10;
+      return event;
+    }
+    for (const [kind, steps] of Object.entries(due)) {
+      const events = step > (steps[0] ?? Infinity) ? rare.filter((one) => one.kind === kind) : [];
+      if (events.length === 0) continue;
+      steps.shift();
+      return among(random, events);
+    }
+    return undefined;
+  };
+}

@@ -1,0 +1,218 @@
+/**
+ * Connects simulated connections to a real database, one request for each step. After a request the run stands still until
+ * every session is idle or blocked. The answers then enter the simulation in a fixed order, so the run can be repeated.
+ */
+import { noCall } from '../../control/control.ts';
+import { errorText } from '../../data.ts';
+import { unknown } from '../../finding.ts';
+import type { Accept, Connection } from '../connection.ts';
+import type { Network } from '../network.ts';
+import { excerpt, type Machine, type Origin, Process, type World } from '../world.ts';
+import { Backlog, type Clock, type Request, type Server, type Session } from './server.ts';
+
+/** How long a request may take before the server is asked whether it is blocked. */
+const askAfterMillis = 3;
+const closeMillis = 5000;
+
+interface Sent extends Request {
+  readonly from: Origin;
+}
+
+interface Link {
+  readonly connection: Connection;
+  readonly session: Session;
+  /** The requests that have arrived and have not been answered. */
+  readonly queue: Sent[];
+  /** The state of the first of them. */
+  state: 'queued' | 'started' | 'blocked';
+}
+
+/** Resolves to whether the work finished in time. */
+function within(millis: number, work: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(resolve, millis, false);
+    work.then(() => resolve(true), reject).finally(() => clearTimeout(timer));
+  });
+}
+
+const allIdle = (sessions: readonly Session[]): Promise<unknown> =>
+  Promise.all(sessions.map((session) => session.idle()));
+
+export class Bridge {
+  readonly #world: World;
+  readonly #server: Server;
+  readonly #process: Process;
+  readonly #links = new Set<Link>();
+  #work: Promise<unknown> = Promise.resolve();
+
+  constructor(world: World, network: Network, machine: Machine, server: Server) {
+    this.#world = world;
+    this.#server = server;
+    this.#process = new Process(machine);
+    network.listen<Accept>(this.#process, server.address.port, (connection) =>
+      this.#accept(connection),
+    );
+  }
+
+  get #sessions(): readonly Session[] {
+    return [...this.#links].map(({ session }) => session);
+  }
+
+  reset(commands: string): Promise<void> {
+    const { control, recording } = this.#world.parts;
+    const clock: Clock = {
+      now: () => control.enter(noCall, Date.now),
+      at: (time, work) => {
+        const noted = async (): Promise<void> => {
+          const text = await work();
+          if (text !== undefined) recording.add(this.#process.machine.name, () => text);
+        };
+        const fire = (): void => this.#perform('a timeout', noted);
+        const delay = Math.min(time - clock.now(), 2 ** 31 - 1);
+        const timer = control.enter(noCall, () => setTimeout(fire, delay));
+        return () => clearTimeout(timer);
+      },
+    };
+    return new Promise((resolve, reject) => {
+      const fail = (cause: unknown): void =>
+        reject(
+          new Error(`${this.#server.name} could not be reset: ${errorText(cause)}`, { cause }),
+        );
+      const outcome = control.outside(() =>
+        this.#server.reset(commands, clock).then(
+          () => resolve,
+          (cause) => () => fail(cause),
+        ),
+      );
+      this.#perform('the reset', async () => this.#world.step(noCall, await outcome));
+    });
+  }
+
+  /** Ends the sessions, so that no transaction or lock is left for the next run. */
+  async close(): Promise<void> {
+    const { recording } = this.#world.parts;
+    const sessions = this.#sessions;
+    const blocked = sessions.filter(({ isBusy }) => isBusy);
+    const { realTimeout } = this.#server;
+    if (blocked.length > 0 && realTimeout !== undefined)
+      recording.finding ??= unknown(
+        'not simulated',
+        `A statement waits for a lock, and ${realTimeout} counts real time.`,
+      );
+    const end = async (): Promise<void> => {
+      for (const session of blocked) await this.#server.kill(session);
+      for (const session of sessions) session.end();
+      await allIdle(sessions);
+    };
+    if (!(await within(closeMillis, end()).catch(() => false)))
+      recording.finding ??= unknown(
+        'real client',
+        `${this.#server.name} did not end its sessions.`,
+      );
+    for (const session of sessions) session.destroy();
+  }
+
+  #accept(connection: Connection): void {
+    const session = this.#server.connect();
+    const link: Link = { connection, session, queue: [], state: 'queued' };
+    const backlog = new Backlog();
+    let hasEnded = false;
+    const add = (requests: readonly Request[], from: Origin): void => {
+      if (hasEnded || !this.#links.has(link)) return;
+      const wasEmpty = link.queue.length === 0;
+      for (const request of requests) link.queue.push({ ...request, from });
+      if (wasEmpty) this.#start(link);
+    };
+    const finish = (): void => {
+      add([{ text: undefined, start: () => session.end() }], connection.origin);
+      hasEnded = true;
+    };
+    this.#links.add(link);
+    connection.ends.server = {
+      owner: { ...connection.origin, process: this.#process },
+      receive(bytes, from) {
+        backlog.add(bytes);
+        add(session.split(backlog), from);
+      },
+      finish,
+      reset: finish,
+    };
+  }
+
+  #start(link: Link): void {
+    const [request] = link.queue;
+    if (request === undefined) return;
+    link.state = 'started';
+    this.#perform(request.text ?? 'a handshake', async () => request.start());
+  }
+
+  /** Does real work, and holds the run until the server is at rest. */
+  #perform(text: string, work: () => Promise<void>): void {
+    const { control, real, recording } = this.#world.parts;
+    const describe = (): string => `${this.#server.name}, ${text}`;
+    this.#work = control.outside(() => this.#work.then(work).then(() => this.#settle()));
+    real.add({
+      response: this.#work,
+      isBlocked: undefined,
+      advice: 'Does another program use the database?',
+      describe,
+      deliver: (hasFailed, error) => {
+        if (hasFailed)
+          return recording.overrule(unknown('real client', `${describe()}: ${errorText(error)}`));
+        // The request that released a lock precedes those that waited for it.
+        const waited = ({ state }: Link): number => Number(state === 'blocked');
+        for (const link of [...this.#links].sort((a, b) => waited(a) - waited(b)))
+          this.#answer(link);
+      },
+    });
+  }
+
+  async #settle(): Promise<void> {
+    const sessions = this.#sessions;
+    const busy = (): readonly Session[] => sessions.filter(({ isBusy }) => isBusy);
+    let awaited: readonly Session[] = [...this.#links]
+      .filter(({ state }) => state === 'started')
+      .map(({ session }) => session);
+    while (busy().length > 0) {
+      await within(askAfterMillis, allIdle(awaited));
+      awaited = busy();
+      // A request that ends meanwhile may have released a lock.
+      if (
+        awaited.length > 0 &&
+        (await this.#server.areBlocked(awaited)) &&
+        busy().length === awaited.length
+      )
+        break;
+    }
+    await this.#server.afterRequest?.();
+    const idle = sessions.filter(({ isBusy }) => !isBusy);
+    for (const session of idle) session.poll();
+    await allIdle(idle);
+  }
+
+  #answer(link: Link): void {
+    const { connection, session, queue, state } = link;
+    const request = state === 'queued' ? undefined : queue[0];
+    const note = (outcome: string): void => {
+      if (request?.text !== undefined)
+        this.#world.note(request.from, () => request.text + outcome, request);
+    };
+    if (session.isBusy) {
+      if (state === 'started') note(' waits');
+      link.state = 'blocked';
+      this.#world.parts.real.hasBlocked = true;
+      return;
+    }
+    const from = { ...(request?.from ?? noCall), process: this.#process };
+    connection.send('server', Buffer.concat(session.output.splice(0)), from);
+    note(session.result && ` -> ${excerpt(session.result, 32)}`);
+    if (session.isClosed) {
+      this.#links.delete(link);
+      return connection.finish('server');
+    }
+    if (request === undefined) return;
+    queue.shift();
+    link.state = 'queued';
+    if (queue.length > 0) this.#world.step(queue[0]!.from, () => this.#start(link));
+  }
+}

@@ -1,0 +1,84 @@
+/** A real PostgreSQL server. A connection of Lockstep's own resets the data, and asks which statements wait for locks. */
+import type { Client } from 'pg';
+import { realProcess } from '../../control/globals.ts';
+import { PostgresSession, type Settings } from './postgres-session.ts';
+import type { Server } from './server.ts';
+
+/** `pg` is an optional peer dependency. Node's own `require` loads it, whatever the test runner mocks. */
+function clientFor(url: string): Client {
+  const require = realProcess.getBuiltinModule('node:module').createRequire(import.meta.url);
+  try {
+    require.resolve('pg');
+  } catch {
+    throw new Error('env.database needs the package pg for PostgreSQL: npm install --save-dev pg');
+  }
+  return new (require('pg').Client)({ connectionString: url });
+}
+
+/** Whether each waiter leads to a session of the run that is idle. The server itself ends a cycle, as a deadlock. */
+function areStuck(
+  waits: readonly { id: number; blockers: number[] }[],
+  own: readonly number[],
+): boolean {
+  const stuck = new Set(own.filter((id) => !waits.some((wait) => wait.id === id)));
+  for (const _ of waits)
+    for (const { id, blockers } of waits)
+      if (blockers.length > 0 && blockers.every((other) => stuck.has(other))) stuck.add(id);
+  return waits.every(({ id }) => stuck.has(id));
+}
+
+const blockersQuery = {
+  name: 'blockers',
+  text: 'select id, pg_blocking_pids(id) || pg_safe_snapshot_blocking_pids(id) as blockers from unnest($1::int[]) id',
+};
+
+const settingsQuery = `select usename as "superuser" from pg_user where usename = current_user and usesuper;
+  select name from pg_settings where name ~ '^(lock|statement|transaction|idle_in_transaction_session)_timeout$' and setting <> '0'`;
+
+export function openPostgres(url: string): Server {
+  const admin = clientFor(url).on('error', () => {});
+  const { host, port } = admin;
+  const address = host.startsWith('/')
+    ? { host: 'localhost', port: `${host}/.s.PGSQL.${port}` }
+    : { host, port: `tcp ${port}` };
+  const settings: Settings = { superuser: undefined, realTimeout: undefined };
+  const ready = admin.connect().then(async () => {
+    const [users, timeouts] = [await admin.query(settingsQuery)].flat();
+    settings.superuser = users!.rows[0]?.superuser;
+    settings.realTimeout = timeouts!.rows[0]?.name;
+  });
+  const sessions: PostgresSession[] = [];
+  return {
+    name: 'postgres',
+    address,
+    get realTimeout() {
+      return settings.realTimeout;
+    },
+    async reset(commands) {
+      sessions.length = 0;
+      await ready;
+      await admin.query(commands);
+    },
+    connect() {
+      sessions.push(new PostgresSession(address, settings));
+      return sessions.at(-1)!;
+    },
+    async areBlocked(busy) {
+      if (busy.some(({ id }) => id === 0)) return false;
+      const ask = async (): Promise<boolean> => {
+        const { rows } = await admin.query({
+          ...blockersQuery,
+          values: [busy.map(({ id }) => id)],
+        });
+        return areStuck(
+          rows,
+          sessions.map(({ id }) => id),
+        );
+      };
+      // The rows of one answer are not one snapshot.
+      return (await ask()) && (busy.length === 1 || ask());
+    },
+    kill: ({ id }) => admin.query('select pg_terminate_backend($1)', [id]),
+    close: () => void admin.end().catch(() => {}),
+  };
+}

@@ -1,0 +1,94 @@
+/**
+ * Puts the expiry of Redis keys on the virtual clock. A key's deadline is stored as its virtual time plus three centuries,
+ * so the server never removes it, and a virtual timer does. Scripts set deadlines too, so the translation is in Lua.
+ */
+import type { Word } from './resp.ts';
+
+const offsetMillis = 1e13;
+
+/** Shadows `redis` in a script. The last argument is the virtual time. It is one line, so errors keep their line numbers. */
+const prelude = `
+local redis = (function(real, now)
+  local units = { EX = 1000, PX = 1, EXAT = 1000, PXAT = 1 }
+  local kinds = { EXPIRE = 'EX', PEXPIRE = 'PX', EXPIREAT = 'EXAT', PEXPIREAT = 'PXAT', SETEX = 'EX', PSETEX = 'PX' }
+  local queries = { TTL = 'EX', PTTL = 'PX', EXPIRETIME = 'EXAT', PEXPIRETIME = 'PXAT' }
+  local function start(kind) return #kind == 2 and now or 0 end
+  local function isAbove(least, word) local n = tonumber(word) return n and n % 1 == 0 and n > least end
+  local function deadline(kind, word)
+    local time = start(kind) + word * units[kind]
+    return string.format('%.0f', time > now and time + ${offsetMillis} or 1)
+  end
+  local function translated(call) return function(...)
+    local words = { ... }
+    local name = string.upper(words[1])
+    if name == 'TIME' then return { tostring(math.floor(now / 1000)), tostring(now % 1000 * 1000) } end
+    if queries[name] and #words == 2 then
+      local time, kind = call('PEXPIRETIME', words[2]), queries[name]
+      if time < 0 then return time end
+      return math.max(0, math.floor((time - ${offsetMillis} - start(kind)) / units[kind] + 0.5))
+    elseif name == 'SETEX' or name == 'PSETEX' then
+      if #words == 4 and isAbove(0, words[3]) then words = { 'SET', words[2], words[4], 'PXAT', deadline(kinds[name], words[3]) } end
+    elseif kinds[name] and isAbove(-math.huge, words[3]) then
+      words[1], words[3] = 'PEXPIREAT', deadline(kinds[name], words[3])
+    elseif name == 'SET' or name == 'GETEX' then
+      for at = name == 'SET' and 4 or 3, #words - 1 do
+        local kind = string.upper(words[at])
+        if units[kind] and isAbove(0, words[at + 1]) then words[at], words[at + 1] = 'PXAT', deadline(kind, words[at + 1]) end
+      end
+    end
+    return call(unpack(words))
+  end end
+  return setmetatable({ call = translated(real.call), pcall = translated(real.pcall) }, { __index = real })
+end)(redis, tonumber(table.remove(ARGV)));`.replace(/\s+/g, ' ');
+
+/** The command on the virtual clock, or `undefined` if it does not depend on time. */
+export function timed(
+  name: string,
+  words: readonly Word[],
+  now: number,
+): readonly Word[] | undefined {
+  if (/^EVAL(_RO)?$/.test(name))
+    return [
+      name,
+      String(words[1]).replace(/^(#!.*\n)?/, (first) => first + prelude),
+      ...words.slice(2),
+      now,
+    ];
+  const isTimed =
+    name === 'SET' ? words.length > 4 : /^(TIME|GETEX|P?(TTL|SETEX|EXPIRE(AT|TIME)?))$/.test(name);
+  return isTimed
+    ? ['EVAL', `${prelude} return redis.pcall(unpack(ARGV))`, 0, ...words, now]
+    : undefined;
+}
+
+const expiry = `
+local now, result = tonumber(ARGV[1]), { 0 }
+for at = 2, #ARGV do
+  redis.pcall('SELECT', ARGV[at])
+  for _, key in ipairs(redis.call('KEYS', '*')) do
+    local time = redis.call('PEXPIRETIME', key) - ${offsetMillis}
+    if time > now and (result[1] == 0 or time < result[1]) then result[1] = time end
+    if time > 0 and time <= now then redis.call('DEL', key) table.insert(result, key) end
+  end
+end
+return result`;
+
+/** Removes the keys that are due. The answer is the next deadline or 0, and then those keys. Keys with a real deadline stay. */
+export function expire(now: number, databases: Iterable<string>): readonly Word[] {
+  return ['EVAL', expiry, 0, now, ...databases];
+}
+
+/** The position and the unit of a blocking command's timeout. */
+export function timeoutOf(
+  name: string,
+  words: readonly Word[],
+): readonly [at: number, millis: number] | undefined {
+  if (/^B[LZ]MPOP$/.test(name)) return [1, 1000];
+  if (/^B([LR]POP|RPOPLPUSH|LMOVE|ZPOPM(IN|AX))$/.test(name)) return [words.length - 1, 1000];
+  if (!name.startsWith('XREAD')) return undefined;
+  const first = name === 'XREAD' ? 1 : 4;
+  const at = words.findIndex(
+    (word, index) => index >= first && /^(block|streams)$/i.test(String(word)),
+  );
+  return /^block$/i.test(String(words[at])) ? [at + 1, 1] : undefined;
+}

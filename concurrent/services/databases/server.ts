@@ -1,0 +1,126 @@
+/** What the bridge needs from a real database server, and the real connection that both protocols build on. */
+import net from 'node:net';
+import type { Address } from '../network.ts';
+
+/** A statement or command: the bytes after which a client may expect an answer. */
+export interface Request {
+  /** Its row in the report. A handshake has none. */
+  readonly text: string | undefined;
+  /** Sends it to the server. */
+  start(): void | Promise<void>;
+}
+
+/** The virtual time of a run. */
+export interface Clock {
+  now(): number;
+  /** Does real work at that time. The work may return a row for the report. Returns a function that cancels it. */
+  at(time: number, work: () => Promise<string | undefined>): () => void;
+}
+
+/** A server, for the length of a check. */
+export interface Server {
+  readonly name: string;
+  readonly address: Address;
+  /** Why a blocked request may yet be answered in real time, if it may. */
+  readonly realTimeout?: string | undefined;
+  /** Begins a run, with the test's commands that clean the data. */
+  reset(commands: string, clock: Clock): Promise<void>;
+  connect(): Session;
+  /** Whether each of these sessions waits for something that only another session can do. */
+  areBlocked(sessions: readonly Session[]): Promise<boolean>;
+  /** Called when the server is at rest after a request. */
+  afterRequest?(): Promise<void>;
+  /** Ends a session that is blocked. */
+  kill(session: Session): Promise<unknown>;
+  close(): void;
+}
+
+/** Bytes that have arrived and are not yet whole messages. Appending takes amortised linear time. */
+export class Backlog {
+  #store: Buffer = Buffer.alloc(0);
+  #length = 0;
+
+  get bytes(): Buffer {
+    return this.#store.subarray(0, this.#length);
+  }
+
+  add(bytes: Buffer): void {
+    if (this.#length + bytes.length > this.#store.length)
+      this.#store = Buffer.concat([this.bytes], 2 * this.#length + bytes.length);
+    this.#length += bytes.copy(this.#store, this.#length);
+  }
+
+  take(length: number): Buffer {
+    const taken = this.#store.subarray(0, length);
+    this.#store = this.#store.subarray(length);
+    this.#length -= length;
+    return taken;
+  }
+}
+
+/** The real connection behind one simulated connection. */
+export abstract class Session {
+  /** The server's number for it. */
+  id = 0;
+  /** Whether the server owes an answer. */
+  isBusy = false;
+  isClosed = false;
+  error: Error | undefined;
+  /** The last answer, for the report. */
+  result = '';
+  /** What the server has sent for the client. */
+  readonly output: Buffer[] = [];
+  readonly #socket: net.Socket;
+  #waiting: (() => void)[] = [];
+
+  constructor({ host, port }: Address) {
+    const [, number] = /^tcp (\d+)$/.exec(port) ?? [];
+    const backlog = new Backlog();
+    this.#socket = net
+      .connect(number ? { host, port: Number(number), noDelay: true } : { path: port })
+      .on('data', (bytes: Buffer) => {
+        backlog.add(bytes);
+        this.read(backlog);
+      })
+      .on('error', (error) => {
+        this.error = error;
+      })
+      .on('close', () => {
+        this.isClosed = true;
+        this.complete();
+      });
+  }
+
+  /** Takes the whole requests from what the client has sent. */
+  abstract split(backlog: Backlog): readonly Request[];
+
+  /** If the server may send without being asked, makes a round trip, after which all of that has arrived. */
+  abstract poll(): void;
+
+  /** Takes the whole messages from what the server has sent. */
+  protected abstract read(backlog: Backlog): void;
+
+  async idle(): Promise<void> {
+    if (this.isBusy) await new Promise<void>((resolve) => this.#waiting.push(resolve));
+  }
+
+  /** The session is busy until the server has closed its side, and has therefore released its locks. */
+  end(): void {
+    this.isBusy = !this.isClosed;
+    this.#socket.removeAllListeners('data').end();
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+
+  protected send(bytes: Buffer): void {
+    this.isBusy = !this.isClosed;
+    this.#socket.write(bytes);
+  }
+
+  protected complete(): void {
+    this.isBusy = false;
+    for (const resume of this.#waiting.splice(0)) resume();
+  }
+}

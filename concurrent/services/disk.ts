@@ -1,0 +1,137 @@
+/**
+ * The disk of a host: a file system in memory, which copies each real file when it is first used. The real disk is never
+ * written. Names are durable at once, and contents only after `fsync`.
+ */
+import fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Volume } from 'memfs';
+
+type Inode = Volume['_core']['inodes'][number];
+
+interface Durable {
+  readonly bytes: Buffer;
+  /** The least length that the file has had since. */
+  shortest: number;
+}
+
+const { O_APPEND, O_CREAT, O_RDWR, O_SYNC, O_WRONLY } = fs.constants;
+/** memfs does not know these by name. */
+const appendFlags = new Map<unknown, number>([
+  ['as', O_APPEND | O_CREAT | O_SYNC | O_WRONLY],
+  ['as+', O_APPEND | O_CREAT | O_SYNC | O_RDWR],
+]);
+
+const sectorBytes = 512;
+/** The limit on what one run copies from the real disk. Each name counts as a block. */
+const [copiedBytesMax, blockBytes] = [64 << 20, 4096];
+
+export class Disk {
+  /** The paths that the host has created, written or removed. */
+  readonly changed = new Set<string>();
+  readonly #durable = new Map<Inode, Durable>();
+  /** The paths that have been looked up on the real disk, and whether each is a folder there. */
+  readonly #copied = new Map<string, boolean>();
+  readonly #random: () => number;
+  #copiedBytes = 0;
+  #created: Volume | undefined;
+
+  constructor(random: () => number) {
+    this.#random = random;
+  }
+
+  get #volume(): Volume {
+    this.#created ??= new Volume();
+    return this.#created;
+  }
+
+  get isFull(): boolean {
+    return this.#copiedBytes > copiedBytesMax;
+  }
+
+  /** The path with which the descriptor was opened, if it is open on this disk. */
+  pathOf(descriptor: number): string | undefined {
+    return this.#created?._core.fds[descriptor]?.link.getPath();
+  }
+
+  /** Copies a real path, and `depth` levels below it. Must be called outside of the host. */
+  copy(path: string, depth = 0): void {
+    const parent = dirname(path);
+    if (!this.#copied.has(path)) {
+      if (parent !== path) this.copy(parent);
+      this.#copied.set(
+        path,
+        parent === path || (this.#copied.get(parent)! && this.#copyEntry(path)),
+      );
+    }
+    if (depth === 0 || !this.#copied.get(path)) return;
+    for (const name of fs.readdirSync(path)) this.copy(join(path, name), depth - 1);
+  }
+
+  /** Performs the synchronous function of `node:fs` that has this name. */
+  apply(name: string, args: readonly unknown[]): unknown {
+    if (name === 'open' && appendFlags.has(args[1]))
+      return this.apply(name, args.with(1, appendFlags.get(args[1])));
+    const volume = this.#volume;
+    const result = Reflect.get(volume, `${name}Sync`).apply(volume, args);
+    const file = typeof args[0] === 'number' ? volume._core.fds[args[0]] : undefined;
+    if (file && (name.endsWith('sync') || file.flags & fs.constants.O_DSYNC)) this.#sync(file.node);
+    if (/^(open|f?truncate)$/.test(name))
+      for (const [inode, durable] of this.#durable)
+        durable.shortest = Math.min(durable.shortest, inode.getSize());
+    return result;
+  }
+
+  /** Each file keeps all, none or a part of its unsynced writes. Returns the damaged files, with what they now contain. */
+  losePower(): readonly (readonly [path: string, content: Buffer])[] {
+    const damaged: [string, Buffer][] = [];
+    const links = [this.#volume._core.root];
+    for (const link of links) {
+      for (const [name, child] of link.children)
+        if (child && name !== '.' && name !== '..') links.push(child);
+      const inode = link.getNode();
+      if (!inode.isFile()) continue;
+      const written = Buffer.from(inode.getBuffer());
+      const left = this.#survivor(written, this.#durable.get(inode));
+      if (!left.equals(written)) {
+        inode.setBuffer(left);
+        damaged.push([link.getPath(), left]);
+      }
+      this.#sync(inode);
+    }
+    return damaged;
+  }
+
+  #survivor(written: Buffer, durable: Durable = { bytes: Buffer.alloc(0), shortest: 0 }): Buffer {
+    const { bytes, shortest } = durable;
+    if (shortest === bytes.length && written.equals(bytes)) return written;
+    const outcome = this.#random();
+    if (outcome < 0.5) return outcome < 0.3 ? bytes : written;
+    let same = 0;
+    while (same < shortest && bytes[same] === written[same]) same++;
+    const cut = same + Math.floor(this.#random() * (written.length - same));
+    // A sector is overwritten as a whole.
+    const end = cut < shortest ? cut - (cut % sectorBytes) : cut;
+    return Buffer.concat([written.subarray(0, end), bytes.subarray(end, shortest)]);
+  }
+
+  #sync(inode: Inode): void {
+    if (!inode.isFile()) return;
+    this.#durable.set(inode, { bytes: Buffer.from(inode.getBuffer()), shortest: inode.getSize() });
+  }
+
+  /** Returns whether it is a folder. */
+  #copyEntry(path: string): boolean {
+    const volume = this.#volume;
+    if (!fs.existsSync(path) || volume.existsSync(path)) return false;
+    const real = fs.statSync(path);
+    this.#copiedBytes += blockBytes + (real.isFile() ? real.size : 0);
+    if (this.isFull || !(real.isFile() || real.isDirectory())) return false;
+    if (real.isDirectory()) volume.mkdirSync(path);
+    else {
+      volume.writeFileSync(path, fs.readFileSync(path), { mode: real.mode & 0o777 });
+      this.#sync(volume._core.inodes[Number(volume.statSync(path).ino)]!);
+    }
+    volume.utimesSync(path, real.atimeMs / 1000, real.mtimeMs / 1000);
+    return real.isDirectory();
+  }
+}

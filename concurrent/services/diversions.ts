@@ -1,0 +1,116 @@
+/** Diverts Node's I/O to the simulation, for the code under test in a run that has a host or a database. */
+import http from 'node:http';
+import net from 'node:net';
+import type { Control } from '../control/control.ts';
+import { type AnyFunction, around, methodsOf, realProcess } from '../control/globals.ts';
+import { uncaught } from '../finding.ts';
+import { DatagramSocket } from './datagrams.ts';
+import { simulatedFetch } from './fetch.ts';
+import { fileOf, fileSubstitute, isDevice, isWrite } from './files.ts';
+import { isLoopback, type Network } from './network.ts';
+import type { Sockets } from './sockets.ts';
+import type { World } from './world.ts';
+
+export interface Simulation {
+  readonly world: World;
+  readonly network: Network;
+  readonly sockets: Sockets;
+}
+
+/** The substitute for a function of globals.ts, which modules may save when they are imported. */
+export function ioSubstitute(
+  simulation: Simulation,
+  name: string,
+  args: readonly unknown[],
+): AnyFunction | undefined {
+  const { world, network } = simulation;
+  if (name.startsWith('fs.')) return fileSubstitute(world, name, args);
+  if (name === 'fetch') return /^(data|blob):/.test(String(args[0])) ? undefined : simulatedFetch;
+  if (name === 'dgram.createSocket')
+    return (_, listener) => new DatagramSocket(world, network, listener);
+  return name.startsWith('dns.') ? () => lookUp(simulation, name, args) : undefined;
+}
+
+function lookUp({ world, network }: Simulation, name: string, args: readonly unknown[]): unknown {
+  const host = String(args[0]);
+  const address = isLoopback(host) ? '127.0.0.1' : network.named(host)?.address;
+  if (!name.endsWith('.lookup') || address === undefined) throw world.refuse(`${name} of ${host}`);
+  const [found, { all }] = [{ address, family: 4 }, Object(args[1])];
+  if (name.includes('promises')) return Promise.resolve(all ? [found] : found);
+  return setImmediate(args.at(-1) as AnyFunction, null, ...(all ? [[found]] : [address, 4]));
+}
+
+const processEvents = /^(SIG|exit$|beforeExit$|uncaughtException$|unhandledRejection$)/;
+const nativeWrites =
+  /^(writeFile|mkd|rename|unlink|rm|copyFile|cpSync|(sym)?link|l?ch(mod|own)|l?utimes)/;
+
+/** Whether a native function of `node:fs` would write the real disk, or read a file that the host has changed. */
+function bypassesDisk({ process }: World, name: string, args: readonly unknown[]): boolean {
+  const { disk } = process.machine;
+  const path = disk && fileOf(args[0]);
+  if (typeof path !== 'string' || isDevice(path) || name.startsWith('internal')) return false;
+  return (
+    disk!.changed.has(path) ||
+    (/^open/.test(name) ? isWrite('open', args) : nativeWrites.test(name))
+  );
+}
+
+/** Diverts the methods, which nothing saves. Returns the functions that undo it. */
+export function divertMethods(
+  control: Control,
+  current: () => Simulation | undefined,
+): readonly (() => void)[] {
+  type Diverted<Self> = (
+    simulation: Simulation,
+    self: Self,
+    args: unknown[],
+    original: () => unknown,
+  ) => unknown;
+  const divert = <Self = never>(owner: object, key: string, call: Diverted<Self>) =>
+    around(owner, key, (original, self: Self, args) => {
+      const simulation = control.owner && current();
+      return simulation ? call(simulation, self, args, original) : original();
+    });
+  const native = Reflect.get(realProcess, 'binding')('fs');
+  return [
+    divert(net.Socket.prototype, 'connect', ({ sockets }, socket, args) =>
+      sockets.connect(socket, args),
+    ),
+    divert(net.Server.prototype, 'listen', ({ sockets }, server, args) =>
+      sockets.listen(server, args),
+    ),
+    divert(net.Socket.prototype, 'setTimeout', ({ sockets }, socket, args, original) =>
+      Reflect.get(socket, '_handle') ? original() : sockets.setTimeout(socket, args),
+    ),
+    divert(http.globalAgent, 'addRequest', ({ sockets: { agent } }, _, [request, options]) =>
+      Reflect.get(agent, 'addRequest').call(agent, Object.assign(request!, { agent }), options),
+    ),
+    // Node takes the Date header from the real clock, and caches it with a real timer.
+    divert<http.OutgoingMessage>(
+      http.OutgoingMessage.prototype,
+      '_storeHeader',
+      (_, message, __, original) => {
+        message.sendDate = false;
+        return original();
+      },
+    ),
+    // A simulated process gets no signals, and its listeners must not outlive it.
+    ...['on', 'addListener', 'prependListener'].map((key) =>
+      divert(process, key, (_, self, [event], original) =>
+        processEvents.test(String(event)) ? self : original(),
+      ),
+    ),
+    divert(process, 'exit', ({ world }, _, [code = 0]) => {
+      const error = new Error(`${world.process.machine.name} called process.exit(${code})`);
+      world.parts.recording.fail(uncaught('exit', error));
+      throw error;
+    }),
+    ...methodsOf(native).map((key) =>
+      divert(native, key, ({ world }, _, args, original) => {
+        if (!bypassesDisk(world, key, args) || control.isLoaderRunning()) return original();
+        const advice = "Import 'lockstep/concurrent/setup' before that module.";
+        throw world.refuse('A function of node:fs that was saved at import', advice);
+      }),
+    ),
+  ];
+}

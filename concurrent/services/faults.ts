@@ -1,0 +1,149 @@
+/** The faults of hosts and databases, and their recovery, whether the scheduler or the test injects them. */
+import { basename } from 'node:path';
+import { allHostFaults } from '../check-options.ts';
+import { noCall } from '../control/control.ts';
+import { causesOf, errorText } from '../data.ts';
+import { uncaught } from '../finding.ts';
+import type { HostFault } from '../options.ts';
+import type { Event } from '../run/events.ts';
+import type { Connection } from './connection.ts';
+import { type HostProcesses, hostDown } from './host.ts';
+import type { Network } from './network.ts';
+import type { Sockets } from './sockets.ts';
+import { excerpt, type Machine, type World } from './world.ts';
+
+export interface Target {
+  readonly machine: Machine;
+  /** Those that the scheduler may inject. */
+  readonly faults: readonly HostFault[];
+  readonly host?: HostProcesses<unknown>;
+}
+
+const connectionErrors = new RegExp(`ECONNRESET|ECONNREFUSED|EPIPE|${hostDown}`);
+/** A programming error may mention a variable of that name. */
+const timeouts = /^(?!\S* (Type|Reference|Range|Syntax)Error).*time(d ?)?out/is;
+
+export class Faults {
+  readonly targets: Target[] = [];
+  readonly #world: World;
+  readonly #network: Network;
+  readonly #sockets: Sockets;
+  /** The targets whose recovery the scheduler has been offered. */
+  readonly #recovering = new Set<Target>();
+  #hasInjected = false;
+
+  constructor(world: World, network: Network, sockets: Sockets) {
+    this.#world = world;
+    this.#network = network;
+    this.#sockets = sockets;
+  }
+
+  /** The name of a host that has yet to recover. */
+  get unrecovered(): string | undefined {
+    return this.targets.find((one) => this.#recovering.has(one) || one.host?.isStarting)?.machine
+      .name;
+  }
+
+  /** The faults that would have an effect now. */
+  events(): readonly Event[] {
+    return this.targets.flatMap((target, at) =>
+      target.faults
+        .filter((fault) => this.#isPossible(target, fault))
+        .map((fault) =>
+          this.#event('fault', `f${at}.${allHostFaults.indexOf(fault)}`, () => {
+            for (const struck of this.inject(target, fault)) this.#offerRecovery(struck);
+          }),
+        ),
+    );
+  }
+
+  /** Whether the error is what a fault or a delay of this run looks like to the code. */
+  explains(error: unknown): boolean {
+    if (!this.#hasInjected && !this.#world.parts.scheduler.hasDelayed) return false;
+    return causesOf(error)
+      .map((cause) => `${Object(cause).code} ${errorText(cause)}`)
+      .some((text) => connectionErrors.test(text) || timeouts.test(text));
+  }
+
+  /** Returns the targets that now need to recover. */
+  inject(target: Target, fault: HostFault): readonly Target[] {
+    const { machine } = target;
+    this.#hasInjected = true;
+    this.#world.parts.recording.hasRace = true;
+    this.#note(target, `FAULT: ${fault}`);
+    if (fault === 'partition') {
+      this.#network.isolate(machine);
+      return [target];
+    }
+    const connections = this.#connectionsOf(machine);
+    for (const { ends } of connections)
+      this.#world.requests.faultedCalls.add(ends.client!.owner.call);
+    if (fault === 'disconnect') {
+      for (const connection of connections) connection.break();
+      return [];
+    }
+    const struck = this.targets.filter(
+      (one) =>
+        one.host?.isRunning &&
+        (fault === 'crash' ? one === target : one.machine.disk === machine.disk),
+    );
+    for (const { host } of struck) host!.crash();
+    for (const [path, content] of fault === 'power loss' ? machine.disk!.losePower() : [])
+      this.#note(target, `${basename(path)} is left as '${excerpt(content, 24)}'`);
+    return struck;
+  }
+
+  async recover(target: Target): Promise<void> {
+    const { machine, host } = target;
+    if (this.#network.isIsolated(machine)) {
+      this.#note(target, 'the partition ends');
+      this.#network.heal(machine);
+    }
+    if (host === undefined || host.isRunning) return host?.call(() => {});
+    this.#note(target, 'restarts');
+    await host.start().catch((error) => {
+      if (error?.code === hostDown) return;
+      if (!this.explains(error))
+        return this.#world.parts.recording.fail(
+          uncaught(`error in the restart of ${machine.name}`, error),
+        );
+      // A supervisor would try again.
+      host.crash();
+      this.#offerRecovery(target);
+    });
+  }
+
+  #isPossible({ machine, host }: Target, fault: HostFault): boolean {
+    if (fault === 'disconnect') return this.#connectionsOf(machine).length > 0;
+    return fault === 'partition' ? !this.#network.isIsolated(machine) : host!.isRunning;
+  }
+
+  #connectionsOf(machine: Machine): readonly Connection[] {
+    return this.#sockets.open.filter(
+      ({ client, server }) => (client === machine) !== (server === machine),
+    );
+  }
+
+  #offerRecovery(target: Target): void {
+    if (target.host?.isRunning === false) target.host.willRestart = true;
+    if (this.#recovering.has(target)) return;
+    this.#recovering.add(target);
+    this.#world.parts.scheduler.recoveries.push(
+      this.#event('recovery', `r${this.targets.indexOf(target)}`, () => {
+        this.#recovering.delete(target);
+        // It rejects only if the test crashes the host meanwhile.
+        this.recover(target).catch(() => {});
+      }),
+    );
+  }
+
+  #event(kind: Event['kind'], label: string, body: () => void): Event {
+    const { control, scheduler } = this.#world.parts;
+    const fire = (): void => control.inTurn(() => control.enter(noCall, body));
+    return { kind, label, fire, born: scheduler.steps, rank: undefined, isRare: true };
+  }
+
+  #note({ machine }: Target, text: string): void {
+    this.#world.parts.recording.add(machine.name, () => text);
+  }
+}

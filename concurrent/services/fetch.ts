@@ -1,0 +1,120 @@
+/**
+ * `fetch` over `node:http`. Node's own has one pool and one clock for the whole process, which would survive a crash and
+ * a run. An `https:` URL is plain HTTP on port 443, so that a host can stand in for another company's API.
+ */
+import http from 'node:http';
+import { pipeline, type Readable, type Transform } from 'node:stream';
+import zlib from 'node:zlib';
+
+const redirectsMax = 20;
+const redirects: readonly unknown[] = [301, 302, 303, 307, 308];
+const withoutBody: readonly unknown[] = [204, 205, 304];
+const decoders = new Map<unknown, () => Transform>([
+  ['gzip', zlib.createGunzip],
+  ['deflate', zlib.createInflate],
+  ['br', zlib.createBrotliDecompress],
+]);
+
+interface Message {
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer | undefined;
+}
+
+type Signal = AbortSignal | undefined;
+
+function failure(message: string, cause: unknown, signal: Signal): unknown {
+  return signal?.aborted ? signal.reason : new TypeError(message, { cause });
+}
+
+function send(
+  { url, method, headers, body }: Message,
+  signal: Signal,
+): Promise<http.IncomingMessage> {
+  return new Promise((resolve, reject) => {
+    const options = {
+      host: url.hostname,
+      port: url.port || (url.protocol === 'https:' ? 443 : 80),
+      path: url.pathname + url.search,
+      method,
+      headers: {
+        accept: '*/*',
+        ...(body && { 'content-length': body.length }),
+        ...headers,
+        host: url.host,
+      },
+      signal,
+    };
+    http
+      .request(options, resolve)
+      .on('error', (cause) => reject(failure('fetch failed', cause, signal)))
+      .end(body);
+  });
+}
+
+/** The Fetch standard's rules for the request that follows a redirect. */
+function redirected(message: Message, { statusCode, headers }: http.IncomingMessage): Message {
+  const url = new URL(headers.location!, message.url);
+  const becomesGet =
+    statusCode === 303 ? message.method !== 'HEAD' : statusCode! < 303 && message.method === 'POST';
+  const kept = Object.entries(message.headers).filter(
+    ([name]) =>
+      !(becomesGet && name.startsWith('content-')) &&
+      !(url.origin !== message.url.origin && /^(authorization|cookie)$/.test(name)),
+  );
+  const changes = becomesGet && { method: 'GET', body: undefined };
+  return { ...message, url, headers: Object.fromEntries(kept), ...changes };
+}
+
+function bodyOf(answer: http.IncomingMessage, signal: Signal): ReadableStream {
+  const decoder = decoders.get(answer.headers['content-encoding']);
+  const source: Readable = decoder ? pipeline(answer, decoder(), () => {}) : answer;
+  return new ReadableStream({
+    start(controller) {
+      source
+        .on('data', (chunk) => controller.enqueue(new Uint8Array(chunk)))
+        .on('end', () => controller.close())
+        .on('error', (cause) => controller.error(failure('terminated', cause, signal)));
+    },
+    cancel: () => void source.removeAllListeners('data').removeAllListeners('end').destroy(),
+  });
+}
+
+export async function simulatedFetch(
+  input: string | URL | Request,
+  init?: RequestInit,
+): Promise<Response> {
+  // A Request follows a signal through a weak reference, so its own signal depends on the garbage collector.
+  const signal = init?.signal ?? (input as Partial<Request>).signal;
+  const request = new Request(input, { ...init, signal: null });
+  const isText = typeof init?.body === 'string';
+  const content = isText ? init.body : request.body && (await request.arrayBuffer());
+  let message: Message = {
+    url: new URL(request.url),
+    method: request.method,
+    headers: Object.fromEntries(request.headers),
+    body: content === null ? undefined : Buffer.from(content as string),
+  };
+  for (let count = 0; ; count++) {
+    signal?.throwIfAborted();
+    const answer = await send(message, signal);
+    const { statusCode: status = 0, statusMessage: statusText = '' } = answer;
+    if (redirects.includes(status) && answer.headers.location && request.redirect !== 'manual') {
+      answer.resume();
+      if (request.redirect === 'error' || count === redirectsMax)
+        throw failure('fetch failed', new Error('unexpected redirect'), signal);
+      message = redirected(message, answer);
+      continue;
+    }
+    const headers = Object.entries(answer.headersDistinct).flatMap(([name, values = []]) =>
+      values.map((value): [string, string] => [name, value]),
+    );
+    const isEmpty = withoutBody.includes(status) || message.method === 'HEAD';
+    if (isEmpty) answer.resume();
+    return Object.defineProperties(
+      new Response(isEmpty ? null : bodyOf(answer, signal), { status, statusText, headers }),
+      { url: { value: message.url.href }, redirected: { value: count > 0 } },
+    );
+  }
+}

@@ -1,0 +1,81 @@
+/** A host: a function that starts the user's code, and the processes that have run it. */
+import { noCall } from '../control/control.ts';
+import { type Machine, Process, type World } from './world.ts';
+
+/** The `code` of the error with which a call into a crashed host ends. */
+export const hostDown = 'EHOSTDOWN';
+
+export class HostProcesses<T> {
+  /** Whether the scheduler has crashed the host, and will restart it. */
+  willRestart = false;
+  readonly #world: World;
+  readonly #machine: Machine;
+  readonly #main: () => T | PromiseLike<T>;
+  readonly #waiting: (() => void)[] = [];
+  #process: Process | undefined;
+  #started: { readonly app: T } | undefined;
+
+  constructor(world: World, machine: Machine, main: () => T | PromiseLike<T>) {
+    this.#world = world;
+    this.#machine = machine;
+    this.#main = main;
+  }
+
+  get app(): T | undefined {
+    return this.#started?.app;
+  }
+
+  get isRunning(): boolean {
+    return this.#process !== undefined;
+  }
+
+  get isStarting(): boolean {
+    return this.isRunning && this.#started === undefined;
+  }
+
+  async start(): Promise<void> {
+    const process = new Process(this.#machine);
+    this.#process = process;
+    this.willRestart = false;
+    this.#world.onEnd.push(() => Object.assign(process, { isAlive: false }));
+    const app = await this.#world.parts.control.enter(noCall, () =>
+      this.#enter(process, this.#main),
+    );
+    if (process.isAlive) this.#started = { app };
+    this.#wake();
+  }
+
+  crash(): void {
+    this.#process?.crash();
+    this.#process = undefined;
+    this.#started = undefined;
+    this.#wake();
+  }
+
+  async call<R>(body: (app: T) => R | PromiseLike<R>): Promise<R> {
+    while (this.isStarting || this.willRestart)
+      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    if (this.#process === undefined) throw this.#error('is down');
+    return this.#enter(this.#process, () => body(this.app as T));
+  }
+
+  #wake(): void {
+    for (const resume of this.#waiting.splice(0)) resume();
+  }
+
+  #error(what: string): Error {
+    return Object.assign(new Error(`${this.#machine.name} ${what}`), { code: hostDown });
+  }
+
+  #enter<R>(process: Process, body: () => R | PromiseLike<R>): Promise<R> {
+    const { control } = this.#world.parts;
+    return new Promise((resolve, reject) => {
+      const onCrash = (): void => reject(this.#error('crashed'));
+      process.onCrash.add(onCrash);
+      control
+        .enter({ ...(control.owner ?? noCall), process }, async () => body())
+        .then(resolve, reject)
+        .finally(() => process.onCrash.delete(onCrash));
+    });
+  }
+}

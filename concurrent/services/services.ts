@@ -1,0 +1,123 @@
+/** `env.host` and `env.database`. A run simulates nothing until it calls one of them. */
+import { seededRandom } from '../../harness/tla/modules/host.ts';
+import { checkDatabaseOptions, checkHostOptions } from '../check-options.ts';
+import type { Control } from '../control/control.ts';
+import { unknown } from '../finding.ts';
+import type { DatabaseOptions, Host, HostOptions } from '../options.ts';
+import type { Requests, RunParts } from '../run/requests.ts';
+import { Bridge } from './databases/bridge.ts';
+import { openPostgres } from './databases/postgres.ts';
+import { openRedis } from './databases/redis.ts';
+import type { Server } from './databases/server.ts';
+import { Disk } from './disk.ts';
+import { divertMethods, ioSubstitute, type Simulation } from './diversions.ts';
+import { Faults } from './faults.ts';
+import { HostProcesses } from './host.ts';
+import { Network } from './network.ts';
+import { Sockets } from './sockets.ts';
+import { World } from './world.ts';
+
+/** What the runs of one check share. */
+interface Shared {
+  current: Simulation | undefined;
+  readonly servers: Map<string, Server>;
+}
+
+const checks = new WeakMap<Control, Shared>();
+
+function sharedBy(control: Control): Shared {
+  if (checks.has(control)) return checks.get(control)!;
+  const shared: Shared = { current: undefined, servers: new Map() };
+  checks.set(control, shared);
+  control.lookupIo = (name, args) => shared.current && ioSubstitute(shared.current, name, args);
+  control.onRelease(...divertMethods(control, () => shared.current));
+  return shared;
+}
+
+export class Services implements Simulation {
+  readonly world: World;
+  readonly network: Network;
+  readonly sockets: Sockets;
+  readonly faults: Faults;
+  readonly #shared: Shared;
+  readonly #random: () => number;
+  readonly #disks = new Map<unknown, Disk>();
+  readonly #bridges: Bridge[] = [];
+
+  constructor(parts: RunParts, requests: Requests, seed: number) {
+    this.world = new World(parts, requests);
+    this.network = new Network(this.world.test.machine);
+    this.sockets = new Sockets(this.world, this.network);
+    this.faults = new Faults(this.world, this.network, this.sockets);
+    this.#random = seededRandom(seed);
+    this.#shared = sharedBy(parts.control);
+    this.#shared.current = this;
+    parts.scheduler.faults = () => this.faults.events();
+    parts.recording.stepCost = 3;
+    requests.isExplained = (error) => this.faults.explains(error);
+  }
+
+  async host<T>(
+    name: string,
+    main: () => T | PromiseLike<T>,
+    options: HostOptions = {},
+  ): Promise<Host<T>> {
+    if (typeof name !== 'string' || typeof main !== 'function')
+      throw new TypeError('env.host takes a name, and then a function that starts the host');
+    checkHostOptions(options, (other) => this.#disks.has(other));
+    const disk = this.#disks.get(options.diskOf) ?? new Disk(this.#random);
+    const machine = this.network.add({ name, disk });
+    const processes = new HostProcesses(this.world, machine, main);
+    const target = { machine, host: processes, faults: options.faults ?? [] };
+    const host: Host<T> = {
+      get app() {
+        return processes.app;
+      },
+      call: (body) => processes.call(body),
+      inject: (fault) => {
+        checkHostOptions({ faults: [fault] }, () => true);
+        this.faults.inject(target, fault);
+      },
+      recover: () => this.faults.recover(target),
+    };
+    this.faults.targets.push(target);
+    this.#disks.set(host, disk);
+    await processes.start();
+    return host;
+  }
+
+  async database(url: string, options: DatabaseOptions): Promise<void> {
+    checkDatabaseOptions(url, options);
+    const { control, recording } = this.world.parts;
+    const { servers } = this.#shared;
+    if (!servers.has(url)) {
+      const opened = control.outside(() =>
+        (url.startsWith('redis') ? openRedis : openPostgres)(url),
+      );
+      servers.set(url, opened);
+      control.onRelease(() => opened.close());
+    }
+    const server = servers.get(url)!;
+    const number = this.network.named(server.name) ? this.#bridges.length + 1 : '';
+    const machine = this.network.add({ name: server.name + number }, server.address);
+    const bridge = new Bridge(this.world, this.network, machine, server);
+    this.#bridges.push(bridge);
+    this.faults.targets.push({ machine, faults: options.faults ?? [] });
+    recording.hasRealTarget = true;
+    recording.stepCost = 8;
+    await bridge.reset(options.reset);
+  }
+
+  async close(): Promise<void> {
+    const { recording } = this.world.parts;
+    const address = this.network.unknownAddress();
+    if (address !== undefined) {
+      const text = `The code connects to ${address}, which is not part of the test and was not contacted. Name it with env.database, or start it with env.host.`;
+      recording.overrule(unknown('not simulated', text));
+    }
+    this.world.test.isAlive = false;
+    for (const free of this.world.onEnd) free();
+    for (const bridge of this.#bridges) await bridge.close();
+    this.#shared.current = undefined;
+  }
+}

@@ -1,0 +1,111 @@
+/** What the simulated network, disks and databases of one run share: who is running, steps, and rows of the report. */
+import { AsyncResource } from 'node:async_hooks';
+import type { Life, Owner } from '../control/control.ts';
+import { sourceLine, stackFrames } from '../control/source-line.ts';
+import { unknown } from '../finding.ts';
+import type { Requests, RunParts } from '../run/requests.ts';
+import type { Disk } from './disk.ts';
+
+/** A place in the network: a host, a database, or the test itself. */
+export interface Machine {
+  readonly name: string;
+  readonly address: string;
+  /** Only hosts have one. */
+  readonly disk?: Disk;
+}
+
+/** One life of a host. After a crash nothing is delivered to it, so its code never runs again. */
+export class Process implements Life {
+  isAlive = true;
+  readonly onCrash = new Set<() => void>();
+  readonly machine: Machine;
+
+  constructor(machine: Machine) {
+    this.machine = machine;
+  }
+
+  crash(): void {
+    this.isAlive = false;
+    for (const notify of this.onCrash) notify();
+  }
+}
+
+/** The process, the call and the source line from which something came. */
+export interface Origin extends Owner {
+  readonly process: Process;
+  readonly where?: string | undefined;
+}
+
+/** Calls a function inside a process, unless that has crashed. */
+export type Enter = (body: () => unknown) => void;
+
+export class World {
+  readonly parts: RunParts;
+  readonly requests: Requests;
+  /** The process of the code that is in no host. */
+  readonly test = new Process({ name: 'test', address: '192.0.2.1' });
+  /** Called after the run, to free what the garbage collector cannot. */
+  readonly onEnd: (() => unknown)[] = [];
+
+  constructor(parts: RunParts, requests: Requests) {
+    this.parts = parts;
+    this.requests = requests;
+  }
+
+  get process(): Process {
+    return (this.parts.control.owner?.process as Process | undefined) ?? this.test;
+  }
+
+  origin(): Origin {
+    const { call = 0, column } = this.parts.control.owner ?? {};
+    return { call, column, process: this.process, where: this.parts.lines?.current() };
+  }
+
+  /** Saves the asynchronous context, as a real socket or request does. */
+  bind(origin: Origin): Enter {
+    const context = this.parts.control.enter(origin, () => new AsyncResource('Simulated'));
+    return (body) => {
+      if (origin.process.isAlive) context.runInAsyncScope(body);
+    };
+  }
+
+  /** Offers a step to the scheduler. The body gets a turn of its own, outside of any process. */
+  step(owner: Owner, body: () => void): void {
+    const { control, scheduler } = this.parts;
+    scheduler.offer('effect', `e${this.requests.nextId(owner)}`, () => control.inTurn(body));
+  }
+
+  /** Adds a row: in the column of the host, with the client that it works for, or else in the column of the client. */
+  note({ process, column, where }: Origin, text: () => string, group?: object): void {
+    const isHost = process !== this.test || column === undefined;
+    const prefix = !isHost ? '  ' : column === undefined ? '' : `c${column + 1}: `;
+    const place = isHost ? process.machine.name : column;
+    this.parts.recording.add(place, () => prefix + text(), where, group);
+  }
+
+  /** Makes the verdict `unknown`, and returns an error for the code. */
+  refuse(what: string, advice = ''): Error {
+    const where = sourceLine(this.parts.control.outside(stackFrames), true);
+    const text = `${what} is not simulated${where ? `, at ${where}` : ''}. ${advice}`.trim();
+    this.parts.recording.overrule(unknown('not simulated', text));
+    return new Error(text);
+  }
+}
+
+export function systemError(syscall: string, code: string, detail = ''): Error {
+  return Object.assign(new Error(`${syscall} ${code} ${detail}`.trim()), { code, syscall });
+}
+
+/** Text or bytes on one short line of printable characters. */
+export function excerpt(data: string | Buffer, length = 56): string {
+  const isBinary = typeof data !== 'string' && data.subarray(0, 8).some((byte) => byte < 9);
+  const text =
+    typeof data === 'string'
+      ? data
+      : `${isBinary ? '0x' : ''}${data.toString(isBinary ? 'hex' : 'utf8', 0, 4 * length)}`;
+  const line = text
+    .replace(/\s+/g, ' ')
+    .replace(/[\p{C}\ufffd]+/gu, '.')
+    .trim();
+  return line.length <= length ? line : `${line.slice(0, length - 3)}...`;
+}

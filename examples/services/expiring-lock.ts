@@ -1,0 +1,37 @@
+/** A Redis lock expires while its holder is slow. The fix writes only if it still holds the lock, in one script. */
+import { Redis } from 'ioredis';
+import { type Options, unique } from 'lockstep/concurrent';
+
+const ifHolder =
+  "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call(ARGV[2], KEYS[2], unpack(ARGV, 3))";
+
+async function nextTicket(redis: Redis, token: number, isFixed: boolean): Promise<number> {
+  if (!(await redis.set('lock', token, 'PX', 5000, 'NX'))) throw new Error('busy');
+  const ticket = Number(await redis.get('ticket')) + 1;
+  if (!isFixed) await redis.set('ticket', ticket);
+  else if (!(await redis.eval(ifHolder, 2, 'lock', 'ticket', token, 'SET', ticket)))
+    throw new Error('busy');
+  await redis.eval(ifHolder, 2, 'lock', 'lock', token, 'DEL');
+  return ticket;
+}
+
+export function expiringLockTest(
+  url: string,
+  isFixed: boolean,
+): Options<{ next(token: number): unknown }> {
+  return {
+    async create(env) {
+      await env.database(url, { reset: 'DEL lock ticket' });
+      const redis = new Redis(url);
+      await redis.ping();
+      return { next: (token) => nextTicket(redis, token, isFixed) };
+    },
+    calls: { next: { token: unique } },
+    object: class Tickets {
+      last = 0;
+      next = () => ++this.last;
+    },
+    refusals: /busy/,
+    runs: 500,
+  };
+}

@@ -1,0 +1,30 @@
+/** A lost update. At READ COMMITTED, a transaction that reads a row and writes it back must lock the row. */
+import knex, { type Knex } from 'knex';
+import type { Options } from 'lockstep/concurrent';
+
+function deposit(db: Knex, isFixed: boolean): Promise<number> {
+  return db.transaction(async (tx) => {
+    const [{ balance }] = await (isFixed ? tx('account').forUpdate() : tx('account'));
+    await tx('account').update({ balance: balance + 1 });
+    return balance + 1;
+  });
+}
+
+const reset = `create table if not exists account (balance int);
+  delete from account; insert into account values (0)`;
+
+export function transactionTest(url: string, isFixed: boolean): Options<{ deposit(): unknown }> {
+  return {
+    async create(env) {
+      await env.database(url, { reset });
+      const db = knex({ client: 'pg', connection: url, log: { warn() {} } });
+      return { deposit: () => deposit(db, isFixed) };
+    },
+    calls: { deposit: {} },
+    object: class Account {
+      balance = 0;
+      deposit = () => ++this.balance;
+    },
+    runs: 100,
+  };
+}

@@ -1,0 +1,240 @@
+/** Unchanged clients of real PostgreSQL and Redis servers are scheduled. A test is skipped if its server is missing. */
+import { once } from 'node:events';
+import { createClient } from '@redis/client';
+import { drizzle } from 'drizzle-orm/node-postgres';
+import { integer, pgTable } from 'drizzle-orm/pg-core';
+import { Redis } from 'ioredis';
+import { Kysely, PostgresDialect } from 'kysely';
+import pg from 'pg';
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { DatabaseOptions, Env, Options } from '../../concurrent/concurrent.ts';
+import { expiringLockTest } from '../../examples/services/expiring-lock.ts';
+import { transactionTest } from '../../examples/services/transaction.ts';
+import {
+  type Database,
+  isInstalled,
+  startPostgres,
+  startRedis,
+} from '../../scripts/dev/bench/databases.ts';
+import { check, expectBugAndFix, simulate, sleep, summary } from './support.ts';
+
+let url = '';
+
+function serve(start: () => Promise<Database>): void {
+  beforeAll(async () => {
+    const database = await start();
+    url = database.url;
+    return database.close;
+  });
+}
+
+type Add = () => Promise<unknown>;
+
+/** Two clients increment one counter. */
+async function count(
+  database: DatabaseOptions,
+  open: (env: Env) => Add | Promise<Add>,
+  more: Partial<Options<{ add: Add }>> = {},
+): Promise<string> {
+  const create = (env: Env) =>
+    env.database(url, database).then(async () => ({ add: await open(env) }));
+  const object = class {
+    n = 0;
+    add = () => ++this.n;
+  };
+  return summary(
+    await check({
+      create,
+      object,
+      calls: { add: {} },
+      clients: 2,
+      callsMax: 1,
+      runs: 15,
+      shrink: false,
+      ...more,
+    }),
+  );
+}
+
+describe.runIf(isInstalled('initdb'))('PostgreSQL', () => {
+  serve(startPostgres);
+  const reset = 'create table if not exists c (n int); delete from c; insert into c values (0)';
+  const pool = () => new pg.Pool({ connectionString: url }).on('error', () => {});
+  const increment = 'update c set n = n + 1 returning n';
+
+  test('the example loses an update through knex, and its fix does not', () =>
+    expectBugAndFix(
+      (isFixed) => ({ ...transactionTest(url, isFixed), clients: 2, callsMax: 1 }),
+      /select \* from account -> \(0\).*transaction\.ts:7/,
+    ));
+
+  const table = pgTable('c', { n: integer().notNull() });
+  const clients: Record<string, (locks: boolean) => Add> = {
+    Kysely(locks) {
+      const db = new Kysely<{ c: { n: number } }>({
+        dialect: new PostgresDialect({ pool: pool() }),
+      });
+      return () =>
+        db.transaction().execute(async (tx) => {
+          const query = tx.selectFrom('c').select('n');
+          const { n } = await (locks ? query.forUpdate() : query).executeTakeFirstOrThrow();
+          await tx
+            .updateTable('c')
+            .set({ n: n + 1 })
+            .execute();
+          return n + 1;
+        });
+    },
+    Drizzle(locks) {
+      const db = drizzle(pool());
+      return () =>
+        db.transaction(async (tx) => {
+          const query = tx.select().from(table);
+          const { n } = (await (locks ? query.for('update') : query))[0]!;
+          await tx.update(table).set({ n: n + 1 });
+          return n + 1;
+        });
+    },
+  };
+
+  test.each(Object.entries(clients))(
+    '%s loses an update unless it locks the row',
+    async (_, open) => {
+      expect(await count({ reset }, () => open(false))).toMatch(
+        /^\[violation].*update c set n = 1 .*databases\.test\.ts/s,
+      );
+      expect(await count({ reset }, () => open(true))).toBe('[ok]');
+    },
+  );
+
+  test('a retry after a lost answer applies a statement twice', async () => {
+    const open = (retries: boolean) => () => {
+      const add = async () => (await pool().query(increment)).rows[0].n;
+      return () => (retries ? add().catch(add) : add());
+    };
+    const database = { reset, faults: ['disconnect'] } as const;
+    expect(await count(database, open(true), { runs: 100 })).toMatch(
+      /^\[violation].*FAULT: disconnect.*no order/s,
+    );
+    expect(await count(database, open(false))).toBe('[ok]');
+  });
+
+  test('a transaction that is left open is a hang, unless a timeout of the server would end it', async () => {
+    const open = (begin: string) => () => async () => {
+      const client = await pool().connect();
+      await client.query(begin);
+      return (await client.query(increment)).rows[0].n;
+    };
+    expect(await count({ reset }, open('begin'))).toMatch(
+      /^\[violation].*returning n waits.*Hang.*waits at databases/s,
+    );
+    expect(await count({ reset }, open("begin; set lock_timeout = '1h'"))).toMatch(
+      /^\[unknown].*lock_timeout/,
+    );
+  });
+
+  test('deadlocks, crashes, notifications and partial results reach the client', async () => {
+    const result = await simulate(async (env) => {
+      await env.database(url, { reset });
+      const [a, b] = [await pool().connect(), await pool().connect()];
+      const lock = (client: pg.PoolClient, key: number) =>
+        client.query(`begin; select pg_advisory_xact_lock(${key})`).then(
+          () => 'ok',
+          ({ code }) => code,
+        );
+      await Promise.all([lock(a, 1), lock(b, 2)]);
+      expect((await Promise.all([lock(a, 2), lock(b, 1)])).sort()).toEqual(['40P01', 'ok']);
+      await Promise.all([a.query('rollback'), b.query('rollback')]);
+      await a.query('listen news');
+      await Promise.all([once(a, 'notification'), b.query('notify news')]);
+      expect(
+        (await a.query({ text: 'select generate_series(1, 5)', rows: 2 } as pg.QueryConfig)).rows,
+      ).toHaveLength(5);
+      (await env.host('app', async () => lock(await pool().connect(), 3))).inject('crash');
+      expect(await lock(a, 3)).toBe('ok');
+    });
+    expect(result).toBe('[ok]');
+  });
+
+  test('a reset that is missing or fails is an error', async () => {
+    await expect(simulate((env) => env.database(url, {} as never))).rejects.toThrow(
+      'needs the option reset',
+    );
+    await expect(simulate((env) => env.database(url, { reset: 'wrong' }))).rejects.toThrow(
+      'syntax error',
+    );
+  });
+});
+
+describe.runIf(isInstalled('redis-server'))('Redis', () => {
+  serve(startRedis);
+  const reset = 'FLUSHDB';
+  const withRedis = (body: (redis: Redis) => Promise<unknown>) =>
+    simulate((env) => env.database(url, { reset }).then(() => body(new Redis(url))));
+
+  test('the lock of the example expires, and its fix notices', () =>
+    expectBugAndFix(
+      (isFixed) => expiringLockTest(url, isFixed),
+      /SET lock 1 PX 5000 NX -> OK.*expiring-lock\.ts:9.*lock expires/s,
+    ));
+
+  test('node-redis loses an update unless it uses INCR', async () => {
+    const open = (isAtomic: boolean) => async () => {
+      const redis = await createClient({ url }).connect();
+      return async () => {
+        if (isAtomic) return redis.incr('n');
+        const n = Number(await redis.get('n')) + 1;
+        return redis.set('n', n).then(() => n);
+      };
+    };
+    expect(await count({ reset }, open(false))).toMatch(
+      /^\[violation].*GET n -> nil.*GET n -> nil/s,
+    );
+    expect(await count({ reset }, open(true))).toBe('[ok]');
+  });
+
+  test('every way to set a deadline uses the virtual clock', async () => {
+    const result = await withRedis(async (redis) => {
+      const hash = String(await redis.script('LOAD', "redis.call('expire', KEYS[1], ARGV[#ARGV])"));
+      for (const setDeadline of [
+        () => redis.set('k', 1, 'EX', 60),
+        () => redis.psetex('k', 60_000, 1),
+        () => redis.getex('k', 'PX', 60_000),
+        () => redis.pexpireat('k', Date.now() + 60_000),
+        () => redis.multi().expire('k', 60).exec(),
+        () => redis.evalsha(hash, 1, 'k', 60),
+      ]) {
+        await redis.set('k', 1);
+        await setDeadline();
+        await sleep(59_000);
+        expect([await redis.pttl('k'), await redis.ttl('k')]).toEqual([1000, 1]);
+        await sleep(1001);
+        expect(await redis.get('k')).toBe(null);
+      }
+      await expect(redis.set('k', 1, 'EX', 0)).rejects.toThrow('invalid expire time');
+    });
+    expect(result).toBe('[ok]');
+  });
+
+  test('blocking commands wait in virtual time, and subscribers get their messages', async () => {
+    const result = await withRedis(async (redis) => {
+      const other = redis.duplicate();
+      await other.ping();
+      const start = Date.now();
+      expect([await redis.blpop('list', 3600), Date.now() - start]).toEqual([null, 3_600_000]);
+      sleep(50).then(() => other.rpush('list', 'x'));
+      expect(await redis.blpop('list', 0)).toEqual(['list', 'x']);
+      await redis.subscribe('a', 'b');
+      other.publish('b', 'news');
+      expect(await once(redis, 'message')).toEqual(['b', 'news']);
+      await other.quit();
+    });
+    expect(result).toBe('[ok]');
+  });
+
+  test('a command that reads the real clock gives unknown', async () => {
+    expect(await withRedis((redis) => redis.wait(1, 1))).toMatch(
+      /^\[unknown] redis, WAIT 1 1.*not simulated/,
+    );
+  });
+});

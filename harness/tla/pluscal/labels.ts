@@ -49,7 +49,8 @@ function visit(block: Block, before: ReadonlySet<string>, place: Place): Readonl
   for (const [i, statement] of block.entries()) {
     const { kind, blocks } = statement;
     const previous = block[i - 1];
-    const whole = kind === 'with' ? statementsIn([statement]) : [statement];
+    const unit = block.slice(i, continuesCall(statement, block[i + 1]) ? i + 2 : i + 1);
+    const whole = kind === 'with' ? statementsIn(unit) : unit;
     const inside = whole.slice(1).find(({ label }) => label !== undefined);
     if (inside !== undefined) throw new PlusCalError('"with" cannot contain a label', inside.at);
     if (statement.label === undefined && !continuesCall(previous, statement)) {

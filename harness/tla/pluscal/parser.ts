@@ -225,7 +225,7 @@ export class Parser {
       const start = input.peek();
       const bindings = this.header(() => this.bindings(), 'do');
       // The position appears in the comment on a renamed label, as the official translator reports it.
-      const place = bindings.length > 1 ? start : at;
+      const place = this.hasBraces ? start : at;
       const wrap = (body: Block, binding: Binding): Block => [
         { kind: 'with', at: place, binding, blocks: [body] },
       ];

@@ -197,6 +197,8 @@ class Generator {
     ]);
     const binding = (): string =>
       beside(choices.fresh('w'), choices.oneOf([' = ', ' \\in ']), value());
+    // In unreachable code, a label that pcal.trans fails to add is no error, and only shifts the later numbers.
+    const mayBeTrue = kind !== 'while' || !this.addsLabels;
     const heads =
       kind === 'either'
         ? [kind, ...choices.many(1, 2, () => 'or')]
@@ -205,7 +207,7 @@ class Generator {
               kind,
               kind === 'with'
                 ? choices.many(1, 2, binding).join(',\n')
-                : choices.rarely(6)
+                : mayBeTrue && choices.rarely(6)
                   ? 'TRUE'
                   : value(),
             ),

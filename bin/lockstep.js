@@ -9,7 +9,7 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { loadPackaged } from './program.js';
-import { commandFlags } from './v8-flags.js';
+import { checkFlags, commandFlags } from './v8-flags.js';
 
 const [, , word = '', target = ''] = process.argv;
 
@@ -20,7 +20,7 @@ const command = isThread ? 'check' : word;
 // `check` of a .tla file needs neither the models nor the other commands, so its bundle is a quarter of the size.
 const program = isThread || (command === 'check' && target.endsWith('.tla')) ? 'check' : 'lockstep';
 
-for (const flag of commandFlags) setFlagsFromString(flag);
+for (const flag of command === 'check' ? checkFlags : commandFlags) setFlagsFromString(flag);
 
 async function load() {
   if (!existsSync(new URL('bundle.js', import.meta.url))) {

@@ -20,10 +20,13 @@ export type AnyFunction = (...args: any[]) => unknown;
 /** Returns the substitute for one call of an intercepted function, or `undefined` to call the real one. */
 export type Lookup = (name: string, args: readonly unknown[]) => AnyFunction | undefined;
 
-/** The running check. It is global, because the ES module, the CommonJS bundle and the setup entry are separate copies. */
-export const active: { lookup?: Lookup | undefined } =
-  Reflect.get(globalThis, Symbol.for('lockstep.concurrent')) ?? {};
-Object.defineProperty(globalThis, Symbol.for('lockstep.concurrent'), { value: active });
+/**
+ * The running check, and all interceptors. They belong to the process, because the ES module, the CommonJS bundle and the
+ * setup entry are separate copies, and Jest loads each again for every test file.
+ */
+export const active: { lookup?: Lookup | undefined; readonly interceptors: WeakSet<AnyFunction> } =
+  Reflect.get(realProcess, Symbol.for('lockstep.concurrent')) ?? { interceptors: new WeakSet() };
+Object.defineProperty(realProcess, Symbol.for('lockstep.concurrent'), { value: active });
 
 const timerNames = ['Timeout', 'Interval', 'Immediate'].flatMap((kind) => [
   `set${kind}`,
@@ -97,6 +100,7 @@ export function around<Self>(
 }
 
 function interceptor(name: string, real: AnyFunction): AnyFunction {
+  if (active.interceptors.has(real)) return real;
   function intercepted(this: unknown, ...args: unknown[]): unknown {
     return (active.lookup?.(name, args) ?? real).apply(this, args);
   }
@@ -114,6 +118,7 @@ function interceptor(name: string, real: AnyFunction): AnyFunction {
   const promised = timerNames.includes(name) ? Reflect.get(real, promisify.custom) : undefined;
   if (promised !== undefined)
     Reflect.set(intercepted, promisify.custom, interceptor(`promises.${name}`, promised));
+  active.interceptors.add(intercepted);
   return intercepted;
 }
 

@@ -115,7 +115,7 @@ export class Handles {
     const { name, options } = route;
     if (options.real && args.some((arg) => this.#hasCallback(arg)))
       this.#doubt(
-        `${name} is given a callback, and the requests inside it are not scheduled. Make them one by one: for a transaction, BEGIN, the statements and COMMIT on a wrapped connection.`,
+        `${name} is given a callback, and the requests inside it are not scheduled. Use env.database, or make them one by one: for a transaction, BEGIN, the statements and COMMIT on a wrapped connection.`,
       );
     const lenders: { count: number }[] = [];
     const given = args.map((arg) => {

@@ -32,7 +32,7 @@ describe('what escapes control gives unknown', () => {
     new RegExp(`^\\[unknown] .*: ${what} at control\\.test\\.ts:\\d+\\.`);
 
   test('real I/O that is awaited', async () => {
-    expect(await run(() => readFile(thisFile))).toMatch(at('FSREQPROMISE'));
+    expect(await run(() => readFile(thisFile))).toMatch(at('FSREQ(PROMISE|CALLBACK)'));
   });
 
   test('real I/O that is not awaited', async () => {

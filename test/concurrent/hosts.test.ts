@@ -207,6 +207,12 @@ describe('faults that the scheduler injects', () => {
   });
 });
 
+test('a check in which only the final calls succeed is vacuous', async () => {
+  const create = (env: Env) => ({ write: () => env.work().then(() => Promise.reject('full')), read() {} });
+  const result = await check({ create, calls: { write: {} }, finalCalls: [{ type: 'read' }], refusals: /full/ });
+  expect(summary(result)).toBe('[vacuous] No call ever succeeded.');
+});
+
 test('a hang says where each call waits', async () => {
   const create = async (env: Env) => {
     await env.host('a', echo);

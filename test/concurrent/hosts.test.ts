@@ -208,8 +208,16 @@ describe('faults that the scheduler injects', () => {
 });
 
 test('a check in which only the final calls succeed is vacuous', async () => {
-  const create = (env: Env) => ({ write: () => env.work().then(() => Promise.reject('full')), read() {} });
-  const result = await check({ create, calls: { write: {} }, finalCalls: [{ type: 'read' }], refusals: /full/ });
+  const create = (env: Env) => ({
+    write: () => env.work().then(() => Promise.reject('full')),
+    read() {},
+  });
+  const result = await check({
+    create,
+    calls: { write: {} },
+    finalCalls: [{ type: 'read' }],
+    refusals: /full/,
+  });
   expect(summary(result)).toBe('[vacuous] No call ever succeeded.');
 });
 

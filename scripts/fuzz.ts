@@ -2,26 +2,15 @@
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import type { FuzzResult } from '../harness/conformance/fuzz/fuzz-result.ts';
-import { noSpecificationRemark } from '../harness/conformance/no-specification.ts';
 import { exitCodeOf } from './command/exit-codes.ts';
-import {
-  bracket,
-  colors,
-  command,
-  count,
-  duration,
-  inLines,
-  plain,
-  plural,
-  print,
-  printJson,
-} from './command/output.ts';
+import { bracket, plain, plural, print, printJson } from './command/output.ts';
 import { progressUnless } from './command/progress.ts';
 import { openCorpusFolder } from './fuzz/corpus-folder.ts';
+import { fuzzLines } from './fuzz/fuzz-report.ts';
 import { FuzzWorkers } from './fuzz/fuzz-workers.ts';
 import { locateModel } from './models/located-model.ts';
 import { briefLines, detailsHint, type FailureFlags } from './verify/failure-output.ts';
-import { reproduceFailure } from './verify/reproduce.ts';
+import { reproduceFuzz } from './verify/reproduce.ts';
 
 export interface FuzzCommandOptions extends FailureFlags {
   readonly seconds?: number;
@@ -54,48 +43,15 @@ export async function fuzz(name: string, options: FuzzCommandOptions): Promise<n
     return exitCode;
   }
   for (const line of resultLines(result, options)) print(line);
-  if (result.verdict === 'ok') return exitCode;
-  const { failure } = result;
-  const given = Object.entries({ seconds, events, seed, jobs, corpus: options.corpus });
-  const flags = given.flatMap(([flag, value]) =>
-    value === undefined ? [] : [`--${flag}`, `${value}`],
-  );
-  const isRepeatable = failure && !['nondeterminism', 'inconsistent check'].includes(failure.kind);
-  print(
-    isRepeatable
-      ? reproduceFailure(name, failure)
-      : command('npx', 'lockstep', 'fuzz', name, ...flags),
-  );
+  const again = reproduceFuzz(name, result, { seconds, events, jobs, corpus: options.corpus });
+  if (again !== undefined) print(again);
   return exitCode;
 }
 
 function resultLines(result: FuzzResult, { details }: FailureFlags): readonly string[] {
-  const { runs, events, seconds, states, unconfirmed, failure } = result;
-  const figures = [
-    `${plural(runs, 'run')} (${count(result.checkedRuns)} with every check)`,
-    plural(events, 'event'),
-    plural(result.operations, 'operation'),
-    duration(seconds),
-    ...(seconds > 0 ? [`${count(events / seconds)} events/s`] : []),
-  ];
-  const remarks = [
-    ...(result.specification ? [] : [noSpecificationRemark]),
-    ...(result.guided
-      ? []
-      : ["the guided search needs a scope without a clock and with the network 'copies'"]),
-    ...(unconfirmed > 0
-      ? [`${plural(unconfirmed, 'suspect run')} passed when repeated with every check`]
-      : []),
-  ];
+  const { failure } = result;
   return [
-    ...inLines(figures),
-    ...(states > 0
-      ? [
-          `${plural(states, 'abstract state')}, the last new one after ${duration(result.lastNewStateAt)}`,
-        ]
-      : []),
-    ...remarks,
-    ...result.shortfalls.map((shortfall) => colors.magenta(shortfall)),
+    ...fuzzLines(result),
     ...(failure === undefined
       ? []
       : ['', ...(details ? [plain(failure.story)] : briefLines(failure))]),

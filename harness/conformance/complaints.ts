@@ -16,6 +16,7 @@ import type { ProtocolResult } from './verify-result.ts';
 export function complaintsOf({
   check,
   replay,
+  fuzz,
   refine,
   drive,
   soak,
@@ -28,7 +29,7 @@ export function complaintsOf({
       const why = result.differences?.join('; ') ?? describeFinding(result);
       return [`${result.config}: ${why}`, result.error ?? result.story ?? ''].join('\n').trim();
     });
-  const failures = [replay.failure, refine.failure, drive?.failure].flatMap(
+  const failures = [replay.failure, refine.failure, drive?.failure, fuzz?.failure].flatMap(
     (failure) => failure?.story ?? [],
   );
   const survivors = mutants.mutants.filter(survives).map(({ name, code, spec }) => {
@@ -46,6 +47,7 @@ export function complaintsOf({
     ...checks,
     ...failures,
     ...replay.shortfalls,
+    ...(fuzz?.shortfalls ?? []),
     ...(soak?.failures.map(({ report }) => report) ?? []),
     ...(soak?.shortfalls ?? []),
     ...unfinished,

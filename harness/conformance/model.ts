@@ -153,6 +153,14 @@ export interface FairnessRule {
   readonly retransmits?: boolean;
 }
 
+/** The types of messages that the general checks leave out, each with the reason. See replay/message-checks.ts. */
+export interface MessageChecks {
+  /** Further copies of such a message may do more than the first. */
+  readonly waivedDuplicates?: Readonly<Record<string, string>>;
+  /** A node may repeat such a request for ever without asking a peer that would answer. */
+  readonly waivedRetries?: Readonly<Record<string, string>>;
+}
+
 /** Paths relative to the folder of the model. */
 export interface ModelFiles {
   /** The folder with the .tla and .cfg files; default: the model's own. */
@@ -188,6 +196,8 @@ export interface Model {
   readonly compaction?: CompactionRule;
   /** If given, even empty, a fair action that is enabled when the code is at rest is a violation, not a warning. */
   readonly fairness?: FairnessRule;
+  /** If given, even empty, a finding of the general checks of duplicates and retries is a violation, not a warning. */
+  readonly messageChecks?: MessageChecks;
   /** Bounds on durations, checked in the histories that run on a clock and in the soak. */
   readonly timed?: readonly TimedProperty[];
   /** Long runs under steady load and lasting faults, and the bounds that they must meet. */

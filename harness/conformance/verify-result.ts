@@ -1,5 +1,6 @@
 /** The results of a whole verification: the parts of result.ts together, as `--json` prints them. */
 
+import type { FuzzResult } from './fuzz/fuzz-result.ts';
 import type { MutantsResult } from './mutants/mutants-result.ts';
 import type { CheckResult, DriveResult, RefineResult, ReplayResult, Verdict } from './result.ts';
 import type { SoakResult } from './soak/soak-result.ts';
@@ -18,6 +19,8 @@ export interface ProtocolResult {
   readonly omitted?: readonly string[];
   readonly check: readonly CheckResult[];
   readonly replay: ReplayResult;
+  /** Absent in the results of versions before 0.2.0. */
+  readonly fuzz?: FuzzResult;
   readonly refine: RefineResult;
   /** Present only with `--thorough`. */
   readonly drive?: DriveResult;

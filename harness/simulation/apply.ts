@@ -250,12 +250,15 @@ function call(world: World, node: NodeId, operation: unknown): Taken | undefined
   if (before?.up !== true || !world.protocol.clients.includes(node)) return undefined;
   if (openOperation(world, node) !== undefined) return undefined;
   if (world.options.strict === true) deepFreeze(operation);
-  const answer = memoized(world, before, `call ${keyOf(operation)}`, () =>
-    ask(world, node, (program, now) => program.call?.(before.state, operation, now)),
+  const answer = memoized(
+    world,
+    before,
+    world.options.remembers && `call ${keyOf(operation)}`,
+    () => ask(world, node, (program, now) => program.call?.(before.state, operation, now)),
   );
   if (answer === undefined) return undefined;
   const entry = { process: node, operation, invoke: world.time };
-  return { world: { ...world, history: begin(world.history, entry) }, node, answer };
+  return { world: changed(world, { history: begin(world.history, entry) }), node, answer };
 }
 
 function decide(world: World, node: NodeId, input: unknown): Taken | undefined {

@@ -135,6 +135,11 @@ export function isAwake(world: World, event: Event): boolean {
   return !isPaused(world, nodeOfStep(event) ?? '');
 }
 
+/** On a clock: a timer that is due, or else the wait for the next one. */
+export function nextOnClock(world: World): Event | undefined {
+  return enabledTimers(world, noFaults).find((event) => isAwake(world, event)) ?? waiting(world)[0];
+}
+
 function waiting(world: World): Event[] {
   const ticks = world.clock === undefined ? 0 : timeLimit(world) - world.clock.now;
   return ticks > 0 && Number.isFinite(ticks) ? [{ type: 'elapse', ticks }] : [];

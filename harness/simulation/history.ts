@@ -69,8 +69,12 @@ export function close(
   const open = openEntry(history, process);
   if (open === undefined) return undefined;
   const { outcome, at } = result;
+  const { operation, invoke } = open;
   // `info` has no return: it may still take effect at any later time, or never.
-  const closed = outcome.type === 'info' ? { ...open, outcome } : { ...open, return: at, outcome };
+  const closed =
+    outcome.type === 'info'
+      ? { process, operation, invoke, outcome }
+      : { process, operation, invoke, return: at, outcome };
   return history.map((entry) => (entry === open ? closed : entry));
 }
 

@@ -12,13 +12,23 @@ export function indexOfMessage(messages: readonly Envelope[], message: Envelope)
   const index = messages.indexOf(message);
   if (index >= 0) return index;
   const { type, source, dest } = message;
-  return messages.findIndex(
-    (other) =>
+  for (let at = 0; at < messages.length; at++) {
+    const other = messages[at] as Envelope;
+    if (
       other.type === type &&
-      other.source === source &&
       other.dest === dest &&
-      sameData(other, message),
-  );
+      other.source === source &&
+      sameData(other, message)
+    )
+      return at;
+  }
+  return -1;
+}
+
+/** The list's own object for a message. Reading an array at -1 would be a slow lookup of a property. */
+function copyOf(messages: readonly Envelope[], message: Envelope): Envelope | undefined {
+  const index = indexOfMessage(messages, message);
+  return index < 0 ? undefined : messages[index];
 }
 
 /** Whether the message stays deliverable forever once sent. That holds in `set` networks, except on FIFO links. */
@@ -41,7 +51,7 @@ export function deliverable(world: World, message: Envelope): Envelope | undefin
   if (isBlocked(world, message)) return undefined;
   if (world.nodes.get(message.dest)?.up !== true) return undefined;
   if (staysDeliverable(world, message)) {
-    return world.network.everSent[indexOfMessage(world.network.everSent, message)];
+    return copyOf(world.network.everSent, message);
   }
   const { inFlight } = world.network;
   const index = indexOfMessage(inFlight, message);
@@ -98,10 +108,10 @@ export function send(world: World, network: Network, message: Envelope): Network
   if (assumptionOf(world, message).order === 'fifo') {
     if (world.nodes.get(message.dest)?.up !== true) return undefined;
     const { inFlight } = network;
-    const known = inFlight[indexOfMessage(inFlight, message)];
+    const known = copyOf(inFlight, message);
     return { ...network, inFlight: [...inFlight, known ?? message] };
   }
-  const known = network.everSent[indexOfMessage(network.everSent, message)];
+  const known = copyOf(network.everSent, message);
   const everSent = known === undefined ? [...network.everSent, message] : network.everSent;
   if (world.options.network === 'set')
     return known === undefined ? { ...network, everSent } : network;

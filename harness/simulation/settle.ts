@@ -6,7 +6,7 @@ import type { Envelope, NodeId } from '../../impl/protocol.ts';
 import { type Applied, applyDetailed } from './apply.ts';
 import { dueTime, exactRate, isPaused, timeLimit, trueTime } from './clock.ts';
 import { pendingSyncs } from './disk.ts';
-import { enabledEvents } from './enabled.ts';
+import { nextOnClock } from './enabled.ts';
 import type { Event } from './event.ts';
 import { keyOf, numberedWorldKeys } from './key.ts';
 import { assumptionOf, isBlocked, linkOf } from './link.ts';
@@ -187,8 +187,9 @@ class Schedule {
   }
 
   #nextOnClock(world: World): Event | undefined {
-    const next = enabledEvents(world).find(({ type }) => type === 'timer' || type === 'elapse');
-    return next ?? (this.#hasIdled ? undefined : { type: 'elapse', ticks: idleTicks });
+    return (
+      nextOnClock(world) ?? (this.#hasIdled ? undefined : { type: 'elapse', ticks: idleTicks })
+    );
   }
 
   #nextTimer(world: World): Event | undefined {

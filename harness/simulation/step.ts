@@ -163,9 +163,12 @@ function carryOut(
 ): { readonly world: World; readonly lost: readonly Envelope[] } {
   const node = nodeOf(world, self);
   // An interrupted step has fewer effects, so results are cached by their number.
-  const ends = memoized(world, node, answer, (): OwnEnd[] => []);
-  ends[effects.length] ??= changeOwn(world, self, answer, effects);
-  const { next, halted } = ends[effects.length] as OwnEnd;
+  const ends = world.options.remembers
+    ? memoized(world, node, answer, (): OwnEnd[] => [])
+    : undefined;
+  const end = ends?.[effects.length] ?? changeOwn(world, self, answer, effects);
+  if (ends !== undefined) ends[effects.length] = end;
+  const { next, halted } = end;
   const { network, history } = world;
   const draft: SharedDraft = { world, self, network, history, lost: [] };
   for (const effect of effects) changeShared(draft, effect);
@@ -314,7 +317,7 @@ export function crash(
     }),
   );
   const history = interrupt(world.history, self);
-  return { world: { ...withNode(world, self, down), network: kept, history }, lost };
+  return { world: changed(withNode(world, self, down), { network: kept, history }), lost };
 }
 
 export function nodeOf(world: World, self: NodeId): NodeWorld {

@@ -58,6 +58,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(replayed, skewMax),
   soak,
+  messageChecks: {},
   fairness: {},
   replay: {
     config: 'MCGatewaySessionsReplay.cfg',

@@ -1,6 +1,7 @@
 /** The blob store: what is checked, the expected results, and the evidence that a run must give. */
 import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import { blobStore } from '../../impl/blob-store/blob-store.ts';
+import { messageChecks } from '../raft/message-checks.ts';
 import { blobMap } from './blob-map.ts';
 import { clients, fixed, protocolFor } from './cluster.ts';
 import { indexMapping } from './index-mapping.ts';
@@ -41,6 +42,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedFor(fixed),
   soak,
+  messageChecks,
   fairness: { waived: { Seal: onRequest, Adopt: onRequest, Repair: onRequest } },
   replay: {
     config,

@@ -70,6 +70,7 @@ export const model = defineModel({
     { mapping: removal, config: 'MCMemberRemovalReplay.cfg' },
     { mapping: inbox, config: 'MCInboxReplay.cfg' },
   ],
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     ...replayed,

@@ -83,6 +83,7 @@ export const model = defineModel({
   stepProperties: [...stepProperties, refusals(defaults.updatesMax)],
   timed: timedFor(defaults),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCCalmCartReplay.cfg',

@@ -70,6 +70,7 @@ export const model = defineModel({
   })),
   timed: fixed.timed,
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'CdnHierarchyReplay.cfg',

@@ -205,6 +205,7 @@ export const model = defineModel({
       worldsMax: 100_000,
     },
   ],
+  messageChecks: {},
   fairness: {
     waived: {
       AcceptUpdate: lostRequest,

@@ -54,6 +54,7 @@ export const model = defineModel({
   invariants,
   stepProperties,
   timed: timedOf(replayed),
+  messageChecks: {},
   fairness: {
     waived: { Begin: 'the workload ends, while the callers of the specification go on' },
   },

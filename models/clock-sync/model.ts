@@ -57,6 +57,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(replayed, pollsMax * replayed.pollTicks),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCClockSyncReplay.cfg',

@@ -64,6 +64,7 @@ export const model = defineModel({
   stepProperties: stepPropertiesOf(({ world }) => clusterOf(world)),
   timed: timedOf(replayed),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCConfigDistributionReplay.cfg',

@@ -63,6 +63,9 @@ export const model = defineModel({
     appliesTo: (step) => step.world.protocol.clients.length > 1 && property.appliesTo(step),
   })),
   timed: fixed.timed,
+  messageChecks: {
+    waivedDuplicates: { Ack: 'duplicate ACKs signal a loss, and trigger fast retransmit' },
+  },
   fairness: {},
   soak,
   replay: {

@@ -53,6 +53,7 @@ export const model = defineModel({
   stepProperties: [...serverProperties, ...clientProperties, ...probes],
   timed,
   soak,
+  messageChecks: {},
   fairness: {
     retransmits: true,
     waived: { Tell: 'a server reports its version only on request, and the workload ends' },

@@ -46,6 +46,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedFor(defaultTiming),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCCopsReplay.cfg',

@@ -60,6 +60,7 @@ export const model = defineModel({
   ],
   configs,
   mapping,
+  messageChecks: {},
   fairness: {},
   invariants,
   stepProperties,

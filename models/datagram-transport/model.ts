@@ -92,6 +92,7 @@ export const model = defineModel({
   mappings: [{ mapping: migrationMapping, config: 'MCMigrationReplay.cfg' }],
   ...checksOf(replayed),
   soak,
+  messageChecks: {},
   fairness: {
     waived: {
       Receive: 'a lost packet never arrives; `settled` requires that its frame does',

@@ -45,6 +45,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(replayed),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCDnsPlanEnactorReplay.cfg',

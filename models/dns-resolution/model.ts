@@ -91,6 +91,7 @@ export const model = defineModel({
   invariants,
   stepProperties: [...stepProperties, ...queryProperties, ...staleProperties],
   timed: timedOf(fixed),
+  messageChecks: {},
   fairness: {},
   soak,
   evidence: {

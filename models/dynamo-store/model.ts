@@ -86,6 +86,7 @@ export const model = defineModel({
     { mapping: merkleSync, config: 'MCAsyncMerkleSyncReplay.cfg' },
     { mapping: rangeQuery, config: 'MCRangeQueryReplay.cfg' },
   ],
+  messageChecks: {},
   fairness: {},
   invariants,
   stepProperties,

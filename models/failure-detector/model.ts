@@ -141,6 +141,7 @@ export const model = defineModel({
   stepProperties,
   timed,
   soak,
+  messageChecks: {},
   fairness: {},
   scenarios,
   mutants,

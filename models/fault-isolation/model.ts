@@ -55,6 +55,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedFor(fixed),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCCellsReplay.cfg',

@@ -128,6 +128,7 @@ export const model = defineModel({
   invariants,
   stepProperties: stepPropertiesOf(chain),
   timed: timedOf(defaultTimeoutTicks),
+  messageChecks: {},
   fairness: {
     waived: {
       TickOrigin: "the origin's clock stops, so that runs settle",

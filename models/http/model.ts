@@ -64,6 +64,7 @@ export const model = defineModel({
   invariants,
   stepProperties,
   timed: timedOf(documented),
+  messageChecks: {},
   fairness: {},
   replay: {
     config: 'MCHttpConnectionReplay.cfg',

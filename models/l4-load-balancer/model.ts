@@ -96,6 +96,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(replayed),
   soak,
+  messageChecks: {},
   fairness: {},
   replay: {
     config: config('Replay'),

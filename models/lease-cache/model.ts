@@ -48,6 +48,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(documented),
   soak,
+  messageChecks: {},
   fairness: {
     retransmits: true,
     waived: {

@@ -37,6 +37,7 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [{ mapping: stubbornMapping, config: 'MCStubbornLinkReplay.cfg' }],
+  messageChecks: {},
   fairness: { retransmits: true },
   invariants,
   stepProperties,

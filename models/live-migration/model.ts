@@ -59,6 +59,7 @@ export const model = defineModel({
   mapping,
   invariants,
   stepProperties: [...storeProperties, ...migratorProperties, ignoresEarlierPhases],
+  messageChecks: {},
   fairness: {
     retransmits: true,
     waived: { Forward: 'the phases off, ready and reverse last until the operator ends them' },

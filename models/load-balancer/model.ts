@@ -134,6 +134,7 @@ export const model = defineModel({
   invariants,
   stepProperties: stepPropertiesOf(({ world }) => settingOf(world)),
   timed: timedOf(replayed.setting),
+  messageChecks: {},
   fairness: {
     retransmits: true,
     waived: {

@@ -44,6 +44,7 @@ export const model = defineModel({
   })),
   timed: timedOf(replayed.settings),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCLocalCacheReplay.cfg',

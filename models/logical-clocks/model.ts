@@ -46,6 +46,7 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [{ mapping: linkMapping, config: 'MCOrderedLinkReplay.cfg' }],
+  messageChecks: {},
   fairness: {
     waived: { Release: 'the workload ends, and a client may keep its lock' },
     retransmits: true,

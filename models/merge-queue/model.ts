@@ -35,6 +35,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedFor(fixed),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCMergeQueueReplay.cfg',

@@ -72,6 +72,7 @@ export const model = defineModel({
   invariants,
   stepProperties,
   timed: timedOf(fixed),
+  messageChecks: {},
   fairness: { retransmits: true },
   soak,
   replay: {

@@ -59,6 +59,7 @@ export const model = defineModel({
   invariants,
   stepProperties,
   timed: timed(timeouts),
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCMultiPaxosReplay.cfg',

@@ -1,6 +1,7 @@
 /** A Spanner-style store: what is checked, the expected results, and how much must happen to count as evidence. */
 import { defineModel, nodeNames, ok, usualFaults } from 'lockstep/model';
 import { newsql } from '../../impl/newsql/newsql.ts';
+import { messageChecks } from '../raft/message-checks.ts';
 import { settled, strictlySerializable } from './condition.ts';
 import { isServer, type Layout, observed, registered, replayed, shardsOf } from './layout.ts';
 import { lesson } from './lesson.ts';
@@ -46,6 +47,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(replayed, restTicks),
   soak,
+  messageChecks,
   fairness: { retransmits: true },
   replay: {
     config: 'MCNewSqlReplay.cfg',

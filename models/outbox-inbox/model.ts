@@ -52,6 +52,7 @@ export const model = defineModel({
   mapping,
   ...propertiesOf(),
   timed: timedOf(fixed),
+  messageChecks: {},
   fairness: { retransmits: true },
   soak,
   replay: {

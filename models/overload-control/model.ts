@@ -74,6 +74,7 @@ export const model = defineModel({
   condition: timelyAndAccurate,
   stepProperties,
   timed: timedOf(replayed),
+  messageChecks: {},
   fairness: {},
   soak,
   evidence: {

@@ -73,6 +73,7 @@ export const model = defineModel({
   mapping: mappingFor([replayed, refined, refinedPair, refinedQuorum]),
   invariants,
   stepProperties,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCPaxosCommitReplay.cfg',

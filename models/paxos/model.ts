@@ -63,6 +63,7 @@ export const model = defineModel({
     { mapping: singleDecreeMapping, config: 'MCPaxosReplay.cfg' },
     { mapping: retryMapping, config: 'MCProposerRetriesReplay.cfg' },
   ],
+  messageChecks: {},
   fairness: { retransmits: true },
   invariants: [...invariants, ...collectorInvariants],
   stepProperties: [...stepProperties, ...collectorSteps, ...timerSteps],

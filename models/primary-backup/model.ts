@@ -104,6 +104,7 @@ export const model = defineModel({
   mappings: [placementMapping, ...failureMappings],
   stepProperties: [...stepProperties, ...diskProperties],
   timed,
+  messageChecks: {},
   fairness: { retransmits: true },
   lesson,
   replay: {

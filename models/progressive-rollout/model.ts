@@ -62,6 +62,7 @@ export const model = defineModel({
   ],
   stepProperties,
   timed: timedOf(replayed),
+  messageChecks: {},
   fairness: { retransmits: true },
   lesson,
   replay: {

@@ -1,5 +1,6 @@
 /** Raft with membership changes: what is checked, TLC's counts, and how much must have happened to count as evidence. */
 import { defineModel, ok } from 'lockstep/model';
+import { messageChecks } from '../raft/message-checks.ts';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
 import { mutants } from './mutants.ts';
@@ -53,6 +54,7 @@ export const model = defineModel({
   mapping,
   ...propertiesOf(replayedSetting),
   timed,
+  messageChecks,
   fairness: { retransmits: true },
   replay: {
     config: 'MCRaftReconfigReplay.cfg',

@@ -2,6 +2,7 @@
 import { defineModel, kv, minoritiesOf, ok, usualFaults } from 'lockstep/model';
 import { lesson } from './lesson.ts';
 import { mapping } from './mapping.ts';
+import { messageChecks } from './message-checks.ts';
 import { mutants } from './mutants.ts';
 import { propertiesOf } from './properties.ts';
 import { oneCrash, threeServers, twoTerms } from './refinement.ts';
@@ -135,6 +136,7 @@ export const model = defineModel({
   ],
   ...propertiesOf(replayedRaft),
   timed: timedOf(replayedRaft),
+  messageChecks,
   fairness: { retransmits: true },
   replay: {
     config: 'MCRaftReplay.cfg',

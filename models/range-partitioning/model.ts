@@ -59,6 +59,7 @@ export const model = defineModel({
   timed: timed(20),
   soak,
   compaction,
+  messageChecks: {},
   fairness: {
     retransmits: true,
     waived: {

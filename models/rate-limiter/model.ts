@@ -64,6 +64,7 @@ export const model = defineModel({
   condition: withinBound(replayed),
   stepProperties,
   timed: timedOf(replayed),
+  messageChecks: {},
   fairness: {},
   soak,
   evidence: {

@@ -4,6 +4,7 @@ import type { Client } from '../../impl/read-consistency/client.ts';
 import type { Replica } from '../../impl/read-consistency/promises.ts';
 import { readConsistency } from '../../impl/read-consistency/read-consistency.ts';
 import { revisionOf } from '../../impl/read-consistency/store.ts';
+import { messageChecks } from '../raft/message-checks.ts';
 import { clocksMapping } from './clocks-mapping.ts';
 import { eachLevel } from './condition.ts';
 import { lesson } from './lesson.ts';
@@ -109,6 +110,7 @@ export const model = defineModel({
     status: (state: Replica | Client) => ('raft' in state ? statusOf(state) : 'is a client'),
   },
   condition: eachLevel,
+  messageChecks,
   fairness: { retransmits: true },
   evidence: {
     operations: 120,

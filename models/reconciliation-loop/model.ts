@@ -64,6 +64,7 @@ export const model = defineModel({
   stepProperties: stepPropertiesOf(replayed),
   timed: timedOf(replayed),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCReconcilerReplay.cfg',

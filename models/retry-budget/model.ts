@@ -76,6 +76,7 @@ export const model = defineModel({
   condition: accurateWithinBudget,
   invariants,
   timed: timedOf(replayed),
+  messageChecks: {},
   fairness: {},
   stepProperties,
   soak,

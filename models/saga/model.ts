@@ -51,6 +51,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedOf(documentedTicks),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCSagaReplay.cfg',

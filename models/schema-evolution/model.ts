@@ -55,6 +55,7 @@ export const model = defineModel({
   mapping: mappingOf(['x']),
   stepProperties,
   timed: timedOf(10),
+  messageChecks: {},
   fairness: { retransmits: true },
   lesson,
   replay: {

@@ -39,6 +39,7 @@ export const model = defineModel({
   ],
   mapping,
   mappings: [{ mapping: alertMapping, config: 'MCBurnRateReplay.cfg' }],
+  messageChecks: {},
   fairness: { retransmits: true },
   stepProperties: byCluster(stepPropertiesOf, clusterOf, fixed),
   timed: timedOf(fixed),

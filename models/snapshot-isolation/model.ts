@@ -73,6 +73,7 @@ export const model = defineModel({
   invariants,
   stepProperties: sessionProperties(attemptsMax),
   timed: timed(defaultIdleTicks),
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCSnapshotIsolationCodeReplay.cfg',

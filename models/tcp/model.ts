@@ -58,6 +58,9 @@ export const model = defineModel({
   invariants,
   stepProperties: [...stepProperties, timersMatch, nearbySegments],
   timed,
+  messageChecks: {
+    waivedDuplicates: { Ack: 'duplicate ACKs signal a loss, and trigger fast retransmit' },
+  },
   fairness: {
     waived: {
       Learn:

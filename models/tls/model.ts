@@ -47,6 +47,14 @@ export const model = defineModel({
   invariants: [...invariants, rotationInvariant],
   stepProperties: [...stepProperties, ...rotationProperties],
   timed,
+  messageChecks: {
+    waivedDuplicates: Object.fromEntries(
+      ['ClientHello', 'ServerHello', 'Finished', 'Ticket', 'Data', 'Close'].map((type) => [
+        type,
+        'TLS treats a repeated record as an attack, and aborts',
+      ]),
+    ),
+  },
   fairness: {},
   soak,
   replay: {

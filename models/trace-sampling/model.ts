@@ -47,6 +47,7 @@ export const model = defineModel({
   stepProperties,
   timed: timedFor(fixed),
   soak,
+  messageChecks: {},
   fairness: { retransmits: true },
   compaction: {
     normalise: (state) => ('traces' in state ? renumbered(state.traces) : state),

@@ -140,6 +140,7 @@ export const model = defineModel({
     compared('ReaderLarge', refinedReader, ['rm2', 'tm']),
     { ...compared('ThreeLarge', refinedThree), worldsMax: 400_000 },
   ],
+  messageChecks: {},
   fairness: {
     waived: {
       DecideAbort:

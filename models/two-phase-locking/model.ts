@@ -79,6 +79,9 @@ export const model = defineModel({
   invariants,
   stepProperties: stepProperties(attemptsMax, 'serializable'),
   timed: timed(defaultIdleTicks),
+  messageChecks: {
+    waivedDuplicates: { Begin: 'the first copy only aborts an open transaction of its client' },
+  },
   fairness: { retransmits: true },
   replay: {
     config: 'MCTwoPhaseLockingCodeReplay.cfg',

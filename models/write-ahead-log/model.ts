@@ -45,6 +45,7 @@ export const model = defineModel({
   invariants,
   stepProperties: stepProperties(replayedWal.segments * replayedWal.segmentFrames),
   timed: timed(defaultIdleTicks),
+  messageChecks: {},
   fairness: { retransmits: true },
   replay: {
     config: 'MCWriteAheadLogReplay.cfg',

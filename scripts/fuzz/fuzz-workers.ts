@@ -2,10 +2,14 @@
  * The processes of `lockstep fuzz`. Each searches by itself, from a seed of its own, and is replaced after each round.
  * The first failure stops them all.
  */
-import type { FuzzJob, FuzzProgress, FuzzRound } from '../../harness/conformance/fuzz/fuzz.ts';
-import { FuzzTally } from '../../harness/conformance/fuzz/fuzz-result.ts';
+import {
+  type FuzzJob,
+  type FuzzProgress,
+  type FuzzRound,
+  seedOfProcess,
+} from '../../harness/conformance/fuzz/fuzz.ts';
 import type { StoredCorpus } from '../../harness/conformance/fuzz/stored-corpus.ts';
-import { seedOf } from '../../harness/conformance/soak/random.ts';
+import { FuzzTally } from '../../harness/conformance/fuzz/tally.ts';
 import { count } from '../command/output.ts';
 import type { ProgressLine } from '../command/progress.ts';
 import { type FailureFlags, PendingFailures } from '../verify/failure-output.ts';
@@ -31,7 +35,7 @@ export class FuzzWorkers {
   async run(job: FuzzJob, jobs: number): Promise<readonly (StoredCorpus | undefined)[]> {
     const events = job.events && Math.ceil(job.events / jobs);
     const work = Array.from({ length: jobs }, (_, index) =>
-      this.#rounds({ ...job, events, seed: seedOf(job.seed, index, 'load') }),
+      this.#rounds({ ...job, events, seed: seedOfProcess(job.seed, index) }),
     );
     try {
       const reached = () => `after ${count(this.#total('runs'))} runs`;
@@ -51,7 +55,7 @@ export class FuzzWorkers {
       const events = job.events && job.events - counts.events;
       const isSpent = [seconds, events].some((left) => left !== undefined && left <= 0);
       if (isSpent || corpus === undefined || counts.events === 0 || this.#hasFailed) return corpus;
-      job = { seed: seedOf(job.seed, 1, 'load'), seconds, events, corpora: [corpus] };
+      job = { seed: seedOfProcess(job.seed, 1), seconds, events, corpora: [corpus] };
     }
   }
 

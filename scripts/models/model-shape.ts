@@ -44,6 +44,7 @@ const modelShape = {
   'stepProperties?': 'list',
   'lesson?': { 'picture?': 'function', 'charts?': 'list' },
   'compaction?': { normalise: 'function', why: 'text' },
+  'messageChecks?': { 'waivedDuplicates?': {}, 'waivedRetries?': {} },
   'fairness?': { 'waived?': {} },
   replay: {
     ...scope,

@@ -4,6 +4,7 @@
  */
 import { verdictOfChecks } from '../../harness/conformance/expectation.ts';
 import { cut, oneLine } from '../../harness/conformance/explain/text.ts';
+import type { FuzzResult } from '../../harness/conformance/fuzz/fuzz-result.ts';
 import type {
   MutantResult,
   MutantsResult,
@@ -42,6 +43,7 @@ import {
   print,
   table,
 } from '../command/output.ts';
+import { fuzzLines } from '../fuzz/fuzz-report.ts';
 import { automaticLines } from '../mutants/automatic-report.ts';
 import { soakLines } from '../soak/soak-report.ts';
 import { checkLines, failedCheckLines } from './check-report.ts';
@@ -52,6 +54,7 @@ import { uncheckedLines } from './unchecked-report.ts';
 const parts: readonly Part[] = [
   'check',
   'replay',
+  'fuzz',
   'refine',
   'drive',
   'soak',
@@ -127,7 +130,8 @@ function cachedNote({ kept = {}, mutants }: ProtocolResult): string {
 function isNotable(part: Part, result: ProtocolResult): boolean {
   if (part === 'check') return verdictOfChecks(result.check) !== 'ok';
   if (part === 'unchecked') return false;
-  if (part === 'replay' && result.replay.depth?.warnings !== undefined) return true;
+  const { warnings, messageWarnings } = result.replay.depth ?? {};
+  if (part === 'replay' && (warnings ?? messageWarnings) !== undefined) return true;
   if (part === 'refine' && result.refine.remarks !== undefined) return true;
   if (part === 'mutants' && result.mutants.skipped) return false;
   if (part === 'mutants' && strictly(result.mutants).verdict !== 'ok') return true;
@@ -156,6 +160,8 @@ function linesOf(part: Part, result: never): readonly string[] {
       return checkLines(result, margin);
     case 'replay':
       return replayLines(result);
+    case 'fuzz':
+      return [...fuzzLines(result, margin), ...failureLines((result as FuzzResult).failure)];
     case 'refine':
       return refineLines(result);
     case 'drive':

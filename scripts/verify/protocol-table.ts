@@ -95,9 +95,16 @@ export function secondsOf(result: ProtocolResult): number {
   return secondsOfParts(result).reduce((sum, [, seconds]) => sum + seconds, 0);
 }
 
-function secondsOfParts({ check, replay, refine, drive, soak, mutants }: ProtocolResult) {
+function secondsOfParts({ check, replay, fuzz, refine, drive, soak, mutants }: ProtocolResult) {
   const checks = check.reduce((sum, { seconds }) => sum + seconds, 0);
-  const parts = { replay, refine, ...(drive && { drive }), ...(soak && { soak }), mutants };
+  const parts = {
+    replay,
+    ...(fuzz && { fuzz }),
+    refine,
+    ...(drive && { drive }),
+    ...(soak && { soak }),
+    mutants,
+  };
   const others = Object.entries(parts).map(([part, { seconds }]) => [part, seconds] as const);
   return [['check', checks] as const, ...others];
 }

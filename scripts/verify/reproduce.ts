@@ -3,6 +3,7 @@
  * and in tests.
  */
 import { isAsExpected } from '../../harness/conformance/expectation.ts';
+import type { FuzzResult } from '../../harness/conformance/fuzz/fuzz-result.ts';
 import type { MutantsResult } from '../../harness/conformance/mutants/mutants-result.ts';
 import { defaultSeed } from '../../harness/conformance/replay/replay.ts';
 import type {
@@ -26,7 +27,7 @@ import { soakCommand } from '../soak/soak-report.ts';
  * command-line argument.
  */
 export function reproduce(
-  { name: title, omitted = [], check, replay, refine, drive, mutants }: ProtocolResult,
+  { name: title, omitted = [], check, replay, fuzz, refine, drive, mutants }: ProtocolResult,
   name = title,
 ): string | undefined {
   return (
@@ -34,6 +35,7 @@ export function reproduce(
     reproduceReplay(name, replay) ??
     (omitted.includes('refine') ? undefined : reproduceRefine(name, refine)) ??
     (drive === undefined ? undefined : reproduceDrive(name, drive)) ??
+    (fuzz && reproduceFuzz(name, fuzz, { events: fuzz.events, jobs: 1 })) ??
     (omitted.includes('mutants') ? undefined : reproduceMutants(name, mutants, replay.seed))
   );
 }
@@ -59,7 +61,7 @@ export function reproduceReplay(
   // Scenarios run on every random replay. Replaying only the events would skip the scenario's
   // expected result.
   if (failure?.kind === 'scenario') return lockstep('replay', name, '--seed', String(seed));
-  if (failure === undefined || ['nondeterminism', 'inconsistent check'].includes(failure.kind)) {
+  if (failure === undefined || !isRepeatable(failure)) {
     const isOneRound = failure === undefined && result.rounds === undefined;
     const histories = isOneRound ? result.histories - (result.depth?.varied ?? 0) : asked;
     const random = ['--seed', String(seed), ...(failure === undefined ? [] : ['--twice'])];
@@ -67,6 +69,22 @@ export function reproduceReplay(
     return lockstep('replay', name, ...random, ...many);
   }
   return reproduceFailure(name, failure);
+}
+
+/** `limits` has the flags that repeat the search, for a result without an event list that fails by itself. */
+export function reproduceFuzz(
+  name: string,
+  { verdict, failure, seed }: FuzzResult,
+  limits: object,
+): string | undefined {
+  if (verdict === 'ok') return undefined;
+  if (failure !== undefined && isRepeatable(failure)) return reproduceFailure(name, failure);
+  const given = Object.entries({ seed, ...limits }).filter(([, value]) => value !== undefined);
+  return lockstep('fuzz', name, ...given.flatMap(([flag, value]) => [`--${flag}`, `${value}`]));
+}
+
+function isRepeatable({ kind }: Failure): boolean {
+  return kind !== 'nondeterminism' && kind !== 'inconsistent check';
 }
 
 /** Saves the events of a failure, and returns the command that replays them. */

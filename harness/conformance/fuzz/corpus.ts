@@ -9,8 +9,11 @@ import { type View, views } from './abstract-states.ts';
 import type { Place } from './walk.ts';
 
 interface Entry {
+  /** The cheapest world. */
   place: Place;
   cost: number;
+  /** The latest world that was not much dearer. The cheapest one has nothing that the state does not need, such as a write to lose. */
+  latest: Place;
   /** How often the state has been reached, or chosen as a start. */
   visits: number;
 }
@@ -21,11 +24,14 @@ const statesMax = 20_000;
 /** A choice compares a state with this many others, and counts as this many visits. */
 const [rivals, visitsOfStart] = [5, 4];
 
+/** The cost by which the latest world of a state may exceed the cheapest. */
+const slack = 50;
+
 /** Lower is better. Without the cost, long and chaotic runs would win, because their states are all rare. */
 const scoreOf = ({ visits, cost }: Entry): number => visits * (cost + 10);
 
 /** A world that has used less of the scope's budgets has more futures. */
-export function costOf({ world }: Place): number {
+export function costOf({ world }: Pick<Place, 'world'>): number {
   return world.time + 20 * crashCount(world) + 5 * world.history.length;
 }
 
@@ -41,27 +47,29 @@ export class Corpus {
     this.#onState = onState;
   }
 
-  /** Records a visit. `cost` is `costOf(place)`. */
-  add(view: View, state: Feature, place: Place, cost: number): void {
+  /** Records a visit. Returns the number of visits. `cost` is `costOf(place)`. */
+  add(view: View, state: Feature, place: Place, cost: number): number {
     const { byState, entries } = this.#views[view];
     const known = byState.get(state);
     if (known !== undefined) {
       known.visits += 1;
+      if (cost < known.cost + slack) known.latest = place;
       if (cost < known.cost) {
         known.place = place;
         known.cost = cost;
       }
     } else if (entries.length < statesMax) {
-      const entry = { place, cost, visits: 1 };
+      const entry = { place, cost, latest: place, visits: 1 };
       byState.set(state, entry);
       entries.push(entry);
       this.size += 1;
       this.#onState?.(state);
     }
+    return byState.get(state)?.visits ?? Infinity;
   }
 
   /** The world of the best among a few states of one view. Undefined if that view has none. */
-  choose({ pick }: Random): Place | undefined {
+  choose({ chance, pick }: Random): Place | undefined {
     const { entries } = this.#views[pick(views)];
     let best = pick(entries);
     if (best === undefined) return undefined;
@@ -70,7 +78,7 @@ export class Corpus {
       if (scoreOf(other) < scoreOf(best)) best = other;
     }
     best.visits += visitsOfStart;
-    return best.place;
+    return chance(0.65) ? best.place : best.latest;
   }
 
   /** Up to `limit` worlds, those of the rarest states first. */

@@ -1,10 +1,12 @@
 /** Cuts hold messages back. A message may be late on any link, so a cut needs no fault of the scope. */
 import type { Envelope, NodeId, Protocol } from '../../../impl/protocol.ts';
-import type { World } from '../../simulation/world.ts';
 import type { Random } from '../soak/random.ts';
+import type { Mix } from './mix.ts';
 
 /** Whether the message is held. The answer for a message never changes. */
 export type Cut = (message: Envelope) => boolean;
+
+export const noCut: Cut = () => false;
 
 /** The nodes that are not clients, or else all. */
 export function serversOf({ nodes, clients }: Protocol): readonly NodeId[] {
@@ -16,7 +18,13 @@ export function isolating(apart: readonly NodeId[]): Cut {
   return ({ source, dest }) => apart.includes(source) !== apart.includes(dest);
 }
 
-export function drawCut({ protocol, network }: World, { chance, pick }: Random): Cut {
+/** `types` has the types of messages that the protocol has been seen to send. */
+export function drawCut(
+  protocol: Protocol,
+  types: readonly string[],
+  { chance, pick }: Random,
+  { stop, round }: Mix,
+): Cut {
   const servers = serversOf(protocol);
   const byCoin = (keyOf: (message: Envelope) => unknown): Cut => {
     const share = pick([0.15, 0.3, 0.5]);
@@ -25,7 +33,7 @@ export function drawCut({ protocol, network }: World, { chance, pick }: Random):
     return remembered(keyOf, isHeld);
   };
   const cuts: readonly (() => Cut)[] = [
-    () => () => false,
+    () => noCut,
     () => isolating([pick(servers), ...protocol.clients.filter(() => chance(0.15))]),
     () => byCoin(({ source, dest }) => `${source} ${dest}`),
     () => byCoin((message) => message),
@@ -39,9 +47,9 @@ export function drawCut({ protocol, network }: World, { chance, pick }: Random):
     },
   ];
   const cut = (cuts[pick([0, 1, 1, 1, 2, 3, 4, 4])] as () => Cut)();
-  if (!chance(0.4)) return cut;
+  if (!chance(stop)) return cut;
   // An operation stops at one round, which reaches one server or none.
-  const type = pick([...new Set(network.everSent.map((message) => message.type))]);
+  const type = chance(0.7) ? types[Math.floor(round * types.length)] : pick(types);
   const reached = chance(0.6) ? pick(servers) : undefined;
   return (message) => (message.type === type ? message.dest !== reached : cut(message));
 }

@@ -1,11 +1,22 @@
-/** The result of `lockstep fuzz`, as `--json` prints it: the rounds of all processes together. */
-import type { Model } from '../model.ts';
-import { hasSpecification } from '../no-specification.ts';
-import { verdictOf } from '../replay/replay.ts';
+/** The result of `lockstep fuzz` and of that part of `verify`, as `--json` prints it: the rounds of all processes together. */
 import type { Failure, Verdict } from '../result.ts';
-import { canExplore } from './explorer.ts';
-import type { FuzzRound } from './fuzz.ts';
-import { type FuzzCounts, noCounts } from './fuzzer.ts';
+
+export interface FuzzCounts {
+  /** All runs, and those among them with every check of replay. */
+  runs: number;
+  checkedRuns: number;
+  events: number;
+  /** The client operations that have completed. */
+  operations: number;
+  /** The checked runs whose result is unknown, because a checker reached its limit. */
+  unjudged: number;
+  /** The walks that a cheap check found suspect, and whose checked run passed. */
+  unconfirmed: number;
+}
+
+export function noCounts(): FuzzCounts {
+  return { runs: 0, checkedRuns: 0, events: 0, operations: 0, unjudged: 0, unconfirmed: 0 };
+}
 
 export interface FuzzResult extends Readonly<FuzzCounts> {
   readonly verdict: Verdict;
@@ -21,46 +32,4 @@ export interface FuzzResult extends Readonly<FuzzCounts> {
   /** The reasons for the verdict `vacuous` or `unknown`. */
   readonly shortfalls: readonly string[];
   readonly failure?: Failure;
-}
-
-/** Collects rounds as they end, so that a long search does not keep them. */
-export class FuzzTally {
-  readonly counts = noCounts();
-  readonly states = new Map<number, number>();
-  /** The shortest one so far. */
-  failure: Failure | undefined;
-  #seconds = 0;
-
-  /** `begun` is the second of the search at which the round began. */
-  add({ counts, seconds, states, failure }: FuzzRound, begun: number): void {
-    for (const name of Object.keys(this.counts) as (keyof FuzzCounts)[])
-      this.counts[name] += counts[name];
-    for (const [state, at] of states)
-      this.states.set(state, Math.min(begun + at, this.states.get(state) ?? Infinity));
-    this.#seconds = Math.max(this.#seconds, begun + seconds);
-    if (failure !== undefined && failure.events.length < (this.failure?.events.length ?? Infinity))
-      this.failure = failure;
-  }
-
-  result(model: Model, seed: number): FuzzResult {
-    const { counts, failure, states } = this;
-    const checksClients = (model.object ?? model.condition) !== undefined;
-    const expectsAnswers = checksClients && model.evidence.operations > 0;
-    const shortfalls = [
-      ...(counts.unjudged > 0 ? [`${counts.unjudged} runs could not be checked`] : []),
-      ...(counts.events === 0 ? ['no events occurred'] : []),
-      ...(expectsAnswers && counts.operations === 0 ? ['no operation completed'] : []),
-    ];
-    return {
-      verdict: verdictOf(failure, counts.unjudged, shortfalls),
-      seed,
-      seconds: this.#seconds,
-      specification: hasSpecification(model.replay),
-      guided: canExplore(model),
-      ...counts,
-      states: states.size,
-      lastNewStateAt: [...states.values()].reduce((a, b) => Math.max(a, b), 0),
-      ...(failure === undefined ? { shortfalls } : { shortfalls: [], failure }),
-    };
-  }
 }

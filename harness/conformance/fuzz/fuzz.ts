@@ -6,8 +6,15 @@ import type { Model } from '../model.ts';
 import type { Feature } from '../replay/features.ts';
 import { shrinkAndReport } from '../replay/replay.ts';
 import type { Failure, Progress } from '../result.ts';
-import { type FuzzCounts, Fuzzer } from './fuzzer.ts';
+import { seedOf } from '../soak/random.ts';
+import type { FuzzCounts } from './fuzz-result.ts';
+import { Fuzzer } from './fuzzer.ts';
 import type { StoredCorpus } from './stored-corpus.ts';
+
+/** The seed of the process with this index, from that of the whole search. */
+export function seedOfProcess(seed: number, index: number): number {
+  return seedOf(seed, index, 'load');
+}
 
 /** The work of one process, as plain data. */
 export interface FuzzJob {

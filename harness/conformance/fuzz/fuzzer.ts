@@ -9,30 +9,15 @@ import type { Model } from '../model.ts';
 import { hasSpecification } from '../no-specification.ts';
 import type { Feature } from '../replay/features.ts';
 import { allHistories } from '../replay/replay.ts';
-import { type Run, runEvents } from '../replay/run.ts';
+import { checksOf, type Run, runEvents } from '../replay/run.ts';
 import { type Stage, stageOf } from '../replay/stage.ts';
-import type { Staged } from '../replay/varied-histories.ts';
+import { inVariation } from '../replay/variation.ts';
+import { drawSetting, type Staged } from '../replay/varied-histories.ts';
 import { createRandom, type Random } from '../soak/random.ts';
 import { canExplore, Explorer, type Outcome } from './explorer.ts';
+import { noCounts } from './fuzz-result.ts';
 import { restore, type StoredCorpus, stored } from './stored-corpus.ts';
 import { eventsOf } from './trail.ts';
-
-export interface FuzzCounts {
-  /** All runs, and those among them with every check of replay. */
-  runs: number;
-  checkedRuns: number;
-  events: number;
-  /** The client operations that have completed. */
-  operations: number;
-  /** The checked runs whose result is unknown, because a checker reached its limit. */
-  unjudged: number;
-  /** The walks that a cheap check found suspect, and whose checked run passed. */
-  unconfirmed: number;
-}
-
-export function noCounts(): FuzzCounts {
-  return { runs: 0, checkedRuns: 0, events: 0, operations: 0, unjudged: 0, unconfirmed: 0 };
-}
 
 export interface FuzzerOptions {
   readonly seed: number;
@@ -43,18 +28,21 @@ export interface FuzzerOptions {
 }
 
 /** The share of the effort that each search gets, if the model allows it. */
-const shares = { histories: 15, fixed: 60, setting: 20, settled: 10, checked: 20 };
+const shares = { histories: 15, fixed: 60, setting: 60, settled: 10, checked: 20 };
 type Search = keyof typeof shares;
 
 /** The effort of one event, relative to one of a walk: with the simulator's strict checks and a specification, and without. */
 const [checkedEffort, settledEffort] = [12, 4];
-/** The histories of the fixed scope that share their coverage and caches, and the events of walks in one setting. */
-const [batchSize, settingEventsMax] = [32, 20_000];
+/** The histories of the fixed scope that share their coverage and caches. */
+const batchSize = 32;
+/** The walks in one setting get this share of all events so far, so that a search grows both wider and deeper. */
+const [settingShare, settingEventsMin] = [0.04, 1_000];
 
-/** A guided search, with the stage on which its runs are checked. */
+/** A guided search, with the stage on which its runs are checked. A setting's is made on demand, because that compiles the specification. */
 interface Guided {
+  readonly model: Model;
   readonly explorer: Explorer;
-  stage: Stage;
+  stage?: Stage;
 }
 
 export class Fuzzer {
@@ -64,10 +52,8 @@ export class Fuzzer {
   readonly #options: FuzzerOptions;
   readonly #random: Random;
   readonly #spent = { histories: 0, fixed: 0, setting: 0, settled: 0, checked: 0 };
-  readonly #fixed: Guided;
+  readonly #fixed: Required<Guided>;
   #setting: Guided | undefined;
-  /** The stage of the latest history with a setting that the guided search can use. */
-  #drawn: Stage | undefined;
   #histories: Iterator<Staged> | undefined;
   /** The latest walk of each kind that has had no checked run. */
   readonly #waiting = new Map<Outcome['kind'], readonly [Guided, Outcome]>();
@@ -77,7 +63,11 @@ export class Fuzzer {
     this.#spec = spec;
     this.#options = options;
     this.#random = createRandom(options.seed);
-    this.#fixed = this.#guided(stageOf(model, spec));
+    this.#fixed = {
+      model,
+      stage: stageOf(model, spec),
+      explorer: new Explorer(model, this.#random, options),
+    };
   }
 
   get effort(): number {
@@ -117,18 +107,16 @@ export class Fuzzer {
   #isPossible(search: Search): boolean {
     if (search === 'histories') return true;
     if (this.#options.isGuided === false) return false;
-    if (search === 'checked' && !hasSpecification(this.#fixed.stage.session.scope)) return false;
-    if (search === 'fixed') return canExplore(this.#fixed.stage.checks.model);
-    return search === 'setting' ? this.#drawn !== undefined : this.#waiting.size > 0;
-  }
-
-  #guided(stage: Stage): Guided {
-    const explorer = new Explorer(stage.checks.model, this.#random, this.#options.onState);
-    return { explorer, stage };
+    const { model } = this.#fixed;
+    if (search === 'checked' && !hasSpecification(model.replay)) return false;
+    if (search === 'fixed') return canExplore(model);
+    if (search !== 'setting') return this.#waiting.size > 0;
+    const { settings, clock = { share: 0 } } = model.replay;
+    return canExplore(model) && (settings !== undefined || (clock.share > 0 && clock.share < 1));
   }
 
   #playHistory(): void {
-    const { model } = this.#fixed.stage.checks;
+    const { model } = this.#fixed;
     activate(this.#fixed.stage.session.spec);
     let next = this.#histories?.next();
     if (next === undefined || next.done === true) {
@@ -138,16 +126,22 @@ export class Fuzzer {
       next = this.#histories.next();
     }
     const { run, ...stage } = next.value as Staged;
-    const { variation } = stage.checks.model.replay;
-    const isSetting = variation?.setting !== undefined && variation.down === undefined;
-    if (isSetting && canExplore(stage.checks.model)) this.#drawn = stage;
     this.#conclude(stage, run);
   }
 
+  /** The walks that the fixed search lacks: in a drawn setting, or on a clock. */
   #exploreSetting(): void {
-    if (this.#setting === undefined || this.#setting.explorer.events > settingEventsMax)
-      this.#setting = this.#guided(this.#drawn as Stage);
-    this.#explore(this.#setting);
+    const eventsMax = Math.max(settingEventsMin, settingShare * this.counts.events);
+    // A setting in which nothing can happen must not keep the turn.
+    const spent = this.#setting?.explorer.events ?? 0;
+    if (this.#setting === undefined || spent === 0 || spent > eventsMax) {
+      const setting = drawSetting(this.#fixed.model, this.#random.below(2 ** 31));
+      const model = inVariation(this.#fixed.model, { setting });
+      const hasClock = setting === undefined || this.#random.chance(model.replay.clock?.share ?? 0);
+      const explorer = new Explorer(model, this.#random, { ...this.#options, hasClock });
+      this.#setting = { model, explorer };
+    }
+    this.#explore(canExplore(this.#setting.model) ? this.#setting : this.#fixed);
   }
 
   #explore(guided: Guided): void {
@@ -173,15 +167,17 @@ export class Fuzzer {
 
   /** Settles a walk as replay does, with the checks that need no specification. */
   #settle(guided: Guided, outcome: Outcome): void {
-    const { session, checks } = guided.stage;
-    const plain = { ...session, scope: checks.model.replay, initial: guided.explorer.start.world };
-    const ofCode = { ...checks, steps: false, invariants: false };
+    const { model, explorer } = guided;
+    const plain = { ...this.#fixed.stage.session, scope: model.replay, initial: explorer.initial };
+    const ofCode = { ...checksOf(model), steps: false, invariants: false };
     const run = runEvents(plain, ofCode, eventsOf(outcome.trail));
     this.#count(run);
     if (run.found !== undefined) this.#check(guided, { ...outcome, kind: 'suspect' });
   }
 
-  #check({ stage }: Guided, { kind, trail }: Outcome): void {
+  #check(guided: Guided, { kind, trail }: Outcome): void {
+    guided.stage ??= stageOf(guided.model, this.#spec);
+    const { stage } = guided;
     activate(stage.session.spec);
     const run = runEvents(stage.session, stage.checks, eventsOf(trail));
     if (kind === 'suspect' && run.found === undefined) this.counts.unconfirmed += 1;

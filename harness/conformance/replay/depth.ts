@@ -2,7 +2,9 @@
  * Statistics of the checks beside the main mapping: node properties, further mappings, settings, nodes that stay down,
  * and fairness. A check that never applied proves nothing, and makes the verdict `vacuous`.
  */
+import type { Finding } from '../explain/finding.ts';
 import type { Model } from '../model.ts';
+import { checkDuplicate, checkRetries } from './message-checks.ts';
 import { changedOptions } from './other-options.ts';
 import type { Run } from './run.ts';
 
@@ -28,6 +30,8 @@ export interface Depth {
   readonly atRest?: number;
   /** Without `fairness`: for each fair action that was enabled at rest, the first such finding. */
   readonly warnings?: readonly string[];
+  /** Without `messageChecks`: for each type of message, the first finding of those checks. */
+  readonly messageWarnings?: readonly string[];
 }
 
 const valuesMax = 20;
@@ -47,6 +51,7 @@ export class DepthMeter {
   #atRest = 0;
   #runsToWarn: number;
   readonly #warnings = new Map<string, string>();
+  readonly #messageWarnings = new Map<string, string>();
 
   constructor(model: Model, { warns }: { readonly warns: boolean }) {
     const { invariants = [], stepProperties = [], mappings = [] } = model;
@@ -65,7 +70,7 @@ export class DepthMeter {
     for (const [index, name] of [...this.#modules.keys()].entries())
       addTo(this.#modules, name, explained[index]?.filter(({ kind }) => kind === 'actions').length);
     if (run.wasAtRest === true) this.#atRest += 1;
-    this.#warn(run);
+    this.#warn(run, model);
     const { variation } = model.replay;
     if (variation === undefined) return;
     this.#varied += 1;
@@ -79,11 +84,13 @@ export class DepthMeter {
     for (const name of changedOptions(protocol, options.restarted)) this.#changed.add(name);
   }
 
-  #warn({ found, checkAtRest }: Run): void {
-    if (found !== undefined || checkAtRest === undefined || this.#runsToWarn-- <= 0) return;
-    const finding = checkAtRest();
-    if (finding?.kind === 'settled' && !this.#warnings.has(finding.class))
-      this.#warnings.set(finding.class, finding.message);
+  #warn({ found, checkAtRest, steps, rest }: Run, model: Model): void {
+    if (found !== undefined || this.#runsToWarn-- <= 0) return;
+    const atRest = checkAtRest?.();
+    if (atRest?.kind === 'settled') keepFirst(this.#warnings, atRest);
+    if (model.messageChecks !== undefined) return;
+    for (const step of steps) keepFirst(this.#messageWarnings, checkDuplicate(model, step));
+    keepFirst(this.#messageWarnings, rest && checkRetries(model, steps, rest));
   }
 
   total(): Depth {
@@ -100,6 +107,9 @@ export class DepthMeter {
       ...(survives ? { survived: this.#survived } : {}),
       ...(fairness !== undefined ? { atRest: this.#atRest } : {}),
       ...(this.#warnings.size > 0 ? { warnings: [...this.#warnings.values()] } : {}),
+      ...(this.#messageWarnings.size > 0
+        ? { messageWarnings: [...this.#messageWarnings.values()] }
+        : {}),
     };
   }
 }
@@ -112,6 +122,12 @@ function moduleNames({ mapping, mappings = [] }: Model): readonly string[] {
     names.push(names.includes(name) ? `${name} (${config}, mapping ${names.length + 1})` : name);
   }
   return names;
+}
+
+function keepFirst(warnings: Map<string, string>, finding: Finding | undefined): void {
+  if (finding === undefined || warnings.has(finding.class)) return;
+  if (finding.kind === 'settled') warnings.set(finding.class, finding.message);
+  if (finding.kind === 'property') warnings.set(finding.class, finding.summary);
 }
 
 function addTo(counts: Map<string, number>, name: string, count = 0): void {
@@ -178,5 +194,10 @@ export function depthLines(depth: Depth = {}, details = false): readonly string[
   lines.push(...warnings.map((warning) => `warning: ${warning}`));
   if (warnings.length > 0)
     lines.push('  `fairness` in the model makes this a violation, or waives the action');
+  if (depth.messageWarnings !== undefined)
+    lines.push(
+      ...depth.messageWarnings.map((warning) => `warning: ${warning}`),
+      '  `messageChecks` in the model makes this a violation, or waives the type of message',
+    );
   return lines;
 }

@@ -18,16 +18,17 @@ import type { RecordedOperation } from '../../simulation/world.ts';
  */
 export function toHistory(recorded: readonly RecordedOperation[]): History {
   const unknowns = new Map<string, number>();
-  return recorded.map(({ process, operation, invoke, return: returned, outcome }): Operation => {
-    const lives = unknowns.get(process) ?? 0;
-    const begun = { process: process + "'".repeat(lives), input: operation, invoke: 2 * invoke };
+  return recorded.map((entry): Operation => {
+    const { operation: input, return: returned, outcome } = entry;
+    const lives = unknowns.get(entry.process) ?? 0;
+    const [process, invoke] = [entry.process + "'".repeat(lives), 2 * entry.invoke];
     if (outcome === undefined || outcome.type === 'info' || returned === undefined) {
-      unknowns.set(process, lives + 1);
-      return { ...begun, outcome: 'info', return: Number.POSITIVE_INFINITY };
+      unknowns.set(entry.process, lives + 1);
+      return { process, input, invoke, outcome: 'info', return: Number.POSITIVE_INFINITY };
     }
-    const ended = { ...begun, return: 2 * returned + 1 };
-    if (outcome.type === 'fail') return { ...ended, outcome: 'fail' };
-    return { ...ended, outcome: 'ok', output: outcome.output };
+    const end = 2 * returned + 1;
+    if (outcome.type === 'fail') return { process, input, invoke, return: end, outcome: 'fail' };
+    return { process, input, invoke, return: end, outcome: 'ok', output: outcome.output };
   });
 }
 

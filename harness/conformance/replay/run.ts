@@ -21,6 +21,7 @@ import type { Model, Scope } from '../model.ts';
 import { isWithinClockBounds } from '../timed/clock-scope.ts';
 import { timedMonitors } from '../timed/monitor.ts';
 import { checkAtRest } from './at-rest.ts';
+import { checkDuplicate, checkRetries } from './message-checks.ts';
 import { type StartMonitor, startMonitors } from './monitor.ts';
 import { checkCompaction, checkNodeStep, checkNodes } from './node-properties.ts';
 import { toHistory } from './operations.ts';
@@ -32,7 +33,7 @@ export interface Checks {
   /** Whether steps are compared with the spec's actions. */
   readonly steps: boolean;
   readonly invariants: boolean;
-  /** Whether node invariants, step properties and compaction are checked. */
+  /** Whether node invariants, step properties, compaction and `messageChecks` are checked. */
   readonly nodes: boolean;
   /** Whether a run that has come to rest is checked for enabled fair actions. It needs `steps`. */
   readonly atRest: boolean;
@@ -90,6 +91,8 @@ export interface Run {
   readonly further?: readonly Pick<StepChecker, 'session' | 'explained'>[];
   /** How often each node invariant and step property applied. */
   readonly applied?: ReadonlyMap<string, number>;
+  /** How settling ended, if the run was settled. */
+  readonly rest?: Settled | undefined;
   /** Whether the run came to rest and was checked for enabled fair actions. */
   readonly wasAtRest?: boolean;
   /** For a model without `fairness`: makes that check, which cannot fail the run. */
@@ -140,7 +143,10 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     if (!checks.nodes) return undefined;
     const { before, after, node } = step;
     const crashed = before.nodes.get(node)?.crashes !== after.nodes.get(node)?.crashes;
-    return crashed ? checkCompaction(model, after, [node]) : checkNodeStep(model, step, count);
+    if (crashed) return checkCompaction(model, after, [node]);
+    return (
+      checkNodeStep(model, step, count) ?? (model.messageChecks && checkDuplicate(model, step))
+    );
   };
   const accept = (step: Applied): void => {
     steps.push(step);
@@ -185,6 +191,8 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
     const isDue = found === undefined && checks.steps && checks.atRest;
     const atRest = settled !== undefined && isDue ? byFairness(session, model, settled) : {};
     found ??= atRest.found;
+    if (settled && checks.nodes && model.messageChecks)
+      found ??= checkRetries(model, steps, settled);
     return {
       ...atRest,
       initial,
@@ -196,6 +204,7 @@ export function startRun(session: Session, checks: Checks, from: readonly Applie
       unjudged: unjudged ?? [main, ...further].find(({ lost }) => lost !== undefined)?.lost,
       further,
       applied,
+      rest: settled,
     };
   };
   const open = {

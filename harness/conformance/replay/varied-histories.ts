@@ -72,6 +72,12 @@ function drawsOf({ replay: { settings } }: Model): fc.Arbitrary<Draw> {
   return fc.noBias(fc.record({ setting, down, planSeed }));
 }
 
+/** Undefined if the model has no settings. */
+export function drawSetting(model: Model, seed: number): unknown {
+  const { setting } = fc.sample(drawsOf(model), { seed, numRuns: 1 })[0] as Draw;
+  return setting === undefined ? undefined : asJson(setting);
+}
+
 /** With settings, one history in three keeps nodes down. Without them, that is the only variation. */
 function variationFor(model: Model, draw: Draw): Variation {
   const setting = draw.setting === undefined ? undefined : asJson(draw.setting);

@@ -60,7 +60,7 @@ function briefSoakReport({ report }: SoakFailure): string {
 }
 
 export interface PartFailure {
-  readonly part: 'replay' | 'refine' | 'drive' | 'soak';
+  readonly part: 'replay' | 'refine' | 'drive' | 'fuzz' | 'soak';
   readonly failure: Failure | SoakFailure;
 }
 
@@ -68,7 +68,7 @@ export interface PartFailure {
 export function failuresOf(
   result: Partial<Pick<ProtocolResult, PartFailure['part']>>,
 ): readonly PartFailure[] {
-  const compared = (['replay', 'refine', 'drive'] as const).flatMap((part) => {
+  const compared = (['replay', 'refine', 'drive', 'fuzz'] as const).flatMap((part) => {
     const failure = result[part]?.failure;
     return failure === undefined ? [] : [{ part, failure }];
   });

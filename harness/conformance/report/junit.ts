@@ -59,10 +59,19 @@ function caseOf(suite: string, { name, seconds, skipped, wrong }: Case): Markup 
 `;
 }
 
-function casesOf({ check, replay, refine, drive, soak, mutants }: ProtocolResult): readonly Case[] {
+function casesOf({
+  check,
+  replay,
+  fuzz,
+  refine,
+  drive,
+  soak,
+  mutants,
+}: ProtocolResult): readonly Case[] {
   return [
     ...(check.length === 0 ? [nothingIn('check')] : check.map(ofCheck)),
     ofPart('replay', replay, replay.shortfalls),
+    ...(fuzz === undefined ? [] : [ofPart('fuzz', fuzz, fuzz.shortfalls)]),
     ofPart(
       'refine',
       refine,

@@ -1,5 +1,6 @@
 /** Renders the parts of a protocol's section on the report page, as tables or bars, from the plain result. */
 import { isAsExpected } from '../expectation.ts';
+import type { FuzzResult } from '../fuzz/fuzz-result.ts';
 import { scoreOf } from '../mutants/automatic/score.ts';
 import type { AutomaticResult, MutantResult, MutantsResult } from '../mutants/mutants-result.ts';
 import { survives } from '../mutants/outdated.ts';
@@ -15,6 +16,15 @@ function part(
   ...inside: readonly (Markup | undefined)[]
 ): Markup {
   return markup`<details class="part"${isOpen ? markup` open` : ''}><summary><h3>${name} <small>${words}</small></h3></summary>${inside}</details>`;
+}
+
+export function fuzzPart(result: FuzzResult, isOpen: boolean): Markup {
+  const { runs, checkedRuns, events, operations, states, shortfalls } = result;
+  return part(
+    { name: 'fuzz', words: `a guided search of ${count(events)} events`, isOpen },
+    markup`<p>${count(runs)} runs (${count(checkedRuns)} with every check), ${count(operations)} operations, ${count(states)} abstract states</p>`,
+    ...shortfalls.map((text) => markup`<p><strong>${text}</strong></p>`),
+  );
 }
 
 export function soakPart(result: SoakResult, isOpen: boolean): Markup {

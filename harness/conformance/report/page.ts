@@ -17,6 +17,7 @@ import { badge, filtered, filterScript, overview } from './overview.ts';
 import {
   checkPart,
   drivePart,
+  fuzzPart,
   mutantsPart,
   refinePart,
   replayPart,
@@ -63,10 +64,11 @@ ${filterScript}</body></html>
 }
 
 function seconds(protocols: readonly ProtocolResult[]): string {
-  const parts = protocols.flatMap(({ check, replay, refine, drive, soak, mutants }) => [
+  const parts = protocols.flatMap(({ check, replay, fuzz, refine, drive, soak, mutants }) => [
     ...check,
     replay,
     refine,
+    ...(fuzz === undefined ? [] : [fuzz]),
     ...(drive === undefined ? [] : [drive]),
     ...(soak === undefined ? [] : [soak]),
     mutants,
@@ -80,7 +82,7 @@ function section(
   about: PageAbout,
   { diagram, isAlone }: { readonly diagram: string; readonly isAlone: boolean },
 ): Markup {
-  const { name, topic, verdict, check, replay, refine, drive, soak, mutants } = protocol;
+  const { name, topic, verdict, check, replay, fuzz, refine, drive, soak, mutants } = protocol;
   const [first, ...others] = failuresOf(protocol);
   const again = about.reproduce.get(name);
   const stage = about.stages?.get(name);
@@ -94,7 +96,7 @@ ${stage === undefined ? '' : markup`<p><a href="${stage}">Step through the failu
 ${first === undefined ? next : failurePart(first.failure, `${diagram}-0`, next)}
 ${first && others.map((other, i) => markup`<details><summary>${furtherFailure(other, first)}</summary>${failurePart(other.failure, `${diagram}-${i + 1}`)}</details>`)}
 ${ifRan('check', checkPart(check, (isAlone && first === undefined) || check.length === 0 || !check.every(isAsExpected)))}${replayPart(replay, isOpen(replay))}${samplePart(protocol, `${diagram}-sample`)}
-${ifRan('refine', refinePart(refine, isOpen(refine)))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${ifRan('mutants', mutantsPart(mutants, isOpen(mutants)))}</section>`;
+${fuzz === undefined ? '' : fuzzPart(fuzz, isOpen(fuzz))}${ifRan('refine', refinePart(refine, isOpen(refine)))}${drive === undefined ? '' : drivePart(drive, isOpen(drive))}${soak === undefined ? '' : soakPart(soak, isOpen(soak))}${ifRan('mutants', mutantsPart(mutants, isOpen(mutants)))}</section>`;
 }
 
 /** What went wrong, the run, the side at fault, `next`, and then the collapsed details. */

@@ -53,7 +53,7 @@ const schema =
   'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
 function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly Result[] {
-  const { name, check, replay, refine, drive, soak, mutants } = protocol;
+  const { name, check, replay, fuzz, refine, drive, soak, mutants } = protocol;
   const warning = (ruleId: keyof typeof rules, text: string, at: Place): Result => {
     const message = messageOf(`${name}: ${text}`);
     return { ruleId, level: 'warning', message, locations: [locationOf(at)] };
@@ -61,10 +61,12 @@ function findingsOf(protocol: ProtocolResult, placeOf: PlaceInModel): readonly R
   const { mutants: automatic = [], misjudged = [] } = mutants.automatic ?? {};
   return [
     ...check.filter((each) => !isAsExpected(each)).map((each) => ofCheck(name, each)),
-    ...[replay, refine, drive, mutants.automatic]
+    ...[replay, refine, drive, fuzz, mutants.automatic]
       .flatMap((part) => part?.failure ?? [])
       .map((failure) => ofFailure(name, failure, placeOf)),
-    ...replay.shortfalls.map((text) => warning('replay', text, placeOf(name, 'evidence:'))),
+    ...[...replay.shortfalls, ...(fuzz?.shortfalls ?? [])].map((text) =>
+      warning('replay', text, placeOf(name, 'evidence:')),
+    ),
     ...(soak?.failures ?? []).map((failure) => ofSoak(name, failure, placeOf)),
     ...(soak?.shortfalls ?? []).map((text) => warning('soak', text, placeOf(name, 'defineSoak('))),
     ...mutants.mutants

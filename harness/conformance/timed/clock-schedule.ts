@@ -6,15 +6,14 @@
  */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { timeLimit, trueTime } from '../../simulation/clock.ts';
-import { applyClockEvent } from '../../simulation/clock-events.ts';
 import { enabledEvents } from '../../simulation/enabled.ts';
-import type { ClockEvent, Event } from '../../simulation/event.ts';
+import type { Event } from '../../simulation/event.ts';
 import type { World } from '../../simulation/world.ts';
 import type { Scope } from '../model.ts';
 import { type WeightedEvent, workloadOf } from '../replay/event-weights.ts';
 import { mix } from '../replay/features.ts';
 import type { Pace, Plan } from '../replay/plan.ts';
-import { extremeRates, startClock } from './clock-scope.ts';
+import { clockFaults, extremeRates, startClock } from './clock-scope.ts';
 import { type CopyTimes, copyTimes } from './copy-times.ts';
 
 /** For a plan without a pace that continues a run on a clock. */
@@ -99,26 +98,13 @@ export class ClockSchedule {
 
   /** The drifts, jumps and pauses that the plan allows. Most are at the bounds, where a wrong margin shows. */
   faults(world: World): readonly WeightedEvent[] {
-    const { faults, clock } = this.#scope;
-    const { drift, jump, pause } = clock ?? {};
-    const weighted: WeightedEvent[] = [];
-    const offer = (weight: number, eventsOf: (node: NodeId) => readonly ClockEvent[]): void => {
-      const all = [...world.nodes.keys()].flatMap(eventsOf);
-      const events = all.filter((event) => applyClockEvent(world, event) !== undefined);
-      for (const event of events) weighted.push({ event, weight: weight / events.length });
-    };
     const { partition: weight } = this.#plan.weights;
-    if (drift !== undefined && faults.includes('clock drift'))
-      offer(weight / 4, (node) =>
-        extremeRates(drift).map((rate) => ({ type: 'drift', node, rate })),
-      );
-    if (jump !== undefined && faults.includes('clock jump'))
-      offer(weight, (node) => [jump, -jump, 0].map((offset) => ({ type: 'jump', node, offset })));
-    if (pause !== undefined && faults.includes('pause')) {
-      const durations = [pause, Math.ceil(pause * this.#roll())];
-      offer(weight, (node) => durations.map((ticks) => ({ type: 'pause', node, ticks })));
-    }
-    return weighted;
+    return clockFaults(world, this.#scope, () => this.#roll()).flatMap((events) =>
+      events.map((event) => ({
+        event,
+        weight: (event.type === 'drift' ? weight / 4 : weight) / events.length,
+      })),
+    );
   }
 
   #scheduledTime(event: Event): number | undefined {

@@ -1,7 +1,8 @@
 /** The part of a model that describes its histories on a clock. */
-import type { Event } from '../../simulation/event.ts';
+import { applyClockEvent } from '../../simulation/clock-events.ts';
+import type { ClockEvent, Event } from '../../simulation/event.ts';
 import type { Fault } from '../../simulation/fault.ts';
-import type { WorldOptions } from '../../simulation/world.ts';
+import type { World, WorldOptions } from '../../simulation/world.ts';
 
 /**
  * Lets random histories run on a clock. Each bound belongs to a fault, and has no effect unless the scope's `faults` list it.
@@ -63,6 +64,29 @@ export function startClock(clock: ClockScope | undefined): Event {
 export function extremeRates(drift: number): readonly [number, number] {
   const thousandths = Math.floor(drift * 1000 + 1e-9);
   return [(1000 - thousandths) / 1000, (1000 + thousandths) / 1000];
+}
+
+/** The enabled faults of clocks, in one list for each kind. `roll` gives the length of a shorter pause, as a share of the longest. */
+export function clockFaults(
+  world: World,
+  { faults, clock }: ScopeWithClock,
+  roll: () => number,
+): readonly (readonly ClockEvent[])[] {
+  const { drift, jump, pause } = clock ?? {};
+  const kinds: ((node: string) => readonly ClockEvent[])[] = [];
+  if (drift !== undefined && faults.includes('clock drift'))
+    kinds.push((node) => extremeRates(drift).map((rate) => ({ type: 'drift', node, rate })));
+  if (jump !== undefined && faults.includes('clock jump'))
+    kinds.push((node) => [jump, -jump, 0].map((offset) => ({ type: 'jump', node, offset })));
+  if (pause !== undefined && faults.includes('pause')) {
+    const durations = [pause, Math.ceil(pause * roll())];
+    kinds.push((node) => durations.map((ticks) => ({ type: 'pause', node, ticks })));
+  }
+  return kinds.map((eventsOf) =>
+    [...world.nodes.keys()]
+      .flatMap(eventsOf)
+      .filter((event) => applyClockEvent(world, event) !== undefined),
+  );
 }
 
 /** False for a fault of a clock that exceeds the bounds. Generated and shrunk lists have none, but a stored one may. */

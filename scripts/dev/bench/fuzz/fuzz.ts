@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- fuzz [flaw or protocol...]`: how many planted bugs the fuzzer finds by what clients see, and how
+ * `npm run bench -- fuzz [flaw, protocol or model file...]`: how many planted bugs the fuzzer finds by what clients see, and how
  * soon. The default is the flaws of flaws.ts; a bundled protocol stands for its named mutants that harm a client. Times
  * are the processor time of one search, without shrinking.
  */
@@ -39,6 +39,9 @@ export async function benchFuzz(
   const protocols = names.filter((name) => protocolNames().includes(name));
   const named = [
     ...flaws.filter((flaw) => names.some((name) => flaw.name.includes(name))),
+    ...names
+      .filter((name) => name.endsWith('.ts'))
+      .map((name) => ({ name, model: name, code: [] })),
     ...(await Promise.all(protocols.map(harmfulMutants))).flat(),
   ];
   print(`thousands of events until the failure, with the seeds ${options.seeds.join(', ')}`);

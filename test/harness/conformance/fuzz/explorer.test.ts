@@ -6,6 +6,7 @@ import { restore, stored } from '../../../../harness/conformance/fuzz/stored-cor
 import { eventsOf } from '../../../../harness/conformance/fuzz/trail.ts';
 import type { Model } from '../../../../harness/conformance/model.ts';
 import { createRandom } from '../../../../harness/conformance/soak/random.ts';
+import { isWithinClockBounds } from '../../../../harness/conformance/timed/clock-scope.ts';
 import { run } from '../../../../harness/simulation/apply.ts';
 import { crashPointsOf, enabledEvents } from '../../../../harness/simulation/enabled.ts';
 import type { Event } from '../../../../harness/simulation/event.ts';
@@ -62,6 +63,21 @@ test.each<[string, Model, readonly string[]]>([
     }
   }
   expect(faultsIn(explorer)).toEqual(faults);
+});
+
+test('on a clock, walks have its faults within their bounds, also after they were stored', () => {
+  const clock = { share: 1, drift: 0.1, jump: 5, pause: 20 };
+  const model = withScope({ clock, faults: ['clock drift', 'clock jump', 'pause'] });
+  const [first, second] = [explored(model, 120), explored(model, 0)];
+  expect([...restore(stored(first), second)].filter(Boolean)).toEqual([]);
+  for (const explorer of [first, second]) {
+    expect(faultsIn(explorer)).toEqual(['drift', 'elapse', 'jump', 'pause', 'startClock']);
+    for (const { place, events, steps } of runsOf(explorer)) {
+      expect(events[0]?.type).toBe('startClock');
+      expect(events.filter((event) => !isWithinClockBounds(clock, event))).toEqual([]);
+      expect(steps.at(-1)?.after.nodes).toEqual(place.world.nodes);
+    }
+  }
 });
 
 test.each([1, 2])('%i servers at most are down or recovering, if the scope says so', (downMax) => {

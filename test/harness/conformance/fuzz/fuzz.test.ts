@@ -1,11 +1,15 @@
 /** The portfolio finds what random histories miss, and its failures are ordinary event lists. */
 import { expect, test } from 'vitest';
 import { modelWith } from '../../../../examples/viewstamped-replication/model.ts';
+import type { Replica } from '../../../../examples/viewstamped-replication/replica.ts';
+import { complaintsOf } from '../../../../harness/conformance/complaints.ts';
 import { fuzz } from '../../../../harness/conformance/fuzz/fuzz.ts';
 import type { Model } from '../../../../harness/conformance/model.ts';
 import { noConfig } from '../../../../harness/conformance/no-specification.ts';
 import { replayEvents } from '../../../../harness/conformance/replay/replay.ts';
 import { loadFor } from '../../../../harness/home.ts';
+import { nodeInvariant } from '../../../../harness/model-api.ts';
+import { verify } from '../../../../harness/verify.ts';
 
 const spec = await loadFor({ specs: '' }, noConfig);
 const search = (model: Model, seed: number, events: number) =>
@@ -26,9 +30,22 @@ test('a seed determines the search', async () => {
   expect(corpora[0]).not.toEqual(corpora[2]);
 });
 
-test('a model whose histories all run on a clock gets no run without one', async () => {
+test('verify fails for what only its part `fuzz` finds', async () => {
   const model = modelWith();
-  const timed = { ...model, replay: { ...model.replay, clock: { share: 1 } } };
-  const { counts, states } = await search(timed, 1, 500);
-  expect([counts.runs, states]).toEqual([counts.checkedRuns, []]);
+  const invariants = [
+    nodeInvariant<Replica>(
+      'few views',
+      (_, node) => node === 'r0',
+      ({ view }) => view < 3,
+    ),
+  ];
+  const evidence = { operations: 0, bitten: {} };
+  const replay = { ...model.replay, histories: 1, eventsMax: 1 };
+  const result = await verify({ ...model, invariants, evidence, replay }, { specs: '' });
+  expect([result.replay.verdict, result.fuzz?.verdict, result.verdict]).toEqual([
+    'ok',
+    'violation',
+    'violation',
+  ]);
+  expect(complaintsOf(result)).toContain('few views');
 });

@@ -1,0 +1,50 @@
+/** Adds up the rounds of a search. */
+import type { Model } from '../model.ts';
+import { hasSpecification } from '../no-specification.ts';
+import { verdictOf } from '../replay/replay.ts';
+import type { Failure } from '../result.ts';
+import { canExplore } from './explorer.ts';
+import type { FuzzRound } from './fuzz.ts';
+import { type FuzzCounts, type FuzzResult, noCounts } from './fuzz-result.ts';
+
+/** Collects rounds as they end, so that a long search does not keep them. */
+export class FuzzTally {
+  readonly counts = noCounts();
+  readonly states = new Map<number, number>();
+  /** The shortest one so far. */
+  failure: Failure | undefined;
+  #seconds = 0;
+
+  /** `begun` is the second of the search at which the round began. */
+  add({ counts, seconds, states, failure }: FuzzRound, begun: number): void {
+    for (const name of Object.keys(this.counts) as (keyof FuzzCounts)[])
+      this.counts[name] += counts[name];
+    for (const [state, at] of states)
+      this.states.set(state, Math.min(begun + at, this.states.get(state) ?? Infinity));
+    this.#seconds = Math.max(this.#seconds, begun + seconds);
+    if (failure !== undefined && failure.events.length < (this.failure?.events.length ?? Infinity))
+      this.failure = failure;
+  }
+
+  result(model: Model, seed: number): FuzzResult {
+    const { counts, failure, states } = this;
+    const checksClients = (model.object ?? model.condition) !== undefined;
+    const expectsAnswers = checksClients && model.evidence.operations > 0;
+    const shortfalls = [
+      ...(counts.unjudged > 0 ? [`${counts.unjudged} runs could not be checked`] : []),
+      ...(counts.events === 0 ? ['no events occurred'] : []),
+      ...(expectsAnswers && counts.operations === 0 ? ['no operation completed'] : []),
+    ];
+    return {
+      verdict: verdictOf(failure, counts.unjudged, shortfalls),
+      seed,
+      seconds: this.#seconds,
+      specification: hasSpecification(model.replay),
+      guided: canExplore(model),
+      ...counts,
+      states: states.size,
+      lastNewStateAt: [...states.values()].reduce((a, b) => Math.max(a, b), 0),
+      ...(failure === undefined ? { shortfalls } : { shortfalls: [], failure }),
+    };
+  }
+}

@@ -1,0 +1,6 @@
+/** The general checks of messages, for Raft and the protocols that are built on it. */
+const why = 'any response of a peer lets the leader send its next probe';
+
+export const messageChecks = {
+  waivedDuplicates: { InstallSnapshotResponse: why },
+};

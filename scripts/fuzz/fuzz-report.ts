@@ -1,0 +1,32 @@
+/** The lines that say how much a search has covered. */
+import type { FuzzResult } from '../../harness/conformance/fuzz/fuzz-result.ts';
+import { noSpecificationRemark } from '../../harness/conformance/no-specification.ts';
+import { colors, count, duration, inLines, plural } from '../command/output.ts';
+
+export function fuzzLines(result: FuzzResult, margin = 0): readonly string[] {
+  const { runs, events, seconds, states, unconfirmed } = result;
+  const figures = [
+    `${plural(runs, 'run')} (${count(result.checkedRuns)} with every check)`,
+    plural(events, 'event'),
+    plural(result.operations, 'operation'),
+    duration(seconds),
+    ...(seconds > 0 ? [`${count(events / seconds)} events/s`] : []),
+  ];
+  const remarks = [
+    ...(result.specification ? [] : [noSpecificationRemark]),
+    ...(result.guided ? [] : ["the guided search needs the network 'copies'"]),
+    ...(unconfirmed > 0
+      ? [`${plural(unconfirmed, 'suspect run')} passed when repeated with every check`]
+      : []),
+  ];
+  return [
+    ...inLines(figures, margin),
+    ...(states > 0
+      ? [
+          `${plural(states, 'abstract state')}, the last new one after ${duration(result.lastNewStateAt)}`,
+        ]
+      : []),
+    ...remarks,
+    ...result.shortfalls.map((shortfall) => colors.magenta(shortfall)),
+  ];
+}

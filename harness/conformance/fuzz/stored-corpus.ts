@@ -46,6 +46,7 @@ export function* restore(corpus: StoredCorpus, explorer: Explorer): Generator<Tr
     for (const given of moves) {
       const move = offered(walk, given);
       if (move?.type === 'revive') walk.revive(move.message);
+      else if (move?.type === 'delay') walk.delay();
       else walk.take(move);
     }
     explorer.record(walk);
@@ -67,6 +68,7 @@ function offered(walk: Walk, given: unknown): Move | undefined {
       whole,
     );
   }
+  if (whole.type === 'delay') return { type: 'delay' };
   if (whole.type === 'elapse') return world.clock && { type: 'elapse', ticks: whole.ticks };
   const faults = scope.faults.filter((fault) => fault !== 'crash in the middle of a step');
   const event =

@@ -7,8 +7,8 @@ import type { Envelope } from '../../../impl/protocol.ts';
 import type { Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 
-/** `revive` puts a message back in flight that has been delivered or dropped. */
-export type Move = Event | { readonly type: 'revive'; readonly message: Envelope };
+/** `revive` puts a message back in flight that has been delivered or dropped. `delay` is `Walk.delay`, and is no event. */
+export type Move = Event | { readonly type: 'revive'; readonly message: Envelope } | { readonly type: 'delay' };
 
 export interface Trail {
   readonly before: Trail | undefined;
@@ -22,6 +22,7 @@ export function eventsOf(trail: Trail | undefined): readonly Event[] {
   const groups: Event[][] = [];
   const lastCopies = new Map<string, Event[]>();
   for (const move of parts.reverse().flat()) {
+    if (move.type === 'delay') continue;
     if (move.type === 'revive') {
       lastCopies.get(keyOf(move.message))?.unshift({ type: 'duplicate', message: move.message });
       continue;

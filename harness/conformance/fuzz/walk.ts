@@ -132,6 +132,7 @@ export class Walk {
   /** Delays all messages in flight. */
   delay(): void {
     const { network, history } = this.world;
+    if (this.#delayed.length < network.inFlight.length) this.#moves.push({ type: 'delay' });
     this.#delayed = network.inFlight.map((_, at) => this.#delayed[at] ?? history.length);
     this.isReleased = undefined;
   }

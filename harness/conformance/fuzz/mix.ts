@@ -9,6 +9,7 @@ const choices = {
   timer: [0.3, 1, 3],
   call: [0.5, 1, 2],
   wholeCall: [0, 0.5, 1.5],
+  input: [0, 0.5, 2],
   fault: [0, 0.1, 0.7],
   duplicate: [0, 0.3, 1.5],
   release: [0.3, 1, 2],
@@ -26,7 +27,9 @@ const choices = {
   // That the messages which a phase has held are lost, or else delayed until a phase releases them.
   lose: [0, 0, 0.3, 0.9],
   delay: [0.3, 1, 1],
-  // That a call is chosen among the writes.
+  // That a message overtakes others, that a call has a concurrent one, and that it is chosen among the writes.
+  reorder: [0.3, 0.3, 1],
+  overlap: [0, 0, 0.6],
   write: [0, 0.9, 0.9],
   // Selects the type of message at which cuts mostly stop an operation.
   round: Array.from({ length: 60 }, (_, index) => index / 60),

@@ -144,18 +144,17 @@ export class Walk {
       if (assumptionOf(this.world, message).lossy) this.take({ type: 'drop', message });
   }
 
-  /** The workload's events. If the object tells reads from writes, only those of the preferred kind, unless there are none. */
-  offers(preferred?: 'reads' | 'others'): readonly Event[] {
+  /** The workload's events. If the object tells reads from writes, only the calls of the preferred kind, unless there are none. */
+  offers(preferred?: 'reads' | 'writes'): readonly Event[] {
     const { object } = this.#model;
     const all = workloadOf(this.scope, this.world);
     if (object === undefined || preferred === undefined) return all;
     const initial = object.key(object.initial);
-    const isRead = (event: Event): boolean =>
-      event.type === 'call' &&
-      object
-        .apply(object.initial, event.operation)
-        .every(({ state }) => object.key(state) === initial);
-    const some = all.filter((event) => isRead(event) === (preferred === 'reads'));
+    const isRead = (operation: unknown): boolean =>
+      object.apply(object.initial, operation).every(({ state }) => object.key(state) === initial);
+    const some = all.filter(
+      (event) => event.type === 'call' && isRead(event.operation) === (preferred === 'reads'),
+    );
     return some.length > 0 ? some : all;
   }
 

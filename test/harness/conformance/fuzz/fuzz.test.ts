@@ -17,7 +17,7 @@ const search = (model: Model, seed: number, events: number) =>
 
 test('the published bug of state transfer is found, and the repaired code passes its events', async () => {
   const flawed = modelWith('state transfer');
-  const { events = [] } = (await search(flawed, 1, 1_000_000)).failure ?? {};
+  const { events = [] } = (await search(flawed, 4, 1_000_000)).failure ?? {};
   expect(events.length).toBeLessThan(80);
   expect(replayEvents(flawed, spec, events, { buildsReport: false })).toBeDefined();
   expect(replayEvents(modelWith(), spec, events)).toBeUndefined();

@@ -63,12 +63,34 @@ export class Journal {
   }
 }
 
-/** Oldest first. A line that was cut off by a crash has no tab: none of its effects had begun. */
+export class JournalError extends Error {}
+
+/** Oldest first. Throws JournalError if a line is damaged, because a replay without it would check another run. */
 export function readJournal(folder: string): readonly Entry[] {
-  const lines = readFileSync(join(folder, 'journal'), 'utf8').split('\n');
-  return lines.flatMap((line) => {
-    const [, entry, digits = '', end] = /^(.*)\t(\d*)(;?)$/.exec(line) ?? [];
-    if (entry === undefined) return [];
-    return [{ ...JSON.parse(entry), copies: [...digits].map(Number), isWhole: end === ';' }];
-  });
+  const file = join(folder, 'journal');
+  const lines = readFileSync(file, 'utf8').split('\n');
+  const entries: Entry[] = [];
+  // A line that was cut off by a crash has no tab. None of its effects had begun, and only a restart can follow it.
+  let cutOff: number | undefined;
+  for (const [index, line] of lines.entries()) {
+    if (!line.includes('\t')) {
+      if (line !== '') cutOff ??= index;
+      continue;
+    }
+    const entry = entryOf(line);
+    if (entry === undefined || (cutOff !== undefined && entry.input.type !== 'restart'))
+      throw new JournalError(`${file}:${(cutOff ?? index) + 1} is damaged`);
+    cutOff = undefined;
+    entries.push(entry);
+  }
+  return entries;
+}
+
+function entryOf(line: string): Entry | undefined {
+  const [, json = '', digits = '', end] = /^([^\t]*)\t(\d*)(;?)$/.exec(line) ?? [];
+  try {
+    return { ...JSON.parse(json), copies: [...digits].map(Number), isWhole: end === ';' };
+  } catch {
+    return undefined;
+  }
 }

@@ -4,11 +4,12 @@
  */
 import { join } from 'node:path';
 import { provenanceOf } from '../../harness/conformance/revision.ts';
+import { JournalError } from '../../impl/runtime/journal.ts';
 import type { LocatedModel } from '../models/located-model.ts';
 import { textOfRun } from '../replay/failure-file.ts';
 import { shortPath, writeText } from '../repository.ts';
 import { runRecorded } from '../verify/parts.ts';
-import { eventsFromJournals } from './journal-events.ts';
+import { eventsFromJournals, type JournalEvents } from './journal-events.ts';
 import type { Judgement } from './judge-round.ts';
 
 export interface JudgedSteps extends Judgement {
@@ -21,14 +22,25 @@ export interface JudgedSteps extends Judgement {
 
 /** `folder`: the folder of the stopped cluster. */
 export async function judgeSteps(model: LocatedModel, folder: string): Promise<JudgedSteps> {
-  const { events, steps, repeated } = eventsFromJournals(model, folder);
+  const { events, steps, repeated, damage } = eventsOrDamage(model, folder);
   const file = join(folder, 'events.json');
   writeText(file, `${textOfRun({ ...provenanceOf(model), events })}\n`);
   const counts = { steps, repeated, file: shortPath(file) };
   const { failure, unjudged } = await runRecorded(model, events);
   if (failure !== undefined) return { verdict: 'violation', words: failure.story, ...counts };
   const words =
-    repeated < steps ? `the simulator cannot replay step ${repeated + 1} of ${steps}` : unjudged;
+    repeated < steps
+      ? `the simulator cannot replay step ${repeated + 1} of ${steps}`
+      : (damage ?? unjudged);
   if (words === undefined) return { verdict: 'ok', ...counts };
   return { verdict: 'unknown', words, ...counts };
+}
+
+function eventsOrDamage(model: LocatedModel, folder: string): JournalEvents & { damage?: string } {
+  try {
+    return eventsFromJournals(model, folder);
+  } catch (error) {
+    if (!(error instanceof JournalError)) throw error;
+    return { events: [], steps: 0, repeated: 0, damage: error.message };
+  }
 }

@@ -80,3 +80,27 @@ test('a partial PUT is refused, and changes nothing', async () => {
   expect((await fetch(url, { method: 'PUT', headers, body: 'Z' })).status).toBe(400);
   expect(await (await fetch(url)).json()).toEqual(['ab']);
 });
+
+test('each POST of a burst is confirmed, and applied once', async () => {
+  const lists = Array.from(
+    { length: 200 },
+    (_, index) => `${served.url}/resources/burst${index % 8}`,
+  );
+  const post = async (url: string, body: string): Promise<boolean> => {
+    const response = await fetch(url, { method: 'POST', body });
+    await response.arrayBuffer();
+    return response.ok;
+  };
+  // The listener takes 256 connections, so each of 200 has two requests.
+  const posts = lists.map(async (url, n) => (await post(url, `${n}`)) && post(url, `${200 + n}`));
+  expect(await Promise.all(posts)).not.toContain(false);
+  const stored = await Promise.all(
+    [...new Set(lists)].map(async (url) => (await fetch(url)).json()),
+  );
+  expect(
+    stored
+      .flat()
+      .map(Number)
+      .sort((a, b) => a - b),
+  ).toEqual([...Array(400).keys()]);
+});

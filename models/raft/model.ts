@@ -36,6 +36,7 @@ const holding = [
   { file: 'MCRaftRefineTerms.cfg', expect: ok(238, 2_692, 38), thoroughOnly: true },
   { file: 'MCRaftRefineThreeLarge.cfg', expect: ok(412, 10_159, 57) },
   { file: 'MCRaftFigure8Large.cfg', expect: ok(55_665, 1_247_376, 39) },
+  { file: 'MCRaftCommits.cfg', expect: ok(96, 1767, 26) },
   { file: 'MCRaftHistory.cfg', expect: ok(886, 11_407, 22) },
   { file: 'MCRaftHistoryHeartbeatsLarge.cfg', expect: ok(7_384, 122_900, 31) },
   { file: 'MCRaftHistoryTransfer.cfg', expect: ok(662, 5697, 22) },
@@ -83,6 +84,14 @@ const failing = [
   {
     file: 'MCRaftBrokenAnyLogLarge.cfg',
     expect: { violation: 'LeaderCompletenessInv', states: 18 },
+  },
+  {
+    file: 'MCRaftCommitsBrokenLeader.cfg',
+    expect: { violation: 'LeaderCompletenessInv', states: 26 },
+  },
+  {
+    file: 'MCRaftCommitsBrokenMachines.cfg',
+    expect: { violation: 'StateMachineSafetyInv', states: 33 },
   },
   { file: 'MCRaftDebugFigure8Large.cfg', expect: { violation: 'DebugFigure8', states: 16 } },
   {

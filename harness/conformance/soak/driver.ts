@@ -56,6 +56,8 @@ export class Driver {
   readonly network: TimedNetwork;
   readonly history: RecordedOperation[] = [];
   events = 0;
+  /** The longest timer that was set. */
+  timerTicksMax = 0;
   faults: StepFaults = {};
   /** The position in `history` of each client's last call. */
   readonly #lastCalls = new Map<NodeId, number>();
@@ -138,6 +140,14 @@ export class Driver {
     this.#hooks.onEvent(event);
   }
 
+  /** Sets the error of the node's wall clock. */
+  jump(node: NodeId, offset: number): void {
+    const machine = this.machine(node);
+    machine.offset = offset;
+    const event = { type: 'jump', node, offset } as const;
+    this.#report(machine, { event, effects: [], before: machine.state });
+  }
+
   /** The node takes no steps until `resume`. */
   hang(node: NodeId): void {
     this.machine(node).postponed ??= [];
@@ -174,10 +184,10 @@ export class Driver {
     return { protocol, options: this.#options, nodes, network: lazy, time: this.events, history };
   }
 
-  #timeOf({ startedAt }: Machine): Time {
+  #timeOf({ startedAt, offset }: Machine): Time {
     if (this.protocol.readsClock !== true) return undeclaredTime;
-    const wall = Math.floor(this.agenda.now);
-    return { monotonic: wall - startedAt, wall };
+    const now = Math.floor(this.agenda.now);
+    return { monotonic: now - startedAt, wall: Math.max(0, now + offset) };
   }
 
   #boot(machine: Machine): Step<unknown> {
@@ -326,6 +336,7 @@ export class Driver {
 
   #setTimer(machine: Machine, { timer, ticks }: Extract<Effect, { kind: 'setTimer' }>): void {
     if (!(ticks >= 0)) throw new ProgramError(machine.name, `sets ${timer} to ${ticks} ticks`);
+    this.timerTicksMax = Math.max(this.timerTicksMax, ticks);
     const entry = { ticks, due: this.agenda.now + ticks };
     machine.timers.set(timer, entry);
     this.#later(machine, ticks, () => {

@@ -20,7 +20,7 @@ export function checkHistory(plan: Plan, world: World): readonly HistoryVerdict[
   return [checkObject(plan, world), checkCondition(plan, world)].filter((one) => one !== undefined);
 }
 
-function checkObject({ model, setting }: Plan, world: World): HistoryVerdict | undefined {
+export function checkObject({ model, setting }: Plan, world: World): HistoryVerdict | undefined {
   const name = 'linearizability';
   const object = resolved(model.soak.object, setting) ?? model.object;
   if (object === undefined) return undefined;

@@ -16,6 +16,8 @@ interface Surroundings {
 
 export class Load {
   isActive = true;
+  /** A client that makes the same random choices for every call, and does not pause. */
+  hot: { readonly client: NodeId; readonly seed: number } | undefined;
   /** The final reads that each client has yet to complete. */
   readonly unread = new Map<NodeId, unknown[]>();
   readonly #calls = new Map<NodeId, number>();
@@ -86,6 +88,7 @@ export class Load {
   }
 
   #think(client: NodeId): number {
+    if (client === this.hot?.client) return 0;
     const { thinkTicks = [0, 2] as const } = this.#plan.model.soak;
     return this.#random.ticks(
       typeof thinkTicks === 'function' ? thinkTicks(this.#viewOf(client)) : thinkTicks,
@@ -133,6 +136,9 @@ export class Load {
     const { driver, view } = this.#around;
     const sequence = driver.history.length;
     const calls = this.#calls.get(client) ?? 0;
-    return Object.assign(view(), { client, sequence, calls, last: driver.lastCall(client) });
+    const own = Object.assign(view(), { client, sequence, calls, last: driver.lastCall(client) });
+    if (client !== this.hot?.client) return own;
+    const random = { value: createRandom(this.hot.seed), enumerable: true };
+    return Object.create(null, { ...Object.getOwnPropertyDescriptors(own), random });
   }
 }

@@ -21,7 +21,7 @@ const fileBytesMax = 1 << 24;
 
 export class Machine {
   readonly name: NodeId;
-  readonly program: Program<unknown>;
+  program: Program<unknown>;
   up = true;
   state: unknown;
   records: unknown[] = [];
@@ -33,6 +33,8 @@ export class Machine {
   steps = 0;
   /** The tick of the last start, from which the monotonic clock counts. */
   startedAt = 0;
+  /** The error of the wall clock. */
+  offset = 0;
   /** Set while the node hangs: the timers and syncs that are overdue. */
   postponed: (() => void)[] | undefined;
   #compactAt = compactedRecordsMin;

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../impl/protocol.ts';
 import { ProgramError } from '../../simulation/program-error.ts';
 import { rounded } from './explain.ts';
-import { checkHistory, type HistoryVerdict } from './history-check.ts';
+import { checkHistory, checkObject, type HistoryVerdict } from './history-check.ts';
 import { beginLastingFault } from './lasting-fault.ts';
 import {
   isFair,
@@ -23,6 +23,9 @@ import type { Phase } from './meter.ts';
 import { limitOf, type Plan, type PlannedFault, resolved } from './plan.ts';
 import { type RunOptions, RunStopped, Session } from './session.ts';
 import type { SoakPhase } from './soak-scope.ts';
+import { applyStress, restartWithOtherOptions, restoreOptions } from './stress/conditions.ts';
+import { whyLeftOut } from './stress/stress-plan.ts';
+import type { StressRun } from './stress/stress-scope.ts';
 import { lateTicksMax, TransientFaultInjector } from './transient-faults.ts';
 
 /** A finished run. */
@@ -49,8 +52,10 @@ export function performRun(plan: Plan, options: RunOptions = {}): Run {
 function performOrBlame(run: Run): void {
   const { session } = run;
   try {
-    underLoad(run);
-    afterLoad(run);
+    if (session.plan.stress === undefined) {
+      underLoad(run);
+      afterLoad(run);
+    } else underStress(run, session.plan.stress);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
     const stack = error.cause instanceof Error ? (error.cause.stack ?? '').split('\n') : [];
@@ -73,6 +78,30 @@ function underLoad(run: Run): void {
   stopIfExhausted(session);
   measureGrowth(session, early, late);
   session.checkAt('end of load');
+}
+
+const endsWithRestart: readonly StressRun[] = ['long delay', 'far behind'];
+
+/** The final reads follow a restart with other options, so they show whether the stored data has kept its meaning. */
+function underStress(run: Run, condition: StressRun): void {
+  const { session } = run;
+  const { plan } = session;
+  session.start();
+  applyStress(session, condition);
+  count(run, condition);
+  const recoveryTicks = settle(session);
+  const mayRestart =
+    endsWithRestart.includes(condition) && !whyLeftOut(plan.model, 'other options');
+  const hasRestarted = mayRestart && restartWithOtherOptions(session);
+  if (plan.model.soak.finalReads !== undefined) readBack(run, 4 * recoveryTicks);
+  stopIfExhausted(session);
+  judgeHistory(run);
+  if (!hasRestarted) return;
+  count(run, 'other options');
+  restoreOptions(session);
+  // A condition may depend on the options, as on a quota. A sequential object does not.
+  const verdict = checkObject(plan, session.driver.world());
+  if (verdict !== undefined) report(session, verdict);
 }
 
 function stopIfExhausted(session: Session): void {
@@ -213,14 +242,22 @@ function survive(
   measureErrors(session, 'errorRateWithFault', { ...late, when: `late ${when}` });
 }
 
-function afterLoad(run: Run): void {
-  const { session } = run;
-  const { plan, driver, load } = session;
+/** Ends the load. Returns the time that a recovery may take. */
+function settle(session: Session): number {
+  const { plan, load } = session;
   const { soak } = plan.model;
   const recoveryTicks = Math.max(plan.ticks, limitOf(plan, 'recoveryTicks') ?? 0);
   begin(session, 'settling');
   load.isActive = false;
   session.advance(resolved(soak.settleTicks, plan.setting) ?? recoveryTicks);
+  return recoveryTicks;
+}
+
+function afterLoad(run: Run): void {
+  const { session } = run;
+  const { plan, driver } = session;
+  const { soak } = plan.model;
+  const recoveryTicks = settle(session);
   begin(session, 'rest');
   session.advance(plan.ticks);
   measureRate(session, 'messagesPerTickAtRest', 'at rest');
@@ -235,14 +272,21 @@ function afterLoad(run: Run): void {
   stopIfExhausted(session);
   session.checkAt('end');
   for (const node of plan.protocol.nodes) session.stepChecks.checkCompaction(node);
-  run.history.push(...checkHistory(plan, driver.world()));
-  for (const { name, verdict, text } of run.history) {
-    if (verdict !== 'violation') continue;
-    session.violate(name, () => ({
-      text: 'the client history violates it',
-      details: ['', ...(text?.() ?? '').split('\n')],
-    }));
-  }
+  judgeHistory(run);
+}
+
+function judgeHistory(run: Run): void {
+  const { session } = run;
+  run.history.push(...checkHistory(session.plan, session.driver.world()));
+  for (const verdict of run.history) report(session, verdict);
+}
+
+function report(session: Session, { name, verdict, text }: HistoryVerdict): void {
+  if (verdict !== 'violation') return;
+  session.violate(name, () => ({
+    text: 'the client history violates it',
+    details: ['', ...(text?.() ?? '').split('\n')],
+  }));
 }
 
 /** The reads fail if none of those that remain succeeds for `ticksMax`. */

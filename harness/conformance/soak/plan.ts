@@ -6,6 +6,7 @@ import type { Model } from '../model.ts';
 import { seedOf } from './random.ts';
 import { SoakError } from './soak-error.ts';
 import type { Growth, LastingFault, SoakBounds, SoakScope, Waiver } from './soak-scope.ts';
+import type { StressRun } from './stress/stress-scope.ts';
 
 export type BoundName = keyof SoakBounds;
 
@@ -58,6 +59,8 @@ export interface Plan {
   readonly lasting: PlannedFault | undefined;
   /** Whether the lasting fault strikes the busiest node, or another. */
   readonly strikesBusiest: boolean;
+  /** Set in a stress run. */
+  readonly stress?: StressRun;
 }
 
 /** Resolves a field that may be a function of the run's setting or view. */

@@ -55,6 +55,7 @@ export class Session {
   readonly checked = new Set<string>();
   faulty: readonly NodeId[] = [];
   isExhausted = false;
+  #isChecking = true;
   #recent: TimedStep[] = [];
   /** Since when each check with `withinTicks` has been false. */
   readonly #falseSince = new Map<SoakCheck, number>();
@@ -108,7 +109,7 @@ export class Session {
     const budget = eventsMax * Math.max(1, this.plan.scale);
     while (!this.isExhausted && driver.agenda.runNext(end))
       this.isExhausted = driver.events > budget;
-    this.stepChecks.advance();
+    if (this.#isChecking) this.stepChecks.advance();
   }
 
   /** Lets time pass tick by tick, until the condition holds or `ticksMax` have passed. */
@@ -149,6 +150,11 @@ export class Session {
     return lastSteps(this.#recent, node);
   }
 
+  /** Ends the checks of nodes and steps, which describe the options of the setting. */
+  endChecks(): void {
+    this.#isChecking = false;
+  }
+
   /** Runs the model's checks for this moment. */
   checkAt(moment: Extract<SoakCheck, { at: string }>['at']): void {
     for (const check of this.plan.model.soak.checks ?? []) {
@@ -172,8 +178,9 @@ export class Session {
     const { operator, operatorTicks = 5 } = this.plan.model.soak;
     this.driver.agenda.after(operatorTicks, () => this.#tick());
     for (const event of operator?.(this.view()) ?? []) this.driver.apply(event);
+    if (!this.#isChecking) return;
     this.checkAt('always');
-    this.#checkDeadlines();
+    if (this.plan.stress === undefined) this.#checkDeadlines();
   }
 
   #checkDeadlines(): void {
@@ -200,7 +207,7 @@ export class Session {
     if (this.#recent.push(step) > 2 * recentStepsMax)
       this.#recent = this.#recent.slice(recentStepsMax);
     if (this.plan.model.soak.isProgress?.(step) === true) this.meter.progressed(step.node);
-    this.stepChecks.step(step);
+    if (this.#isChecking) this.stepChecks.step(step);
   }
 }
 
@@ -211,6 +218,7 @@ function viewOf(session: Session): SoakView {
   return {
     setting,
     protocol,
+    stress: plan.stress,
     memory: model.soak.memory?.(setting),
     random: createRandom(seedOf(seed, run, 'model')),
     state: (node) => driver.machine(node).state as never,

@@ -10,6 +10,7 @@ import type { Condition } from '../condition.ts';
 import type { NodeInvariant } from '../node-invariant.ts';
 import type { StepProperty } from '../step-property.ts';
 import type { TimedProperty, TimedStep } from '../timed/timed-property.ts';
+import type { Stress, StressRun } from './stress/stress-scope.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each model has types of its own for settings, states and operations.
 type Any = any;
@@ -52,6 +53,8 @@ export interface SoakView<Setting = Any, Memory = Any> {
   /** Whole ticks since the start of the run. */
   readonly now: number;
   readonly phase: SoakPhase;
+  /** The condition, in a stress run. */
+  readonly stress: StressRun | undefined;
   /** False from the phase `settling` on. An operator should then start nothing new. */
   readonly isLoaded: boolean;
   /** The nodes that have the lasting fault now. */
@@ -231,6 +234,8 @@ export interface SoakScope<Setting = Any, Memory = Any> {
   readonly survives?: LastingFaults<Setting, Memory>;
   /** Lasting faults during which the service may stop. It must resume afterwards. */
   readonly recoversFrom?: LastingFaults<Setting, Memory>;
+  /** If given, even empty, further runs put the protocol through the stress conditions. */
+  readonly stress?: Stress<Setting>;
 
   readonly bounds: SoakBounds<Setting>;
   readonly checks?: readonly SoakCheck<Setting, Memory>[];

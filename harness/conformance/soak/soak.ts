@@ -8,10 +8,11 @@ import { defaultSeed } from '../replay/replay.ts';
 import { roundsMax } from '../replay/rounds.ts';
 import type { OnProgress, Verdict } from '../result.ts';
 import { performRun } from './phases.ts';
-import { defaultRuns, type Plan, planOf, type SoakedModel } from './plan.ts';
+import type { Plan, SoakedModel } from './plan.ts';
 import { type Failing, reduce } from './reduce.ts';
 import { SoakError } from './soak-error.ts';
 import type { SoakFailure, SoakResult } from './soak-result.ts';
+import { planInRounds, runsPerRound } from './stress/stress-plan.ts';
 import { Summary } from './summary.ts';
 import { validateScope } from './validate-scope.ts';
 
@@ -56,13 +57,13 @@ export function soakModel(
   const { soak } = model;
   if (soak === undefined) throw new SoakError(`the model of ${model.name} has no \`soak\``);
   validateScope(soak);
+  const soaked = { ...model, soak };
   const factor = options.thorough === true ? thoroughFactor : 1;
   const scale = scaleOf(options);
-  const { seed = defaultSeed, runs = factor * defaultRuns(soak) } = options;
+  const { seed = defaultSeed, runs = factor * runsPerRound(soaked) } = options;
   const { run: only, failFast = false, onProgress, investigation } = options;
   if (!(scale > 0 && Number.isFinite(scale) && runs >= 1))
     throw new SoakError('a soak needs at least one run and a positive scale');
-  const soaked = { ...model, soak };
   const summary = new Summary(soaked);
   const failing = new Map<string, Failing>();
   const total = only === undefined ? runs : 1;
@@ -73,7 +74,7 @@ export function soakModel(
       : mayGoOn && done < roundsMax * runs && failing.size === 0 && summary.needsMoreRuns();
   for (let done = 0; goesOn(done); done++) {
     onProgress?.({ done, total: Math.max(total, done + 1), unit: 'runs' });
-    const plan = planOf(soaked, { seed, run: only ?? done, scale });
+    const plan = planInRounds(soaked, { seed, run: only ?? done, scale });
     const run = performRun(plan, { stopsAt: () => failFast });
     summary.add(run);
     for (const [name, violation] of run.session.violations) {
@@ -121,6 +122,7 @@ function failureOf({ plan, violation }: Failing, original: Plan): SoakFailure {
   const report = [
     summary,
     `Run ${run} of seed ${seed}${setting === undefined ? '' : `, setting ${JSON.stringify(setting)}`}`,
+    ...(plan.stress === undefined ? [] : [`Stress condition: ${plan.stress}`]),
     ...(dropped.length === 0
       ? []
       : [`Shown without these faults, which it does not need: ${dropped.join(', ')}`]),

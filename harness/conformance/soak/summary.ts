@@ -12,6 +12,8 @@ import {
 } from './plan.ts';
 import type { Figure } from './session.ts';
 import type { SoakBoundResult, SoakResult } from './soak-result.ts';
+import { whyLeftOut } from './stress/stress-plan.ts';
+import { stressConditions } from './stress/stress-scope.ts';
 
 type Totals = Pick<
   SoakResult,
@@ -74,7 +76,7 @@ export class Summary {
       this.#exhausted.push(
         `run ${plan.run} used up its budget of events at tick ${rounded(now)}, in the phase "${meter.phase.kind}"`,
       );
-    else if (successes < successesMin)
+    else if (successes < successesMin && plan.stress === undefined)
       this.#shortfalls.push(
         `run ${plan.run} had ${successes} successes, at least ${successesMin} required`,
       );
@@ -102,8 +104,18 @@ export class Summary {
         ...this.#neverApplied().map((name) => `${name}: it never applied`),
         ...this.#undecidedIn(1),
         ...omitted.map((kind) => `${kind}: a fault of replay that the soak does not inject`),
+        ...this.#withoutStress(),
       ],
     };
+  }
+
+  #withoutStress(): readonly string[] {
+    const { stress } = this.#model.soak;
+    if (stress === undefined) return [];
+    return [
+      ...stressConditions.map((name) => [name, whyLeftOut(this.#model, name)]),
+      ...Object.entries(stress.keptOptions ?? {}).map(([name, why]) => [`another ${name}`, why]),
+    ].flatMap(([name, why]) => (why === undefined ? [] : [`${name}: ${why}`]));
   }
 
   /** Why nothing can be said. */

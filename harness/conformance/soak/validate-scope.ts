@@ -3,6 +3,9 @@ import { lastingFaultKinds } from './lasting-fault.ts';
 import { boundNames, lastingFaultsOf, transientFaultKinds } from './plan.ts';
 import { SoakError } from './soak-error.ts';
 import type { SoakScope } from './soak-scope.ts';
+import { stressConditions } from './stress/stress-scope.ts';
+
+const stressFields = ['build', 'adaptsToDelay', 'servesWithout', 'waived', 'keptOptions'];
 
 const fields = [
   'draw',
@@ -24,6 +27,7 @@ const fields = [
   'faults',
   'survives',
   'recoversFrom',
+  'stress',
   'bounds',
   'checks',
   'object',
@@ -45,6 +49,8 @@ export function validateScope(soak: SoakScope): void {
     throw new SoakError('soak.bounds must be an object');
   requireKnown('soak.bounds', Object.keys(soak.bounds), boundNames);
   requireKnown('soak.faults.kinds', soak.faults?.kinds ?? [], transientFaultKinds);
+  requireKnown('soak.stress', Object.keys(soak.stress ?? {}), stressFields);
+  requireKnown('soak.stress.waived', Object.keys(soak.stress?.waived ?? {}), stressConditions);
   for (const { name, kind, begin, blocks } of lastingFaultsOf(soak)) {
     if (kind !== undefined) requireKnown('soak', [kind], lastingFaultKinds);
     else if (begin === undefined && blocks === undefined)

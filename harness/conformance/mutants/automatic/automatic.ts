@@ -331,7 +331,9 @@ function statusInSoak(
       install(installed);
       return soak.cluster(setting);
     };
-    return { ...model, soak: { ...soak, cluster } };
+    // `stress.build` gives the unmutated code, which need not understand the records of a harmless mutant.
+    const { stress: _, ...ordinary } = soak;
+    return { ...model, soak: { ...ordinary, cluster } };
   };
   try {
     const trial = { mutated: running(protocols), unmutated: running(control) };

@@ -1,0 +1,207 @@
+/**
+ * The stress conditions. A model's bounds were derived without them, so they have one requirement of their own beside
+ * safety: the effect of a condition ends soon after the condition.
+ */
+import type { NodeId, Protocol } from '../../../../impl/protocol.ts';
+import { frequentMessages, rounded } from '../explain.ts';
+import { isFair, stuck } from '../measures.ts';
+import type { Phase } from '../meter.ts';
+import { limitOf } from '../plan.ts';
+import { createRandom, type Random, seedOf } from '../random.ts';
+import { RunStopped, type Session } from '../session.ts';
+import { lateTicksMax, TransientFaultInjector } from '../transient-faults.ts';
+import { withOtherOptions } from './options.ts';
+import { builderOf } from './stress-plan.ts';
+import type { StressRun } from './stress-scope.ts';
+
+/** An hour at the runtime's default tick. */
+const clockErrorTicks = 360_000;
+const hotCalls = 4;
+
+/** Puts a session that has started through the condition of its run. */
+export function applyStress(session: Session, condition: StressRun): void {
+  const { seed, run, ticks } = session.plan;
+  requireService(session, 'after the start');
+  const calm = session.meter.begin('calm');
+  session.advance(ticks / 2);
+  conditions[condition](session, createRandom(seedOf(seed, run, 'lasting')), calm);
+  session.meter.begin('calm');
+  session.advance(ticks / 2);
+}
+
+const conditions: Record<StressRun, (session: Session, random: Random, calm: Phase) => void> = {
+  'long delay'(session) {
+    const { driver, plan } = session;
+    // Timeouts that back off grow beyond those that were seen so far.
+    const delay = Math.ceil(
+      Math.min(1.1 * Math.max(driver.timerTicksMax, plan.ticks / 2), 2 * plan.ticks),
+    );
+    const name = `a delay of ${delay} ticks`;
+    episode(session, name, () => {
+      driver.network.faults = { extraTicks: () => delay };
+      session.advance(delay);
+      if (plan.model.soak.stress?.adaptsToDelay === true) {
+        // By now the timeouts have backed off.
+        session.advance(4 * delay);
+        session.meter.begin('lasting fault');
+        requireService(session, `during ${name}`, 20 * delay);
+      }
+      driver.network.faults = {};
+      session.advance(delay);
+    });
+  },
+
+  'clock error'(session, random) {
+    const { driver, plan } = session;
+    for (const node of random.shuffled(plan.servers))
+      for (const offset of [clockErrorTicks, -clockErrorTicks])
+        episode(session, `an error of ${offset} ticks in the clock of ${node}`, () => {
+          driver.jump(node, offset);
+          session.advance(Math.ceil(plan.ticks / 10));
+          driver.jump(node, 0);
+        });
+  },
+
+  'lost message type'(session, random) {
+    const { driver, plan, meter } = session;
+    const { servesWithout = [] } = plan.model.soak.stress ?? {};
+    const seen = new Set(meter.phases.flatMap(({ traffic }) => [...traffic.keys()]));
+    for (const lost of new Set([...servesWithout, ...random.shuffled([...seen])])) {
+      const name = `the loss of every ${lost}`;
+      episode(session, name, (phase) => {
+        driver.network.faults = { blocks: ({ type }) => type === lost };
+        session.advance(plan.ticks / 2);
+        if (!servesWithout.includes(lost)) return;
+        limitErrors(session, phase, name);
+        meter.begin('lasting fault');
+        requireService(session, `during ${name}`);
+      });
+    }
+  },
+
+  'skewed load'(session, random) {
+    const { load, plan, meter } = session;
+    for (let round = 0; round < hotCalls; round++) {
+      const client = random.pick(plan.protocol.clients);
+      const name = `${client} repeats one call without a pause`;
+      meter.begin('lasting fault').notes.push(`tick ${Math.floor(session.now)}: ${name}`);
+      load.hot = { client, seed: random.below(2 ** 31) };
+      session.advance(plan.ticks / 4);
+      meter.begin('lasting fault').served = plan.protocol.clients.filter(
+        (other) => other !== client,
+      );
+      if (isFair(session)) requireService(session, `while ${name}`);
+    }
+    load.hot = undefined;
+    meter.begin('recovery');
+    requireService(session, 'after the skewed load');
+  },
+
+  'far behind'(session, random, calm) {
+    const { driver, plan, meter } = session;
+    const { nodes } = plan.protocol;
+    const rate = calm.messages / (session.now - calm.from);
+    const [node, from] = [random.pick(plan.servers), session.now];
+    episode(session, `a long isolation of ${node}`, () => {
+      driver.network.partition([node], nodes);
+      driver.network.partition(nodes, [node]);
+      session.advance(3 * plan.ticks);
+    });
+    session.advance(plan.ticks / 2);
+    const usual = Math.ceil(rate * (session.now - from));
+    if (meter.phase.messages <= 2 * usual) return;
+    session.violate('far behind', () => ({
+      text: `${meter.phase.messages} messages after the return of ${node}, but the whole time would have cost ${usual} without the fault`,
+      details: frequentMessages([meter.phase], 'messages'),
+    }));
+  },
+
+  /** Timers and records carry names too, and only faults make the nodes read them. */
+  'odd names'(session) {
+    const injector = new TransientFaultInjector(session.driver, session.plan, () => {});
+    episode(session, 'the transient faults', () => {
+      injector.begin();
+      session.advance(session.plan.ticks / 2);
+      injector.end();
+    });
+  },
+
+  'default options': (session) => session.advance(session.plan.ticks),
+};
+
+/** One fault and the recovery from it, which may take longer after a longer fault because timeouts back off. */
+function episode(session: Session, name: string, strike: (phase: Phase) => void): void {
+  const { meter, stepChecks, driver } = session;
+  const phase = meter.begin('lasting fault');
+  phase.notes.push(`tick ${Math.floor(session.now)}: ${name}`);
+  stepChecks.disturbedUntil = Number.POSITIVE_INFINITY;
+  strike(phase);
+  stepChecks.disturbedUntil = session.now + lateTicksMax;
+  driver.network.faults = {};
+  driver.network.heal();
+  meter.begin('recovery');
+  requireService(session, `after ${name}`, 2 * (session.now - phase.from));
+}
+
+/** Waits for successes of calls from the current phase: of each waiting client, if the model bounds starvation. */
+function requireService(session: Session, when: string, extraTicks = 0): void {
+  const { plan, meter } = session;
+  const { recoveredAt, served } = meter.phase;
+  const pending = (): readonly NodeId[] =>
+    served.filter((client) => meter.waiting.has(client) && !recoveredAt.has(client));
+  const isServed = (): boolean =>
+    recoveredAt.size > 0 && (!isFair(session) || pending().length === 0);
+  const ticks = 4 * Math.max(plan.ticks, limitOf(plan, 'recoveryTicks') ?? 0) + extraTicks;
+  session.advanceUntil(isServed, ticks);
+  if (isServed()) return;
+  if (!session.isExhausted)
+    session.violate(plan.stress ?? 'stress', () => ({
+      text: `${pending().join(', ') || 'the cluster'} had no success for ${rounded(ticks)} ticks ${when}`,
+      details: stuck(session, pending()),
+    }));
+  throw new RunStopped();
+}
+
+function limitErrors(session: Session, { errors, ended }: Phase, name: string): void {
+  if (errors <= ended * (limitOf(session.plan, 'errorRateWithFault') ?? 1)) return;
+  session.violate('errorRateWithFault', () => ({
+    text: `${errors} of ${ended} calls did not succeed during ${name}`,
+  }));
+}
+
+/** Returns false if no option can change. One run raises all numbers, and the others lower the sizes. */
+export function restartWithOtherOptions(session: Session): boolean {
+  const { plan, meter } = session;
+  const prefersLess = plan.stress !== 'long delay';
+  const { restarted, changes } = withOtherOptions(plan.protocol, builderOf(plan), prefersLess);
+  if (changes.length === 0 || plan.crashable.length === 0) return false;
+  session.endChecks();
+  const note = `tick ${Math.floor(session.now)}: restart with ${changes.join(', ')}`;
+  meter.begin('settling').notes.push(note);
+  for (const node of plan.crashable) {
+    restartAs(session, node, restarted);
+    session.advance(Math.ceil(plan.ticks / plan.crashable.length));
+  }
+  return true;
+}
+
+/** Resumes the load, and restarts one server after another with its first options, so that peers differ in them. */
+export function restoreOptions(session: Session): void {
+  const { plan, meter, load } = session;
+  meter.begin('recovery');
+  load.isActive = true;
+  load.begin();
+  requireService(session, 'after the restart with other options');
+  const servers = plan.servers.filter((node) => plan.crashable.includes(node));
+  for (const node of servers) {
+    const name = `a restart of ${node} with its first options`;
+    episode(session, name, () => restartAs(session, node, plan.protocol));
+    session.advance(Math.ceil(plan.ticks / 2 / servers.length));
+  }
+}
+
+function restartAs({ driver }: Session, node: NodeId, protocol: Protocol): void {
+  driver.apply({ type: 'crash', node, kept: { writes: 'cache' } });
+  driver.machine(node).program = protocol.program(node);
+  driver.apply({ type: 'restart', node });
+}

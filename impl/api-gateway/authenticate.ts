@@ -1,5 +1,6 @@
 /** What a gateway can decide about a credential without a message: signed tokens, and requests signed with an API key. */
 import type { Cryptography } from '../adapter.ts';
+import type { Time } from '../protocol.ts';
 import { parseJwt, verifyJwt } from './jwt.ts';
 import { type ApiCall, type Credential, type Refusal, refusal, type View } from './message.ts';
 import type { Settings } from './options.ts';
@@ -9,6 +10,8 @@ export type Verdict = { readonly user: string } | Refusal;
 /** A gateway's copy of a view. */
 export interface KnownView extends Omit<View, 'revoked'> {
   readonly revoked: ReadonlySet<number>;
+  /** When the view becomes too old, on the monotonic clock. */
+  readonly until: number;
 }
 
 export const invalidToken: Refusal = refusal(401, 'the token is not valid');
@@ -20,11 +23,11 @@ export const invalidToken: Refusal = refusal(401, 'the token is not valid');
 export function verifyToken(
   settings: Settings,
   view: KnownView | null,
-  { token, wall }: { readonly token: string; readonly wall: number },
+  { token, wall, monotonic }: Time & { readonly token: string },
 ): Verdict | 'stale view' | 'newer key' {
   const jwt = parseJwt(token);
   if (jwt === undefined) return invalidToken;
-  if (view === null || wall >= view.at + settings.lagTicks) return 'stale view';
+  if (view === null || monotonic >= view.until) return 'stale view';
   if (view.keys.every(({ key }) => key < jwt.key)) return 'newer key';
   const known = view.keys.find(({ key }) => key === jwt.key);
   const claims = known && verifyJwt(settings, jwt, known.publicKey);

@@ -76,7 +76,7 @@ function receiveRequest(
   const { token } = credential;
   const verdict = isOpaque(token)
     ? 'opaque'
-    : verifyToken(settings, gateway.view, { token, wall: now.wall });
+    : verifyToken(settings, gateway.view, { token, ...now });
   if (typeof verdict === 'object') return admit(context, gateway, [routed, verdict]);
   const ask = { source: request.dest, dest: settings.auth, call: callOf(request) };
   return {
@@ -126,8 +126,9 @@ function resume(
 }
 
 /**
- * A view that arrives late is harmless, because its age is checked at every use. The view for a call was made after
- * the call's token, so a key that it lacks does not exist.
+ * The wall clocks give the age of a view only at its arrival, so no error of theirs keeps it in use for longer than
+ * `lagTicks`. The view for a call was made after the call arrived. So it is recent enough for that call, and a key that it
+ * lacks does not exist.
  * @spec GatewaySessions!ReceiveView
  */
 export function receiveView(
@@ -135,11 +136,12 @@ export function receiveView(
   gateway: Gateway,
   message: MessageOf<'View'>,
 ): GatewayStep {
-  const view = { ...message.view, revoked: new Set(message.view.revoked) };
+  const { settings, now } = context;
+  const until = now.monotonic + settings.lagTicks - Math.max(0, now.wall - message.view.at);
+  const view = { ...message.view, revoked: new Set(message.view.revoked), until };
   const verdictOf = (token: string): Verdict => {
-    const verdict = verifyToken(context.settings, view, { token, wall: context.now.wall });
-    if (verdict === 'stale view') return unavailable;
-    return verdict === 'newer key' ? invalidToken : verdict;
+    const verdict = verifyToken(settings, { ...view, until: Infinity }, { token, ...now });
+    return typeof verdict === 'string' ? invalidToken : verdict;
   };
   const state = { ...gateway, view };
   return resume(context, state, [message.call, verdictOf]) ?? { state, effects: [] };

@@ -18,6 +18,8 @@ export interface Congestion {
   readonly recoveryEnd: number;
   /** The probe timeouts since the last acknowledgement. */
   readonly timeouts: number;
+  /** Set if a packet was acknowledged after a probe had replaced it. The path works, and is slower than the timeout. */
+  readonly isSpurious?: true;
 }
 
 /** What one ACK frame shows. */
@@ -38,9 +40,10 @@ const tickMillis = 10;
 /** So many timeouts in a row are persistent congestion (section 7.6). */
 const persistentTimeouts = 3;
 
-const boundsOf = (settings: Settings) => ({
+/** `probeTicksMax` limits the backoff in an outage. A path that is known to need longer gets `neededTicks`. */
+const boundsOf = (settings: Settings, neededTicks: number) => ({
   least: settings.probeTicksMin,
-  most: settings.probeTicksMax,
+  most: Math.max(settings.probeTicksMax, neededTicks),
 });
 
 /** For a path that is first used by the packet `next` (RFC 9000, section 9.4). */
@@ -54,7 +57,7 @@ export function hasRoom({ window }: Congestion, inFlight: number): boolean {
 }
 
 export function afterFeedback(
-  before: Congestion,
+  { isSpurious: _, ...before }: Congestion,
   feedback: Feedback,
   settings: Settings,
 ): Congestion {
@@ -63,7 +66,7 @@ export function afterFeedback(
   const time =
     tripTicks === undefined
       ? before.time
-      : afterRoundTrip(before.time, tripTicks, boundsOf(settings));
+      : afterRoundTrip(before.time, tripTicks, boundsOf(settings, 2 * tripTicks));
   const after = { ...before, time, timeouts: 0 };
   const isRecent = (number: number): boolean => number >= before.recoveryEnd;
   if (lost.some(isRecent))
@@ -78,9 +81,10 @@ export function afterFeedback(
 }
 
 /** One timeout is no sign of congestion. */
-export function afterProbe(before: Congestion, settings: Settings): Congestion {
+export function afterProbe({ isSpurious, ...before }: Congestion, settings: Settings): Congestion {
   const timeouts = before.timeouts + 1;
   const window =
     timeouts === persistentTimeouts ? settings.controller.restart(before.window) : before.window;
-  return { ...before, window, timeouts, time: afterTimeout(before.time, boundsOf(settings)) };
+  const bounds = boundsOf(settings, (isSpurious ? 2 : 1) * before.time.timeout);
+  return { ...before, window, timeouts, time: afterTimeout(before.time, bounds) };
 }

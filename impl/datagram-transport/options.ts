@@ -20,7 +20,7 @@ export interface Limits {
   /** The congestion window, in packets, at first and at most. */
   readonly initialWindow: number;
   readonly windowMax: number;
-  /** The bounds of the probe timeout. The lower one also applies before the first round trip is measured. */
+  /** The bounds of the probe timeout. The lower one also applies before the first round trip, and the upper one gives way to a longer round trip. */
   readonly probeTicksMin: number;
   readonly probeTicksMax: number;
   /** The time between path challenges. */

@@ -38,12 +38,14 @@ export function enqueue(endpoint: Endpoint, frame: TrackedFrame): Endpoint {
   return { ...endpoint, pending: [...others, frame] };
 }
 
-/** Sends as much as the congestion window and the credits allow. */
+/** Sends as much as the congestion window and the credits allow. Snapshots and new stream data take turns. */
 export function flush(endpoint: Endpoint, context: Context): EndpointStep {
   let state = endpoint;
   const effects: EndpointEffect[] = [];
   while (hasRoom(state.congestion, state.flight.length)) {
-    const step = sendPending(state, context) ?? sendNew(state, context);
+    const yields = state.isStreamsTurn && state.pending.every(({ type }) => type === 'Snapshot');
+    const [first, second] = yields ? [sendNew, sendPending] : [sendPending, sendNew];
+    const step = first(state, context) ?? second(state, context);
     if (step === undefined) break;
     state = step.state;
     effects.push(...step.effects);
@@ -54,7 +56,9 @@ export function flush(endpoint: Endpoint, context: Context): EndpointStep {
 /** @spec DatagramTransport!SendPending */
 function sendPending(endpoint: Endpoint, context: Context): EndpointStep | undefined {
   const [frame, ...pending] = endpoint.pending;
-  return frame && transmit({ ...endpoint, pending }, frame, context);
+  const hasData = endpoint.outgoing.some(({ unsent }) => unsent !== '');
+  const isStreamsTurn = endpoint.isStreamsTurn || (frame?.type === 'Snapshot' && hasData);
+  return frame && transmit({ ...endpoint, pending, isStreamsTurn }, frame, context);
 }
 
 /** @spec DatagramTransport!SendNew */
@@ -74,6 +78,7 @@ function sendNew(endpoint: Endpoint, context: Context): EndpointStep | undefined
   const state = {
     ...endpoint,
     outgoing: outgoing.with(stream, rest),
+    isStreamsTurn: false,
     turn: (stream + 1) % lengths.length,
   };
   return transmit(state, { type: 'Stream', stream, offset: sent, data }, context);
@@ -124,7 +129,8 @@ export function afterAck(
   const largest = largestOf(ranges);
   const acked = endpoint.flight.filter(({ number }) => contains(ranges, number));
   const newest = acked.at(-1);
-  if (largest >= next || newest === undefined) return undefined;
+  if (largest >= next) return undefined;
+  if (newest === undefined) return afterLateAck(endpoint, context);
   const others = endpoint.flight.filter(({ number }) => !contains(ranges, number));
   const lost = others.filter(({ number }) => number + packetThreshold <= largest);
   const feedback = {
@@ -139,6 +145,13 @@ export function afterAck(
   const state = { ...endpoint, congestion, flight: others.slice(lost.length) };
   const reliable = lost.map(({ frame }) => frame).filter(({ type }) => type !== 'Snapshot');
   return restartProbeTimer(reliable.reduce(enqueue, state));
+}
+
+/** Below its upper bound the timeout backs off in any case. */
+function afterLateAck(endpoint: Endpoint, { probeTicksMax }: Context): EndpointStep | undefined {
+  const { congestion } = endpoint;
+  if (congestion.timeouts === 0 || congestion.time.timeout < probeTicksMax) return undefined;
+  return { state: { ...endpoint, congestion: { ...congestion, isSpurious: true } }, effects: [] };
 }
 
 /**

@@ -48,13 +48,15 @@ export interface Endpoint extends Identity {
   readonly next: number;
   /** Oldest first. */
   readonly flight: readonly InFlight[];
-  /** Frames that wait for the congestion window. They go before new stream data. */
+  /** Frames that wait for the congestion window. All but snapshots go before new stream data. */
   readonly pending: readonly TrackedFrame[];
   readonly outgoing: readonly Outgoing[];
   /** The peer's credit for all streams together. */
   readonly totalLimit: number;
   /** The stream that is next in the round robin. */
   readonly turn: number;
+  /** Whether a snapshot has gone before waiting stream data, so that the next one must not. */
+  readonly isStreamsTurn: boolean;
   readonly published: number;
   readonly congestion: Congestion;
   readonly arrived: Arrived;
@@ -84,6 +86,7 @@ export function newEndpoint(self: NodeId, identity: Identity, settings: Settings
     outgoing: each({ sent: 0, unsent: '', limit: settings.streamWindowBytes }),
     totalLimit: settings.connectionWindowBytes,
     turn: 0,
+    isStreamsTurn: false,
     published: 0,
     congestion: newCongestion(1, settings),
     arrived: { ranges: [], forgotten: 0 },

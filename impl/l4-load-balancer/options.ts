@@ -17,7 +17,7 @@ interface Limits {
   readonly holdTicks: number;
   /** The period of health checks. */
   readonly probeTicks: number;
-  /** A backend that has passed no health check for this long leaves the pool. */
+  /** A backend that has passed no health check for this long, in whole rounds of probes, leaves the pool. */
   readonly unhealthyTicks: number;
   /** The period of a client's retransmissions. */
   readonly retryTicks: number;

@@ -32,6 +32,15 @@ export function readRow(
   return { state, effects: [send({ type: 'Row', source: state.self, dest, number, value })] };
 }
 
+/** The write of a batch that is not yet applied is newer than the row. */
+function revalidate(state: Database, message: MessageOf<'Revalidate'>): DatabaseStep {
+  const { source: dest, batch, key, epoch, waiters } = message;
+  const isApplied = (state.applied.get(dest) ?? 0) >= batch;
+  const value = isApplied ? (state.rows.get(key) ?? null) : message.value;
+  const reply = send({ type: 'Revalidated', source: state.self, dest, value, epoch, waiters });
+  return { state, effects: [reply] };
+}
+
 /** @spec LocalCache!Commit */
 export function commit(state: Database, message: MessageOf<'Store'>): DatabaseStep | undefined {
   const { source: writer, number, writes } = message;
@@ -59,6 +68,7 @@ export const databaseProgram: DatabaseProgram = {
   start: (self, records) => ({ state: recovered(self, records), effects: [] }),
   receive(state, message) {
     if (message.type === 'Load') return readRow(state, message);
+    if (message.type === 'Revalidate') return revalidate(state, message);
     return message.type === 'Store' ? commit(state, message) : undefined;
   },
   compacted(self, records) {

@@ -30,6 +30,13 @@ export type Write = readonly [key: string, value: Value];
 
 type Of<Type extends string, Content> = Envelope & { readonly type: Type } & Readonly<Content>;
 
+/** A read of a write in flight. It carries all that its reply needs, so the process keeps nothing. */
+interface PendingRead {
+  value: Value;
+  epoch: number;
+  waiters: readonly (readonly [client: string, number: number])[];
+}
+
 /** A reply has the `number` of its request. */
 export type Message =
   | Of<'Request', { number: number; operation: Operation }>
@@ -38,6 +45,8 @@ export type Message =
   | Of<'Row', { number: number; value: Value }>
   | Of<'Store', { number: number; writes: readonly Write[] }>
   | Of<'Stored', { number: number }>
+  | Of<'Revalidate', PendingRead & { batch: number; key: string }>
+  | Of<'Revalidated', PendingRead>
   | Of<'Invalidate', { keys: readonly string[] }>;
 
 export type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>;

@@ -61,6 +61,11 @@ export function processProgram(settings: CacheSettings): ProcessProgram {
       if (message.type === 'Request') return serve(context, app, message);
       if (message.type === 'Row') return finishLoad(context, app, message);
       if (message.type === 'Stored') return finishBatch(context, app, message);
+      if (message.type === 'Revalidated') {
+        const { waiters, epoch, value } = message;
+        const result = { type: 'ok', output: { epoch, value } } as const;
+        return { state: app, effects: replies(app, new Map(waiters), result) };
+      }
       if (message.type !== 'Invalidate') return undefined;
       return { state: message.keys.reduce(invalidate, app), effects: [] };
     },

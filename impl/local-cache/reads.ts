@@ -11,6 +11,7 @@ import {
   forget,
   lifetimeOf,
   type Process,
+  type ProcessEffect,
   type ProcessStep,
   replies,
   type Waiters,
@@ -27,16 +28,32 @@ function resultOf({ epoch }: Process, value: Value | typeof failed): Result {
 }
 
 export function get(context: Context, app: Process, read: Read): ProcessStep {
-  const pending = context.policy === 'write-back' ? pendingValue(app, read.key) : undefined;
-  if (pending !== undefined)
-    return { state: app, effects: replies(app, read.caller, resultOf(app, pending)) };
+  const pending = context.policy === 'write-back' ? readPending(context, app, read) : undefined;
+  if (pending !== undefined) return { state: app, effects: pending };
   const used = { ...app, cache: touch(app.cache, read.key, context.now) };
   return hit(context, used, read) ?? coalesce(used, read) ?? startLoad(context, used, read);
 }
 
-/** The last write of the key that the database has not acknowledged. */
-function pendingValue({ dirty, batch }: Process, key: string): Value | undefined {
-  return dirty.has(key) ? dirty.get(key) : batch?.writes.get(key);
+/**
+ * Answers from the last write of the key that the database has not acknowledged. A write in flight may have been applied
+ * and overwritten, so it expires and is invalidated like an entry. After that only the database knows which value is the
+ * newer one, and a load would not do, because it could overtake the batch.
+ */
+function readPending(
+  context: Context,
+  app: Process,
+  { key, caller }: Read,
+): readonly ProcessEffect[] | undefined {
+  const { self: source, epoch, dirty, batch } = app;
+  const unsent = dirty.get(key);
+  if (unsent !== undefined) return replies(app, caller, resultOf(app, unsent));
+  const value = batch?.writes.get(key);
+  if (batch === null || value === undefined) return undefined;
+  const expires = batch.sentAt + lifetimeOf(context, source, [key, value]);
+  if (context.now < expires && !batch.spoiled.has(key))
+    return replies(app, caller, resultOf(app, value));
+  const question = { batch: batch.number, key, value, epoch, waiters: [...caller] };
+  return [send({ type: 'Revalidate', source, dest: context.database, ...question })];
 }
 
 /**

@@ -15,6 +15,8 @@ export interface Candidate {
   readonly failures: readonly string[];
   /** The index of the runner that has the current run. */
   readonly runner: number;
+  /** How often the current run has timed out. */
+  readonly timeouts: number;
 }
 
 export interface Queue extends Durable {
@@ -24,7 +26,10 @@ export interface Queue extends Durable {
 export type QueueEffect = Effect<Message, Entry>;
 export type QueueStep = Step<Queue, QueueEffect>;
 
-export function verdictOf(config: Limits, candidate: Candidate): 'passed' | 'failed' | 'running' {
+export function verdictOf(
+  config: Pick<Limits, 'passesMin' | 'failuresMin'>,
+  candidate: Candidate,
+): 'passed' | 'failed' | 'running' {
   if (candidate.passes >= config.passesMin) return 'passed';
   return candidate.failures.length >= config.failuresMin ? 'failed' : 'running';
 }
@@ -53,7 +58,7 @@ export function speculate(config: Config, queue: Queue): QueueStep {
     const commit = commitOn(candidates.at(-1)?.commit ?? queue.head, batch);
     const known = queue.candidates.find((old) => old.commit.id === commit.id);
     const runner = Number.parseInt(commit.id.slice(0, 8), 16) % config.runners.length;
-    candidates.push(known ?? { commit, passes: 0, failures: [], runner });
+    candidates.push(known ?? { commit, passes: 0, failures: [], runner, timeouts: 0 });
   }
   const state = { ...queue, candidates };
   const discarded = queue.candidates.filter((old) => !candidates.includes(old));
@@ -87,11 +92,15 @@ export function report(config: Config, queue: Queue, result: Result): QueueStep 
     result.failure === null
       ? { ...candidate, passes: candidate.passes + 1 }
       : { ...candidate, failures: [...candidate.failures, result.failure] };
-  return rerun(config, queue, index, counted);
+  return rerun(config, queue, index, { ...counted, timeouts: 0 });
 }
 
-/** A timeout says nothing about the tree, so it does not count as a failure. */
+/** One timeout says nothing about the tree. After many, its tests are taken to hang, or it would block the queue for ever. */
 export function buildTimedOut(config: Config, queue: Queue, timer: string): QueueStep {
   const index = queue.candidates.findIndex((candidate) => timerOf(candidate) === timer);
-  return rerun(config, queue, index, queue.candidates[index] as Candidate);
+  const candidate = queue.candidates[index] as Candidate;
+  const timeouts = candidate.timeouts + 1;
+  if (timeouts < config.timeoutsMax) return rerun(config, queue, index, { ...candidate, timeouts });
+  const failures = [...candidate.failures, 'the build timed out'];
+  return rerun(config, queue, index, { ...candidate, failures, timeouts: 0 });
 }

@@ -30,6 +30,7 @@ export const defaultLimits = {
   pullsMax: 256,
   pageMax: 64,
   buildTicks: 20,
+  timeoutsMax: 50,
   pollTicks: 15,
   retryTicks: 10,
 } satisfies Limits;
@@ -54,7 +55,7 @@ export function mergeQueue(options: MergeQueueOptions): Protocol<AnyProgram> {
     throw new RangeError('two nodes have the same name');
   const protocol = protocolOf('merge-queue', programs, clients);
   const checked = inPieces(validated(protocol, mergeQueueShapes(clients, runners)));
-  return withOptions(checked, { ...options, files }, [
+  return withOptions(checked, { ...options, ...limits, files }, [
     'runners',
     'clients',
     'batchMax',
@@ -64,6 +65,7 @@ export function mergeQueue(options: MergeQueueOptions): Protocol<AnyProgram> {
     'pullsMax',
     'pageMax',
     'buildTicks',
+    'timeoutsMax',
     'pollTicks',
     'retryTicks',
   ]);

@@ -20,6 +20,8 @@ export interface Limits {
   readonly pageMax: number;
   /** A run without a result moves to the next runner after this time. */
   readonly buildTicks: number;
+  /** A run that has timed out this often counts as failed. */
+  readonly timeoutsMax: number;
   /** How often a queue that is not empty fetches main, or repeats its push. */
   readonly pollTicks: number;
   /** How often a client repeats its request. */

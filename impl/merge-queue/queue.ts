@@ -92,7 +92,9 @@ function fetchCommit(queue: Queue, commit: Commit): QueueStep | undefined {
 function receiveCommits(config: Config, queue: Queue, { commits, height }: Commits): QueueStep {
   const fetched = forEachItem({ state: queue, effects: [] }, commits, fetchCommit);
   const { state, effects } = andThen(fetched, (now) => speculate(config, now));
-  const isBehind = state.head.height < height;
+  // The first copy of a page has asked for the next one. If every copy did, each poll would add a stream of fetches.
+  const isNews = commits.some((commit) => commit.height > queue.head.height);
+  const isBehind = isNews && state.head.height < height;
   return { state, effects: isBehind ? [...effects, fetchRequest(state)] : effects };
 }
 
@@ -132,17 +134,18 @@ function adjustPolling(config: Config, before: Queue, state: Queue): QueueStep |
 }
 
 export function queueProgram(config: Config): QueueProgram {
+  const decided = (before: Queue, handled: QueueStep | undefined): QueueStep | undefined => {
+    const step = andThen(handled, (state) => decideFirst(config, state));
+    return andThen(step, (state) => adjustPolling(config, before, state));
+  };
   return {
     start(_, entries) {
       const queue = { ...restored(config.initial, entries), candidates: [] };
       return andThen(speculate(config, queue), (state) => poll(config, state));
     },
-    receive(queue, message) {
-      const step = andThen(handle(config, queue, message), (state) => decideFirst(config, state));
-      return andThen(step, (state) => adjustPolling(config, queue, state));
-    },
+    receive: (queue, message) => decided(queue, handle(config, queue, message)),
     timeout: (queue, timer) =>
-      timer === 'poll' ? poll(config, queue) : buildTimedOut(config, queue, timer),
+      timer === 'poll' ? poll(config, queue) : decided(queue, buildTimedOut(config, queue, timer)),
     compacted: (_, entries) => [snapshotOf(restored(config.initial, entries))],
   };
 }

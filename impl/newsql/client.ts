@@ -102,7 +102,8 @@ function requestsOf(settings: Settings, client: Client): readonly Request[] {
   const unread = [...plan].filter(([shard, reads]) => reads.length > 0 && !replies.has(shard));
   if (!isReadOnly(operation))
     return unread.map(([shard, reads]) => ({ shard, body: { type: 'Read', tx, priority, reads } }));
-  const { staleTicks = 0 } = operation;
+  // A shard with a hot key keeps only recent versions, and would refuse an equally old timestamp again.
+  const staleTicks = client.attempts > 1 ? 0 : (operation.staleTicks ?? 0);
   return (timestamp === null ? unread.slice(0, 1) : unread).map(([shard, reads]) => ({
     shard,
     body: { type: 'SnapshotRead', tx, reads, timestamp, staleTicks },

@@ -1,5 +1,6 @@
 /** The program of a leader, which maps events to actions. The guards are in leader.ts. */
-import type { NodeId, Program } from '../protocol.ts';
+import { timerParts } from '../lib/timer-name.ts';
+import type { Program } from '../protocol.ts';
 import {
   activate,
   beginBallot,
@@ -40,7 +41,7 @@ export function leaderProgram(transaction: Transaction): LeaderProgram {
           return undefined;
       }
     },
-    timeout: (state, timer) => beginBallot(state, { rm: timer.split(' ')[1] as NodeId }),
+    timeout: (state, timer) => beginBallot(state, { rm: timerParts(timer)[1] }),
     input: (state) => activate(state),
   };
 }

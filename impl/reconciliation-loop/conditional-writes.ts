@@ -66,7 +66,8 @@ export function deleteWithPrecondition(
  * @spec Reconciler!Evict
  */
 export function evict(group: Group, reference: Of<'delete' | 'evict'>): Group | undefined {
-  return isAvailable(group) ? deleteWithPrecondition(group, reference) : undefined;
+  const isWithinBudget = isAvailable(group) || referenced(group, reference)?.ready === false;
+  return isWithinBudget ? deleteWithPrecondition(group, reference) : undefined;
 }
 
 /** @spec Reconciler!UpdateStatus */

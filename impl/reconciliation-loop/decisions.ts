@@ -32,6 +32,9 @@ function manageSet(group: Group): Decision | undefined {
   if (surplus !== undefined) return removal('delete', surplus);
   if (set.deleting) return { kind: 'finalize' };
   if (pods.length < replicas) return { kind: 'create', ordinal: lowestFreeOrdinal(pods), image };
+  // A pod of a bad image never becomes ready, so a rollback must not wait for it.
+  const stuck = pods.findLast((pod) => pod.image !== image && !pod.ready);
+  if (stuck !== undefined) return removal('evict', stuck);
   if (!isAvailable(group)) return undefined;
   const outdated = pods.findLast((pod) => pod.image !== image);
   if (outdated !== undefined) return removal('evict', outdated);

@@ -26,11 +26,13 @@ export const defaultLimits = {
   headPercent: 75,
   tailPercent: 25,
   slowTicks: 25,
-  waitTicks: 20,
+  // The span of a call that times out ends `callTicks` after the first spans, and its export may be repeated.
+  waitTicks: 50,
   callTicks: 30,
   resendTicks: 8,
   activeMax: 256,
-  outboxMax: 256,
+  // A collector passes on all spans of a trace at once.
+  outboxMax: 4096,
   batchMax: 32,
   attemptsMax: 3,
   bufferMax: 4096,

@@ -1,4 +1,5 @@
 /** The program of the coordinator, which maps events to actions. The guards are in coordinator.ts. */
+import { timerParts } from '../lib/timer-name.ts';
 import type { NodeId, Program, Step } from '../protocol.ts';
 import {
   beginCommit,
@@ -68,7 +69,7 @@ function answer(state: Coordinator, party: NodeId): CoordinatorStep {
 }
 
 function timeout(state: Coordinator, timer: string): CoordinatorStep {
-  const [what, node = ''] = timer.split(' ');
+  const [what, node] = timerParts(timer);
   switch (what) {
     case 'prepare':
       return requestVote(state, { rm: node });

@@ -1,5 +1,7 @@
 /** The program of a participant, which maps events to actions and serves reads. The guards are in participant.ts. */
+
 import { complete } from '../lib/effects.ts';
+import { timerParts } from '../lib/timer-name.ts';
 import type { Program, Step } from '../protocol.ts';
 import {
   abort,
@@ -72,7 +74,7 @@ function receive(state: Participant, { type, source }: Message): ParticipantStep
 }
 
 function timeout(state: Participant, timer: string): ParticipantStep {
-  const [what, node = ''] = timer.split(' ');
+  const [what, node] = timerParts(timer);
   switch (what) {
     case 'vote':
       return voteYes(state) ?? voteReadOnly(state);

@@ -22,13 +22,14 @@ interface Arrival {
 
 /** What is known of one gateway since its last start. A user's credit is in ticks, of which a call costs `refillTicks`. */
 interface Run {
+  /** How long the last view was in transit. */
+  viewDelay: number;
   readonly calls: Map<string, Arrival>;
   readonly credits: Map<string, { readonly credit: number; readonly at: number }>;
 }
 
 interface Moment {
   readonly settings: Settings;
-  readonly skew: number;
   readonly ledger: Ledger;
   readonly run: Run;
   readonly step: TimedStep;
@@ -41,7 +42,8 @@ function rightsOf(
   moment: Moment,
   arrival: Arrival,
 ): { user: string | undefined; mayRefuse: boolean } {
-  const { settings, skew, ledger, step, wall } = moment;
+  const { settings, ledger, run, step, wall } = moment;
+  const { skew } = ledger;
   const { credential, method, path, body } = arrival.operation;
   if (credential.type === 'signature') {
     const { user, at, signature } = credential;
@@ -56,10 +58,11 @@ function rightsOf(
   if (grant === undefined) return { user: undefined, mayRefuse: true };
   const { user, revokedAt = Number.POSITIVE_INFINITY } = grant.family;
   const now = Math.floor(step.at);
+  const boundTicks = settings.lagTicks + Math.min(2 * skew, run.viewDelay);
   const mayAdmit =
     grant.kind === 'opaque'
       ? !arrival.wasRevoked && arrival.at - skew < grant.expires
-      : now - skew < grant.expires && now < revokedAt + settings.lagTicks + 2 * skew;
+      : now - skew < grant.expires && (!arrival.wasRevoked || now < revokedAt + boundTicks);
   return {
     user: mayAdmit ? user : undefined,
     mayRefuse: revokedAt <= now || now + skew >= grant.expires,
@@ -82,15 +85,13 @@ function judgeDecision(
   arrival: Arrival,
   result: Result | undefined,
 ): true | string {
-  const { settings, run, step, wall } = moment;
+  const { settings, run, step } = moment;
   const status = result ? statusOf(result) : 'admitted';
   const must = (wanted: string) => status === wanted || `the call is ${status}, not ${wanted}`;
   const route = expectedRoute(arrival.operation.method, arrival.operation.path);
   if (typeof route === 'number') return must(`${route}`);
   const isFull = received(step, 'Request') !== undefined && run.calls.size > settings.callsMax;
-  const viewAt = received(step, 'View')?.view.at ?? wall;
-  if (isFull || step.event.type === 'timer' || wall >= viewAt + settings.lagTicks)
-    return must('503');
+  if (isFull || step.event.type === 'timer') return must('503');
   const { user, mayRefuse } = rightsOf(moment, arrival);
   if (user === undefined || (mayRefuse && status === '401')) return must('401');
   arrival.user = user;
@@ -115,6 +116,7 @@ function judgeWait(
     credential.type === 'bearer' ? ledger.byAccessToken.get(credential.token) : undefined;
   const { view } = step.before as Gateway;
   const isUsable =
+    ledger.skew === 0 &&
     view !== null &&
     wall < view.at + settings.lagTicks &&
     view.keys.some(({ key }) => key === grant?.key);
@@ -159,17 +161,24 @@ export function admission(settings: Settings, skew: number): TimedProperty {
   return observing('every login, refresh, admission and refusal has its reason', () => {
     const ledger = new Ledger(settings, skew);
     const offsets = new Map<string, number>();
-    const newRun = (): Run => ({ calls: new Map(), credits: new Map() });
+    const sentAt = new Map<string, number>();
+    const newRun = (): Run => ({ viewDelay: 0, calls: new Map(), credits: new Map() });
     const runs = new Map(settings.gateways.map((gateway) => [gateway, newRun()]));
     return (step) => {
       const { node, event, at } = step;
-      if (event.type === 'jump') offsets.set(node, event.offset);
+      if (event.type === 'jump') {
+        offsets.set(node, event.offset);
+        ledger.skew = Math.max(ledger.skew, Math.abs(event.offset));
+      }
+      for (const { call } of sent(step, 'View')) if (!sentAt.has(call)) sentAt.set(call, at);
       const run = runs.get(node);
       if (run === undefined) return ledger.follow(step);
       if (event.type === 'restart') runs.set(node, newRun());
       if (step.before === undefined || step.after === undefined) return undefined;
+      const view = received(step, 'View');
+      if (view !== undefined) run.viewDelay = Math.ceil(at - (sentAt.get(view.call) ?? 0));
       const wall = Math.max(0, Math.floor(at) + (offsets.get(node) ?? 0));
-      return judgeStep({ settings, skew, ledger, run, step, wall });
+      return judgeStep({ settings, ledger, run, step, wall });
     };
   });
 }

@@ -26,11 +26,12 @@ export class Ledger {
   readonly #families: Family[] = [];
   readonly #identifiers = new Set<string>();
   readonly #settings: Settings;
-  readonly #skew: number;
+  /** The largest error of a clock so far, or the bound on it. */
+  skew: number;
 
   constructor(settings: Settings, skew: number) {
     this.#settings = settings;
-    this.#skew = skew;
+    this.skew = skew;
   }
 
   /** Records a step, and judges its response if it is the authorization server's. */
@@ -47,7 +48,7 @@ export class Ledger {
       return `${operation.type} got ${statusOf(result)}, not ${allowed.join(' or ')}`;
     if (result.type === 'keys') {
       const needed = [...this.byAccessToken.values()].filter(
-        ({ key, expires }) => key > 0 && now + this.#skew < expires,
+        ({ key, expires }) => key > 0 && now + this.skew < expires,
       );
       return (
         needed.every((grant) => result.keys.some(({ key }) => key === grant.key)) ||
@@ -61,7 +62,7 @@ export class Ledger {
     this.byAccessToken.set(result.accessToken, grant);
     this.#byRefreshToken.set(result.refreshToken, grant);
     const issuedAt = grant.expires - result.ticks;
-    if (Math.abs(issuedAt - now) > this.#skew) return 'the stated lifetime is wrong';
+    if (Math.abs(issuedAt - now) > this.skew) return 'the stated lifetime is wrong';
     if (grant.kind === 'opaque') return true;
     const { iat, jti } = partsOf(result.accessToken).payload;
     if (this.#identifiers.has(jti)) return 'two tokens have the same jti';
@@ -71,7 +72,7 @@ export class Ledger {
 
   #allowed(operation: AuthOperation, now: number): readonly string[] {
     const { accounts, tokenTicks, sessionsMax } = this.#settings;
-    const slack = 2 * this.#skew;
+    const slack = 2 * this.skew;
     if (operation.type === 'keys') return ['keys'];
     if (operation.type === 'login') {
       if (accounts.get(operation.user)?.password !== operation.password) return ['401'];
@@ -108,7 +109,7 @@ export class Ledger {
       return family;
     }
     // A reuse goes unnoticed while the server's clock is past the end of the session.
-    if (operation.type === 'revoke' || isDurable || now + 2 * this.#skew < family.ends)
+    if (operation.type === 'revoke' || isDurable || now + 2 * this.skew < family.ends)
       family.revokedAt ??= now;
     return undefined;
   }

@@ -71,15 +71,16 @@ export const tokensIn = (world: World): readonly Tokens[] =>
   messagesOf(world.network.everSent).tokens;
 
 /** For each view, the results so far by time and token. Most events change neither. */
-const verdictsOf = cached((_: KnownView) => new Map<number, Map<Tokens, readonly unknown[]>>());
+const verdictsOf = cached((_: KnownView) => new Map<string, Map<Tokens, readonly unknown[]>>());
 
 /** Forgeries of a token are tried while the token itself is accepted. The workload presents the others. */
 function acceptedBy(world: World, gateway: string): ReadonlySet<unknown> {
   const view = stateOf<Gateway>(world, gateway)?.view;
   if (!view) return new Set();
-  const [settings, { wall }] = [settingsIn(world), timeOf(world, gateway)];
+  const [settings, now] = [settingsIn(world), timeOf(world, gateway)];
+  const moment = `${now.wall} ${now.monotonic}`;
   const accepts = (token: string): boolean => {
-    const verdict = verifyToken(settings, view, { token, wall });
+    const verdict = verifyToken(settings, view, { token, ...now });
     return typeof verdict === 'object' && 'user' in verdict;
   };
   const pairsOf = (tokens: Tokens): readonly unknown[] => {
@@ -90,8 +91,8 @@ function acceptedBy(world: World, gateway: string): ReadonlySet<unknown> {
     );
     return ['genuine', ...forged].map((signature) => [grantOf(tokens), signature]);
   };
-  const known = verdictsOf(view).get(wall) ?? new Map<Tokens, readonly unknown[]>();
-  verdictsOf(view).set(wall, known);
+  const known = verdictsOf(view).get(moment) ?? new Map<Tokens, readonly unknown[]>();
+  verdictsOf(view).set(moment, known);
   for (const tokens of tokensIn(world)) if (!known.has(tokens)) known.set(tokens, pairsOf(tokens));
   return new Set(tokensIn(world).flatMap((tokens) => known.get(tokens) ?? []));
 }
@@ -108,7 +109,8 @@ export const mapping = spec.mapping({
     const active = tokens.filter((one) => introspect(settings, present, one.accessToken) !== null);
     const knownTo = (gateway: string) => {
       const view = stateOf<Gateway>(world, gateway)?.view;
-      return view ? viewOf(view) : 'None';
+      const started = now - timeOf(world, gateway).monotonic;
+      return view ? { ...viewOf(view), until: started + view.until } : 'None';
     };
     return {
       now,

@@ -39,10 +39,16 @@ export const model = defineModel({
     'RFC 7519, JSON Web Token, and RFC 8725, its best current practice',
     'RFC 7009, Token Revocation, and RFC 7662, Token Introspection',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [
+    timeoutTimerRenamed,
+    {
+      change: 'a view ages on the monotonic clock, and always decides the call that fetched it',
+      specification: 'changed',
+    },
+  ],
   configs: [
     { file: 'MCGatewaySessions.cfg', expect: ok(3846, 30_938, 11) },
-    { file: 'MCGatewaySessionsSkew.cfg', expect: ok(1665, 15_220, 12) },
+    { file: 'MCGatewaySessionsSkew.cfg', expect: ok(2241, 21_061, 12) },
     { file: 'MCGatewaySessionsRotation.cfg', expect: ok(2517, 17_954, 12) },
     { file: 'MCComposition.cfg', expect: ok(841, 2959, 11) },
     { file: 'MCCompositionVersions.cfg', expect: ok(1465, 4217, 9) },

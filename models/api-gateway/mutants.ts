@@ -48,9 +48,7 @@ export const mutants: readonly Mutant[] = [
     name: 'a gateway uses a view of any age',
     source: 'RFC 7662, section 4',
     harm: 'A revoked token works until it expires.',
-    code: [
-      patch(file('authenticate'), 'verifyToken', ' || wall >= view.at + settings.lagTicks', ''),
-    ],
+    code: [patch(file('authenticate'), 'verifyToken', ' || monotonic >= view.until', '')],
     spec: sessions('OldView', 'RevokedWithinInv'),
   },
   {

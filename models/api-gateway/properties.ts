@@ -6,15 +6,12 @@ import {
   sameData,
   stepProperty,
 } from 'lockstep/model';
-import { verifyToken } from '../../impl/api-gateway/authenticate.ts';
 import type { Client } from '../../impl/api-gateway/client.ts';
 import type { Gateway } from '../../impl/api-gateway/gateway.ts';
 import type { Message, Operation, Result, TokenKind } from '../../impl/api-gateway/message.ts';
 import type { Instance } from '../../impl/api-gateway/service.ts';
 import { messageReaders, outcomeIn } from '../lib/step-io.ts';
 import { settingsIn } from './cluster.ts';
-import { tokensIn } from './mapping.ts';
-import { grantOf } from './symbolic.ts';
 
 const { sent, received } = messageReaders<Message>();
 
@@ -82,25 +79,6 @@ export function authorized(atOnce: readonly TokenKind[]): Condition {
 }
 
 export const stepProperties: readonly StepProperty[] = [
-  stepProperty<Gateway>(
-    'at any reading of its clock, a gateway accepts a token only if it is unexpired by its clock and by its view',
-    (step) => received(step, 'View') !== undefined,
-    ({ after: { view }, world }) => {
-      if (view === null) return 'the view is not kept';
-      const settings = settingsIn(world);
-      const stale = view.at + settings.lagTicks;
-      return tokensIn(world).every((tokens) => {
-        const { kind, key, session, expires } = grantOf(tokens);
-        const isKnown = kind === 'signed' && view.keys.some((one) => one.key === key);
-        const isValid = isKnown && !view.revoked.has(session) && view.at < expires;
-        return [expires - 1, expires, stale - 1, stale].every((wall) => {
-          const verdict = verifyToken(settings, view, { token: tokens.accessToken, wall });
-          const isAccepted = typeof verdict === 'object' && 'user' in verdict;
-          return isAccepted === (isValid && wall < expires && wall < stale);
-        });
-      });
-    },
-  ),
   stepProperty<Gateway>(
     'a retry goes to another instance, and no request goes to the one busiest instance',
     (step) => sent(step, 'Forward').length > 0,

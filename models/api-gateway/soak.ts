@@ -91,6 +91,7 @@ export const soak = defineSoak({
     'all down',
   ],
   runs: 8,
+  stress: { build: (options) => registered(options) },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

@@ -1,5 +1,6 @@
 /** The soak, always on Raft: blobs are overwritten without end while extent nodes, managers and the custodian fail. */
 import { crash, defineSoak, nodeNames, restart, usualFaults } from 'lockstep/model';
+import { blobStore } from '../../impl/blob-store/blob-store.ts';
 import { nextId } from '../../impl/blob-store/stream-manager.ts';
 import { type Cluster, clients, fixed, protocolFor, raft } from './cluster.ts';
 import { extentsIn, newestStore } from './metadata.ts';
@@ -135,6 +136,7 @@ export const soak = defineSoak({
   runs: 6,
   ticks: 300,
   settleTicks: 400,
+  stress: { build: blobStore },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: managerTicks,

@@ -191,6 +191,7 @@ export const soak = defineSoak<Setting, View['memory']>({
       },
     },
   ],
+  stress: { build: cdn },
   bounds: {
     recoveryTicks: lostCallTicks,
     failoverTicks: (setting) => routingTicks(setting) + lostCallTicks(setting),

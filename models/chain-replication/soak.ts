@@ -84,6 +84,12 @@ export const soak = defineSoak<Setting>({
   runs: 7,
   // A new server receives the whole history, at one update in each tick.
   settleTicks: 500,
+  stress: {
+    build: chainReplication,
+    waived: {
+      'other options': 'servers store no data, and a restart must wait until a successor has it',
+    },
+  },
   bounds: {
     // The master learns of a restart and announces it. A client that missed this needs two calls to try all servers.
     recoveryTicks: registerTicks + announceTicks + 2 * attemptsMax * retryTicks,

@@ -52,6 +52,7 @@ export const soak = defineSoak({
   timed: timedOf({ ...replayed, ...timeouts }),
   condition: true,
   finalReads: ({ client }) => shards.map((shard) => ({ shard, body: `${client} ${shard}` })),
+  stress: { build: (options) => clusterOf({ ...options, clients, shards }) },
   bounds: {
     // A last call opens the circuit, and after the cool-down the caller reaches a circuit that admits it.
     recoveryTicks: slowTicks + coolDownTicks + (shards.length + 1) * callTicks,

@@ -45,6 +45,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down'],
   runs: 6,
+  stress: { build: (options) => clockSync({ ...options, clients }) },
   bounds: {
     recoveryTicks: ({ pollTicks }) => pollTicks + roundTripTicks + thinkTicks,
     failoverTicks: ({ pollTicks }) => pollTicks + roundTripTicks + thinkTicks,

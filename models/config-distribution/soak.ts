@@ -68,6 +68,7 @@ export const soak = defineSoak({
   ],
   runs: 8,
   ticks: 150,
+  stress: { build: (options, setting) => protocolFor({ ...setting, ...options }) },
   bounds: {
     // Only the very first read waits for anything.
     recoveryTicks: (cluster) => stalenessTicks(cluster) + 2 * thinkTicks,

@@ -72,6 +72,7 @@ export const soak = defineSoak<Drawn>({
   stepProperties: (drawn) => stepRules(settingOf(drawn)),
   timed: (drawn) => checksOf(settingOf(drawn)).timed,
   condition: rightChecksums,
+  stress: { build: congestionControl },
   bounds: {
     recoveryTicks: (drawn) => 3 * transferTicks(drawn),
     failoverTicks: (drawn) => 2 * transferTicks(drawn),

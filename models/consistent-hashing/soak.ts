@@ -97,6 +97,7 @@ export const soak = defineSoak<Setting>({
       needsNetwork: true,
     }),
   ],
+  stress: { build: consistentHashing },
   bounds: {
     starvationTicks: waitTicks,
     failoverTicks: waitTicks + retryTicks,

@@ -52,6 +52,7 @@ export const soak = defineSoak({
   condition: true,
   // These read whole logs, and replay checks them.
   stepProperties: [],
+  stress: { build: copsCausal },
   bounds: {
     starvationTicks: operationTicks,
     failoverTicks: operationTicks,

@@ -129,6 +129,7 @@ export const soak = defineSoak({
   runs: 7,
   ticks: 80,
   settleTicks: 30,
+  stress: { build: ({ schema: types, replicas, ...options }) => crdts(types, replicas, options) },
   bounds: {
     // A replica answers at once, as soon as it has an incarnation.
     recoveryTicks: thinkTicks + 2,

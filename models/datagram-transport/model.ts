@@ -77,6 +77,11 @@ export const model = defineModel({
     'RFC 9002, QUIC Loss Detection and Congestion Control',
     'RFC 9221, An Unreliable Datagram Extension to QUIC',
   ],
+  revisions: [
+    {
+      change: 'the probe timeout follows a long round trip, and snapshots take turns with streams',
+    },
+  ],
   configs: [
     { file: config(''), expect: ok(1100, 1862, 20) },
     { file: config('Probe'), expect: ok(388, 633, 15) },

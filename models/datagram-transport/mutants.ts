@@ -46,7 +46,7 @@ export const mutants: readonly Mutant[] = [
     name: 'an acknowledgement of a packet that was never sent is believed',
     source: 'RFC 9000, section 21.4',
     harm: 'The peer controls loss detection, and data is lost or resent.',
-    code: [patch(file('sender'), 'afterAck', 'largest >= next || ', '')],
+    code: [patch(file('sender'), 'afterAck', 'largest >= next', 'false')],
     spec: brokenSpec('MCDatagramTransportBrokenOptimisticAck.cfg', 'PerStreamOrderInv'),
   },
   {

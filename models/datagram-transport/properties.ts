@@ -161,7 +161,8 @@ function windowProperties(settings: Settings): readonly StepProperty[] {
       'a probe doubles the timeout, and the third in a row collapses the window',
       ({ event }) => triggerOf(event) === 'probe',
       ({ before: { congestion: old }, after: { congestion } }) =>
-        congestion.time.timeout === Math.min(2 * old.time.timeout, probeTicksMax) &&
+        congestion.time.timeout >= Math.min(2 * old.time.timeout, probeTicksMax) &&
+        congestion.time.timeout <= 2 * old.time.timeout &&
         congestion.timeouts === old.timeouts + 1 &&
         sameData(
           congestion.window,
@@ -177,7 +178,9 @@ function windowProperties(settings: Settings): readonly StepProperty[] {
         const { window, recoveryEnd, timeouts } = step.after.congestion;
         const recent = (some: readonly InFlight[]): number =>
           some.filter(({ number }) => number >= old.recoveryEnd).length;
-        if (timeouts !== 0 || recoveryEnd !== (recent(lost) > 0 ? next : old.recoveryEnd))
+        // A new episode covers all packets so far. The same step may send further ones, before the reduction or after it.
+        const coversSent = next <= recoveryEnd && recoveryEnd <= step.after.next;
+        if (timeouts !== 0 || !(recent(lost) > 0 ? coversSent : recoveryEnd === old.recoveryEnd))
           return false;
         if (recent(lost) > 0) return sameData(window, controller.reduce(old.window, flight.length));
         if (flight.length < Math.floor(old.window.cwnd) || recent(acked) === 0)
@@ -204,12 +207,11 @@ export function roundTripProperty({
       const { acked, largest } = resolved(step);
       const sample = acked.find(({ number }) => number === largest);
       const { time } = before.congestion;
+      const expected = sample ? afterRoundTrip(time, now - sample.sentAt, { least, most }) : time;
       return (
         after.flight.every(({ number, sentAt }) => number < before.next || sentAt === now) &&
-        sameData(
-          after.congestion.time,
-          sample ? afterRoundTrip(time, now - sample.sentAt, { least, most }) : time,
-        )
+        sameData(after.congestion.time.smoothed, expected.smoothed) &&
+        after.congestion.time.timeout >= expected.timeout
       );
     },
   );

@@ -11,7 +11,7 @@ import { bytesFor, migrate, spoof } from './workload.ts';
 const roundTripTicks = 2;
 const thinkTicks = 2;
 
-/** An endpoint publishes, writes, and reads twice. With nothing to read, it looks at the snapshot. */
+/** An endpoint publishes, writes, and reads twice. With nothing to read, it looks at the snapshot, or under skewed load publishes again. */
 const cycleTicks = 4 * thinkTicks;
 
 /** Credit, data and their acknowledgements, each behind a snapshot and the credits of the other streams in a window of one packet. */
@@ -41,13 +41,15 @@ export const soak = defineSoak({
   timed: (setting) => timedOf(settingsFor(setting)),
   condition: true,
   thinkTicks: [1, thinkTicks],
-  load({ client, state, calls, sequence, random, setting }): Operation {
+  load({ client, state, calls, sequence, random, setting, stress }): Operation {
     const { incoming, outgoing } = state<Endpoint>(client) as Endpoint;
     const ready = incoming.findIndex(({ read, buffered }) => buffered.has(read));
-    if (calls % 4 >= 2) return ready < 0 ? { type: 'latest' } : { type: 'read', stream: ready };
+    const publish = { type: 'publish', value: `v${sequence}` } as const;
+    const idle: Operation = stress === 'skewed load' ? publish : { type: 'latest' };
+    if (calls % 4 >= 2) return ready < 0 ? idle : { type: 'read', stream: ready };
     const stream = random.below(setting.streams);
-    if (calls % 4 === 0) return { type: 'publish', value: `v${sequence}` };
-    if (outgoing[stream]?.unsent !== '') return { type: 'latest' };
+    if (calls % 4 === 0) return publish;
+    if (outgoing[stream]?.unsent !== '') return idle;
     return {
       type: 'write',
       stream,
@@ -56,8 +58,9 @@ export const soak = defineSoak({
   },
   isSuccess: (outcome, { type }) =>
     type === 'read' && outcome.type === 'ok' && (outcome.output as Output).data !== '',
-  operator({ isLoaded, now, random }) {
-    if (!isLoaded || now % 50 !== 0) return [];
+  operator({ isLoaded, now, random, stress }) {
+    // No path can be validated if the client moves more often than once in a round trip.
+    if (!isLoaded || stress === 'long delay' || now % 50 !== 0) return [];
     return [random.chance(0.5) ? migrate(1 + random.below(3)) : spoof(victim)];
   },
   operatorTicks: 5,
@@ -73,6 +76,7 @@ export const soak = defineSoak({
         nodes.every((node) => lag(view, node) <= deliveryTicks(view.setting) / cycleTicks),
     },
   ],
+  stress: { adaptsToDelay: true, build: (options) => connection(options) },
   bounds: {
     recoveryTicks: (setting) =>
       setting.probeTicksMax + migrationTicks(setting) + deliveryTicks(setting),

@@ -73,6 +73,7 @@ export const soak = defineSoak({
       holds: ({ setting, state }) => unconverged(settingsFor(setting), state) ?? true,
     },
   ],
+  stress: { build: (options) => registered(options) },
   bounds: {
     recoveryTicks: of(
       (own) =>

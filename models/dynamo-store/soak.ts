@@ -114,6 +114,7 @@ export const soak = defineSoak({
   ticks: ({ thinkTicks, factor }) => Math.max(factor === undefined ? 120 : 240, 8 * thinkTicks),
   // A replica compares with one other in each period. Entries, then floors, must each spread and be confirmed.
   settleTicks: ({ replicas }) => 4 * replicas * ticks.compare,
+  stress: { build: dynamoStore },
   bounds: {
     recoveryTicks: ({ thinkTicks }) => giveUpTicks + thinkTicks + callTicks,
     failoverTicks: ({ thinkTicks }) => 2 * (thinkTicks + callTicks) + giveUpTicks,

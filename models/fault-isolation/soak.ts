@@ -3,6 +3,7 @@
  * workers are replaced. The lasting faults must stay within their bulkheads.
  */
 import { crash, defineSoak, type Event, reboot, restart, type SoakView } from 'lockstep/model';
+import { faultIsolation } from '../../impl/fault-isolation/fault-isolation.ts';
 import { type Cluster, fixed, protocolFor, workersOf } from './cluster.ts';
 import { soakPropertiesFor, timedFor } from './properties.ts';
 import { contentOf, directoryIn } from './views.ts';
@@ -135,6 +136,7 @@ export const soak = defineSoak({
   recoversFrom: ['network outage'],
   runs: 8,
   ticks: phaseTicks,
+  stress: { build: faultIsolation },
   bounds: {
     starvationTicks,
     failoverTicks,

@@ -133,6 +133,7 @@ export const soak = defineSoak({
   runs: 5,
   condition: ownPages,
   stepProperties: stepPropertiesOf,
+  stress: { build: (options) => withGateway(httpCache(options)) },
   bounds: {
     // The open call fails, and the next one may join a request that was lost.
     recoveryTicks: failedTicks + thinkTicksMax + timeoutTicks + callTicks,

@@ -61,6 +61,10 @@ export const soak = defineSoak({
       holds: ({ state }) => state<Server>(server)?.connections.size === 0,
     },
   ],
+  stress: {
+    keptOptions: { hasLifecycle: 'it selects the interface that the load uses' },
+    build: http,
+  },
   bounds: {
     // Both attempts of the open call time out, and the client may pause before its next one.
     recoveryTicks: 2 * timeoutTicks + idleTicks + servedTicks,

@@ -1,5 +1,6 @@
 /** The soak of idempotency keys: clients charge with new keys, repeat old ones and read balances, while the days pass. */
 import { defineSoak, type SoakClientView } from 'lockstep/model';
+import { idempotencyKeys } from '../../impl/idempotency-keys/idempotency-keys.ts';
 import type { Database } from '../../impl/idempotency-keys/ledger.ts';
 import type { Operation } from '../../impl/idempotency-keys/message.ts';
 import { propertiesOf } from './properties.ts';
@@ -60,6 +61,7 @@ export const soak = defineSoak<Cluster>({
     'network outage',
   ],
   runs: 5,
+  stress: { build: idempotencyKeys },
   bounds: {
     // The lease of a lost attempt ends, and the client waits for its next attempt. Its key may have expired by then.
     recoveryTicks: ({ leaseTicks, waitTicksMax }) =>

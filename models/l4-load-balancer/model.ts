@@ -82,6 +82,7 @@ export const model = defineModel({
     'Olteanu et al., Stateless Datacenter Load-balancing with Beamer, NSDI 2018',
     'RFC 2992, Analysis of an Equal-Cost Multi-Path Algorithm',
   ],
+  revisions: [{ change: 'health checks count in rounds, and only above a panic threshold' }],
   configs: [
     { file: config(''), expect: ok(1233, 16_462, 20) },
     { file: config('Routes'), expect: ok(2008, 28_049, 19) },

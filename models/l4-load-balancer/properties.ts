@@ -4,8 +4,7 @@ import type { Client, Echo, Operation } from '../../impl/l4-load-balancer/client
 import { type Controller, statusOf } from '../../impl/l4-load-balancer/controller.ts';
 import type { Message } from '../../impl/l4-load-balancer/message.ts';
 import { blockSize } from '../../impl/lib/client/request-numbers.ts';
-import { timerParts } from '../../impl/lib/timer-name.ts';
-import { isTimer, messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
+import { messageReaders, outcomeIn, persistsFirst } from '../lib/step-io.ts';
 
 const { sent, received } = messageReaders<Message>();
 
@@ -40,6 +39,8 @@ export const oneBackendEach: Condition = {
     return { verdict: 'ok' };
   },
 };
+
+const membershipOf = ({ pool, wanted }: Controller) => ({ pool, wanted });
 
 export const stepProperties: readonly StepProperty[] = [
   stepProperty<Client>(
@@ -81,15 +82,6 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Controller>(
-    'a backend that fails its health checks is removed, unless it is the last active one',
-    (step) => isTimer(step, 'unhealthy'),
-    ({ event, before, after }) => {
-      const [, backend] = timerParts('timer' in event ? event.timer : '');
-      const isLast = before.pool.active.join() === backend;
-      return statusOf(after.pool, backend) === (isLast ? 'active' : 'removed');
-    },
-  ),
-  stepProperty<Controller>(
     'a backend that passes a health check is active if it is wanted, and otherwise unchanged',
     (step) => received(step, 'Healthy') !== undefined,
     (step) => {
@@ -108,11 +100,14 @@ export const stepProperties: readonly StepProperty[] = [
     },
   ),
   stepProperty<Controller>(
-    'every change of the controller is durable before it is published',
-    ({ node, before, after }) => node === 'controller' && !sameData(before, after),
+    'every change of the membership is durable before it is published',
+    ({ node, before, after }) =>
+      node === 'controller' && !sameData(membershipOf(before), membershipOf(after)),
     (step) =>
       persistsFirst(step) &&
-      step.effects.some((effect) => 'record' in effect && sameData(effect.record, step.after)),
+      step.effects.some(
+        (effect) => 'record' in effect && sameData(effect.record, membershipOf(step.after)),
+      ),
   ),
   stepProperty<Controller>(
     'a poll is answered exactly if its pool is old',

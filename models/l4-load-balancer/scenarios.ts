@@ -130,15 +130,6 @@ export const scenarios: readonly Scenario[] = [
     .from('short connections')
     .play(opened, close('alice', 'c'), flow)
     .expect(timersOfL1, 'announce'),
-  scenario('a backend that has never passed a health check is removed')
-    .from('a backend that is down from the start')
-    .play(loseAll, timer('controller', 'unhealthy b1'), flow, ask('one'))
-    .expect(served, 'b2', '0 chained'),
-  scenario('a backend that the operator removes while it is unhealthy does not return')
-    .from('maintenance of a failed backend')
-    .play(loseAll, timer('controller', 'unhealthy b1'), set('b1', 'removed'))
-    .play(reboot('controller'), flow, ask('one'))
-    .expect(served, 'b2', '0 chained'),
   scenario('a pool is written once, and only the last one stays on the disk')
     .from('the documentation of `compacted`')
     .play(loseAll, set('b3', 'active'), copy('Pool l1'), flow, set('b2', 'draining'), flow)

@@ -6,7 +6,7 @@ import { defineSoak } from 'lockstep/model';
 import type { Status } from '../../impl/l4-load-balancer/controller.ts';
 import type { Settings } from '../../impl/l4-load-balancer/options.ts';
 import { cluster, drawSettings } from './scopes.ts';
-import { timedOf } from './timed.ts';
+import { noEarlyRemoval, timedOf } from './timed.ts';
 import { halfOpen, set } from './workload.ts';
 
 const connections = 2;
@@ -20,8 +20,12 @@ const callTicks = 2 * tripHops + thinkTicks;
 const servedAfter = (ticks: number, { timeoutTicks }: Settings): number =>
   ticks + timeoutTicks + (connections + 1) * callTicks;
 
+/** A backend is judged in whole rounds of probes, and may fail just after it has answered one. */
 const reactionTicks = (setting: Settings): number =>
-  Math.max(setting.holdTicks, setting.unhealthyTicks + setting.announceTicks);
+  Math.max(
+    setting.holdTicks,
+    setting.unhealthyTicks + 2 * setting.probeTicks + setting.announceTicks,
+  );
 
 /** Announcements and polls, probes and their answers. */
 const controlRate = ({ balancers, backends, announceTicks, probeTicks }: Settings): number =>
@@ -50,7 +54,7 @@ export const soak = defineSoak({
       .map((setting) => ({ ...setting, trackedMax: 16, halfOpenMax: 4, idleTicks: 60 })),
   memory: () => ({ isFlooded: false, hadFaults: false }),
   cluster: (setting) => cluster(setting),
-  timed: timedOf,
+  timed: (setting) => [...timedOf(setting), noEarlyRemoval(setting)],
   condition: true,
   thinkTicks: [0, thinkTicks],
   load({ calls, sequence, random, memory }) {
@@ -88,6 +92,7 @@ export const soak = defineSoak({
   ],
   recoversFrom: ['all down'],
   runs: 6,
+  stress: { servesWithout: ['Probe', 'Healthy'], build: (options) => cluster(options) },
   bounds: {
     recoveryTicks: (setting) => servedAfter(setting.probeTicks + setting.announceTicks, setting),
     failoverTicks: (setting) => servedAfter(reactionTicks(setting), setting),

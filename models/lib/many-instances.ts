@@ -30,8 +30,9 @@ type Outer = Program<Instances, Envelope & Numbered, NumberedRecord, Numbered, N
 
 /** `clients` are the nodes that call operations. */
 export function manyInstances(protocol: Protocol, clients: readonly NodeId[]): Protocol {
-  const { name, nodes } = protocol;
-  return { name, nodes, clients, program: (node) => multiplexed(protocol.program(node)) };
+  const { name, nodes, options } = protocol;
+  const program = (node: NodeId): Outer => multiplexed(protocol.program(node));
+  return { name, nodes, clients, program, ...(options && { options }) };
 }
 
 /** One independent copy of the object for each instance. */

@@ -70,6 +70,7 @@ export const soak = defineSoak({
         }),
     },
   ],
+  stress: { build: (options) => linkAbstractions(options, symbolicKeys), adaptsToDelay: true },
   bounds: {
     // The last lost copy may be followed by the longest timeout.
     recoveryTicks: ({ nodes }) => longest + roundTrip + roundTicks(nodes),

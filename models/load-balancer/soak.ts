@@ -152,6 +152,7 @@ export const soak = defineSoak<Setting, Memory>({
         }),
     },
   ],
+  stress: { build: loadBalancer },
   bounds: {
     // The open call times out at the client.
     recoveryTicks: ticks.client + 2 * callTicks,

@@ -78,7 +78,8 @@ export function trafficOf(world: World): Traffic {
   const cached = known.get(everSent);
   if (cached !== undefined) return cached;
   const own = everSent.filter(
-    (one): one is MessageOf<'Load' | 'Store'> => one.source === watched && one.dest === database,
+    (one): one is MessageOf<'Load' | 'Store'> =>
+      one.source === watched && ['Load', 'Store'].includes(one.type),
   );
   const idOf = (number: number | undefined) => own.findIndex((one) => one.number === number) + 1;
   const requests = own.map((one) =>
@@ -187,6 +188,7 @@ function atDatabase(
   { before, after }: MappingContext,
   message: Message | undefined,
 ): readonly Action[] {
+  if (message?.type === 'Revalidate') return [];
   if (message?.source !== watched) {
     const writes = writesElsewhere(after).slice(writesElsewhere(before).length);
     return writes.map(([key, value]) => ['WriteElsewhere', keyOf(after, key), numberOf(value)]);

@@ -23,7 +23,10 @@ export const model = defineModel({
     'Vitillo, Understanding Distributed Systems, 2nd edition, chapter 20',
     'Nishtala et al., Scaling Memcache at Facebook, NSDI 2013, section 3.2.1',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [
+    timeoutTimerRenamed,
+    { change: 'a write in flight is revalidated once it has expired or was invalidated' },
+  ],
   configs: [
     { file: 'MCFreshness.cfg', expect: ok(1588, 5800, 12) },
     { file: 'MCFreshnessLarge.cfg', expect: ok(29_068, 147_456, 18) },

@@ -112,7 +112,8 @@ function serves(step: NodeStep<Process>, { policy, dirtyMax }: CacheSettings): b
   const pending = new Map(
     policy === 'write-back' ? [...(before.batch?.writes ?? []), ...before.dirty] : [],
   );
-  if (pending.has(key)) return answers(step, caller, outputOf(pending.get(key)));
+  if (pending.has(key))
+    return sent(step, 'Revalidate').length > 0 || answers(step, caller, outputOf(pending.get(key)));
   const entry = after.cache.links.get(key);
   if (entry !== undefined)
     return after.cache.newest === key && answers(step, caller, outputOf(entry.value));

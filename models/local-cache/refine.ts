@@ -37,8 +37,10 @@ const give = (message: Message): Event => input(message.dest, { type: 'give', me
 
 function alone(settings: CacheSettings): Protocol {
   const plain = withManualTimers(localCache(settings));
+  // Neither replies nor revalidations change a state.
   const isOutside = (effect: Effect) =>
-    effect.kind === 'send' && !plain.nodes.includes(effect.message.dest);
+    effect.kind === 'send' &&
+    (effect.message.type === 'Revalidate' || !plain.nodes.includes(effect.message.dest));
   const open = (node: NodeId) => {
     const program = plain.program(node);
     const take: typeof program.input = (state, given, now) =>

@@ -82,6 +82,7 @@ export const soak = defineSoak<CacheSettings>({
         }),
     },
   ],
+  stress: { build: (settings) => registered({ settings, keys }) },
   bounds: {
     recoveryTicks,
     failoverTicks: recoveryTicks,

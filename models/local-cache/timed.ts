@@ -17,6 +17,8 @@ function staleness({ database, ttlTicks, negativeTicks }: CacheSettings): TimedP
     observe() {
       const rows = new Map<string, Value>();
       const replacedAt = new Map<string, number>();
+      /** The last batch of each process that the database has. */
+      const stored = new Map<string, number>();
       let count = 0;
       return {
         advance: () => undefined,
@@ -29,6 +31,8 @@ function staleness({ database, ttlTicks, negativeTicks }: CacheSettings): TimedP
               replacedAt.set(`${rows.get(key) ?? null} ${key}`, step.at);
               rows.set(key, value);
             }
+          for (const { dest, number } of sent(step, 'Stored'))
+            stored.set(dest, Math.max(number, stored.get(dest) ?? 0));
           const [operation, result] = [
             received(step, 'Request')?.operation,
             sent(step, 'Reply')[0]?.result,
@@ -40,7 +44,8 @@ function staleness({ database, ttlTicks, negativeTicks }: CacheSettings): TimedP
             step.before as Process,
           ];
           count += 1;
-          if ([rows.get(key) ?? null, dirty.get(key), batch?.writes.get(key)].includes(value))
+          const unstored = (batch?.number ?? 0) > (stored.get(step.node) ?? 0) ? batch : null;
+          if ([rows.get(key) ?? null, dirty.get(key), unstored?.writes.get(key)].includes(value))
             return undefined;
           const age = step.at - (replacedAt.get(`${value} ${key}`) ?? -Infinity);
           if (age < (value === null ? negativeTicks : ttlTicks) + 1) return undefined;

@@ -54,6 +54,7 @@ export const soak = defineSoak({
   recoversFrom: ['node down', 'node isolated', 'network outage'],
   stepProperties: linkSteps,
   runs: 5,
+  stress: { build: logicalClocks },
   bounds: {
     recoveryTicks: (setting) => retryTicks + 2 * waitTicks(setting),
     starvationTicks: waitTicks,

@@ -22,6 +22,7 @@ export const model = defineModel({
     'Ananthanarayanan et al., Keeping Master Green at Scale, EuroSys 2019',
     'Zuul, Project Gating',
   ],
+  revisions: [{ change: 'a repeated page causes no fetch, and a run that keeps timing out fails' }],
   configs: [
     { file: 'MCMergeQueue.cfg', expect: ok(579, 1577, 30) },
     { file: 'MCMergeQueueReview.cfg', expect: ok(1955, 5104, 19) },

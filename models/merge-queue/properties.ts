@@ -187,11 +187,13 @@ const builds: readonly StepProperty[] = [
 
 const transfers: readonly StepProperty[] = [
   stepProperty<Queue>(
-    'the queue fetches when it stops being empty, and while it knows that it is behind',
+    'the queue fetches when it stops being empty, and once for each new page that leaves it behind',
     isQueue,
     (step) => {
       const { before, after } = step;
-      const isBehind = (received(step, 'Commits')?.height ?? 0) > after.head.height;
+      const { height = 0, commits = [] } = received(step, 'Commits') ?? {};
+      const isNews = commits.some((commit) => commit.height > before.head.height);
+      const isBehind = isNews && height > after.head.height;
       const isNeeded = isBehind || (before.batches.length === 0 && after.batches.length > 0);
       const fetches = sent(step, 'Fetch');
       if (fetches.some((fetch) => fetch.after !== after.head.height)) return 'from a wrong height';

@@ -8,7 +8,8 @@ import { timedFor } from './timed.ts';
 
 export const clients = ['alice', 'bob'];
 
-export interface Setting extends Limits {
+export interface Setting extends Omit<Limits, 'timeoutsMax'> {
+  readonly timeoutsMax?: number;
   readonly runners: number;
   readonly pulls: readonly string[];
   /** The one run of a build in which a red tree may pass, if two passes are required. */
@@ -17,8 +18,12 @@ export interface Setting extends Limits {
   readonly backlog: readonly Patch[];
 }
 
+/** Replay fires timers at will, and the specification bounds false failures. The soak has tests that hang. */
+const timeoutsMax = 1_000_000;
+
 export const fixed: Setting = {
   ...defaultLimits,
+  timeoutsMax,
   runners: 2,
   pulls: ['a', 'b', 'c', 'd', 'constructor'],
   flakyRun: 1,
@@ -48,6 +53,7 @@ export function backlogOf({ backlog, pulls, batchMax }: Setting): readonly Entry
 export function clusterOf(setting: Setting): Protocol {
   const { runners, pulls: _, flakyRun: __, backlog: ___, ...limits } = setting;
   const protocol: Protocol = mergeQueue({
+    timeoutsMax,
     ...limits,
     runners: nodeNames('ci', runners),
     clients,

@@ -1,7 +1,19 @@
 /** The soak: each developer has three pull requests, and reviews the other's. The queue must keep moving while a runner is down. */
-import { defineSoak, nodeNames, type SoakClientView, type SoakView } from 'lockstep/model';
+import {
+  defineSoak,
+  type Envelope,
+  nodeNames,
+  type SoakClientView,
+  type SoakView,
+} from 'lockstep/model';
 import type { Queue } from '../../impl/merge-queue/builds.ts';
-import { type Operation, queueNode, repositoryNode } from '../../impl/merge-queue/message.ts';
+import { mergeQueue } from '../../impl/merge-queue/merge-queue.ts';
+import {
+  type Message,
+  type Operation,
+  queueNode,
+  repositoryNode,
+} from '../../impl/merge-queue/message.ts';
 import type { Repository } from '../../impl/merge-queue/repository.ts';
 import { commitsSeen } from './condition.ts';
 import { patches } from './project.ts';
@@ -13,7 +25,14 @@ const roundTripTicks = 2;
 
 /** A run is slower than a command, so the queue fills and batches form. */
 const runTicks = 5;
-const timing = { buildTicks: 6, pollTicks: 9, retryTicks: 8, pullsMax: 6, pageMax: 256 };
+const timing = {
+  buildTicks: 6,
+  pollTicks: 9,
+  retryTicks: 8,
+  pullsMax: 6,
+  pageMax: 256,
+  timeoutsMax: 20,
+};
 
 function load({
   client,
@@ -44,6 +63,12 @@ function load({
   return random.chance(0.2) ? { type: 'status', pull: `${client}1` } : undefined;
 }
 
+function hangs(envelope: Envelope): boolean {
+  const message = envelope as Message;
+  if (message.type !== 'Build') return false;
+  return message.commits.some(({ changes }) => changes.some(({ pull }) => pull === 'alice1'));
+}
+
 const runsMax = ({ passesMin, failuresMin }: Setting): number => passesMin + failuresMin - 1;
 
 /** The first change is alone after this many builds, and a direct push may cost one more. */
@@ -68,7 +93,8 @@ function keepsMoving({
     phase === 'lasting fault' && faulty.length === 1 && faulty[0] !== repositoryNode;
   if (ticket === undefined || ticket !== memory.ticket || (phase !== 'calm' && !lacksRunner))
     Object.assign(memory, { ticket, since: now });
-  const ticksPerRun = runTicks + (lacksRunner ? timing.buildTicks : 0);
+  const timeouts = faulty[0] === queueNode ? timing.timeoutsMax : 1;
+  const ticksPerRun = runTicks + (lacksRunner ? timeouts * timing.buildTicks : 0);
   const ticksMax =
     buildsMax(setting) * runsMax(setting) * ticksPerRun + timing.pollTicks + roundTripTicks;
   return (
@@ -108,9 +134,13 @@ export const soak = defineSoak({
   operator: ({ random, isLoaded, state }) =>
     isLoaded && state('ci1') !== undefined && random.chance(0.2) ? [flake('ci1', 1, false)] : [],
   finalReads: ({ world }) => [{ type: 'log', after: commitsSeen(world).length }],
-  survives: [{ kind: 'node down', among: ['ci1', 'ci2'] }],
+  survives: [
+    { kind: 'node down', among: ['ci1', 'ci2'] },
+    { name: 'the tests of one change hang', among: [queueNode], blocks: hangs, ticks: 1100 },
+  ],
   recoversFrom: ['all down', { kind: 'node isolated', among: [repositoryNode] }],
-  runs: 4,
+  runs: 5,
+  stress: { build: mergeQueue },
   bounds: {
     starvationTicks: roundTripTicks + 1,
     failoverTicks: roundTripTicks + 1,
@@ -131,7 +161,7 @@ export const soak = defineSoak({
   },
   checks: [
     {
-      name: 'the first change is merged or ejected in time, also with a runner down',
+      name: 'the first change is merged or ejected in time, also if runs give no result',
       at: 'always',
       holds: keepsMoving,
     },

@@ -5,6 +5,8 @@ import { type Limits, type Message, queueNode } from '../../impl/merge-queue/mes
 import { retriesEvery } from '../lib/retry-interval.ts';
 import { isTimer, messageReaders } from '../lib/step-io.ts';
 
+type Timing = Omit<Limits, 'timeoutsMax'>;
+
 const { sent } = messageReaders<Message>();
 const appliesTo = (_: unknown, node: string): boolean => node === queueNode;
 
@@ -12,7 +14,7 @@ const runKey = ({ commit, passes, failures }: Candidate): string =>
   `${commit.id} ${passes + failures.length + 1}`;
 
 /** The runs whose results the queue waits for. */
-export function openRuns(limits: Limits, queue: Queue | undefined): readonly string[] {
+export function openRuns(limits: Timing, queue: Queue | undefined): readonly string[] {
   return (queue?.candidates ?? [])
     .filter((one) => verdictOf(limits, one) === 'running')
     .map(runKey);
@@ -22,7 +24,7 @@ export function startedRuns(step: Pick<TimedStep, 'event' | 'effects'>): readonl
   return sent(step, 'Build').map(({ id, run }) => `${id} ${run}`);
 }
 
-export function timedFor(limits: Limits): readonly TimedProperty[] {
+export function timedFor(limits: Timing): readonly TimedProperty[] {
   const { buildTicks, pollTicks, retryTicks } = limits;
   const sets = ({ effects }: TimedStep): boolean =>
     effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'poll');

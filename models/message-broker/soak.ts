@@ -3,6 +3,7 @@ import { defineSoak, type Event, type SoakView } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Consumer } from '../../impl/message-broker/consumer.ts';
 import type { Operation } from '../../impl/message-broker/message.ts';
+import { messageBroker } from '../../impl/message-broker/message-broker.ts';
 import type { Stored } from '../../impl/message-broker/queue.ts';
 import { consumedBy, processedIn } from './log.ts';
 import { type Cluster, membersOf, producers, protocolFor, subscriptionsOf } from './scopes.ts';
@@ -112,6 +113,7 @@ export const soak = defineSoak<Cluster, Setbacks>({
         }),
     },
   ],
+  stress: { build: messageBroker },
   bounds: {
     // A lost delivery or acknowledgement costs a visibility timeout, and a lost member a rebalance.
     recoveryTicks: (cluster) => rebalanceTicks(cluster) + roomTicks(cluster),

@@ -65,6 +65,7 @@ export const soak = defineSoak<Setting, Memory>({
   ],
   recoversFrom: ['all down'],
   runs: 7,
+  stress: { build: multiPaxos },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

@@ -33,6 +33,7 @@ export const model = defineModel({
     "Corbett et al., Spanner: Google's Globally-Distributed Database, OSDI 2012, section 4",
     'Taft et al., CockroachDB: The Resilient Geo-Distributed SQL Database, SIGMOD 2020',
   ],
+  revisions: [{ change: 'a stale read is retried as a strong one' }],
   configs: [
     { file: 'MCNewSql.cfg', expect: ok(4_171, 22_644, 13) },
     { file: 'MCNewSqlWriteSkew.cfg', expect: ok(1470, 7114, 16) },

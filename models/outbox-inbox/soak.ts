@@ -2,6 +2,7 @@
 import { defineSoak, type SoakView, sameData } from 'lockstep/model';
 import type { Broker } from '../../impl/message-broker/broker-state.ts';
 import type { Change } from '../../impl/outbox-inbox/message.ts';
+import { outboxInbox } from '../../impl/outbox-inbox/outbox-inbox.ts';
 import type { Shop } from '../../impl/outbox-inbox/shop-state.ts';
 import type { Warehouse } from '../../impl/outbox-inbox/warehouse.ts';
 import { propertiesOf, queuedAt } from './properties.ts';
@@ -107,6 +108,7 @@ export const soak = defineSoak<Cluster, Set<string>>({
         }),
     },
   ],
+  stress: { build: outboxInbox },
   bounds: {
     recoveryTicks: (cluster) => thinkTicks(cluster)[1] + cluster.ticks.retry + callTicks(cluster),
     failoverTicks: callTicks,

@@ -71,6 +71,9 @@ export const soak = defineSoak({
   ],
   recoversFrom: [{ kind: 'node isolated', among: named('rm') }, 'all down'],
   runs: 6,
+  stress: {
+    build: (options) => manyInstances(paxosCommit(options), ['client', ...options.participants]),
+  },
   bounds: {
     recoveryTicks: takeoverTicks,
     failoverTicks: takeoverTicks,

@@ -85,6 +85,7 @@ export const soak = defineSoak<Setting>({
   runs: 5,
   // A register is collected after two periods, which are up to 40 ticks longer. A lost duel takes two more.
   settleTicks: 4 * (collectTicks + 40) + fourTimeouts,
+  stress: { build: paxos },
   bounds: {
     starvationTicks: fourTimeouts,
     // The longest timeout may have just begun.

@@ -11,6 +11,7 @@ import {
 import type { Host } from '../../impl/progressive-rollout/host-state.ts';
 import type { Plan } from '../../impl/progressive-rollout/message.ts';
 import type { Orchestrator } from '../../impl/progressive-rollout/orchestrator-state.ts';
+import { progressiveRollout } from '../../impl/progressive-rollout/progressive-rollout.ts';
 import { stepProperties } from './properties.ts';
 import { type Fleet, fleet, protocolFor } from './scopes.ts';
 import { beatTicks, rejoinTicks, retryTicks, timedOf } from './timed.ts';
@@ -113,6 +114,7 @@ export const soak = defineSoak<Setting, Memory>({
   runs: 5,
   ticks: 200,
   settleTicks: 400,
+  stress: { build: progressiveRollout },
   bounds: {
     recoveryTicks: (setting) => rejoinTicks + roundTicks(setting),
     failoverTicks: (setting) => 2 * roundTicks(setting),

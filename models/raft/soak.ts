@@ -1,7 +1,7 @@
 /** The soak of Raft. Snapshots are frequent, so logs are cut and a follower that was away needs a transfer. */
 import { defineSoak, type KvInput, type SoakView, sameData } from 'lockstep/model';
 import type { Node } from '../../impl/raft/node-state.ts';
-import { nodeOptions } from '../../impl/raft/raft.ts';
+import { nodeOptions, raft } from '../../impl/raft/raft.ts';
 import { lastIndex, others, type Server } from '../../impl/raft/server.ts';
 import { transfer } from './moves.ts';
 import { type Age, aged, ages } from './old-cluster.ts';
@@ -61,6 +61,7 @@ export const soak = defineSoak({
   survives: ['minority down', 'inbound partition', 'outbound partition', 'one link cut'],
   recoversFrom: ['all down'],
   runs: 6,
+  stress: { build: raft },
   bounds: {
     recoveryTicks: failoverTicks,
     failoverTicks,

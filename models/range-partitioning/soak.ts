@@ -132,6 +132,7 @@ export const soak = defineSoak({
       needsNetwork: true,
     }),
   ],
+  stress: { build: rangePartitioning },
   bounds: {
     starvationTicks: waitTicks,
     recoveryTicks: (setting) => tellTicks + copyTicks + lookAfter + waitTicks(setting),

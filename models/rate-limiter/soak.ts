@@ -136,6 +136,7 @@ export const soak = defineSoak({
         protocol.nodes.every((node) => tableOf(state(node)).size === 0),
     },
   ],
+  stress: { build: (options, drawn) => clusterOf({ ...settingOf(drawn), ...options }) },
   bounds: {
     // The old report is repeated and may get nothing. The next one gets the tokens that have come since.
     recoveryTicks: 3 * reportTicks + 2 + askTicks,

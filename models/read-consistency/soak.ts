@@ -71,6 +71,7 @@ export const soak = defineSoak({
   },
   runs: 5,
   ticks: 160,
+  stress: { build: readConsistency },
   bounds: {
     recoveryTicks: serviceTicks,
     failoverTicks: serviceTicks,

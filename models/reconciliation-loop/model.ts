@@ -49,12 +49,16 @@ export const model = defineModel({
     'Sun et al., Anvil: Verifying Liveness of Cluster Management Controllers, OSDI 2024',
     'Hellerstein et al., Feedback Control of Computing Systems, 2004',
   ],
+  revisions: [
+    { change: 'an outdated pod that is not ready is replaced at once', specification: 'changed' },
+  ],
   configs: [
-    { file: 'MCReconciler.cfg', expect: ok(935, 2790, 33) },
+    { file: 'MCReconciler.cfg', expect: ok(1075, 3267, 33) },
     { file: 'MCReconcilerAnyEdits.cfg', expect: ok(3719, 8539, 25) },
     { file: 'MCReconcilerDisruption.cfg', expect: ok(2741, 5245, 44) },
     { file: 'MCReconcilerLiveness.cfg', expect: ok(2855, 11_027, 27) },
     { file: 'MCReconcilerDebugStaleWrite.cfg', expect: { violation: 'DebugStaleWrite' } },
+    { file: 'MCReconcilerRollback.cfg', expect: ok(409, 778, 28) },
     { file: 'MCAutoscaler.cfg', expect: ok(527, 1936, 16) },
     { file: 'MCAutoscalerFlapping.cfg', expect: ok(921, 3865, 16) },
   ],

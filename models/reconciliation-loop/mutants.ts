@@ -89,6 +89,13 @@ export const mutants: readonly Mutant[] = [
     spec: broken('CachedBudget', 'OneDisruptionProp'),
   },
   {
+    name: 'a rollback waits for the pod of the bad image',
+    source: 'the forced rollback of a StatefulSet',
+    harm: 'The set stays broken until an operator deletes the pod.',
+    code: [patch(file('decisions'), 'manageSet', 'stuck !== undefined', 'false')],
+    spec: broken('Rollback', 'RolledBackProp'),
+  },
+  {
     name: 'the autoscaler counts pods that are not ready yet',
     source: 'Hellerstein et al. 2004, delay in a feedback loop',
     harm: 'The set overshoots, and then shrinks again.',

@@ -3,6 +3,7 @@ import { defineSoak, type Event, type SoakView } from 'lockstep/model';
 import type { ApiServer } from '../../impl/reconciliation-loop/api-server.ts';
 import type { Autoscaler } from '../../impl/reconciliation-loop/autoscaler.ts';
 import { type Group, groupOf, noObjects } from '../../impl/reconciliation-loop/objects.ts';
+import { reconciliationLoop } from '../../impl/reconciliation-loop/reconciliation-loop.ts';
 import { desiredState } from './object.ts';
 import { invariantsOf, isStable, localPropertiesOf } from './properties.ts';
 import { api, autoscaler, type Cluster, protocolFor, scaledName, watchersOf } from './scopes.ts';
@@ -87,6 +88,7 @@ export const soak = defineSoak<Cluster, Memory>({
   recoversFrom: ['all down', 'network outage'],
   runs: 7,
   ticks: 250,
+  stress: { build: reconciliationLoop },
   bounds: {
     recoveryTicks: ({ retryTicks }) => retryTicks + roundTripTicks + callTicks,
     failoverTicks: callTicks,

@@ -119,6 +119,7 @@ export const soak = defineSoak<Setting>({
   runs: 7,
   condition: distinctReceipts,
   timed: (drawn) => [withinBudget(drawn.retryCost), ...timedOf(setupFor(drawn))],
+  stress: { build: (options, drawn) => clusterOf({ ...setupFor(drawn), ...options }) },
   bounds: {
     // The open call ends by its deadline, and the next one succeeds.
     recoveryTicks: deadlineTicks + pauseTicks + callTicks,

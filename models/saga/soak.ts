@@ -76,6 +76,7 @@ export const soak = defineSoak<Drawn>({
   recoversFrom: ['node down', 'one link cut', 'network outage'],
   runs: 5,
   timed: ({ ticks }) => timedInSoak(ticks),
+  stress: { build: (options) => saga({ ...options, clients }) },
   bounds: {
     starvationTicks: waitTicks,
     // The operation that the fault interrupted is retried, and ends first.

@@ -67,6 +67,7 @@ export const soak = defineSoak<Setting, { wasDone: boolean }>({
   ],
   recoversFrom: ['all down', 'network outage'],
   runs: 9,
+  stress: { build: schemaEvolution },
   bounds: {
     recoveryTicks: (setting) => retryTicks + callTicks(setting) + 6,
     failoverTicks: (setting) => callTicks(setting) + 6,

@@ -4,6 +4,7 @@ import type { Rule } from '../../impl/slo-alerting/burn-rate.ts';
 import type { Collector } from '../../impl/slo-alerting/collector.ts';
 import type { Engineer } from '../../impl/slo-alerting/engineer.ts';
 import type { Ask, Count, Flush, Take } from '../../impl/slo-alerting/message.ts';
+import { sloAlerting } from '../../impl/slo-alerting/slo-alerting.ts';
 import { retryTicks, stepPropertiesOf, timedOf } from './properties.ts';
 import { type Cluster, fixed, objective, protocolFor } from './scopes.ts';
 
@@ -107,6 +108,7 @@ export const soak = defineSoak<Setting, Memory>({
       },
     },
   ],
+  stress: { build: sloAlerting },
   bounds: {
     // One retransmission, and the round trips of two deltas for a flush.
     recoveryTicks: ({ pushTicks }) => Math.max(pushTicks, retryTicks) + 4 + thinkTicksMax,

@@ -116,6 +116,7 @@ export const soak = defineSoak<Drawn>({
   successesMin: 10,
   stepProperties,
   condition: true,
+  stress: { build: tcp },
   bounds: {
     recoveryTicks,
     failoverTicks: sessionTicks + 8 * timeout.most,

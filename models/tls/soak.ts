@@ -69,6 +69,11 @@ export const soak = defineSoak({
         protocol.nodes.every((node) => state<Host>(node)?.connections.size === 0),
     },
   ],
+  stress: {
+    build: (options) => tls(options, symbolic, credentials),
+    waived: { 'odd names': 'the certificates of the model are issued for the usual names' },
+    keptOptions: { today: 'the certificates are valid only around this date' },
+  },
   bounds: {
     // The client's dead connection times out, and so do those that fill the server.
     recoveryTicks: 2 * idleTicks + 3 * sessionTicks,

@@ -30,7 +30,10 @@ export const model = defineModel({
     'W3C, Trace Context Level 2',
     'OpenTelemetry Collector, the tail sampling processor and the load-balancing exporter',
   ],
-  revisions: [timeoutTimerRenamed],
+  revisions: [
+    timeoutTimerRenamed,
+    { change: 'by default a collector waits longer than a call, and outboxes hold a whole trace' },
+  ],
   configs: [
     { file: 'MCTraceContext.cfg', expect: ok(771, 6790, 12) },
     { file: 'MCTraceContextTwoTraces.cfg', expect: ok(3675, 30_208, 12) },

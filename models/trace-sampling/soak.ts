@@ -10,6 +10,7 @@ import {
   storeNode,
   type Trace,
 } from '../../impl/trace-sampling/message.ts';
+import { defaultLimits, traceSampling } from '../../impl/trace-sampling/trace-sampling.ts';
 
 import { allOf, isInShare, traceIdFor, trees, workOf } from './requests.ts';
 import { clusterOf, fixed, type Setting } from './settings.ts';
@@ -20,12 +21,9 @@ import { headersFor, members } from './workload.ts';
 const requestTicks = 6;
 const thinkTicks = 2;
 
-/** The wait covers the two queued jobs of the longest tree, and the tables are full within the first phase. */
+/** The durations are the shipped ones, and the tables are full within the first phase. */
 const limits = {
-  waitTicks: 20,
-  callTicks: 9,
-  slowTicks: 9,
-  resendTicks: 4,
+  ...defaultLimits,
   cacheMax: 12,
   tracesMax: 24,
 };
@@ -38,6 +36,8 @@ interface Expected {
   readonly traceId: string;
   readonly at: number;
   readonly isKept: boolean;
+  /** A service was down, so spans are missing. */
+  readonly isPartial: boolean;
 }
 
 interface Memory {
@@ -45,11 +45,19 @@ interface Memory {
   disturbed: number;
   readonly unread: Expected[];
   readonly reading: Map<string, Expected>;
+  readonly calledAt: Map<string, number>;
   readonly problems: string[];
 }
 
 /** Notes what the client's last call returned. */
-function learn({ client, last, memory, now, setting }: SoakClientView<Setting, Memory>): void {
+function learn({
+  client,
+  last,
+  memory,
+  now,
+  setting,
+  faulty,
+}: SoakClientView<Setting, Memory>): void {
   const expected = memory.reading.get(client);
   memory.reading.delete(client);
   if (last?.outcome?.type !== 'ok') return;
@@ -59,10 +67,19 @@ function learn({ client, last, memory, now, setting }: SoakClientView<Setting, M
     const isWanted =
       allOf(operation.work).some(({ fails }) => fails) ||
       isInShare('tail', traceId, setting.tailPercent);
-    memory.unread.push({ traceId, at: now, isKept: isSampled && isWanted });
+    const isSlow = now - (memory.calledAt.get(client) ?? now) >= setting.callTicks;
+    const isPartial = faulty.length > 0;
+    if (isSlow || !isPartial)
+      memory.unread.push({
+        traceId,
+        at: now,
+        isKept: isSampled && (isWanted || isSlow),
+        isPartial,
+      });
   } else if (expected !== undefined && expected.at > memory.disturbed + drainTicks) {
     const trace = last.outcome.output as Trace | null;
-    if (expected.isKept ? trace?.isComplete !== true : trace !== null)
+    const isStored = trace !== null && (trace.isComplete || expected.isPartial);
+    if (expected.isKept ? !isStored : trace !== null)
       memory.problems.push(
         `trace ${expected.traceId} is ${trace === null ? 'missing' : 'incomplete or unwanted'}`,
       );
@@ -70,9 +87,12 @@ function learn({ client, last, memory, now, setting }: SoakClientView<Setting, M
 }
 
 function load(view: SoakClientView<Setting, Memory>): Operation {
-  const { client, memory, now, random, sequence, setting, phase } = view;
-  if (phase !== 'calm') memory.disturbed = now;
+  const { client, memory, now, random, sequence, setting, phase, faulty } = view;
+  const services = nodeNames('s', setting.services);
+  const isServiceDown = faulty.length === 1 && services.includes(faulty[0] as string);
+  if (phase !== 'calm' && !isServiceDown) memory.disturbed = now;
   learn(view);
+  memory.calledAt.set(client, now);
   const due =
     (memory.unread[0]?.at ?? now) + storedTicks <= now ? memory.unread.shift() : undefined;
   if (due !== undefined) {
@@ -80,7 +100,6 @@ function load(view: SoakClientView<Setting, Memory>): Operation {
     return { type: 'trace', traceId: due.traceId };
   }
   const tree = random.pick(trees);
-  const services = nodeNames('s', setting.services);
   const work = workOf({
     tree,
     serviceOf: () => random.pick(services),
@@ -104,7 +123,13 @@ export const soak = defineSoak({
         tailPercent: fc.constantFrom(25, 50),
       })
       .map((own): Setting => ({ ...fixed, ...limits, ...own })),
-  memory: (): Memory => ({ disturbed: 0, unread: [], reading: new Map(), problems: [] }),
+  memory: (): Memory => ({
+    disturbed: 0,
+    unread: [],
+    reading: new Map(),
+    calledAt: new Map(),
+    problems: [],
+  }),
   cluster: clusterOf,
   timed: timedFor,
   // These need the clocks and timers of a simulated world, and replay checks them.
@@ -121,8 +146,19 @@ export const soak = defineSoak({
     { kind: 'node down', among: ['c1', 'c2'] },
     { kind: 'node isolated', among: [brokerNode] },
   ],
-  recoversFrom: ['all down', { kind: 'node down', among: [storeNode], name: 'store down' }],
-  runs: 5,
+  recoversFrom: [
+    'all down',
+    { kind: 'node down', among: [storeNode], name: 'store down' },
+    { kind: 'node down', among: ['s2'], name: 'service down', ticks: 1000 },
+  ],
+  ticks: 2 * drainTicks,
+  runs: 6,
+  stress: {
+    build: traceSampling,
+    waived: {
+      'odd names': 'a collector whose name does not fit into tracestate is refused at the start',
+    },
+  },
   bounds: {
     starvationTicks: requestTicks + thinkTicks,
     failoverTicks: requestTicks + thinkTicks,
@@ -144,7 +180,7 @@ export const soak = defineSoak({
   },
   checks: [
     {
-      name: 'without a fault the store has exactly the wanted traces, each of them whole',
+      name: 'while tracing has no fault, the store has exactly the wanted traces',
       at: 'end of load',
       holds: ({ memory }) => memory.problems[0] ?? true,
     },

@@ -61,6 +61,9 @@ export const soak = defineSoak({
   survives: ['packet loss'],
   recoversFrom: ['node down', 'node isolated', 'all down'],
   settleTicks: 200,
+  stress: {
+    build: (options) => manyInstances(twoPhaseCommit(options), ['client', ...options.participants]),
+  },
   bounds: {
     // One resend, the deadline of the open transaction, one that is refused, and one that commits.
     recoveryTicks: resendTicks + deadlineTicks + 5 + 3 * transactionTicks,

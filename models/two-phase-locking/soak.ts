@@ -37,6 +37,7 @@ export const soak = defineSoak<Setting & { readonly deadlocks: DeadlockHandling 
   ],
   recoversFrom: [lateCopies, 'all down', 'network outage'],
   runs: 7,
+  stress: { build: twoPhaseLocking },
   bounds: {
     ...bounds,
     starvationTicks: ({ deadlocks }) =>

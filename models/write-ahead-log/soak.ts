@@ -66,6 +66,7 @@ export const soak = defineSoak<Setting>({
   recoversFrom: ['all down', 'network outage'],
   stepProperties: (setting) => stepProperties(setting.segments * segmentFramesOf(setting)),
   ticks: 300,
+  stress: { build: writeAheadLog },
   bounds: {
     // Recovery, or the abort of a restarted client's transaction, comes before a truncation of the log.
     recoveryTicks: (setting) => retryTicks + 2 * truncationTicks(setting),

@@ -65,7 +65,7 @@ CurrentView ==
 Signature == {"genuine", "none", "HS256", "own key"}
 Verifies(signature) == signature = "genuine"
 
-IsFresh(g) == view[g] # None /\ Clock(g) < view[g].at + Lag
+IsFresh(g) == view[g] # None /\ now < view[g].until
 IsUnexpired(g, t) == Max(Clock(g), view[g].at) < t.expires
 
 GatewayAccepts(g, t) ==
@@ -158,7 +158,13 @@ SetView(g, v) ==
     /\ UNCHANGED <<now, skew, server, issued, views>>
     /\ accepted' = Accepted'
 
-ReceiveView(g, v) == v # view[g] /\ SetView(g, v)
+\* The wall clocks give the age of a view at its arrival.  From then on it
+\* ages on the monotonic clock, which does not jump.
+Aged(v, age) == [at |-> v.at, keys |-> v.keys, revoked |-> v.revoked,
+                 until |-> now + Lag - Max(0, age)]
+
+ReceiveView(g, v) ==
+    LET new == Aged(v, Clock(g) - v.at) IN new # view[g] /\ SetView(g, new)
 
 ViewAfterCrash == None
 CrashGateway(g) == view[g] # None /\ SetView(g, ViewAfterCrash)

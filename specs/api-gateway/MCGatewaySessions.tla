@@ -28,7 +28,7 @@ HeaderChooses(signature) == signature \in {"genuine", "HS256"}
 NeverReused(s, t) == FALSE
 
 \* A gateway starts with the keys and an empty revocation list.
-FailOpen == [CurrentView EXCEPT !.revoked = {}]
+FailOpen == Aged([CurrentView EXCEPT !.revoked = {}], 0)
 
 \* A gateway uses its view however old it is.
 HasView(g) == view[g] # None

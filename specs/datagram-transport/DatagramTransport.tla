@@ -112,7 +112,7 @@ SendNew(n) ==
         ready == {s \in Stream : Sendable(snd, s) > 0}
         later == {s \in ready : s >= snd.turn}
         s == Min(IF later = {} THEN ready ELSE later)
-    IN /\ ready # {} /\ snd.pending = {}
+    IN /\ ready # {} /\ \A f \in snd.pending : f.type = "Snapshot"
        /\ Transmit(n, [snd EXCEPT !.sent[s] = @ + Sendable(snd, s),
                                   !.turn = (s % Streams) + 1],
                    [type |-> "Stream", stream |-> s, offset |-> snd.sent[s],

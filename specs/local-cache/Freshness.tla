@@ -40,7 +40,10 @@ HistorySpec ==
     /\ sinceNews = [k \in Key |-> {Absent}] /\ sinceOwn = sinceNews
     /\ [][HistoryNext]_all
 
-Servable == {e \in Range(cache) : now < e.expires /\ e.value # Failed}
+\* A pending write can be overwritten once the database has applied it.
+Applied == UNION {Pending(b) : b \in {x \in batch : committed = x.id}}
+Copies == Range(cache) \cup IF Policy = "write-back" THEN Applied ELSE {}
+Servable == {e \in Copies : now < e.expires /\ e.value # Failed}
 
 \* A value is served for less than Ttl after it was overwritten.
 StaleLeTtlInv ==
@@ -63,7 +66,8 @@ LruOrderInv ==
 
 InvalidatedCopy == INSTANCE InvalidatedCopy WITH
     recent <- sinceNews,
-    served <- {[key |-> e.key, value |-> e.value] : e \in Servable}
+    served <- {[key |-> e.key, value |-> e.value] :
+                  e \in Servable \cap Range(cache)}
 
 RefinesInvalidatedCopy == InvalidatedCopy!Spec
 

@@ -88,7 +88,10 @@ Entry(k, v, since) ==
 (***************************************************************************)
 InBatch == UNION {requests[b.id].writes : b \in batch}
 
-\* Write-back answers from its pending writes, which changes nothing.
+\* Write-back answers from its pending writes, which changes nothing.  Those in
+\* flight are entries like others; without one, the database is asked.
+Intact(b) == {w \in InBatch : w.key \notin b.spoiled}
+Pending(b) == {Entry(w.key, w.value, b.at) : w \in Intact(b)}
 ReadsCache(k) == Policy = "write-back" => k \notin KeysOf(dirty \cup InBatch)
 Current(k) == {l \in loads : l.key = k /\ l.current}
 
@@ -207,8 +210,7 @@ IsDurable(b) == committed = b.id
 FinishBatch ==
     /\ \E b \in batch :
          /\ IsDurable(b)
-         /\ LET kept == IF Policy = "cache-aside" THEN {}
-                        ELSE {w \in InBatch : w.key \notin b.spoiled}
+         /\ LET kept == IF Policy = "cache-aside" THEN {} ELSE Intact(b)
             IN cache' = Filled(Without(cache, KeysOf(InBatch)), kept, b.at)
     /\ loads' = Detached(KeysOf(InBatch))
     /\ batch' = {}

@@ -145,7 +145,8 @@ Passed(b) == b.passes >= PassesMin
 Failed(b) == b.failures >= FailuresMin
 NextRun(i) == builds[i].passes + builds[i].failures + 1
 
-\* The result of one run arrives.  A flaky test makes it wrong.
+\* The result of one run arrives.  A flaky test makes it wrong.  A tree
+\* whose tests hang is not green, and its timeout is the result.
 Report(i, run, passed) ==
     /\ i \in DOMAIN builds /\ run = NextRun(i)
     /\ ~Passed(builds[i]) /\ ~Failed(builds[i])

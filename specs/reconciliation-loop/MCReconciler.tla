@@ -21,6 +21,11 @@ Recreate(edit) ==
     IF edits = 1 THEN edit \in {<<"foreground">>, <<"background">>}
     ELSE edit = <<"apply", 1, "a">>
 
+\* The pods of "b" never become ready, and the user returns to "a".
+OnlyA(p) == p.image = "a"
+RollBack(edit) == edit = <<"apply", 1, IF edits = 1 THEN "b" ELSE "a">>
+RolledBackProp == <>[](edits = MaxEdit => \A n \in Name : IsStable(Now[n]))
+
 NotListed == {}
 Controllers == Controller
 
@@ -47,6 +52,9 @@ AnyVersionDeletes(w) ==
 
 \* Only the controller checks the disruption budget, in its cache.
 Unchecked(w) == TRUE
+
+\* A rollout waits for every pod, even for one that it is about to replace.
+NoPods(pods) == {}
 
 \* The status is written first, and the work is done afterwards.
 StatusFirst(g) ==

@@ -57,6 +57,9 @@ Removal(kind, pods) ==
 
 Status(g) == [kind |-> "status", observedGeneration |-> g.set.generation]
 
+\* A pod of a bad image never becomes ready, so a rollback cannot wait for it.
+Unready(pods) == {p \in pods : ~p.ready}
+
 ManageSet(g) ==
     LET surplus == {p \in g.pods : p.ordinal \notin Wanted(g)}
         missing == Wanted(g) \ {p.ordinal : p \in g.pods}
@@ -66,6 +69,7 @@ ManageSet(g) ==
        ELSE IF missing # {}
             THEN [kind |-> "create", image |-> g.set.image,
                   ordinal |-> CHOOSE i \in missing : \A j \in missing : i <= j]
+       ELSE IF Unready(outdated) # {} THEN Removal("evict", Unready(outdated))
        ELSE IF ~IsAvailable(g) THEN None
        ELSE IF outdated # {} THEN Removal("evict", outdated)
        ELSE IF g.set.observedGeneration # g.set.generation THEN Status(g)

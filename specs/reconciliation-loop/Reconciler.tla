@@ -129,8 +129,9 @@ RemovePod(w) ==
 
 DeleteWithPrecondition(w) == Accepts(w, "delete") /\ RemovePod(w)
 
-\* The disruption budget.
-IsWithinBudget(w) == IsAvailable(Now[w.name]) = TRUE
+\* The disruption budget.  A pod that is not ready serves nobody.
+IsWithinBudget(w) ==
+    (IsAvailable(Now[w.name]) \/ Unready(Referenced(w)) # {}) = TRUE
 
 Evict(w) == Accepts(w, "evict") /\ IsWithinBudget(w) /\ RemovePod(w)
 
@@ -146,9 +147,12 @@ Apply(w) ==
     \/ CreateIfAbsent(w) \/ DeleteWithPrecondition(w) \/ Evict(w)
     \/ UpdateStatus(w) \/ Finalize(w)
 
+\* Configurations narrow this, for an image whose pods never become ready.
+Starts(p) == TRUE
+
 \* The kubelet's write.  Its cache is not modelled.
 PodReady(n, uid) ==
-    /\ {p \in Now[n].pods : p.uid = uid /\ ~p.ready} # {}
+    /\ {p \in Now[n].pods : p.uid = uid /\ ~p.ready /\ Starts(p)} # {}
     /\ Commit(n, Now[n].set, {[p EXCEPT !.ready = @ \/ p.uid = uid] :
                                  p \in Now[n].pods})
     /\ UNCHANGED edits

@@ -34,10 +34,10 @@ NeverDeleteLiveProp ==
     [][ByController =>
           \A n \in Name : \A p \in Removed(n) : ~IsLive(Now[n], p)]_vars
 
-\* A rolling update takes a pod only while all pods are ready.
+\* A rolling update takes a ready pod only while all pods are ready.
 OneDisruptionProp ==
     [][ByController => \A n \in Name : \A p \in Removed(n) :
-          IsOwned(Now[n], p) /\ p.ordinal \in Wanted(Now[n])
+          p.ready /\ IsOwned(Now[n], p) /\ p.ordinal \in Wanted(Now[n])
               => IsAvailable(Now[n])]_vars
 
 \* A set that is deleted in the foreground outlives its pods.

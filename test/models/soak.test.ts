@@ -13,6 +13,8 @@ for (const model of models)
     },
   );
 
-test('every bundled model has a soak', () => {
-  expect(models.filter(({ soak }) => soak === undefined).map(({ name }) => name)).toEqual([]);
+test('every bundled model has a soak with stress runs', () => {
+  expect(
+    models.filter(({ soak }) => soak?.stress?.build === undefined).map(({ name }) => name),
+  ).toEqual([]);
 });

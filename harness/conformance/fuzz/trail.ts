@@ -8,7 +8,10 @@ import type { Event } from '../../simulation/event.ts';
 import { keyOf } from '../../simulation/key.ts';
 
 /** `revive` puts a message back in flight that has been delivered or dropped. `delay` is `Walk.delay`, and is no event. */
-export type Move = Event | { readonly type: 'revive'; readonly message: Envelope } | { readonly type: 'delay' };
+export type Move =
+  | Event
+  | { readonly type: 'revive'; readonly message: Envelope }
+  | { readonly type: 'delay' };
 
 export interface Trail {
   readonly before: Trail | undefined;

@@ -3,14 +3,16 @@
  * the mistake itself shows in an ordinary one, if the check asks what one more message would do. A finding fails a run
  * only if the model has `messageChecks`. Otherwise it is a warning (depth.ts).
  */
-import type { Effect, Envelope } from '../../../impl/protocol.ts';
+import type { Effect, Envelope, NodeId } from '../../../impl/protocol.ts';
 import type { Applied } from '../../simulation/apply.ts';
 import { assumptionOf } from '../../simulation/link.ts';
 import { sameData } from '../../simulation/same.ts';
 import type { Settled } from '../../simulation/settle.ts';
+import { ask } from '../../simulation/step.ts';
+import type { World } from '../../simulation/world.ts';
 import { type Finding, violatedProperty } from '../explain/finding.ts';
 import type { Model } from '../model.ts';
-import { answerTo, changeBy } from './what-if.ts';
+import { answerTo, unlessThrown } from './what-if.ts';
 
 /** Enough to fake a quorum of five nodes. */
 const furtherCopies = 3;
@@ -52,7 +54,7 @@ function deedOf(effect: Effect): string | undefined {
 }
 
 /**
- * A node that repeats a request for ever must not leave out a peer that it once asked, and whose answer would help it now.
+ * A node that repeats a request for ever must not leave out a peer that it once asked, and whose answer would end its wait.
  * `steps` is the whole run, which ends with `rest`.
  */
 export function checkRetries(
@@ -61,32 +63,49 @@ export function checkRetries(
   rest: Settled,
 ): Finding | undefined {
   if (rest.end !== 'livelock') return undefined;
-  const { world } = rest;
   const cycle = rest.steps.slice(rest.cycle);
   const repeated = cycle.flatMap(sentIn);
-  const retries = cycle.filter(({ event }) => event.type === 'timer').flatMap(sentIn);
-  const unanswered = retries.filter(
-    ({ source, dest }) => !repeated.some((other) => other.source === dest && other.dest === source),
-  );
-  for (const retry of unanswered) {
-    const { type, source } = retry;
-    if (Object.hasOwn(messageChecks?.waivedRetries ?? {}, type)) continue;
-    const asked = (messages: readonly Envelope[]) =>
-      new Set(
-        messages
-          .filter((each) => each.type === type && each.source === source)
-          .map(({ dest }) => dest),
-      );
-    const helps = (reply: Envelope): boolean =>
-      reply.dest === source && changeBy(world, reply) !== undefined;
-    const still = asked(repeated);
-    for (const dest of asked(steps.flatMap(sentIn))) {
-      if (still.has(dest) || !sentIn(answerTo(world, { ...retry, dest })).some(helps)) continue;
-      const message = `${source} sends ${type} to ${[...still].join(', ')} for ever, and never again to ${dest}, which would answer`;
-      return { kind: 'settled', name: `retry ${type}`, class: `settled|retry ${type}`, message };
+  const sent = steps.flatMap(sentIn);
+  for (const step of cycle) {
+    if (step.event.type !== 'timer') continue;
+    for (const retry of sentIn(step)) {
+      const { type, source } = retry;
+      if (Object.hasOwn(messageChecks?.waivedRetries ?? {}, type)) continue;
+      if (repeated.some((other) => other.source === retry.dest && other.dest === source)) continue;
+      const still = receiversOf(retry, repeated);
+      for (const dest of receiversOf(retry, sent)) {
+        if (still.has(dest) || !endsRetries(step.before, { ...retry, dest }, step.event.timer))
+          continue;
+        const message = `${source} sends ${type} to ${[...still].join(', ')} for ever, and never again to ${dest}, which would answer`;
+        return { kind: 'settled', name: `retry ${type}`, class: `settled|retry ${type}`, message };
+      }
     }
   }
   return undefined;
+}
+
+function receiversOf(
+  { type, source }: Envelope,
+  messages: readonly Envelope[],
+): ReadonlySet<NodeId> {
+  return new Set(
+    messages.filter((each) => each.type === type && each.source === source).map(({ dest }) => dest),
+  );
+}
+
+/** Whether this timer, which is about to send such a request, would not do so after the reply to this one. */
+function endsRetries(world: World, request: Envelope, timer: string): boolean {
+  const { type, source } = request;
+  return sentIn(answerTo(world, request)).some((reply) => {
+    const answer = reply.dest === source ? answerTo(world, reply) : undefined;
+    if (answer === undefined) return false;
+    if (answer.effects.some((effect) => effect.kind === 'cancelTimer' && effect.timer === timer))
+      return true;
+    const next = unlessThrown(() =>
+      ask(world, source, (program, now) => program.timeout?.(answer.state, timer, now)),
+    );
+    return !sentIn(next).some((message) => message.type === type);
+  });
 }
 
 function sentIn(step: { readonly effects: readonly Effect[] } | undefined): readonly Envelope[] {

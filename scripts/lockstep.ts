@@ -85,11 +85,20 @@ function withTlcFlags(argv: readonly string[]): TlcWords & { readonly words: rea
   return argv[2] === 'tlc' ? readTlcFlags(argv) : { words: argv };
 }
 
+const introduction = `Finds bugs in distributed protocols, TLA+ specifications and recorded histories.
+
+Start with one of these:
+  $ lockstep new counter      write a small protocol to start from
+  $ lockstep fuzz counter     search its code for a failing run
+  $ lockstep verify counter   run every check on it
+  $ lockstep check Spec.tla   model-check TLA+ or PlusCal
+
+The manual is in the package: docs/getting-started.md, or docs/agents.md for a
+coding agent. To test ordinary async code, see docs/concurrent.md.`;
+
 function commands(json: boolean, tlc: TlcWords): Command {
   const program = new Command('lockstep')
-    .description(
-      'Checks distributed protocols: TLA+ specifications, TypeScript implementations and recorded histories.',
-    )
+    .description(introduction)
     .version(version(), '--version', 'print the version')
     .configureHelp({ subcommandTerm })
     .exitOverride()

@@ -1,5 +1,5 @@
 /**
- * `npm run readme` regenerates the list of protocols in README.md and docs/guarantees.md from the models, and the tables in
+ * `npm run readme` regenerates the list of protocols in docs/protocols.md and docs/guarantees.md from the models, and the tables in
  * docs/results.md from the last `verify` (out/latest/verify.json).
  */
 import { join, relative } from 'node:path';
@@ -33,7 +33,7 @@ export async function readme({ check, json }: ReadmeOptions): Promise<number> {
   const protocols = await verifiedProtocols();
   const models = protocols.map(({ model }) => model);
   const pages = [
-    page('README.md', { protocols: protocolList(models, guarantees) }),
+    page('docs/protocols.md', { protocols: protocolList(models, guarantees) }),
     page('docs/guarantees.md', { guarantees: guaranteesTable(models) }),
     page('docs/results.md', {
       counts: countsTable(protocols),

@@ -186,8 +186,8 @@ describe.runIf(isWhole).each(['tarball', 'git'])('installed from %s', (way) => {
     ).toBe('');
   });
 
-  test('the program in docs/embedding.md fits the types, and finds its data in a second run', () => {
-    const page = readFileSync(join(root, 'docs/embedding.md'), 'utf8');
+  test('the program in docs/running.md fits the types, and finds its data in a second run', () => {
+    const [, page = ''] = readFileSync(join(root, 'docs/running.md'), 'utf8').split('## Embedding');
     write(folder(), { 'store.mjs': /```js\n(.*?)```/s.exec(page)?.[1] ?? '' });
     const types = ['--typeRoots', join(root, 'node_modules/@types'), '--types', 'node'];
     const options = [

@@ -17,7 +17,7 @@ interface Cut {
   readonly now?: Time;
 }
 
-/** The events of time. See docs/time.md. */
+/** The events of time. See docs/deeper-checks.md. */
 export type ClockEvent =
   /** As the first event, puts the run on a clock. A message that takes more than `delay` ticks (default 0) is late. */
   | { readonly type: 'startClock'; readonly delay?: number }

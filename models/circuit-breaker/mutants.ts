@@ -24,7 +24,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'results from an earlier epoch are counted',
-    source: 'nodeshift/opossum issue 381',
+    source: 'nodeshift/opossum pull request 382',
     harm: 'A success from before the outage counts as a probe, so the circuit can close while the shard is down.',
     code: [patch(circuits, 'report', 'circuit?.epoch !== epoch', 'circuit === undefined')],
     shownBy: late,

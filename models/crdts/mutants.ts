@@ -113,7 +113,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a restored host counts on in its old entry',
-    source: 'counters after the restore of a node (CASSANDRA-4071)',
+    source: 'counters after the restore of a node',
     harm: 'Increments are lost.',
     code: [
       patch('impl/crdts/g-counter.ts', 'mutate', '{ actor })', '{ actor: life })'),

@@ -107,7 +107,7 @@ export const scenarios: readonly Scenario[] = [
       ),
     ),
   scenario('an old backup is restored, and no click is lost')
-    .from('CASSANDRA-4071: counters after the restore of a node')
+    .from('counters after the restore of a node')
     .play(ready, update('a', 'clicks', count(1)), update('a', 'clicks', count(2)))
     .play(syncTo('a', 'b'), crash('a'), rollBack('a', 1), restart('a'), begin('a'))
     .play(update('a', 'clicks', count(3)), read('a', 'clicks'))

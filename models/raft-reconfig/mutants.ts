@@ -36,7 +36,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a follower uses a configuration only once it is applied',
-    source: 'etcd-io/raft, issue 456',
+    source: 'etcd-io/raft, issue 456: a guard that its TLA+ model lacked, and its code has',
     harm: 'A server campaigns with an old quorum, and overwrites acknowledged writes.',
     code: [
       patch(

@@ -35,7 +35,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a server forgets its vote in a crash',
-    source: 'ongardie/raft.tla, issue of unpersisted votes; Vanlightly, raft-tlaplus, RaftFsync',
+    source: 'Vanlightly, raft-tlaplus, RaftFsync',
     harm: 'Two leaders are elected in one term, and each acknowledges writes that the other overwrites.',
     code: [patch(codec, 'dataOfChange', '[currentTerm, votedFor,', '[currentTerm, null,')],
     shownBy: 'figure 8: an entry of an old term is not committed by counting',

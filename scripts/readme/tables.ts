@@ -1,4 +1,4 @@
-/** The generated tables of README.md and the manual, in Markdown. They omit times, which depend on the machine. */
+/** The generated tables of the manual, in Markdown. They omit times, which depend on the machine. */
 import { guaranteesOf } from '../../harness/conformance/analysis/guarantees.ts';
 import type { Model, RefineScope } from '../../harness/conformance/model.ts';
 import type { ProtocolResult } from '../../harness/conformance/verify-result.ts';
@@ -35,7 +35,7 @@ export function protocolList(
       const hint = 'Add one line for it to scripts/readme/guarantees.ts.';
       throw new CommandError(exitCodes.noInput, `${name} has no guarantee`, hint);
     }
-    return [book?.[0] ?? '', `[${name}](specs/${name})`, guarantee];
+    return [book?.[0] ?? '', `[${name}](../specs/${name})`, guarantee];
   });
   return markdownTable(['section', 'protocol', 'guarantee'], ['---', '---', '---'], rows);
 }

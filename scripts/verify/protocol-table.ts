@@ -1,6 +1,6 @@
 /**
  * All protocols side by side, from result types only: the table at the end of `verify`, its slowest parts, and the figures of
- * the table in README.md.
+ * the table in docs/results.md.
  */
 import { byTopic } from '../../harness/conformance/report/by-topic.ts';
 import type { RefineResult } from '../../harness/conformance/result.ts';

@@ -8,15 +8,16 @@ import { lockstep } from './command.ts';
 
 const page = readFileSync(join(root, 'docs/judging-histories.md'), 'utf8');
 
-describe('docs/judging-histories.md', () => {
+describe('docs/history-formats.md', () => {
   it('says of every object what it can hold at first', () => {
-    const rows = page.split('\n').filter((line) => line.startsWith('| `'));
+    const formats = readFileSync(join(root, 'docs/history-formats.md'), 'utf8');
+    const rows = formats.slice(formats.indexOf('### Initial state')).split('\n');
     for (const [name, { takes }] of Object.entries(initialObjects))
-      expect(rows.find((line) => line.startsWith(`| \`${name}\``))).toContain(`| ${takes} |`);
+      expect(rows.find((line) => line.includes(`\`${name}\``))).toContain(`| ${takes} |`);
   });
 });
 
-describe('the object of one’s own on that page', () => {
+describe('the object of one’s own in docs/judging-histories.md', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-judging-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const [own] = page.split('## An object of your own').slice(1);

@@ -57,10 +57,12 @@ describe('arguments that mean nothing', () => {
   });
 });
 
-test('--help groups the commands by task, with an example for each group', async () => {
+test('--help leads with four commands, and then groups all by task, with an example', async () => {
   const { status, stdout } = await lockstep(['--help']);
   expect(status).toBe(0);
-  const groups = [...stdout.matchAll(/^(\S.*):\n {2}\$ lockstep (\S+).*\n((?: .*\n)+)/gm)].map(
+  const [start = '', rest = ''] = stdout.split('Options:');
+  expect(start.match(/(?<=\$ lockstep )\w+/g)).toEqual(['new', 'fuzz', 'verify', 'check']);
+  const groups = [...rest.matchAll(/^(\S.*):\n {2}\$ lockstep (\S+).*\n((?: .*\n)+)/gm)].map(
     ([, title, example, rows = '']) => [title, example, rows.match(/(?<=^ {2})\S+/gm)?.join(' ')],
   );
   expect(groups).toEqual([

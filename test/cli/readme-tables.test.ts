@@ -1,4 +1,4 @@
-/** The tables that `npm run readme` writes into README.md and docs/results.md. */
+/** The tables that `npm run readme` writes into the manual. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -43,9 +43,11 @@ test('a protocol without a guarantee is refused', () => {
   expect(() => protocolList([{ name: 'lamp' }], new Map())).toThrow('lamp has no guarantee');
 });
 
-test('the README lists the guarantees as they are written', async () => {
+test('the manual lists the guarantees as they are written', async () => {
   const models = inBookOrder(await Promise.all([...guarantees.keys()].map(loadModel)));
-  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(protocolList(models, guarantees));
+  expect(readFileSync(join(root, 'docs/protocols.md'), 'utf8')).toContain(
+    protocolList(models, guarantees),
+  );
 });
 
 test('the counts omit the times', async () => {
@@ -72,7 +74,7 @@ test('the command writes all pages, and --check only reports', async () => {
   try {
     for (const folder of ['docs', 'out/latest'])
       mkdirSync(join(own.path, folder), { recursive: true });
-    writeFileSync(join(own.path, 'README.md'), marked('protocols'));
+    writeFileSync(join(own.path, 'docs/protocols.md'), marked('protocols'));
     writeFileSync(join(own.path, 'docs/results.md'), marked('counts') + marked('refinement'));
     writeFileSync(join(own.path, 'docs/guarantees.md'), marked('guarantees'));
     own.write('out/latest/verify.json', { protocols: [] });
@@ -81,7 +83,7 @@ test('the command writes all pages, and --check only reports', async () => {
     own.write('out/latest/verify.json', { protocols });
     expect((await own.run('readme', '--check')).status).toBe(4);
     expect((await own.run('readme')).stdout).toBe(
-      'README.md is written\ndocs/guarantees.md is written\ndocs/results.md is written\n',
+      'docs/protocols.md is written\ndocs/guarantees.md is written\ndocs/results.md is written\n',
     );
     const checked = await own.run('readme', '--check', '--json');
     expect(JSON.parse(checked.stdout)).toMatchObject({ exitCode: 0, state: 'up to date' });

@@ -70,8 +70,8 @@ test.each(snippets)('snippet $number, in $page, runs', async ({ page, number, co
   writeFileSync(file, code.replaceAll("'lockstep'", `'${root}/harness/lockstep.ts'`));
   const before = process.cwd();
   try {
-    // The tutorial's snippets run in the reader's project.
-    if (page === 'docs/your-own-protocol.md') {
+    // These snippets run in the reader's project.
+    if (page === 'docs/api.md') {
       await lockstep(['new', 'counter'], folder);
       process.chdir(folder);
     }
@@ -106,7 +106,8 @@ function anchorsOf(path: string): readonly string[] {
 }
 
 test('every link leads to a file, and to a heading if it names one', () => {
-  const broken = [...pages, ...contributorPages].flatMap((page) => {
+  const further = ['bench', 'examples/systems', 'harness/tla'].map((at) => `${at}/README.md`);
+  const broken = [...pages, ...contributorPages, ...further].flatMap((page) => {
     const text = readFileSync(join(root, page), 'utf8');
     return [...text.matchAll(/\[[^\]\n]+\]\(([^)#:\s]*)(?:#([^)]*))?\)/g)]
       .filter(([, path = '', anchor]) => {
@@ -123,7 +124,7 @@ test('the files that the pages for contributors name exist', () => {
     const text = readFileSync(join(root, page), 'utf8');
     return [...text.matchAll(/`([\w./-]+(?:\.ts|\/))`/g)]
       .map(([, path = '']) => path)
-      .filter((path) => path !== 'configs/' && !path.includes('/lease/'))
+      .filter((path) => !['configs/', 'files/'].includes(path) && !path.includes('/lease/'))
       .filter(
         (path) => !['.', 'test', dirname(page)].some((at) => existsSync(join(root, at, path))),
       )
@@ -150,11 +151,45 @@ test('what the manual shows of a protocol is in what `lockstep new` writes', asy
     const texts = [join(own.path, 'counter'), join(own.path, 'tally')].flatMap((folder) =>
       readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8')),
     );
-    const parts = blocks.filter(
-      ({ page, code }) => page === 'docs/your-own-protocol.md' && !code.includes('node:assert'),
-    );
+    const parts = blocks.filter(({ page }) => /your-own-protocol|getting-started/.test(page));
     expect(parts.length).toBeGreaterThan(3);
     expect(parts.filter(({ code }) => !texts.some((text) => text.includes(code)))).toEqual([]);
+  } finally {
+    own.remove();
+  }
+});
+
+test('the edits in Getting started expose a bug, and then fix it', async () => {
+  const page = readFileSync(join(root, 'docs/getting-started.md'), 'utf8');
+  const [expose, ...fixes] = [...page.matchAll(/```diff\n-(.*?)\n(.*?)\n```/gs)].map(
+    ([, from = '', to = '']) => [from, to.replace(/^\+/gm, '')] as const,
+  );
+  const fuzz = /^npx lockstep (fuzz .*)/m.exec(page)![1]!.split(' ');
+  const fuzzed = async (edits: typeof fixes, ...options: string[]) => {
+    const own = new OwnFolder();
+    try {
+      await own.run('new', 'tally', '--no-spec');
+      own.change('tally/model.ts', ...expose!);
+      for (const edit of edits) own.change('tally/tally.ts', ...edit);
+      return await own.run(...fuzz, ...options);
+    } finally {
+      own.remove();
+    }
+  };
+  expect((await fuzzed([], '--no-shrink')).status).toBe(12);
+  expect((await fuzzed(fixes, '--events', '4000')).status).toBe(0);
+});
+
+test('the PlusCal example has the counterexample that the manual shows', async () => {
+  const page = readFileSync(join(root, 'docs/coming-from-tlc.md'), 'utf8');
+  const [, module = '', shown] = /```tla\n(.*?)```.*?```text\n(.*?)```/s.exec(page) ?? [];
+  const own = new OwnFolder();
+  try {
+    const check = () => own.run('check', 'Withdraw.tla', '--inv', 'balance >= 0');
+    writeFileSync(join(own.path, 'Withdraw.tla'), module);
+    expect((await check()).stdout).toContain(shown);
+    own.change('Withdraw.tla', 'Take:', '');
+    expect((await check()).status).toBe(0);
   } finally {
     own.remove();
   }

@@ -1,4 +1,4 @@
-/** `analyze`: what can be computed from a model about its failures, leaks and scaling. See docs/analyses.md. */
+/** `analyze`: what can be computed from a model about its failures, leaks and scaling. See docs/soak.md. */
 import { ProgramError } from '../../simulation/program-error.ts';
 import type { Spec } from '../../tla/spec.ts';
 import { type ReportOptions, verdictOfFailure } from '../explain/failure.ts';

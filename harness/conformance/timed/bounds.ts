@@ -1,4 +1,4 @@
-/** `within` and `notBefore`, which build the two common kinds of timed property. See docs/time.md. */
+/** `within` and `notBefore`, which build the two common kinds of timed property. See docs/deeper-checks.md. */
 import type { NodeId } from '../../../impl/protocol.ts';
 import { DeadlineObserver, WaitObserver } from './bound-observers.ts';
 import type { NotBeforeRule, WithinRule } from './bound-rule.ts';

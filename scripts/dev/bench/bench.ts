@@ -1,7 +1,7 @@
 /**
  * `npm run bench [-- name... --runs 3 --no-tlc --write --porcupine <checkout>]`: measures time and
  * memory. There is one suite per subject, and a name selects the suites and models whose names
- * contain it. `--write` updates the table in docs/figures.md. Only benchmarks measure time; tests
+ * contain it. `--write` updates the table in bench/README.md. Only benchmarks measure time; tests
  * never do.
  */
 
@@ -51,7 +51,7 @@ const asked = scriptCommand('bench', 'measure time and memory')
   .option('--no-tlc', 'do not run TLC')
   .option('--no-sequential-tlc', 'run TLC with all cores only, which saves half of the time')
   .option('--jar <file>', 'tla2tools.jar')
-  .option('--write', 'put the table into docs/figures.md')
+  .option('--write', 'put the table into bench/README.md')
   .option('--porcupine <checkout>', 'compare with Porcupine on its own histories')
   .option('--megabytes <n>', 'durability: the size of the store', positive, 100)
   .option('--tick <ms>', 'durability: an election timeout is 20 ticks or more', positive, 50)
@@ -151,7 +151,7 @@ async function benchTla(selected: (name: string) => boolean): Promise<void> {
 
 /** Keeps the rows of models that were not measured in this run. */
 function writeTable(rows: readonly TlaRow[], models: readonly TlaModel[]): void {
-  const file = join(root, 'docs', 'figures.md');
+  const file = join(root, 'bench', 'README.md');
   const parts = /^(.*<!-- bench: [^\n]* -->\n)(.*)(<!-- \/bench -->.*)$/s.exec(
     readFileSync(file, 'utf8'),
   );

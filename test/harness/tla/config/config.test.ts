@@ -279,9 +279,9 @@ describe('a mistake in a configuration', () => {
   });
 });
 
-describe('docs/input-files.md', () => {
-  const page = readFileSync(join(root, 'docs/input-files.md'), 'utf8');
-  const section = page.slice(page.indexOf('## Configurations'), page.indexOf('### Comments'));
+describe('docs/differences-from-tlc.md', () => {
+  const page = readFileSync(join(root, 'docs/differences-from-tlc.md'), 'utf8');
+  const section = page.slice(page.indexOf('## Configurations'), page.indexOf('## Modules'));
   const cells = [...section.matchAll(/^\| (`[^|]*`) \|/gm)].map(([, cell = '']) => cell);
   const statements = cells.flatMap((cell) =>
     [...cell.matchAll(/`([^`]+)`/g)].map(([, text = '']) => text),

@@ -111,7 +111,7 @@ export const mutants: readonly Mutant[] = [
     code: [
       patch(origin, 'serveRequest', '!resource.methods', "method === 'HEAD' || !resource.methods"),
     ],
-    shownBy: 4,
+    shownBy: 1,
   },
   {
     name: 'a PUT that lists several ETags is retried',

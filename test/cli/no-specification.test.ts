@@ -19,7 +19,7 @@ test('verify passes, and every report says that no specification was checked', a
   const [{ omitted }] = JSON.parse(report('verify.json')).protocols;
   expect(omitted.toSorted()).toEqual(['check', 'mutants', 'refine']);
   expect(report('report.html')).toContain('no specification was checked');
-  expect(report('junit.xml')).toContain('tests="1" failures="0"');
+  expect(report('junit.xml')).toContain('tests="2" failures="0"');
 });
 
 test('verify finds a bug by the client history, and its last line replays it', async () => {

@@ -49,7 +49,7 @@ export class Names {
       owner?: Routine,
     ): void => {
       for (const { name } of bindings)
-        this.variables.push(this.declare('variable', { kind, at: name, owner }));
+        this.variables.push(this.register('variable', { kind, at: name, owner }));
     };
     for (const each of routines)
       if (each.kind === 'procedure') this.procedures.set(each.name, each);
@@ -64,11 +64,12 @@ export class Names {
     );
     for (const owner of routines) {
       const kind = owner.kind === 'procedure' ? 'Procedure' : 'Process';
-      this.declare('routine', { kind, at: { ...owner.at, text: owner.name }, owner: undefined });
+      this.register('routine', { kind, at: { ...owner.at, text: owner.name }, owner: undefined });
       declareAll(owner.parameters, 'Parameter', owner);
       declareAll(owner.variables, `${kind} variable`, owner);
       for (const { label, at } of statementsIn(owner.body))
-        if (label) this.declare('label', { kind: 'Label', at: { ...at, text: label.name }, owner });
+        if (label)
+          this.register('label', { kind: 'Label', at: { ...at, text: label.name }, owner });
     }
     this.resolveClashes();
     this.byName = new Map(this.variables.map((each) => [each.name, each]));
@@ -98,7 +99,7 @@ export class Names {
     return this.declared.get(keyOf('routine', name))?.name as string;
   }
 
-  private declare(space: Space, entity: Omit<Declared, 'name'>): Declared {
+  private register(space: Space, entity: Omit<Declared, 'name'>): Declared {
     const { at, owner } = entity;
     const key = keyOf(space, at.text, owner);
     const other =

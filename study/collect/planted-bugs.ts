@@ -73,9 +73,12 @@ export async function collectBugs(model: Model, home: Home): Promise<readonly Bu
   return bugs;
 }
 
-function play(mutant: Mutant, versions: Versions): Pick<Bug, 'script' | 'ending' | 'staleHint'> {
+function play(
+  mutant: Mutant & { readonly demonstration?: string },
+  versions: Versions,
+): Pick<Bug, 'script' | 'ending'> {
   const { faulty, specOf } = versions;
-  const { shownBy: given } = mutant;
+  const given = mutant.demonstration ?? mutant.shownBy;
   const bySoak = given === 'soak' ? soakEnding(faulty) : undefined;
   if (bySoak !== undefined) return { ending: bySoak };
   try {
@@ -88,11 +91,9 @@ function play(mutant: Mutant, versions: Versions): Pick<Bug, 'script' | 'ending'
       if (summary !== undefined) return { kind: 'outcome', name: '', summary };
       return soakEnding(faulty) ?? shown?.direct;
     });
-    const better = shown?.by ?? (ending?.kind === 'soak' ? 'soak' : undefined);
     return {
       ...(ending && { ending }),
       ...(script && (harmful || clientsDiverge(versions, script)) && { script }),
-      ...(given !== undefined && !hinted && { staleHint: { given, ...(better && { better }) } }),
     };
   } catch (error) {
     // The nodes fail to start, or start in a state that the mapping cannot read, so there is no run.

@@ -105,8 +105,6 @@ export interface Bug {
   readonly spec?: { readonly config: string; readonly killedBy: string };
   /** Absent if no check notices the bug. */
   readonly ending?: Ending;
-  /** Set if the mutant's `shownBy` does not show it: the hint, and one that does. */
-  readonly staleHint?: { readonly given: string | number; readonly better?: string | number };
 }
 
 /**

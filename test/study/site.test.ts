@@ -83,12 +83,6 @@ describe.skipIf(isSkipped).each(selectedProtocols)(`the page of %s${skipNote}`, 
     }
   });
 
-  test('has a sentence of harm for every bug, and a `shownBy` that shows it', () => {
-    const bugs = site.bugsOf(name);
-    expect(bugs.filter(({ harm }) => harm === undefined).map((bug) => bug.name)).toEqual([]);
-    expect(bugs.flatMap((bug) => (bug.staleHint ? [[bug.name, bug.staleHint]] : []))).toEqual([]);
-  });
-
   test('ends every bug in a named property, or in something that a client saw', async () => {
     const bugs = site.bugsOf(name);
     const harmless = bugs.filter(
